@@ -138,7 +138,7 @@ extension PlainClusterTests {
       try expectRefusal(["dos: its key file differs from this node's"])
       let before = try lab.files()
       let all = try lab.edit("status", "--all")
-      #expect(all.output.contains("file differs from that of this node"), "\(all)")
+      #expect(all.output.contains("file differs from this node's"), "\(all)")
       for command in [
         ["verify"], ["reload", "--here"], ["set", "totem.token", "9400", "--here", "--yes"],
       ] {

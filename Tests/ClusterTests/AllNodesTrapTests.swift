@@ -74,7 +74,9 @@ extension JobTests {
       }
       for command in ["reload", "verify"] {
         let result = try edit(command, status: 1)
-        #expect((result.output + result.errors).contains("dos has a different file"), "\(result)")
+        #expect(
+          (result.output + result.errors).contains(/dos has (another|a different) file/),
+          "\(result)")
       }
       _ = try edit("sync", "--from", "uno", "--yes")
       #expect(try lab.commonFile().contains("token: 5000\n"))

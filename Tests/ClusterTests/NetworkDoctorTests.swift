@@ -30,7 +30,7 @@ extension MovingClusterTests {
       try lab.filter(Self.faults[0].0)
       let refused = try lab.edit(add)
       #expect(refused.status != 0 && refused.errors.contains("link 1 to dos loses"), "\(refused)")
-      let option = try #require(refused.errors.firstMatch(of: /give --force ([a-z-]+)/))
+      let option = try #require(refused.errors.firstMatch(of: /add --force ([a-z-]+)/))
       let forced = try lab.edit(add + ["--force", String(option.1)])
       try #require(forced.status == 0, "\(forced)")
 
