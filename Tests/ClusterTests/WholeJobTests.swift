@@ -190,7 +190,7 @@ extension JobTests {
       // This machine is not a node of the new cluster.
       let made = try edit(
         "create", "demo", "--node", "dos=10.10.0.2", "--node", "tres=10.10.0.3", "--start", "--yes")
-      #expect(made.output.contains("done: cluster \"demo\" runs on dos and tres"), "\(made)")
+      #expect(made.output.contains("done: cluster \"demo\" is running on dos and tres"), "\(made)")
       for node in ["dos", "tres"] {
         #expect(try lab.value("totem.cluster_name", on: node) == "demo")
         #expect(try lab.pacemakerFolders(on: node) == ["cib.removed"])
