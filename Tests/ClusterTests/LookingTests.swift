@@ -232,10 +232,10 @@ extension ClusterTests {
       let verify = try lab.edit("verify")
       #expect(verify.status == 1)
       let more = "  to find out more: corosync-edit doctor tres"
-      #expect(verify.lines == ["error: tres is away", more])
+      #expect(verify.lines == ["error: tres is offline", more])
       let critical = try lab.edit("verify", "--format", "nagios")
       #expect(critical.status == 2, "\(critical)")
-      #expect(critical.output.hasPrefix("COROSYNC CRITICAL - tres is away | members=2;;;0;3 "))
+      #expect(critical.output.hasPrefix("COROSYNC CRITICAL - tres is offline | members=2;;;0;3 "))
       try lab.startDaemon("tres")
       try lab.waitForMembership()
       #expect(try lab.edit("verify", on: "tres").status == 0)

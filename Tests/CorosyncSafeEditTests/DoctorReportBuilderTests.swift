@@ -93,15 +93,15 @@ struct DoctorReportBuilderTests {
   }
 
   static let faults = [
-    Case("error: dos and tres do not reach each other on link 0;") { $0.cut(2, 3) },
-    Case("uno hears nothing from dos, and the other direction is unknown") {
+    Case("error: dos and tres can't reach each other on link 0;") { $0.cut(2, 3) },
+    Case("uno receives nothing from dos, and the other direction is unknown") {
       $0.cut(1, 2)
       $0.states[2] = nil
     },
-    Case("packets from dos to tres get lost on link 0, while the other") {
+    Case("packets from dos to tres are lost on link 0, while the other") {
       $0.drop(from: 2, to: 3)
     },
-    Case("tres reaches no other node on link 0; check its card, cable and switch port: the") {
+    Case("tres reaches no other node on link 0; check its NIC, cable and switch port: the") {
       for peer: UInt32 in [1, 2] { $0.cut(3, peer) }
     },
     Case("nothing that this machine sends on link 0 arrives") {
@@ -117,14 +117,14 @@ struct DoctorReportBuilderTests {
       }
       $0.members(of: 1, [1])
     },
-    Case("no node reaches another one on link 0") {
+    Case("no node can reach any other on link 0") {
       for (node, peer) in [(1, 2), (1, 3), (2, 3)] as [(UInt32, UInt32)] { $0.cut(node, peer) }
     },
     Case("5405 is blocked to tres, while other packets pass; run on tres: ufw allow 5405/udp") {
       for node: UInt32 in [1, 2] { $0.drop(from: node, to: 3, passesOthers: true) }
       $0.states[3]?.firewall = .ufw
     },
-    Case("the firewall of dos drops packets for or from 10.0.0.3") {
+    Case("the firewall of dos drops packets to or from 10.0.0.3") {
       $0.drop(from: 3, to: 2)
       $0.states[2]?.packetFilter = PacketFilterEvidence(
         rules: "ip saddr 10.0.0.3 drop\nudp dport 5405 accept", lookingFor: ["10.0.0.3", "5405"])
@@ -134,22 +134,22 @@ struct DoctorReportBuilderTests {
         $0.echo = ICMPPingStatistics(sent: 240, answered: 216, gaps: 20, latency: 0.2)
       }
     },
-    Case("link 0 of tres loses packets of corosync: 4 pings") {
+    Case("link 0 of tres loses corosync's packets: 4 pings") {
       $0.pathsOfTres { $0.pingsLost = 1 }
     },
-    Case("link 0 of tres has too small an MTU on the way: frames of 9000 bytes") {
+    Case("link 0 of tres has an MTU mismatch: packets of 9000 bytes") {
       $0.pathsOfTres { $0.echo?.lostSize = 9000 }
     },
-    Case("link 0 of tres is slow: an answer takes 40 ms") {
+    Case("link 0 of tres is slow: the latency is 40 ms") {
       $0.pathsOfTres { $0.echo?.latency = 40 }
     },
-    Case("link 0 of tres seems to be full") {
+    Case("link 0 of tres seems to be saturated") {
       $0.pathsOfTres {
         $0.echo?.latency = 300
         $0.traffic = 940
       }
     },
-    Case("link 0 between uno and dos goes down and up: it was down 2 times") {
+    Case("link 0 between uno and dos is flapping: it went down 2 times") {
       $0.states[1]?.eventLog.events = flaps(endingAt: 990)
     },
     Case("two devices have 10.0.0.3, the address of tres on link 0: 02:00:00:00:00:09") {
@@ -163,7 +163,7 @@ struct DoctorReportBuilderTests {
     Case("tres is paused or starved") {
       $0.states[3]?.watch?.pauses = [.init(age: 5, seconds: 11)]
     },
-    Case("messages of corosync get lost") { $0.states[1]?.watch?.retransmits = 3000 },
+    Case("corosync messages are being lost") { $0.states[1]?.watch?.retransmits = 3000 },
     Case("warning: tres: it could not be asked: timed out") { $0.states[3] = nil },
     Case("tres: its corosync is a member, but pmxcfs does not run there") {
       $0.states[3] = nil

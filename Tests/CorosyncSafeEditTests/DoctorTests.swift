@@ -60,7 +60,7 @@ struct DoctorTests {
       quorum: .init(
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
-    #expect(cause?.message == "this machine's part of the cluster has 1 vote of 3, and needs 2")
+    #expect(cause?.message == "this machine's partition has 1 vote of 3, and needs 2")
     #expect(cause?.advice == "make it join uno and dos, where there is quorum")
     // The others have quorum, but in another cluster.
     machine.report = Self.state(3, cluster: "other").report
@@ -126,7 +126,7 @@ struct DoctorTests {
       $0.manager = .none
       stop(&$0, isSilent: true)
     },
-    Case(kind: .copyOutdated) {
+    Case(kind: .copyOutdated, commands: ["corosync-edit doctor --fix"]) {
       $0.proxmox = PmxcfsState(
         isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
     },

@@ -60,10 +60,12 @@ struct JSONManualTests {
     #expect(words(after: "Cm", in: part) == Set(ChangeEffect.allCases.map(\.rawValue)))
   }
 
-  /// A command that runs a job makes a `JobReporter`; `recover` only continues one.
+  /// A command that runs a job makes a `JobReporter`; `recover` only continues one, and a repair
+  /// has its own JSON.
   @Test func `it names as many jobs as there are commands with one`() throws {
     let commands = try search("-l", "JobReporter(").filter {
       $0.contains("/Commands/") && !$0.hasSuffix("/RecoverCommand.swift")
+        && !$0.hasSuffix("/DoctorCommand.swift")
     }
     let part = manual.drop { $0 != ".Sh JOBS" }.prefix { !$0.hasPrefix(".Bl ") }
     #expect(part.count { $0.hasPrefix(".Cm ") } == commands.count, "\(commands)")

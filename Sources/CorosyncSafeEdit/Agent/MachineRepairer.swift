@@ -84,6 +84,8 @@ extension MachineRepairer {
     for name in request.hostNames.sorted().prefix(64) {
       facts.names[name] = Resolver.system?.addresses(of: name).map(\.description)
     }
+    facts.mayUseOldNames =
+      !request.hostNames.isEmpty && machine.hasChangedSinceDaemonStart("/etc/hosts")
     let entries = try entries()
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))

@@ -138,7 +138,7 @@ struct DoctorReportBuilder {
         kind: .machineAway,
         message:
           "nothing answers at \(list(machine.addresses.map(\.description), "or")): the machine is off, or cut off",
-        advice: "look at its console and its power, and at its card, cable and switch port")
+        advice: "check its console, power, NIC, cable and switch port")
     }
     let log = "read its log there: journalctl -b -u corosync"
     return Cause(

@@ -67,9 +67,12 @@ package struct MachineCheckResults: Sendable {
     }
     if verdict.steps?.daemon == .restart { causes.removeAll { $0.kind == .restartNeeded } }
     // The way in which corosync has ended says more than that it is not running.
-    if let planned, planned.kind != .corosyncNotStarted, !causes.contains(where: \.isRepairable) {
+    if let planned, planned.kind != .corosyncNotStarted,
+      !causes.contains(where: { $0.isRepairable || $0.kind == planned.kind })
+    {
       causes.append(planned)
     }
+    if verdict.obstacle?.kind == .addressTaken { causes.removeAll { $0.kind == .addressMissing } }
     if let obstacle = verdict.obstacle, !causes.contains(where: \.kind.isBlocking) {
       causes.append(obstacle)
     }

@@ -115,7 +115,7 @@ extension SafeEditor {
         problems.append(
           Problem(kind: kind, node: other.label, description: escaped(other.label) + text))
       }
-      if other.file != file { add(.otherFile, " has another file than this node") }
+      if other.file != file { add(.otherFile, " has a different corosync.conf from this node") }
       // The problems that only the other node sees.
       for text in other.sight?.messages ?? ["it gives no answer"] where !own.contains(text) {
         add(.runningState, ": \(text)")
@@ -153,7 +153,7 @@ extension SafeEditor {
         case nil: ""
         }
       return VerifyReport.Problem(
-        kind: .nodeAway, node: label, description: "\(label) is away\(reason)",
+        kind: .nodeAway, node: label, description: "\(label) is offline\(reason)",
         joinCheck: try? check?.get())
     }
   }

@@ -65,8 +65,8 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     if fix, node != nil || since != nil || nodes.here {
       throw ValidationError("--fix repairs the whole cluster, and takes no node, --since or --here")
     }
-    if !fix, from != nil || dryRun || yes || !overridden.force.isEmpty {
-      throw ValidationError("--from, --dry-run, --yes and --force need --fix")
+    if !fix, from != nil || !overridden.force.isEmpty {
+      throw ValidationError("--from and --force need --fix")
     }
   }
 

@@ -40,7 +40,7 @@ struct WrappedLine {
   private static func parts(of line: Substring) -> [String] {
     var parts: [String] = []
     var isCommand = false
-    // Everything after "type:" or "type on NODE:" is a command.
+    // Everything after "run:" or "run on NODE:" is a command.
     var isTyped = false
     var before: [Substring] = []
     for word in line.split(separator: " ", omittingEmptySubsequences: false) {
@@ -55,8 +55,8 @@ struct WrappedLine {
       if !isTyped, quotes.isMultiple(of: 2), let end = word.last, "\";,)".contains(end) {
         isCommand = false
       }
-      let namesMachine = word.hasSuffix(":") && before.suffix(2) == ["type", "on"]
-      if word == "type:" || namesMachine { isTyped = true }
+      let namesMachine = word.hasSuffix(":") && before.suffix(2) == ["run", "on"]
+      if word == "run:" && before.last != "dry" || namesMachine { isTyped = true }
       before.append(word)
     }
     return parts

@@ -15,6 +15,12 @@ enum AddressCheck: MachineCheck {
       if cause.kind == .addressMissing {
         // corosync has not loaded this file, so its addresses are no reason to change the machine.
         if machine.hasOtherVersion { return nil }
+        if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
+          return Cause(
+            kind: .addressTaken,
+            message: "\(escaped(other.label)) has \(address), the address of link \(link)",
+            advice: "give each node its own address, in corosync.conf and on its interface")
+        }
         var advice = "add the address to an interface in the machine's network settings"
         if machine.others.isEmpty {
           advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
@@ -31,10 +37,10 @@ enum AddressCheck: MachineCheck {
       if interface.isUp {
         return Cause(
           kind: .cableOut, message: "\(name) has no cable",
-          advice: "plug it in, or look at the port of the switch")
+          advice: "plug it in, or check the switch port")
       }
       return Cause(
-        kind: .interfaceDown, message: "\(name) is switched off",
+        kind: .interfaceDown, message: "\(name) is down",
         commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
     }
     return .found(causes)
@@ -60,7 +66,6 @@ enum AddressCheck: MachineCheck {
   private static func addition(of address: IPAddress, to machine: MachineCheckInput)
     -> [ShellCommand]
   {
-    if machine.others.contains(where: { $0.state.ipAddresses.contains(address) }) { return [] }
     for other in machine.others.lazy.compactMap({ $0.diagnostics?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,

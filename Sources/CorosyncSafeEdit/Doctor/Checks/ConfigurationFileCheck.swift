@@ -36,7 +36,7 @@ enum ConfigurationFileCheck: MachineCheck {
       .filter { $0.severity == .error && !told.contains($0.rule) }
     if let fault = machine.diagnostics?.accessFault {
       return .problem(
-        .fileRefused, fault, advice: "correct that file, or move it out of the folder")
+        .fileRefused, fault, advice: "correct that file, or move it out of the directory")
     }
     if findings.isEmpty, !hasBadNames, KeyFileCheck.fault(machine) == nil,
       let refusal = machine.diagnostics?.refusal

@@ -20,6 +20,6 @@ enum KeysOfNewerReleaseCheck: MachineCheck {
     return .problem(
       .releaseOld, "corosync is older than on other nodes: \(finding.message)",
       commands: machine.diagnostics?.installer.map { ["\($0) install corosync"] } ?? [],
-      advice: "install the release that the other nodes have")
+      advice: "install the version that the other nodes have")
   }
 }

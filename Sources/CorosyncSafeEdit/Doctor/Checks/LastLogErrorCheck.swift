@@ -11,13 +11,13 @@ enum LastLogErrorCheck: MachineCheck {
     if let (line, advice) = diagnostics.lastKnownError(of: "corosync") {
       let clause = line.hasSuffix(".") ? String(line.dropLast()) : line
       return .problem(
-        .corosyncFailed, "corosync has ended, and logged: \(escaped(clause))", advice: advice)
+        .corosyncFailed, "corosync exited, and logged: \(escaped(clause))", advice: advice)
     }
     // systemd knows more about the end of its services.
     guard diagnostics.hasEndedAbruptly,
       ["success", "", nil].contains(diagnostics.services?["corosync"]?.result)
     else { return .sound }
     return .problem(
-      .corosyncCrashed, "corosync has ended without being stopped: it crashed, or was killed")
+      .corosyncCrashed, "corosync crashed or was killed")
   }
 }

@@ -25,7 +25,7 @@ enum QuorumCheck: MachineCheck {
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
     if !working.isEmpty {
       return .problem(
-        .notQuorate, "\(machine.own) part of the cluster has \(votes)\(ending)",
+        .notQuorate, "\(machine.own) partition has \(votes)\(ending)",
         advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
     }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
@@ -53,10 +53,11 @@ enum QuorumCheck: MachineCheck {
         "corosync was started without a quorum provider"
       }
     let setting = machine.state.line("corosync-edit set quorum.provider \(name)")
-    let preparation = written == name ? "" : "type \"\(setting)\", then "
+    let preparation = written == name ? "" : "run \"\(setting)\", then "
     return Cause(
       kind: .noQuorumProvider,
-      message: "\(problem), so any part of the cluster acts alone, and Pacemaker does not start",
+      message:
+        "\(problem), so every partition acts as if it were quorate, and Pacemaker does not start",
       advice: preparation + "restart corosync on all nodes")
   }
 }

@@ -55,8 +55,8 @@ enum ServiceCheck: MachineCheck {
         signals[service.status].map { "crashed with \($0)" }
         ?? "was killed by signal \(service.status)"
     case "oom-kill": ending = "was killed for lack of memory"
-    case "exit-code": ending = "ended with status \(service.status)"
-    case "timeout", "watchdog": ending = "hung, and systemd ended it"
+    case "exit-code": ending = "exited with status \(service.status)"
+    case "timeout", "watchdog": ending = "hung, and systemd killed it"
     default: return nil
     }
     let kind: Cause.Kind = service.hasFailedToStart ? .startFailed : .corosyncCrashed

@@ -33,7 +33,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     }
     if let job = jobs.first(where: { $0.job.process != nil })?.job {
       return Cause(
-        kind: .changeUnfinished, message: "\(job)", advice: "ask again when it has ended")
+        kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished")
     }
     return jobs.first.map { node, job in
       Cause(
@@ -54,7 +54,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     return Cause(
       kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
       commands: series.isWorkedOn ? [] : ["corosync-edit recover"],
-      advice: "ask again when it has ended", place: series.isWorkedOn ? nil : node)
+      advice: "try again when it has finished", place: series.isWorkedOn ? nil : node)
   }
 
   /// Returns the cause of differences between files while a program works on a change.
@@ -63,7 +63,7 @@ enum UnfinishedChangeCheck: MachineCheck {
       Cause(
         kind: .changeUnfinished, message: "change \(open.id) is in progress\(open.place)",
         advice:
-          "ask again when it has ended; \"corosync-edit status\" there shows what it waits for")
+          "try again when it has finished; \"corosync-edit status\" there shows what it waits for")
     }
   }
 }

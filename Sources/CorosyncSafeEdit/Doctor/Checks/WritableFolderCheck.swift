@@ -20,7 +20,7 @@ enum WritableFolderCheck: MachineCheck {
       case .full:
         Cause(
           kind: .diskFull, message: "the disk of \(path) is full, and corosync writes to it",
-          advice: "make room; \"\(command: "df -h \(fault.path)")\" shows the disk")
+          advice: "free some space; \"\(command: "df -h \(fault.path)")\" shows the disk")
       }
     }
     return .found(causes)

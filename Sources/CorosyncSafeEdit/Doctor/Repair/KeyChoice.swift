@@ -15,14 +15,15 @@ struct KeyChoice {
   /// Returns nil if the file needs no key file, or if no machine of the cluster has one.
   init?(for target: RepairTarget, in survey: Survey) {
     let file = target.file
-    let holders = survey.machines.filter { $0.kinship == .own && $0.key(for: file) != nil }
+    let nodes = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    let holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
     func isMember(_ machine: SurveyedMachine) -> Bool { target.working?.contains(machine) == true }
     func isProven(_ machine: SurveyedMachine) -> Bool {
       isMember(machine) && machine.key(for: file)?.isInUse == true
     }
     // The key that disturbs the fewest nodes wins, and those that run count most.
     func weight(_ machine: SurveyedMachine) -> [Int] {
-      let alike = holders.filter { $0.key(for: file)?.checksum == machine.key(for: file)?.checksum }
+      let alike = nodes.filter { $0.key(for: file)?.checksum == machine.key(for: file)?.checksum }
       let peers = alike.filter { $0.key(for: file)?.isInUse == true && $0.runsOwnCluster }
         .map { ($0.state.cluster?.members.count ?? 1) - 1 }
       return [

@@ -56,7 +56,8 @@ struct MachineStepPlanner {
     }
     let hasOtherKey = key != nil && (replacesKey || machine.key(for: file)?.isInUse != true)
     let isWithAll = machine.state.cluster?.members.count ?? 0 >= file.nodes.count
-    let isRight = machine.runs(file) && !machine.isQuorate && (!hasOtherKey || isWithAll)
+    let mayBeOutdated = (hasOtherKey || machine.facts.mayUseOldNames) && !isWithAll
+    let isRight = machine.runs(file) && !machine.isQuorate && !mayBeOutdated
     return isRight ? nil : .restart
   }
 
@@ -111,7 +112,7 @@ struct MachineStepPlanner {
     if machine.runsExample {
       (kind, message) = (.exampleRuns, "corosync runs the example configuration of its package")
     } else if machine.isQuorate, !isMember(machine), target.working != nil {
-      (kind, message) = (.fileDiffers, "it has quorum apart from \(source)")
+      (kind, message) = (.fileDiffers, "split brain: it has quorum apart from \(source)")
     } else if machine.state.file == nil {
       (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
     } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {

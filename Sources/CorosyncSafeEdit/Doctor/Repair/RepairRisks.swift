@@ -24,7 +24,7 @@ struct RepairRisks {
     guard !stopped.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(
-      "corosync is stopped on \(list(stopped.map { escaped($0.label) })) in spite of quorum")
+      "\(list(stopped.map { escaped($0.label) })) will lose quorum while corosync restarts")
     for machine in stopped {
       let workloads =
         machine.state.workloads.value

@@ -5,6 +5,7 @@ struct RepairableMachines {
   private(set) var machines: [SurveyedMachine] = []
   private(set) var causes: [DoctorReport.Finding] = []
 
+  private let all: [SurveyedMachine]
   private let target: RepairTarget
   private let key: KeyChoice?
 
@@ -14,6 +15,7 @@ struct RepairableMachines {
   private var file: Configuration { target.file }
 
   init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<String>) {
+    all = survey.machines
     self.target = target
     self.key = key
     let absent = survey.absentNodes(of: file)
@@ -34,21 +36,7 @@ struct RepairableMachines {
   /// Returns the reason why the machine is not a node that may get the cluster's files.
   private func exclusion(of machine: SurveyedMachine) -> Cause? {
     let isMember = target.working?.contains(machine) == true
-    guard let node = machine.node(in: file) else {
-      guard machine.kinship == .own,
-        let former = machine.configurations.lazy.compactMap(machine.node).first
-      else {
-        return Cause(
-          kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
-          advice: "if it is a node, give it back its host name and address",
-          isNote: machine.kinship == .foreign)
-      }
-      return Cause(
-        kind: .nodeRemoved, message: "it was removed from the cluster, and is left alone",
-        advice: "to add it again, run on a member: "
-          + "\(command: "corosync-edit node add \(former.label) --addr ADDRESS --start")",
-        isNote: true)
-    }
+    guard let node = machine.node(in: file) else { return absence(of: machine) }
     if machine.kinship == .separated || machine.kinship == .foreign {
       let sign = machine.kinship == .foreign ? "belongs to another" : "was separated from the"
       let removal: ShellCommand = "corosync-edit node remove \(node.nameOrID ?? node.label)"
@@ -57,14 +45,7 @@ struct RepairableMachines {
         advice: "if that is intended, run on a member: \(command: removal)")
     }
     if isMember { return nil }
-    if machine.links(in: file).isEmpty {
-      return Cause(
-        kind: .addressMissing,
-        message:
-          "no interface has its address \(list(node.addresses.texts.map { redacted($0) }, "or"))",
-        advice: "restore the address; if the nodes have moved: "
-          + "\(here: "corosync-edit link move LINK --network NETWORK")")
-    }
+    if machine.links(in: file).isEmpty { return missingAddress(of: node, on: machine) }
     let hasKey = key != nil && machine.key(for: file)?.checksum == key?.checksum
     guard machine.kinship == .blank, !hasKey, let name = node.name?.value,
       name.prefix(while: { $0 != "." }) != machine.state.hostName.prefix(while: { $0 != "." })
@@ -73,6 +54,51 @@ struct RepairableMachines {
       kind: .nodeUnknown,
       message: "the machine at its address has neither the cluster's files nor its host name",
       advice: "if \"\(escaped(machine.state.hostName))\" is this node, correct its host name")
+  }
+
+  /// Returns the reason why the file has no node for a machine.
+  private func absence(of machine: SurveyedMachine) -> Cause {
+    guard machine.kinship == .own, let own = machine.configurations.first,
+      let node = machine.node(in: own)
+    else {
+      return Cause(
+        kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
+        advice: "if it is a node, restore its host name and address",
+        isNote: machine.kinship == .foreign)
+    }
+    if own.version > file.version {
+      return Cause(
+        kind: .nodeUnknown,
+        message: "it is a node only in an edit that the members have not loaded",
+        advice: "apply that edit on a member, then repair again")
+    }
+    let options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
+    return Cause(
+      kind: .nodeRemoved, message: "it was removed from the cluster, and is left alone",
+      advice: "to add it again, run on a member: "
+        + "\(command: "corosync-edit node add \(node.label) \(options) --start")",
+      isNote: true)
+  }
+
+  /// Returns the reason why a machine has none of the addresses of its node.
+  private func missingAddress(of node: Node, on machine: SurveyedMachine) -> Cause {
+    let texts = node.addresses.texts
+    let names = list(texts.map { redacted($0) }, "or")
+    let addresses = texts.compactMap(machine.facts.names.address).filter { !$0.isLoopback }
+    if addresses.isEmpty {
+      return Cause(
+        kind: .nameUnknown, message: "\(names) does not resolve to an address that nodes can reach",
+        advice: "correct /etc/hosts or DNS")
+    }
+    if let other = all.first(where: { $0.state.ipAddresses.contains(where: addresses.contains) }) {
+      return Cause(
+        kind: .addressTaken, message: "\(escaped(other.label)) has its address \(names)",
+        advice: "give each machine its own address back")
+    }
+    return Cause(
+      kind: .addressMissing, message: "no interface has its address \(names)",
+      advice: "restore the address, or if the nodes have moved, run: "
+        + "\(here: "corosync-edit link move LINK --network NETWORK")")
   }
 
   /// Returns the fault of the machine that the user has to correct first.
@@ -104,7 +130,9 @@ struct RepairableMachines {
         advice: "restore it from a backup, or run corosync-keygen on one node, then try again")
     }
     guard let fault = state.diskFault, state.bytes != file.document.bytes else { return nil }
-    return Cause(kind: .diskFull, message: escaped(fault), advice: "correct that, then try again")
+    return Cause(
+      kind: .folderReadOnly, message: "corosync.conf can't be written: \(escaped(fault))",
+      advice: "correct that, then try again")
   }
 
   /// Returns the reason not to give the machine other votes, addresses or another key.

@@ -18,7 +18,7 @@ extension Survey {
       case .inProgress:
         cause = Cause(
           kind: .changeUnfinished, message: "a change is in progress",
-          advice: "try again when it has ended")
+          advice: "try again when it has finished")
       case .unconfirmed:
         cause = Cause(
           kind: .changeUnfinished, message: "a change is waiting for confirmation",

@@ -168,14 +168,7 @@ package struct PreparedRepair {
     if rest.target == nil { return outcome(.incomplete, findings, survey) }
     // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
     let diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
-      .map { $0.placed(on: surveyor.here) }
-    let explained = diagnosis.filter(\.isBlocking)
-    findings.removeAll { finding in
-      diagnosis.contains { $0.node == finding.node && $0.id == finding.id }
-        || finding.cause.kind == .networkCut && !explained.isEmpty
-    }
-    let hasReason = (findings + explained).contains(where: \.isBlocking)
-    findings += diagnosis.filter { !hasReason || !$0.cause.kind.isLackOfQuorum }
+    findings = findings.refined(by: diagnosis.map { $0.placed(on: surveyor.here) })
     let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
     return outcome(isIncomplete ? .incomplete : result, findings, survey)
   }
@@ -207,5 +200,27 @@ extension Survey {
       throw machine.state.record.map { UnfinishedJob($0, isRunning: true).objection }
         ?? JobRecordsOfMachines.otherRunner.on(machine.label)
     }
+  }
+}
+
+extension [DoctorReport.Finding] {
+  /// Returns the findings of a plan with those of the ``Doctor``, so that each fault is named once.
+  fileprivate func refined(by diagnosis: Self) -> Self {
+    // Only a survey knows who else has an address, and which file counts.
+    let decided = filter { [.addressTaken, .nodeSeparated, .nodeRemoved].contains($0.cause.kind) }
+    var diagnosis = diagnosis.filter { finding in !decided.contains { $0.node == finding.node } }
+    let explained = diagnosis.filter(\.isBlocking)
+    let kept = filter { finding in
+      let kind = finding.cause.kind
+      if kind == .networkCut, !explained.isEmpty { return false }
+      if kind.isLackOfQuorum { return !diagnosis.contains(where: \.cause.kind.isLackOfQuorum) }
+      return !diagnosis.contains { other in
+        other.node == finding.node && (other.id == finding.id || other.isBlocking)
+      }
+    }
+    if (kept + explained).contains(where: \.isBlocking) {
+      diagnosis.removeAll(where: \.cause.kind.isLackOfQuorum)
+    }
+    return kept + diagnosis
   }
 }

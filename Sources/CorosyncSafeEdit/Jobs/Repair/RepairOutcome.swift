@@ -60,9 +60,13 @@ public struct RepairOutcome: Sendable {
   public var summary: String {
     let version = plan.target?.file.configVersion.map { "config_version \($0)" }
     let count = plan.target?.file.nodes.count ?? 0
-    let state =
-      (count == 1 ? "the node runs" : "all \(count) nodes are members and run")
-      + " \(version ?? "the same configuration")"
+    let nodes =
+      switch count {
+      case 1: "the node runs"
+      case 2: "both nodes are members and run"
+      default: "all \(count) nodes are members and run"
+      }
+    let state = "\(nodes) \(version ?? "the same configuration")"
     return switch result {
     case .healthy: "nothing to repair: \(state)"
     case .repaired: "repaired: \(state)"

@@ -51,6 +51,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The addresses of the requested host names.
   var names: [String: [String]] = [:]
 
+  /// True if there are host names, and `/etc/hosts` has changed since corosync resolved them.
+  var mayUseOldNames = false
+
   /// The last changes of the file, newest first.
   var changes: [Change] = []
   var openChange: OpenChange?
