@@ -134,7 +134,7 @@ final class RepairSimulation: Sendable {
 
   func pause(seconds: Int) { world.wait(director, for: .time(world.now + .seconds(seconds))) }
 
-  func pick<Element>(_ elements: [Element]) -> Element? {
+  func pick<Element: Sendable>(_ elements: [Element]) -> Element? {
     elements.isEmpty ? nil : world.state.withLock { $0.random.pick(elements) }
   }
 
