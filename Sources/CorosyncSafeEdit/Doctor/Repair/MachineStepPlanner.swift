@@ -89,7 +89,8 @@ struct MachineStepPlanner {
       machine.state[.pacemaker].isRunning || machine.state[.pacemaker].isEnabled
     }
     // Debian starts Pacemaker with the example, which says nothing about the cluster.
-    if machine.kinship == .own, !machine.runsExample, wantsPacemaker(machine) { return true }
+    let users = machines.filter { $0.kinship == .own && !$0.runsExample && wantsPacemaker($0) }
+    if wantsPacemaker(machine), !users.isEmpty { return true }
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
 
