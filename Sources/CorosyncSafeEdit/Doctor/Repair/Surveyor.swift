@@ -268,8 +268,12 @@ extension SurveyedMachine {
     guard own.isOfSameCluster(as: file) else { return .foreign }
     // A test cluster may have the names of the real one, or its private addresses, but not both.
     let hasName = own.totem.clusterName?.value == file.totem.clusterName?.value
-    let addresses = Set(file.nodes.flatMap(\.addresses.texts))
-    let hasAddress = own.nodes.flatMap(\.addresses.texts).contains(where: addresses.contains)
+    // After a renumbering the files share no address, but one still has that of the other machine.
+    let hasAddress =
+      !Set(own.nodes.flatMap(\.addresses.texts))
+      .isDisjoint(with: file.nodes.flatMap(\.addresses.texts))
+      || ([file] + other.configurations).contains { !links(in: $0).isEmpty }
+      || configurations.contains { !other.links(in: $0).isEmpty }
     let key = key(for: own)?.checksum
     let hasKey = key != nil && key == other.key(for: file)?.checksum
     return hasName && (hasAddress || file.keyPath == nil) || hasKey ? .own : .foreign
