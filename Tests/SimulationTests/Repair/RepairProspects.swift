@@ -73,15 +73,26 @@ struct RepairProspects {
   var isChoiceOpen: Bool {
     let partitions = state.quoratePartitions.filter { !$0.isDisjoint(with: reached) }
     if partitions.count > 1 { return true }
-    if let partition = partitions.first {
-      let running = Set(partition.intersection(reached).map { nodes[$0].corosync.loaded?.bytes })
-      return running.count > 1 || !contents.contains { running.contains($0.bytes) }
-    }
+    if let partition = partitions.first { return !isContentClear(in: partition) }
     let running = own.filter(state.runsCluster).compactMap { nodes[$0].corosync.loaded }
     let most = contents.map { connected(by: $0).count }.max() ?? 0
     let working = (contents + running).filter { connected(by: $0).count >= most }
     let highest = working.map(\.version).max() ?? 0
     return Set(working.filter { $0.version == highest || $0.version == 0 }.map(\.bytes)).count > 1
+  }
+
+  /// True if a file has what a partition runs, apart from members that have missed a reload.
+  private func isContentClear(in partition: Set<Int>) -> Bool {
+    let members = partition.intersection(reached).map { nodes[$0] }
+    let running = members.compactMap(\.corosync.loaded)
+    guard let newest = running.max(by: { $0.version < $1.version }),
+      contents.contains(where: { $0.bytes == newest.bytes })
+    else { return false }
+    let others = running.filter { $0.bytes != newest.bytes }
+    if others.isEmpty { return true }
+    let isMajority = (running.count - others.count) * 2 > partition.count
+    return others.allSatisfy { $0.version < newest.version }
+      && (isMajority || members.allSatisfy { $0.content == newest.bytes })
   }
 
   /// True if the risk of an objection exists, as far as the repair can know.

@@ -64,12 +64,26 @@ struct RepairTargetChooser {
     if let chosen = choice.flatMap({ survey[$0] }), let target = target(of: chosen, in: partition) {
       return .target(target)
     }
+    if let newest = targets.first, othersMissedReload(of: newest, targets, in: partition) {
+      return .target(newest)
+    }
     guard targets.isEmpty else {
       return .ambiguous(targets, reason: "the members run different configurations")
     }
     let files = contents.ofFiles.map { target(for: $0, reason: "chosen with --from") }
     if files.isEmpty { return .none }
     return .ambiguous(files, reason: "no file is left of the configuration that the members run")
+  }
+
+  /// True if the newest of the running configurations is the cluster's, and not one node's change:
+  /// most members run it, or all have it as their file.
+  private func othersMissedReload(
+    of newest: RepairTarget, _ targets: [RepairTarget], in partition: Partition
+  ) -> Bool {
+    let file = newest.file
+    guard targets.dropFirst().allSatisfy({ $0.file.version < file.version }) else { return false }
+    return partition.machines.count { $0.runs(file) } * 2 > partition.ids.count
+      || partition.machines.allSatisfy { $0.state.bytes == file.document.bytes }
   }
 
   /// Returns a target for each configuration that members of a partition run.
