@@ -20,7 +20,8 @@ struct RepairRisks {
 
   private func assessStops(_ plan: inout RepairPlan) {
     let stopped = plan.machines.filter { $0.daemon == .restart }
-      .compactMap { survey[$0.label] }.filter(\.isQuorate)
+      .compactMap { survey[$0.label] }
+      .filter { $0.isQuorate || target.working?.contains($0) == true }
     guard !stopped.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(
@@ -30,7 +31,8 @@ struct RepairRisks {
         machine.state.workloads.value
         ?? Workloads(readFailures: machine.state.workloads.failure.map { [$0.message] })
       var objections = workloads.objectionsToStop(costsQuorum: false)
-      if target.working?.contains(machine) == true, machine.state[.pacemaker].isRunning {
+      // Only in a split brain has the user already given up the resources of a partition.
+      if target.working?.contains(machine) != false, machine.state[.pacemaker].isRunning {
         objections.append(
           Objection(
             forcedBy: Workloads.CheckID.resourcesDisrupted,
