@@ -98,7 +98,7 @@ struct RepairableMachines {
     if let refusal = machine.refusal {
       return Cause(kind: .fileRefused, message: refusal, advice: "correct that, then try again")
     }
-    if file.keyPath != nil, key == nil, target.working?.contains(machine) != true {
+    if file.keyPath != nil, key == nil {
       return Cause(
         kind: .keyMissing, message: "no node that answers has the key file",
         advice: "restore it from a backup, or run corosync-keygen on one node, then try again")
