@@ -1,0 +1,130 @@
+import CorosyncConf
+import FoundationEssentials
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// Plans for states that the simulation does not generate, or whose wording it does not judge.
+struct RepairPlannerTests {
+  private static let names = ["uno", "dos", "tres"]
+
+  private static func file(
+    version: Int = 1, token: Int = 3000, addresses: [String] = ["10.0.0.1", "10.0.0.2", "10.0.0.3"]
+  ) -> String {
+    let nodes = addresses.enumerated().map { index, address in
+      "node {\nname: \(names[index])\nnodeid: \(index + 1)\nring0_addr: \(address)\n}\n"
+    }
+    return """
+      totem {\nversion: 2\ncluster_name: demo\nconfig_version: \(version)\ntoken: \(token)
+      crypto_cipher: aes256\ncrypto_hash: sha256\n}
+      quorum {\nprovider: corosync_votequorum\n}
+      nodelist {\n\(nodes.joined())}
+
+      """
+  }
+
+  /// A node that is a healthy member unless a test changes it.
+  private struct Machine {
+    var file: String? = RepairPlannerTests.file()
+
+    /// The file that corosync has loaded; nil if it is stopped.
+    var running: String? = RepairPlannerTests.file()
+    var members: [UInt32] = [1, 2, 3]
+    var key = "right"
+    var address: String?
+    var names: [String: [String]] = [:]
+    var mayUseOldNames = false
+
+    func surveyed(as number: Int) -> SurveyedMachine {
+      let loaded = running.map { Configuration(Document(Array($0.utf8))) }
+      var state = MachineState(
+        hostName: RepairPlannerTests.names[number - 1],
+        addresses: [address ?? "10.0.0.\(number)"], unplugged: [],
+        path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) }, keyFile: nil,
+        hasCorosync: true, isRunning: running != nil,
+        cluster: loaded.map {
+          MachineState.CurrentCluster(
+            name: "demo", node: UInt32(number), version: $0.configVersion, members: members,
+            isQuorate: members.count > 1)
+        }, diskFault: nil, needsSudo: false)
+      state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
+      state.services = .known(
+        Dictionary(keepingFirst: SystemService.stack.map { ($0.name, SystemService.State()) }))
+      state.workloads = .known(Workloads())
+      var facts = RepairFacts()
+      facts.running = running.map { Data($0.utf8) }
+      facts.keys[Configuration.usualKeyPath] = .init(checksum: key, isInUse: running != nil)
+      facts.names = names
+      facts.mayUseOldNames = mayUseOldNames
+      var machine = SurveyedMachine(state, facts)
+      machine.kinship = file == nil && running == nil ? .blank : .own
+      return machine
+    }
+  }
+
+  private func plan(_ machines: Machine...) -> RepairPlan {
+    let surveyed = machines.enumerated().map { $1.surveyed(as: $0 + 1) }
+    return RepairPlanner.plan(
+      for: Survey(machines: surveyed.sorted { $0.label < $1.label }, unreachable: []))
+  }
+
+  @Test func aHealthyClusterHasNoStepsAndNoCauses() {
+    let plan = plan(Machine(), Machine(), Machine())
+    #expect(!plan.hasWork && plan.causes.isEmpty && plan.lines(showsDifferences: true).isEmpty)
+  }
+
+  @Test func anEditOfEveryFileIsUndoneShownOnceAndOffered() {
+    let edited = Machine(file: Self.file(version: 2, token: 9000))
+    let plan = plan(edited, edited, edited)
+    #expect(plan.target?.file.document.bytes == Array(Self.file().utf8))
+    #expect(plan.edits.map(\.file.configVersion) == [2])
+    #expect(plan.machines.allSatisfy { $0.daemon == nil })
+    #expect(plan.lines(showsDifferences: true).count { $0.contains("token: 9000") } == 1)
+  }
+
+  @Test func anEditWithWhichOneNodeHasRestartedIsOffered() {
+    let edit = Self.file(version: 2, token: 9000)
+    let member = Machine(file: edit, members: [1, 2])
+    let plan = plan(member, member, Machine(file: edit, running: edit, members: [3]))
+    #expect(plan["tres"]?.daemon == .restart)
+    #expect(plan.edits.map(\.file.document.bytes) == [Array(edit.utf8)])
+  }
+
+  @Test func aNodeThatIsOnlyInAnEditIsNotCalledRemoved() {
+    let pair = Self.file(addresses: ["10.0.0.1", "10.0.0.2"])
+    let edit = Self.file(version: 2)
+    let plan = plan(
+      Machine(file: edit, running: pair, members: [1, 2]),
+      Machine(file: pair, running: pair, members: [1, 2]),
+      Machine(file: edit, running: edit, members: [3]))
+    #expect(plan.causes.map(\.id) == ["node-unknown"] && plan.causes.allSatisfy(\.isFatal))
+    #expect(plan.edits.count == 1)
+  }
+
+  @Test func theKeyOfANodeWithoutAFileCounts() {
+    let plan = plan(
+      Machine(members: [1]), Machine(members: [2], key: "other"), Machine(file: nil, running: nil))
+    #expect(plan.keyHolder == "uno")
+    #expect(plan.machines.filter(\.replacesKey).map(\.label) == ["dos"])
+  }
+
+  @Test func anAddressThatAnotherMachineHasIsNeverAdvised() {
+    let plan = plan(
+      Machine(members: [1]), Machine(running: nil, address: "10.0.0.3"),
+      Machine(running: nil, address: "10.0.0.2"))
+    #expect(plan.causes.map(\.id) == ["address-taken", "address-taken"])
+    #expect(plan.causes.allSatisfy { $0.commands.isEmpty } && !plan.hasWork)
+  }
+
+  @Test(arguments: [true, false])
+  func aDaemonIsRestartedOnlyIfItsHostNamesMayBeOutdated(isOutdated: Bool) {
+    let file = Self.file(addresses: ["10.0.0.1", "10.0.0.2", "tres"])
+    let member = Machine(file: file, running: file, members: [1, 2], names: ["tres": ["10.0.0.3"]])
+    var alone = member
+    alone.members = [3]
+    alone.mayUseOldNames = isOutdated
+    let plan = plan(member, member, alone)
+    #expect(plan.machines.map(\.daemon) == (isOutdated ? [.restart] : []))
+    #expect(plan.causes.map(\.id) == (isOutdated ? [] : ["network-cut"]))
+  }
+}
