@@ -26,6 +26,11 @@ struct MachineStepPlanner {
         all[index].daemon = .reload
       }
     }
+    if all.contains(where: \.startsCorosync) {
+      for index in all.indices where !all[index].startsCorosync && isHeldBack(on: machines[index]) {
+        all[index].startedServices = (all[index].startedServices + [.pacemaker]).uniqued()
+      }
+    }
     return all
   }
 
@@ -92,6 +97,14 @@ struct MachineStepPlanner {
     let users = machines.filter { $0.kinship == .own && !$0.runsExample && wantsPacemaker($0) }
     if wantsPacemaker(machine), !users.isEmpty { return true }
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
+  }
+
+  /// True if Pacemaker is enabled on the machine but runs nowhere, as after a repair that did not
+  /// start it because it would have fenced an absent node.
+  private func isHeldBack(on machine: SurveyedMachine) -> Bool {
+    let pacemaker = machine.state[.pacemaker]
+    return pacemaker.isEnabled && !pacemaker.isMasked
+      && !machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
 
   /// True if the machine has a CIB that is not the cluster's, and could replace it.
