@@ -15,7 +15,12 @@ struct KeyChoice {
   /// Returns nil if the file needs no key file, or if no machine of the cluster has one.
   init?(for target: RepairTarget, in survey: Survey) {
     let file = target.file
-    let holders = survey.machines.filter { $0.kinship == .own && $0.key(for: file) != nil }
+    let all = survey.machines.filter { $0.key(for: file) != nil }
+    var holders = all.filter { $0.kinship == .own }
+    if holders.isEmpty {
+      // A node that has lost its file counts only if it could also be given the key.
+      holders = all.filter { $0.kinship == .blank && $0.hasNameAndAddress(in: file) }
+    }
     func isMember(_ machine: SurveyedMachine) -> Bool { target.working?.contains(machine) == true }
     func isProven(_ machine: SurveyedMachine) -> Bool {
       isMember(machine) && machine.key(for: file)?.isInUse == true

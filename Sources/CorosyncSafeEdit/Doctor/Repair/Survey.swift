@@ -95,6 +95,12 @@ struct SurveyedMachine {
     return Set(present?.map(\.key) ?? [])
   }
 
+  /// True if the machine has both the host name and an address of a node of the file.
+  func hasNameAndAddress(in file: Configuration) -> Bool {
+    node(in: file)?.name?.value.prefix { $0 != "." } == state.hostName.prefix { $0 != "." }
+      && !links(in: file).isEmpty
+  }
+
   /// Returns its key file for a configuration; nil if it has none, or if none is needed.
   func key(for file: Configuration) -> RepairFacts.Key? { file.keyPath.flatMap { facts.keys[$0] } }
 }
