@@ -115,10 +115,9 @@ final class RepairSimulation: Sendable {
     var promised = prospects.promised
     if hasFaults {
       endFaults()
-      // A fault changes what can be promised, unless that is everything.
-      if promised.count < state.nodes.count {
-        promised = RepairProspects(state, from: desk).promised
-      }
+      // A reboot may have started a foreign file. Otherwise a promise for all nodes still holds.
+      let now = RepairProspects(state, from: desk)
+      if promised.count < state.nodes.count || now.own != prospects.own { promised = now.promised }
       last = converse(on: desk)
     }
     pause(seconds: 20)
