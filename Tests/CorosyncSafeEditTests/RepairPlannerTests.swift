@@ -34,6 +34,8 @@ struct RepairPlannerTests {
     var address: String?
     var names: [String: [String]] = [:]
     var mayUseOldNames = false
+    var openChange: RepairFacts.OpenChange?
+    var changes: [RepairFacts.Change] = []
 
     func surveyed(as number: Int) -> SurveyedMachine {
       let loaded = running.map { Configuration(Document(Array($0.utf8))) }
@@ -55,6 +57,8 @@ struct RepairPlannerTests {
       facts.running = running.map { Data($0.utf8) }
       facts.keys[Configuration.usualKeyPath] = .init(checksum: key, isInUse: running != nil)
       facts.names = names
+      facts.openChange = openChange
+      facts.changes = changes
       facts.mayUseOldNames = mayUseOldNames
       var machine = SurveyedMachine(state, facts)
       machine.kinship = file == nil && running == nil ? .blank : .own
@@ -114,6 +118,23 @@ struct RepairPlannerTests {
       Machine(running: nil, address: "10.0.0.2"))
     #expect(plan.causes.map(\.id) == ["address-taken", "address-taken"])
     #expect(plan.causes.allSatisfy { $0.commands.isEmpty } && !plan.hasWork)
+  }
+
+  /// An unconfirmed change has split the cluster, and its guards are alive or have died.
+  @Test(arguments: [RepairFacts.OpenChange.inProgress, .unconfirmed])
+  func anUnconfirmedChangeNeverWins(state: RepairFacts.OpenChange) {
+    let new = Self.file(version: 2, token: 9000)
+    let change = RepairFacts.Change(
+      old: Data(Self.file().utf8), new: Data(new.utf8), result: .rolledBack)
+    func machine(_ id: UInt32) -> Machine {
+      Machine(file: new, running: new, members: [id], openChange: state, changes: [change])
+    }
+    let plan = plan(machine(1), machine(2), machine(3))
+    if state == .inProgress {
+      #expect(!plan.hasWork && plan.causes.map(\.id) == ["change-unfinished"])
+    } else {
+      #expect(plan.target?.file.document.bytes == Array(Self.file().utf8))
+    }
   }
 
   @Test(arguments: [true, false])

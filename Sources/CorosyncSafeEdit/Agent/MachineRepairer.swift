@@ -11,6 +11,9 @@ struct MachineRepairer {
   /// The number of the journal's changes that a repair looks at.
   private static let changeLimit = 12
 
+  /// The size in bytes above which a content of the journal is left out, so that all fit in a message.
+  private static let contentLimit = 1 << 20
+
   /// The seconds after which a change that a program still holds counts as stalled.
   private static let stallSeconds = 180
 
@@ -96,24 +99,27 @@ extension MachineRepairer {
 
   private func change(_ entry: JournalEntry) -> RepairFacts.Change? {
     guard let old = try? journal.oldBytes(of: entry.id),
-      let new = try? journal.newBytes(of: entry.id)
+      let new = try? journal.newBytes(of: entry.id), max(old.count, new.count) <= Self.contentLimit
     else { return nil }
     let result: RepairFacts.Change.Result =
       switch entry.stage {
       case .verified, .stands: .verified
       case .rolledBack: .rolledBack
-      default: .other
+      default: isUnconfirmed(entry) ? .rolledBack : .other
       }
     return RepairFacts.Change(old: Data(old), new: Data(new), result: result)
   }
 
   private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {
     let now = machine.clock.now()
-    if entry.secondsForWord(at: now) != nil, ![.confirmed, .stands].contains(entry.stage) {
-      return .unconfirmed
-    }
     let isRecent = entry.id.time.seconds(until: now) < Self.stallSeconds
-    return try isRecent && journal.isHeldByLivingProcess(entry.id) ? .inProgress : .stalled
+    let isDue = entry.deadline.map { $0.seconds(until: now) < Self.stallSeconds } ?? isRecent
+    if isDue, try journal.isHeldByLivingProcess(entry.id) { return .inProgress }
+    return isUnconfirmed(entry) ? .unconfirmed : .stalled
+  }
+
+  private func isUnconfirmed(_ entry: JournalEntry) -> Bool {
+    entry.isOpen && entry.deadline != nil && ![.confirmed, .stands].contains(entry.stage)
   }
 
   private func proxmox() -> RepairFacts.Proxmox? {

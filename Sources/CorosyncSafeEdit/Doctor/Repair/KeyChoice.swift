@@ -16,7 +16,11 @@ struct KeyChoice {
   init?(for target: RepairTarget, in survey: Survey) {
     let file = target.file
     let nodes = survey.machines.filter { [.own, .blank].contains($0.kinship) }
-    let holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
+    var holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
+    if holders.isEmpty {
+      // A node that has lost its file counts only if it could also be given the key.
+      holders = nodes.filter { $0.key(for: file) != nil && $0.hasNameAndAddress(in: file) }
+    }
     func isMember(_ machine: SurveyedMachine) -> Bool { target.working?.contains(machine) == true }
     func isProven(_ machine: SurveyedMachine) -> Bool {
       isMember(machine) && machine.key(for: file)?.isInUse == true

@@ -177,6 +177,9 @@ struct RepairTargetChooser {
       let good = candidates.filter(isGood)
       if !good.isEmpty { candidates = good }
     }
+    if candidates.allSatisfy({ contents.wasRolledBack($0.file) }) {
+      candidates += contents.ofJournals.filter { !contents.wasRolledBack($0.file) }.prefix(1)
+    }
     keep { !contents.wasRolledBack($0.file) }
     let all = candidates.map { (nodes: Set($0.file.nodes.map(\.label)), file: $0.file) }
     keep { content in

@@ -12,18 +12,19 @@ extension Survey {
 
   /// A change that must end before a repair may begin; nil if there is none.
   var workInProgress: Finding? {
-    for machine in machines where machine.isQuorate {
+    // A change that has cost the quorum is about to be rolled back by its guards.
+    for machine in machines where machine.runsOwnCluster {
       let cause: Cause
       switch machine.facts.openChange {
       case .inProgress:
         cause = Cause(
-          kind: .changeUnfinished, message: "a change is in progress",
-          advice: "try again when it has finished")
-      case .unconfirmed:
+          kind: .changeUnfinished, message: "a change is in progress, or waits for confirmation",
+          advice: "try again when it has finished: see \(here: "corosync-edit status")")
+      case .unconfirmed where machine.isQuorate:
         cause = Cause(
-          kind: .changeUnfinished, message: "a change is waiting for confirmation",
-          advice: "run \"corosync-edit confirm\" or \"corosync-edit rollback\" first")
-      case .stalled, nil: continue
+          kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
+          commands: [machine.state.line("corosync-edit recover")])
+      case .unconfirmed, .stalled, nil: continue
       }
       return Finding(node: machine.label, cause: cause)
     }
@@ -81,7 +82,9 @@ extension Survey {
         commands: [machine.state.line("corosync-edit recover")])
       findings.append(Finding(node: machine.label, cause: cause))
     }
-    if findings.allSatisfy({ !$0.isBlocking }), plan.machines.isEmpty, target.working == nil {
+    if (plan.causes + findings).allSatisfy({ !$0.isBlocking }), plan.machines.isEmpty,
+      target.working == nil
+    {
       let cause = Cause(kind: .notQuorate, message: "the cluster has no quorum")
       findings.append(Finding(node: nil, cause: cause))
     }

@@ -17,6 +17,7 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// A change in the machine's journal.
   struct Change: Codable, Hashable, Sendable {
+    /// An open change that lacks its confirmation counts as rolled back.
     enum Result: String, Codable { case verified, rolledBack, other }
 
     let old: Data
@@ -26,9 +27,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// The state of the unfinished changes in the machine's journal.
   enum OpenChange: String, Codable, Sendable {
-    /// A program has just begun a change, and is working on it.
+    /// A program is working on a change that has just begun, or whose deadline is still ahead.
     case inProgress
-    /// A change is rolled back unless the user confirms it.
+    /// A change has not been confirmed, and nothing is rolling it back.
     case unconfirmed
     /// No program works on a change, or its guard has long been waiting for other nodes.
     case stalled
