@@ -6,7 +6,7 @@ public struct CorosyncErrorCode: RawRepresentable, Hashable, Sendable, CustomStr
   /// The number that the library returned.
   public let rawValue: UInt32
 
-  /// Makes a code from any number.
+  /// Creates a code from any number.
   public init(rawValue: UInt32) {
     self.rawValue = rawValue
   }
@@ -56,7 +56,7 @@ public struct CorosyncErrorCode: RawRepresentable, Hashable, Sendable, CustomStr
     2: ("CS_ERR_LIBRARY", "no connection to the daemon"),
     3: ("CS_ERR_VERSION", "wrong version"),
     4: ("CS_ERR_INIT", "initialization failed"),
-    5: ("CS_ERR_TIMEOUT", "time ran out"),
+    5: ("CS_ERR_TIMEOUT", "timed out"),
     6: ("CS_ERR_TRY_AGAIN", "the daemon is starting or busy, try again"),
     7: ("CS_ERR_INVALID_PARAM", "invalid argument"),
     8: ("CS_ERR_NO_MEMORY", "out of memory"),
@@ -64,16 +64,16 @@ public struct CorosyncErrorCode: RawRepresentable, Hashable, Sendable, CustomStr
     10: ("CS_ERR_BUSY", "busy"),
     11: ("CS_ERR_ACCESS", "permission denied"),
     12: ("CS_ERR_NOT_EXIST", "does not exist"),
-    13: ("CS_ERR_NAME_TOO_LONG", "the name is too long, too short or has a wrong byte"),
-    14: ("CS_ERR_EXIST", "exists already"),
+    13: ("CS_ERR_NAME_TOO_LONG", "the name is too long, too short or has an invalid character"),
+    14: ("CS_ERR_EXIST", "already exists"),
     15: ("CS_ERR_NO_SPACE", "no space left"),
     16: ("CS_ERR_INTERRUPT", "interrupted by a signal"),
     17: ("CS_ERR_NAME_NOT_FOUND", "name not found"),
     18: ("CS_ERR_NO_RESOURCES", "out of file descriptors or other resources"),
     19: ("CS_ERR_NOT_SUPPORTED", "not supported"),
-    20: ("CS_ERR_BAD_OPERATION", "wrong operation"),
+    20: ("CS_ERR_BAD_OPERATION", "invalid operation"),
     21: ("CS_ERR_FAILED_OPERATION", "the operation failed"),
-    22: ("CS_ERR_MESSAGE_ERROR", "faulty message"),
+    22: ("CS_ERR_MESSAGE_ERROR", "malformed message"),
     23: ("CS_ERR_QUEUE_FULL", "the queue is full"),
     24: ("CS_ERR_QUEUE_NOT_AVAILABLE", "no queue available"),
     25: ("CS_ERR_BAD_FLAGS", "invalid flags"),

@@ -39,7 +39,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
   /// True if a change or a reload may have been carried out despite the error.
   ///
   /// This is so if the answer to `cmap_set`, `cmap_delete`, `corosync_cfg_reload_config` or
-  /// `votequorum_setexpected` is missing: the limit was over or the connection was lost after the
+  /// `votequorum_setexpected` is missing: the call timed out or the connection was lost after the
   /// request was sent. A reload goes to all nodes before this node reads its file. So, except for
   /// "try again", the errors of a reload say nothing about the other nodes.
   public var outcomeIsUnknown: Bool {
@@ -72,7 +72,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case .noQuorumProvider:
       "no quorum provider: corosync runs without 'quorum.provider: corosync_votequorum'"
     case .unexpectedAnswer(let site):
-      "\(site): the answer does not fit its type, corosync may be newer than this program"
+      "\(site): the reply does not match its type, corosync may be newer than this program"
     case .noLibrary(let site):
       "\(site): corosync's libraries are missing on this machine or too old, install corosync or"
         + " the packages libcmap4, libcfg7 and libvotequorum8"
@@ -86,17 +86,17 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case (.library, let call) where call.opensConnection:
       "corosync is not running on this node, start it first"
     case (.library, _):
-      "the connection to corosync was lost, check that it still runs"
+      "the connection to corosync was lost, check that it is still running"
     case (.tryAgain, _):
       "corosync is starting or busy, try again later"
     case (.access, let call) where call.opensConnection:
-      "this user may not talk to corosync, run as root or add a 'uidgid' section"
+      "this user is not allowed to connect to corosync, run as root or add a 'uidgid' section"
     case (.access, .cmapSet), (.access, .cmapDelete):
       "the key is read-only, change corosync.conf and reload instead"
     case (.invalidParameter, .cmapSet):
       "the value does not fit its type or has more than 16384 bytes"
     case (.notSupported, .cmapSet), (.notSupported, .cmapDelete):
-      "the map of statistics cannot be changed"
+      "the statistics map is read-only"
     case (.failedOperation, .cfgNodeStatus):
       "corosync knows no such node"
     default:
@@ -122,7 +122,7 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The subject of the call; nil if it has none, such as a reload.
   public let subject: Subject?
 
-  /// Makes a value for a call and its subject.
+  /// Creates a value for a call and its subject.
   public init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call
     self.subject = subject

@@ -67,12 +67,12 @@ extension JobTests {
       let running = try lab.edit(adding)
       #expect(running.status == 1, "\(running)")
       #expect(running.errors.contains("cluster \"debian\" with 1 member"), "\(running)")
-      try follow("stop it, nothing needs it: ", in: running.errors)
+      try follow("it is safe to stop: ", in: running.errors)
       let key = try lab.configuration(of: "tres").replacing("corosync.conf", with: "authkey")
       try CommandFile.write([UInt8](repeating: 1, count: 256), to: key)
       let other = try lab.edit(adding)
-      #expect(other.status == 1 && other.errors.contains("another key file"), "\(other)")
-      try follow("move that away: ", in: other.errors)
+      #expect(other.status == 1 && other.errors.contains("a different key file"), "\(other)")
+      try follow("rename that file: ", in: other.errors)
       #expect(try lab.commonFile(of: ["uno", "dos"]) == before)
       // The machine's file still names the key file that was moved away.
       try CommandFile.write(Array(before.utf8), to: lab.configuration(of: "tres"))
@@ -117,7 +117,7 @@ extension JobTests {
       #expect(try edit("status", on: "tres").output.contains(reason))
       let seen = try edit("verify", status: 1).output
       #expect(
-        seen.contains("tres is away: uno runs config_version \(version), its file"), "\(seen)")
+        seen.contains("tres is offline: uno runs config_version \(version), its file"), "\(seen)")
       let verified = try edit("verify", on: "tres", status: 3).errors
       #expect(verified.contains(reason), "\(verified)")
       let live = try lab.configuration(of: "tres")

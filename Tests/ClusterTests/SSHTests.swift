@@ -36,7 +36,7 @@ extension MovingClusterTests {
     private func expectAllAreAsked(sourceLocation: SourceLocation = #_sourceLocation) throws {
       let result = try lab.edit("verify")
       #expect(
-        result.status == 0 && !result.errors.contains("not asked"), "\(result)",
+        result.status == 0 && !result.errors.contains(/not asked|could not check/), "\(result)",
         sourceLocation: sourceLocation)
     }
 
@@ -78,7 +78,8 @@ extension MovingClusterTests {
         try terminal.type("secret")
       }
       #expect(
-        try terminal.end() == 0 && !terminal.screen.contains("not asked"), "\(terminal.screen)")
+        try terminal.end() == 0 && !terminal.screen.contains(/not asked|could not check/),
+        "\(terminal.screen)")
     }
 
     /// A new sshd locks out a source from which some logins have failed.
@@ -115,7 +116,8 @@ extension MovingClusterTests {
         sleep(11)
         try lab.ssh("thaw", "tres")
         let result = try verify.wait()
-        #expect(result.status == 0 && !result.errors.contains("not asked"), "\(result)")
+        #expect(
+          result.status == 0 && !result.errors.contains(/not asked|could not check/), "\(result)")
       }
     }
 
@@ -123,7 +125,8 @@ extension MovingClusterTests {
       try with(["ssh/sshrc": "seq 200; echo program; printf 'missing nothing'"]) {
         try shell("rm -rf /etc/corosync/qdevice/net/nssdb")
         let result = try lab.edit("qdevice", "setup", "qnetd", "--yes")
-        #expect(result.status == 0 && result.errors.contains("make the certificates"), "\(result)")
+        #expect(
+          result.status == 0 && result.errors.contains("create the certificates"), "\(result)")
         let removed = try lab.edit("qdevice", "remove", "--with-service", "--yes")
         #expect(removed.status == 0, "\(removed)")
       }
@@ -151,7 +154,7 @@ extension MovingClusterTests {
     @Test func aMachineOnWhichTheProgramCannotRunIsNotCalledUnreachable() throws {
       try with(["bin/corosync-edit": "exit 64", "bin/uname": "echo s390x"]) {
         let result = try lab.edit("set", "totem.token", "4200", "--yes")
-        #expect(result.errors.contains("error: dos: its processor is s390x, and"), "\(result)")
+        #expect(result.errors.contains("error: dos: its architecture is s390x, but"), "\(result)")
         #expect(result.errors.contains("dos and tres can't be used; nothing"), "\(result)")
       }
     }

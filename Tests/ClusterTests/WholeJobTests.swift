@@ -88,7 +88,7 @@ extension JobTests {
       #expect(try lab.commonFile().contains("crypto_cipher: aes256"))
       #expect(try lab.edit(off + unasked).status == 0)
       let encrypted = try edit("key", "renew", "--yes", on: "dos")
-      #expect(encrypted.errors.contains("aes256 and sha256 will be switched on"), "\(encrypted)")
+      #expect(encrypted.errors.contains("aes256 and sha256 will be enabled"), "\(encrypted)")
       let file = try lab.commonFile()
       #expect(file.contains("crypto_cipher: aes256") && !file.contains("miss_count_const"))
       #expect(!file.contains("token_retransmit") && !file.contains("interface"))
@@ -146,7 +146,7 @@ extension JobTests {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let removed = try edit("node", "remove", "tres", "--yes")
-      #expect(removed.errors.contains("note: two_node is switched on"), "\(removed)")
+      #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
       try makeAnew("tres")
       let before = unversioned(try lab.commonFile(of: ["uno", "dos"]))
       let adding = [
@@ -162,11 +162,12 @@ extension JobTests {
       #expect(try lab.value("totem.cluster_name", on: "tres") == "debian")
       #expect(try lab.pacemakerFolders(on: "tres") == ["cib"])
       let asked = try lab.edit(Array(adding.dropLast()))
-      #expect(asked.errors.contains("/var/lib/pacemaker/cib is put aside"), "\(asked)")
+      #expect(asked.errors.contains("/var/lib/pacemaker/cib will be renamed"), "\(asked)")
       let added = try lab.edit(adding)
       #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"])
       #expect(added.status == 0 && added.errors.contains("cluster \"debian\""), "\(added)")
-      #expect((added.output + added.errors).ranges(of: "name: tres").count == 1, "\(added)")
+      #expect((added.output + added.errors).ranges(of: "10.10.0.3").count == 1, "\(added)")
+      #expect(!added.errors.contains("name: tres"), "\(added)")
       try expectMembers(3)
       #expect(try lab.run(["systemctl", "is-enabled", "corosync"], on: "tres").status == 0)
       try lab.commonFile()
@@ -189,7 +190,7 @@ extension JobTests {
       // This machine is not a node of the new cluster.
       let made = try edit(
         "create", "demo", "--node", "dos=10.10.0.2", "--node", "tres=10.10.0.3", "--start", "--yes")
-      #expect(made.output.contains("done: cluster \"demo\" runs on dos and tres"), "\(made)")
+      #expect(made.output.contains("done: cluster \"demo\" is running on dos and tres"), "\(made)")
       for node in ["dos", "tres"] {
         #expect(try lab.value("totem.cluster_name", on: node) == "demo")
         #expect(try lab.pacemakerFolders(on: node) == ["cib.removed"])

@@ -67,9 +67,12 @@ package struct MachineCheckResults: Sendable {
     }
     if verdict.steps?.daemon == .restart { causes.removeAll { $0.kind == .restartNeeded } }
     // The way in which corosync has ended says more than that it is not running.
-    if let planned, planned.kind != .corosyncNotStarted, !causes.contains(where: \.isRepairable) {
+    if let planned, planned.kind != .corosyncNotStarted,
+      !causes.contains(where: { $0.isRepairable || $0.kind == planned.kind })
+    {
       causes.append(planned)
     }
+    if verdict.obstacle?.kind == .addressTaken { causes.removeAll { $0.kind == .addressMissing } }
     if let obstacle = verdict.obstacle, !causes.contains(where: \.kind.isBlocking) {
       causes.append(obstacle)
     }
@@ -111,7 +114,15 @@ package struct MachineCheckResults: Sendable {
         let hasLocalRemedy = !cause.commands.isEmpty && cause.place == nil
         return [.corosyncFailed, .corosyncCrashed].contains(cause.kind) || hasLocalRemedy
       }
-      if canStart { causes[last].commands.append(start) }
+      guard canStart else { return }
+      // A plain start could leave the other stopped nodes behind.
+      let repair = machine.verdict?.steps?.cause
+      if let repair, causes[last].kind.isEnding, causes[last].commands.isEmpty {
+        causes[last].commands = repair.commands
+        causes[last].isRepairable = true
+      } else {
+        causes[last].commands.append(start)
+      }
     }
   }
 }

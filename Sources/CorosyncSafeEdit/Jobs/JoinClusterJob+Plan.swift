@@ -3,8 +3,8 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Adds a node to the file, gives its machine the file and the key, and starts corosync there, now
-  /// and at every boot; also Pacemaker, if the members run it.
+  /// Adds a node to the file, copies the file and the key to its machine, and enables and starts
+  /// corosync there, as well as Pacemaker if the members run it.
   ///
   /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
   /// id, it gets one that the running cluster has never seen.
@@ -14,9 +14,9 @@ extension ClusterJob {
     }
   }
 
-  /// Makes a new or reinstalled machine the node with this name or nodeid, which must be away.
+  /// Replaces the offline node with this name or nodeid by a new or reinstalled machine.
   ///
-  /// `addresses` has those of its addresses that are new.
+  /// `addresses` lists only the addresses that change.
   public static func replaceNode(_ node: String, addresses: [LinkNumber: String] = [:])
     -> ClusterJob
   {
@@ -25,7 +25,7 @@ extension ClusterJob {
     }
   }
 
-  /// Starts a new cluster with a new key on the machines of a file, now and at every boot.
+  /// Creates a cluster with a new key on the machines of a file, and enables and starts corosync.
   ///
   /// This program can run on one of these machines or on any other.
   public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {
@@ -104,7 +104,7 @@ extension JoinClusterJob {
     _ context: JobContext
   ) throws(StepFailure) -> (live: Configuration, state: ClusterState) {
     guard try !context.editor().store.isOfProxmox else {
-      throw StepFailure("on Proxmox VE a machine joins by itself, with \"pvecm add\"")
+      throw StepFailure("on Proxmox VE, run \"pvecm add\" on the new machine instead")
     }
     return try context.settledCluster()
   }
@@ -192,8 +192,8 @@ extension JoinClusterJob {
     }
     let names = context.outsiders.map { escaped($0.name) }
     notes.append(
-      "\(list(names)) will get the file and the key, and corosync will be "
-        + "started there, now and at boot")
+      "\(list(names)) will get the file and the key, and corosync will be enabled and started there"
+    )
     let isCarried = try context.states(of: context.members, services: [.pacemaker])
       .contains { $0.state[.pacemaker].isRunning }
     // In a new cluster, the job only starts again what it has stopped.
@@ -204,7 +204,7 @@ extension JoinClusterJob {
         job.pacemakers = (job.pacemakers ?? []) + [machine.name]
         notes.append("Pacemaker will be started on \(name), with the cluster's key")
       } else {
-        notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
+        notes.append("warning: the members run Pacemaker, but it is not installed on \(name)")
       }
     }
     try context.requireSBD(on: job.pacemakerMachines(context))

@@ -6,22 +6,22 @@ public import SystemPackage
 ///
 /// The file is immutable, append-only or a mount point.
 public enum FileProtection: Hashable, Sendable, CaseIterable {
-  /// `chattr +i`: the file can't be changed, and neither can the names in a folder.
+  /// `chattr +i`: the file can't be changed, and neither can the names in a directory.
   case immutable
-  /// `chattr +a`: the file can only grow, and no name in a folder can be removed.
+  /// `chattr +a`: the file can only grow, and no name in a directory can be removed.
   case appendOnly
-  /// The file is mounted by itself, such as a single file that a container gets from its host.
+  /// The file is a bind mount, such as a single file that a container gets from its host.
   case mounted
 
   /// The protection in one clause, with advice on how to remove it.
   func explained(for path: FilePath) -> String {
     switch self {
     case .immutable:
-      "\(quoted(path)) is made immutable; to allow changes: chattr -i \(quoted(path))"
+      "\(quoted(path)) is immutable; to allow changes: chattr -i \(quoted(path))"
     case .appendOnly:
-      "\(quoted(path)) can only be appended to; to allow changes: chattr -a \(quoted(path))"
+      "\(quoted(path)) is append-only; to allow changes: chattr -a \(quoted(path))"
     case .mounted:
-      "\(quoted(path)) is mounted as a single file, which can't be replaced; mount the folder "
+      "\(quoted(path)) is a bind-mounted file, which can't be replaced; mount the directory "
         + "\(quoted(path.removingLastComponent())) instead"
     }
   }

@@ -15,11 +15,11 @@ struct KeyChoice {
   /// Returns nil if the file needs no key file, or if no machine of the cluster has one.
   init?(for target: RepairTarget, in survey: Survey) {
     let file = target.file
-    let all = survey.machines.filter { $0.key(for: file) != nil }
-    var holders = all.filter { $0.kinship == .own }
+    let nodes = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    var holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
     if holders.isEmpty {
       // A node that has lost its file counts only if it could also be given the key.
-      holders = all.filter { $0.kinship == .blank && $0.hasNameAndAddress(in: file) }
+      holders = nodes.filter { $0.key(for: file) != nil && $0.hasNameAndAddress(in: file) }
     }
     func isMember(_ machine: SurveyedMachine) -> Bool { target.working?.contains(machine) == true }
     func isProven(_ machine: SurveyedMachine) -> Bool {
@@ -27,7 +27,7 @@ struct KeyChoice {
     }
     // The key that disturbs the fewest nodes wins, and those that run count most.
     func weight(_ machine: SurveyedMachine) -> [Int] {
-      let alike = holders.filter { $0.key(for: file)?.checksum == machine.key(for: file)?.checksum }
+      let alike = nodes.filter { $0.key(for: file)?.checksum == machine.key(for: file)?.checksum }
       let peers = alike.filter { $0.key(for: file)?.isInUse == true && $0.runsOwnCluster }
         .map { ($0.state.cluster?.members.count ?? 1) - 1 }
       return [

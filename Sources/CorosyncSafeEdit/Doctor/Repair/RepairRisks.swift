@@ -25,7 +25,7 @@ struct RepairRisks {
     guard !stopped.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(
-      "corosync is stopped on \(list(stopped.map { escaped($0.label) })) in spite of quorum")
+      "\(list(stopped.map { escaped($0.label) })) will lose quorum while corosync restarts")
     for machine in stopped {
       let workloads =
         machine.state.workloads.value
@@ -43,7 +43,8 @@ struct RepairRisks {
     }
     if plan.machines.contains(where: \.savesDatabase) {
       plan.warnings.append(
-        "pmxcfs keeps the database of one partition, and changes to /etc/pve in the other are lost")
+        "--from does not decide for /etc/pve: pmxcfs keeps the database with more writes, and the "
+          + "changes of the other partition remain only in the backup of config.db")
     }
   }
 

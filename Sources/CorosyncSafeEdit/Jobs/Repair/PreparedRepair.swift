@@ -165,15 +165,10 @@ package struct PreparedRepair {
     var findings = rest.causes + rest.findings
     let isWhole = !findings.contains(where: \.isFatal) && !rest.hasWork && rest.question == nil
     if isWhole, result == .repaired, !hasFailed { return outcome(result, findings, survey) }
+    if rest.target == nil { return outcome(.incomplete, findings, survey) }
     // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
     let diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
-      .map { $0.placed(on: surveyor.here) }
-    let explained = diagnosis.filter(\.isBlocking)
-    findings.removeAll { finding in
-      diagnosis.contains { $0.node == finding.node && $0.id == finding.id }
-        || finding.cause.kind == .networkCut && !explained.isEmpty
-    }
-    findings += diagnosis
+    findings = findings.refined(by: diagnosis.map { $0.placed(on: surveyor.here) })
     let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
     return outcome(isIncomplete ? .incomplete : result, findings, survey)
   }
@@ -182,8 +177,10 @@ package struct PreparedRepair {
     _ result: RepairOutcome.Result, _ findings: [DoctorReport.Finding], _ survey: Survey
   ) -> RepairOutcome {
     func rank(_ finding: DoctorReport.Finding) -> Int {
-      if !finding.isFatal { return 2 }
-      return finding.cause.isRepairable ? 1 : 0
+      // An absent node and a lack of quorum often follow from the other faults.
+      if !finding.isFatal { return 3 }
+      if finding.cause.isRepairable || !finding.isBlocking { return 2 }
+      return finding.cause.kind == .machineAway ? 1 : 0
     }
     let sorted = findings.sorted { $0.cause.kind < $1.cause.kind }.sorted { rank($0) < rank($1) }
     var outcome = RepairOutcome(result: result, remaining: sorted, plan: plan)
@@ -203,5 +200,27 @@ extension Survey {
       throw machine.state.record.map { UnfinishedJob($0, isRunning: true).objection }
         ?? JobRecordsOfMachines.otherRunner.on(machine.label)
     }
+  }
+}
+
+extension [DoctorReport.Finding] {
+  /// Returns the findings of a plan with those of the ``Doctor``, so that each fault is named once.
+  fileprivate func refined(by diagnosis: Self) -> Self {
+    // Only a survey knows who else has an address, and which file counts.
+    let decided = filter { [.addressTaken, .nodeSeparated, .nodeRemoved].contains($0.cause.kind) }
+    var diagnosis = diagnosis.filter { finding in !decided.contains { $0.node == finding.node } }
+    let explained = diagnosis.filter(\.isBlocking)
+    let kept = filter { finding in
+      let kind = finding.cause.kind
+      if kind == .networkCut, !explained.isEmpty { return false }
+      if kind.isLackOfQuorum { return !diagnosis.contains(where: \.cause.kind.isLackOfQuorum) }
+      return !diagnosis.contains { other in
+        other.node == finding.node && (other.id == finding.id || other.isBlocking)
+      }
+    }
+    if (kept + explained).contains(where: \.isBlocking) {
+      diagnosis.removeAll(where: \.cause.kind.isLackOfQuorum)
+    }
+    return kept + diagnosis
   }
 }
