@@ -6,6 +6,7 @@
 # make bench      measures time and memory; needs valgrind and GNU time
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine; installs the packages it needs
+# make picture    records the README's terminal session on such a cluster
 # make install    installs the program, its manual, completion for shells, and a systemd unit that
 #                 is not enabled
 # make uninstall  removes them
@@ -18,8 +19,8 @@
 #                 the steps of a release; see Packaging/README.md
 # make packages   installs the Debian packages that building and testing need
 #
-# The tests, bench, demo and packages stop if this machine is a node of a cluster. ON_A_NODE=yes
-# runs them anyway.
+# The tests, bench, demo, picture and packages stop if this machine is a node of a cluster.
+# ON_A_NODE=yes runs them anyway.
 
 # Without built-in rules, make never builds a program from a source file that lies beside it.
 MAKEFLAGS += --no-builtin-rules
@@ -54,7 +55,7 @@ bash_path = $(DESTDIR)$(PREFIX)/share/bash-completion/completions/corosync-edit
 zsh_path = $(DESTDIR)$(ZSH_COMPLETIONS)/_corosync-edit
 fish_path = $(DESTDIR)$(FISH_COMPLETIONS)/corosync-edit.fish
 
-.PHONY: build quick test test-all check simulate bench docs demo
+.PHONY: build quick test test-all check simulate bench docs demo picture
 .PHONY: install uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
 
@@ -99,6 +100,11 @@ docs: build
 demo: packages
 	@Tests/build program
 	Tests/Lab/demo .build-tests/release/corosync-edit
+
+picture: packages
+	@Tests/Lab/install picture
+	@Tests/build program
+	Tests/Lab/picture .build-tests/release/corosync-edit Documentation/session.svg
 
 install: $(PROGRAM)
 	install -D -m 0755 "$(PROGRAM)" "$(program_path)"

@@ -36,7 +36,7 @@ private struct Transcripts {
 }
 
 extension ClusterTests {
-  /// The commands on a cluster in Documentation/tour.md and the README, with their output.
+  /// The commands on a cluster in Documentation/tour.md, with their output.
   @Suite(.lab("--ssh")) struct TourTests {
     @Test func `the commands print what is shown`() throws {
       let lab = try LabCluster.ofSuite
@@ -44,9 +44,6 @@ extension ClusterTests {
       let tour = try Transcripts(in: "Documentation/tour.md")
       #expect(tour.all.count == 3)
       try tour.check(on: lab)
-      for transcript in try Transcripts(in: "README.md").all {
-        #expect(tour.all.contains { Set($0).isSuperset(of: transcript) })
-      }
     }
   }
 }
