@@ -215,7 +215,7 @@ extension PlainClusterTests {
     @Test func aChangeThatNobodyConfirmsIsTakenBack() throws {
       let before = try lab.commonFile()
       let result = try change("set", "totem.token", "4300", "--confirm-within", "60s")
-      #expect(result.output.contains("it is rolled back in 60 s unless you run"), "\(result)")
+      #expect(result.output.contains("automatic rollback in 60 s unless you run"), "\(result)")
       #expect(try lab.commonFile().contains("token: 4300"))
       let other = try change("set", "totem.token", "4400", from: "dos", status: 1)
       #expect(other.errors.contains("is waiting for confirmation"), "\(other)")
@@ -275,7 +275,7 @@ extension PlainClusterTests {
       #expect(back.status == 0, "\(back)")
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
       for node in ClusterTests.nodes {
-        #expect(try lab.edit("recover", on: node).output == "nothing was left unfinished\n")
+        #expect(try lab.edit("recover", on: node).output == "no interrupted change found\n")
       }
       _ = try change("link", "remove", "1")
     }
@@ -317,7 +317,7 @@ extension PlainClusterTests {
       try waitForFile { unversioned($0) == unversioned(before) }
       // The program ends shortly after its last step.
       let isOver = try poll(within: .seconds(60)) {
-        try lab.edit("recover").output.contains("nothing was left unfinished") ? true : nil
+        try lab.edit("recover").output.contains("no interrupted change found") ? true : nil
       }
       #expect(isOver == true)
     }

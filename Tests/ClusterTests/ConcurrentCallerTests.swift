@@ -21,7 +21,7 @@ import Testing
       #expect(try unversioned(lab.commonFile()) == unversioned(wanted))
       for node in ClusterTests.nodes {
         #expect(try lab.value("totem.netmtu", on: node) == "\(mtu)")
-        #expect(try lab.edit(["recover"], on: node).lines == ["nothing was left unfinished"])
+        #expect(try lab.edit(["recover"], on: node).lines == ["no interrupted change found"])
       }
     }
   }

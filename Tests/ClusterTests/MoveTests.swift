@@ -157,7 +157,7 @@ extension MovingClusterTests {
       } else {
         #expect(isDone, comment)
       }
-      #expect(try lab.edit("recover").output == "nothing was left unfinished\n", comment)
+      #expect(try lab.edit("recover").output == "no interrupted change found\n", comment)
       try Self.expectCalm(lab)
     }
 

@@ -176,7 +176,7 @@ import Testing
     let before = try bench.identity()
     let result = try bench.run("recover")
     #expect(result.status == 0)
-    #expect(result.output == "nothing was left unfinished\n")
+    #expect(result.output == "no interrupted change found\n")
     let document = try decode(
       RecoverDocument.self, try bench.run("recover", "--format", "json"))
     #expect(document.changes.isEmpty)

@@ -41,7 +41,7 @@ import Testing
           2 + 2                           quorate: the half with uno
 
         quorum is lost by: uno and 1 of the others
-        one after another: any 1 node of 4 can fail
+        sequential failures: any 1 node of 4 can fail
         cold start: quorate when all nodes have started and see each other
 
         wait_for_all: a node that starts or has lost quorum becomes quorate only
@@ -168,7 +168,7 @@ import Testing
   @Test func whereNoNodeCanFailItIsSaid() throws {
     let bench = try Bench(Self.content(2))
     let result = try bench.quorum(["simulate", bench.live])
-    #expect(result.lines.contains("one after another: no node of 2 can fail"), "\(result)")
+    #expect(result.lines.contains("sequential failures: no node of 2 can fail"), "\(result)")
   }
 
   private struct Answer: Decodable {
@@ -325,7 +325,7 @@ import Testing
     let lost = try #require(result.lines.first { $0.hasPrefix("quorum is lost by: ") })
     #expect(lost.hasPrefix("quorum is lost by: more than "), "\(result)")
     #expect(lost.hasSuffix("; the exact number was not determined"), "\(result)")
-    #expect(result.lines.contains { $0.hasPrefix("one after another: at least any ") })
+    #expect(result.lines.contains { $0.hasPrefix("sequential failures: at least any ") })
     #expect(result.lines.contains("cold start: not determined"), "\(result)")
     #expect(result.output.contains("note: there are too many cases, so "), "\(result)")
     #expect(!result.lines.dropFirst().prefix(4).contains { $0.count > 80 }, "\(result)")

@@ -197,9 +197,9 @@ extension PlanText {
     guard !plan.quorum.isEmpty else { return [] }
     let members = plan.memberVotes.map { votes in
       if votes.before == votes.after {
-        "; the members have \(votes.after)"
+        "; votes online: \(votes.after)"
       } else {
-        "; the members had \(votes.before), have \(votes.after)"
+        "; votes online: \(votes.before) -> \(votes.after)"
       }
     }
     var lines = [plan.quorum.description + (members ?? "")]

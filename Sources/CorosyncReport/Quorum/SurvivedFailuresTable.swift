@@ -231,10 +231,10 @@ extension SurvivedFailuresTable {
 
   private var inARow: String {
     let count = survey.settings.members.count
-    if survey.survivedInARow == 0 { return "one after another: no node of \(count) can fail" }
+    if survey.survivedInARow == 0 { return "sequential failures: no node of \(count) can fail" }
     let nodes = names.any(survey.survivedInARow)
     let least = survey.isComplete ? "" : "at least "
-    return "one after another: \(least)\(nodes) of \(count) can fail"
+    return "sequential failures: \(least)\(nodes) of \(count) can fail"
   }
 
   private var start: String {

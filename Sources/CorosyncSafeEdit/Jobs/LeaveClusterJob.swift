@@ -93,11 +93,11 @@ extension LeaveClusterJob {
     let stop =
       if job.hasPacemaker {
         "resources will be moved off \(job.nodes), then Pacemaker and corosync will be stopped "
-          + "there"
+          + "and disabled there"
       } else {
-        "corosync will be stopped on \(job.nodes)"
+        "corosync will be stopped and disabled on \(job.nodes)"
       }
-    var notes = ["\(stop) and disabled"]
+    var notes = [stop]
     if puttingFilesAside {
       notes.append("the file and the key will be renamed there, to *.removed")
     }

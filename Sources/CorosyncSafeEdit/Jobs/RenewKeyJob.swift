@@ -114,7 +114,7 @@ extension RenewKeyJob {
       if begun != nil {
         ["\(job.summary(on: names)) already; the key file will be put in place"]
       } else {
-        ["\(list(names)) will get a new key, and no member will leave"]
+        ["\(list(names)) will get a new authkey, without downtime"]
       }
     if !crypto.isOn {
       notes.append("traffic is not encrypted now: aes256 and sha256 will be enabled")

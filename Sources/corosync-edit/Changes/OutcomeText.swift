@@ -14,11 +14,11 @@ struct OutcomeText {
     case .dryRun: "dry run: nothing was written"
     case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
     case .verified where !outcome.nodes.isEmpty:
-      "done: \(nodes) run config_version \(version), from the same file"
+      "done: \(nodes) run config_version \(version)"
     case .verified:
       "done: \(members) config_version \(version)"
     case .unconfirmed(let seconds):
-      "\(nodes) run config_version \(version); it is rolled back in \(seconds) s unless you run "
+      "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless you run "
         + "\"\(here: "corosync-edit confirm")\" on this node"
     case .rolledBack where !outcome.lostNodes.isEmpty:
       "rolled back: the previous configuration is restored on \(nodes), config_version \(version); "

@@ -59,7 +59,7 @@ struct RecoverCommand: CommandWithOutputOptions {
       // Only the first advice is printed, because a rollback and the change that it undoes need the
       // same advice.
       console.complain(recoveries.first?.result.advice ?? [])
-      if recoveries.isEmpty, series == nil { console.output("nothing was left unfinished") }
+      if recoveries.isEmpty, series == nil { console.output("no interrupted change found") }
       console.output(copies.flatMap(\.lines))
     }
     let failures = recoveries.map(\.result.exitStatus).filter { !successes.contains($0) }

@@ -144,8 +144,7 @@ struct ChangesLostByRestore {
     var lines = ["this also undoes \(counted(changes.count, "later change")):"]
     if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
     lines += shown
-    let pronoun = changes.count == 1 ? "it" : "them"
-    lines.append("to keep \(pronoun): corosync-edit restore \(id) --only-this")
+    lines.append("to keep later changes: corosync-edit restore \(id) --only-this")
     return lines
   }
 }

@@ -140,7 +140,7 @@ private struct RestartPlanner {
       } else if preflight.isAll {
         ["corosync will be stopped on \(list(names)), and then started on all of them"]
       } else {
-        ["corosync will be restarted on \(list(names)), one after the other"]
+        ["rolling restart of corosync: \(list(names))"]
       }
     if !losers.isEmpty {
       let anyLoser = list(losers.map { escaped($0.label) }, "or")

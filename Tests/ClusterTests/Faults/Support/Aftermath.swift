@@ -40,7 +40,7 @@ struct Aftermath {
       #expect((result.output + result.errors).contains(id), "not told after \(place): \(result)")
     }
     if open.isEmpty, partials.isEmpty {
-      #expect(result.output == "nothing was left unfinished\n", "after \(place): \(result)")
+      #expect(result.output == "no interrupted change found\n", "after \(place): \(result)")
     }
   }
 
