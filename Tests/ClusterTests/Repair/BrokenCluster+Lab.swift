@@ -1,0 +1,82 @@
+import TestSupport
+
+/// What a repair can and can't achieve in a state, told from the state alone.
+extension BrokenCluster {
+  /// A machine with its place in the lab.
+  struct Node {
+    let index: Int
+    let machine: Machine
+
+    var name: String { ["uno", "dos", "tres", "cuatro", "cinco"][index] }
+    var hasWorkingLinks: Bool { machine.links.allSatisfy { $0 == .working } }
+
+    /// True if the machine looks like a node of another cluster.
+    var isForeign: Bool {
+      machine.runs == .foreign || machine.file == .foreign && !machine.keepsRunning
+    }
+
+    /// True if the file names the other nodes.
+    var knowsItsPeers: Bool { ![nil, .example, .foreign].contains(machine.file) }
+
+    /// True if nothing on this machine is beyond the reach of a repair.
+    var isRepairable: Bool { machine.hasSSH && hasWorkingLinks && !isForeign }
+  }
+
+  /// The states without pmxcfs that meet a condition, from a seed on.
+  static func states(
+    _ count: Int, from seed: UInt64, where isWanted: (BrokenCluster) -> Bool
+  ) -> [BrokenCluster] {
+    var states: [BrokenCluster] = []
+    for seed in seed... {
+      let state = BrokenCluster(seed: seed)
+      if !state.isOnPmxcfs, state.operatorNode != nil, isWanted(state) { states.append(state) }
+      if states.count == count { break }
+    }
+    return states
+  }
+
+  var nodes: [Node] { machines.enumerated().map { Node(index: $0, machine: $1) } }
+
+  /// The nodes of this cluster that ssh reaches.
+  var reachableNodes: [Node] { nodes.filter { $0.machine.hasSSH && !$0.isForeign } }
+
+  /// The node on which the repair is started; nil if there is none.
+  var operatorNode: Node? {
+    let candidates = reachableNodes.filter { $0.machine.file != .foreign }
+    return candidates.isEmpty ? nil : candidates[Int(seed % UInt64(candidates.count))]
+  }
+
+  /// True if ssh reaches a valid file with addresses that the machines have.
+  var hasUsableFile: Bool {
+    reachableNodes.contains { node in
+      switch node.machine.file {
+      case .current, .older, .newer, .edited, .unversioned: addresses != .new
+      case .renumbered: addresses != .old
+      case .broken, .foreign, .example, nil: false
+      }
+    }
+  }
+
+  var hasKey: Bool { reachableNodes.contains { $0.machine.key != .missing } }
+
+  /// True if no outside cause keeps the cluster from becoming whole.
+  var isRepairable: Bool { hasUsableFile && hasKey && nodes.allSatisfy(\.isRepairable) }
+
+  /// True if a cause is a fact of this state that no repair can change.
+  func isOutsideCause(_ cause: RepairAnswer.Cause) -> Bool {
+    let named = nodes.filter { $0.name == cause.node }
+    let suspects = named.isEmpty ? nodes : named
+    return switch cause.cause {
+    case "machine-away", "not-asked": suspects.contains { !$0.machine.hasSSH }
+    case "cable-out": suspects.contains { $0.machine.links.contains(.cableCut) }
+    case "network-cut": nodes.contains { !$0.hasWorkingLinks }
+    case "address-missing":
+      !hasUsableFile || suspects.contains { $0.machine.links.contains(.addressLost) }
+    case "network-renumbered": addresses == .new
+    case "other-cluster": suspects.contains(where: \.isForeign)
+    case "file-missing", "file-refused", "example-runs": !hasUsableFile
+    case "key-missing": !hasKey
+    default: false
+    }
+  }
+}

@@ -1,0 +1,86 @@
+import TestSupport
+import Testing
+
+extension BrokenLab {
+  /// Repairs a state on a real cluster, and checks all that `doctor --fix` promises.
+  static func expectRepair(of state: BrokenCluster) throws {
+    let broken = try BrokenLab(state)
+    defer { broken.lab.takeDown() }
+    try broken.expectRepair()
+  }
+
+  private func expectRepair() throws {
+    let node = try #require(state.operatorNode).name
+    let names = state.nodes.map(\.name)
+    let contents = try names.map(lab.checksums)
+    let working = try nodesWithWorkingPacemaker()
+    let disturbances = try working.map(lab.disturbances)
+
+    let (answer, result) = try repairAndAnswer(on: node)
+    let comment: Comment = "\(state)\non \(node): \(result)"
+    try expectWholeOrOutsideCause(answer, status: result.status, comment)
+    for (name, before) in zip(names, contents) {
+      #expect(Set(try lab.keptChecksums(on: name)).isSuperset(of: before), "\(name): \(comment)")
+    }
+    for (name, before) in zip(working, disturbances) {
+      try lab.require("crm_resource --wait --timeout 90", on: name)
+      #expect(try lab.disturbances(on: name) == before, comment)
+    }
+
+    let repaired = try filesAndDaemons()
+    let further = try lab.repair(on: node)
+    #expect(try filesAndDaemons() == repaired, "\(comment)\nthen: \(further.result)")
+    #expect(
+      further.answer.result == (result.status == 0 ? "healthy" : "incomplete"),
+      "\(comment)\nthen: \(further.result)")
+  }
+
+  /// Runs the repair, and once more with `--from` if it needs a choice or knows no other node.
+  private func repairAndAnswer(
+    on node: String
+  ) throws -> (answer: RepairAnswer, result: CommandResult) {
+    var run = try lab.repair(on: node)
+    let knowsNoPeer = run.answer.remaining.contains {
+      ["file-missing", "example-runs"].contains($0.cause)
+    }
+    if knowsNoPeer, let peer = state.reachableNodes.first(where: \.knowsItsPeers) {
+      run = try lab.repair(on: node, ["--from", peer.name])
+    }
+    if run.answer.result == "needs-choice" {
+      let choice = try #require(run.answer.choices.first, "\(state)\n\(run.result)")
+      run = try lab.repair(on: node, ["--from", choice])
+    }
+    return run
+  }
+
+  private func expectWholeOrOutsideCause(
+    _ answer: RepairAnswer, status: Int32?, _ comment: Comment
+  ) throws {
+    if status == 0 {
+      let reached = state.reachableNodes.map(\.name)
+      try lab.expectOneCluster(reached, comment)
+      #expect(try lab.partition(of: reached[0])?.size == state.nodes.count, comment)
+      if state.isRepairable { try expectServices(comment) }
+      return
+    }
+    #expect(answer.result == "incomplete" && !state.isRepairable, comment)
+    #expect(answer.remaining.first.map(state.isOutsideCause) == true, comment)
+    let repairable = state.nodes.filter(\.isRepairable).map(\.name)
+    if state.hasUsableFile, state.hasKey, 2 * repairable.count > state.nodes.count {
+      try lab.expectOneCluster(repairable, comment)
+    }
+  }
+
+  private func expectServices(_ comment: Comment) throws {
+    for node in state.nodes {
+      #expect(try lab.partition(of: node.name)?.hasAllVotes == true, "\(node.name): \(comment)")
+      guard state.hasPacemaker else { continue }
+      let service = try lab.run(["systemctl", "is-active", "pacemaker"], on: node.name)
+      #expect(service.status == 0, "\(node.name): \(comment)")
+    }
+  }
+
+  private func filesAndDaemons() throws -> [[String]] {
+    try state.nodes.map { try lab.checksums(on: $0.name) + [lab.daemon(of: $0.name)] }
+  }
+}

@@ -1,0 +1,146 @@
+import TestSupport
+import Testing
+
+/// A real cluster in the state of a `BrokenCluster`.
+///
+/// Links 0 and 1 use networks 0 and 2. Network 1 always works: it has ssh, the quorum device, and
+/// the address that Pacemaker manages.
+struct BrokenLab {
+  let lab: LabCluster
+  let state: BrokenCluster
+
+  private let texts: BrokenCluster.Texts
+  private let rightKey: [UInt8]
+
+  init(_ state: BrokenCluster) throws {
+    self.state = state
+    let size = ["--nodes", "\(state.machines.count)", "--networks", "3"]
+    let base = try LabCluster.configuration(size + ["--links", "\(state.linkCount)"])
+    texts = state.texts(
+      from: base.replacing("10.10.1.", with: "10.10.2."), deviceHost: "10.10.1.100")
+    let options =
+      size + (state.hasDevice ? ["--qnetd"] : []) + (state.hasPacemaker ? ["--pacemaker"] : [])
+    lab = try LabCluster.withSSH(options, file: texts.text(of: .older, on: 0))
+    rightKey = try CommandFile.read(lab.keyFile(of: "uno"))
+    try lab.resolveNamesToNetwork1()
+    try loadLastChange()
+    try stopDaemons()
+    try damageNetwork()
+    try restartDaemons()
+    try damageFilesAndServices()
+    try waitUntilStable()
+  }
+
+  private func loadLastChange() throws {
+    for node in state.nodes {
+      try put(node.machine.reloadedContent, on: node)
+      if state.hasDevice { try lab.device("start", node.name) }
+    }
+    try lab.require("corosync-cfgtool -R")
+    for node in state.nodes {
+      let isLoaded = try poll(within: .seconds(30)) {
+        try lab.runsItsFile(node.name) ? true : nil
+      }
+      try #require(isLoaded == true, "\(node.name) did not reload")
+    }
+  }
+
+  /// Runs before the network is damaged, because Pacemaker stops cleanly only with its peers.
+  private func stopDaemons() throws {
+    for node in state.nodes where !node.machine.keepsRunning {
+      try lab.require("systemctl stop corosync", on: node.name)
+    }
+  }
+
+  private func damageNetwork() throws {
+    for node in state.nodes {
+      for (link, condition) in node.machine.links.enumerated() {
+        let network = 2 * link
+        let old = "10.10.\(network).\(node.index + 1)"
+        let new = BrokenCluster.Texts.newAddress(for: old)
+        if state.addresses == .new || condition == .addressLost {
+          try lab.require("ip address del \(old)/24 dev net\(network)", on: node.name)
+        }
+        if state.addresses != .old, condition != .addressLost {
+          try lab.require("ip address add \(new)/24 dev net\(network)", on: node.name)
+        }
+        if condition == .cableCut { try lab.cut(node.name, network: network) }
+      }
+    }
+  }
+
+  private func restartDaemons() throws {
+    for node in state.nodes where node.machine.wasRestarted {
+      guard let content = node.machine.runs else { continue }
+      try put(content, on: node)
+      try put(node.machine.runningKey, on: node)
+      // It is part of the state if a daemon fails to start.
+      _ = try lab.run(["systemctl", "start", "corosync"], on: node.name)
+      if state.hasDevice {
+        _ = try lab.run(["systemctl", "start", "corosync-qdevice"], on: node.name)
+      }
+    }
+  }
+
+  private func damageFilesAndServices() throws {
+    for node in state.nodes {
+      try put(node.machine.file, on: node)
+      try put(node.machine.key, on: node)
+      if node.machine.isDeviceStopped {
+        try lab.require("systemctl stop corosync-qdevice", on: node.name)
+      }
+      if !node.machine.hasSSH { try lab.ssh("stop", node.name) }
+    }
+  }
+
+  /// Waits until no membership has changed for longer than a change takes, and Pacemaker is idle.
+  private func waitUntilStable() throws {
+    let losesNodes =
+      state.addresses == .new || state.nodes.contains { !$0.hasWorkingLinks }
+    let quietTime = Duration.seconds(losesNodes ? 14 : 4)
+    var last: [Partition?] = []
+    var lastChange = ContinuousClock.now
+    let isStable = try poll(within: .seconds(120)) {
+      let partitions = try state.nodes.map { try lab.partition(of: $0.name) }
+      if partitions != last { lastChange = .now }
+      last = partitions
+      return lastChange.duration(to: .now) > quietTime ? true : nil
+    }
+    try #require(isStable == true, "the memberships keep changing in \(state)")
+    for node in try nodesWithWorkingPacemaker() {
+      try lab.require("crm_resource --wait --timeout 90", on: node)
+    }
+  }
+
+  /// The nodes of the quorate partition that run Pacemaker; empty if two partitions are quorate.
+  func nodesWithWorkingPacemaker() throws -> [String] {
+    guard state.hasPacemaker else { return [] }
+    let quorate = try state.nodes.filter {
+      try $0.machine.keepsRunning && lab.partition(of: $0.name)?.isQuorate == true
+    }
+    let rings = Set(try quorate.map { try lab.partition(of: $0.name)?.ring })
+    return rings.count == 1 ? quorate.map(\.name) : []
+  }
+
+  private func put(_ content: BrokenCluster.Content?, on node: BrokenCluster.Node) throws {
+    let bytes = content.map { Array(texts.text(of: $0, on: node.index).utf8) }
+    try put(bytes, at: lab.configuration(of: node.name), isSecret: false)
+  }
+
+  private func put(_ key: BrokenCluster.Key, on node: BrokenCluster.Node) throws {
+    let bytes: [UInt8]? =
+      switch key {
+      case .right: rightKey
+      case .other: rightKey.map { $0 ^ UInt8(node.index + 1) }
+      case .missing: nil
+      }
+    try put(bytes, at: lab.keyFile(of: node.name), isSecret: true)
+  }
+
+  /// Leaves a file alone if it has these bytes, because its time shows whether a daemon has read it.
+  private func put(_ bytes: [UInt8]?, at path: String, isSecret: Bool) throws {
+    guard bytes != (try? CommandFile.read(path)) else { return }
+    guard let bytes else { return try CommandFile.remove(path) }
+    try CommandFile.write(bytes, to: path, mode: isSecret ? 0o400 : 0o644)
+  }
+}

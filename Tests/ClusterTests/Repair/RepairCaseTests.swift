@@ -1,0 +1,83 @@
+import TestSupport
+import Testing
+
+/// Broken clusters in which a remedy for one node alone does harm or falls short.
+@Suite(.serialized, .needsLab) struct RepairCaseTests {
+  private let pair = ["uno", "dos"]
+
+  /// The example has nodeid 1 and quorum, but dos is neither uno nor the working partition.
+  @Test func aNodeThatStillRunsTheExampleIsRestarted() throws {
+    let file = try LabCluster.configuration(["--nodes", "2"])
+      .replacing("config_version: 1", with: "")
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--no-start"], file: file)
+    defer { lab.takeDown() }
+    let path = try lab.configuration(of: "dos")
+    try CommandFile.write(Array(BrokenCluster.Texts.example.utf8), to: path)
+    try lab.startDaemon("dos")
+    try CommandFile.write(Array(file.utf8), to: path)
+    try lab.startDaemon("uno")
+    let daemon = try lab.daemon(of: "uno")
+
+    for node in pair {
+      let advice = try lab.require("corosync-edit doctor", on: node, status: 1, prints: "--fix")
+      #expect(!advice.contains("ip addr"), "\(advice)")
+    }
+    let (answer, result) = try lab.repair(on: "uno")
+    #expect(result.status == 0 && answer.result == "repaired", "\(result)")
+    try lab.expectOneCluster(pair, "\(result)")
+    #expect(try lab.files(of: pair) == [file, file])
+    #expect(try lab.daemon(of: "uno") == daemon)
+  }
+
+  @Test func aLinkMovesOffADeadNetworkWhoseAddressesAreStillThere() throws {
+    let file = try LabCluster.configuration(["--nodes", "2"])
+      .replacing("quorum {", with: "quorum {\n    two_node: 1")
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--no-start"], file: file)
+    defer { lab.takeDown() }
+    try lab.split(0, ["dos"])
+    for node in pair { try lab.startDaemon(node) }
+
+    let output = try lab.require(
+      "corosync-edit link move 0 --network 10.10.1.0/24 --ssh uno=10.10.1.1 --yes", on: "dos")
+    try lab.expectOneCluster(pair, "\(output)")
+    #expect(
+      unversioned(try lab.commonFile(of: pair))
+        == unversioned(file).replacing("10.10.0.", with: "10.10.1."))
+  }
+
+  @Test func syncShowsAndKeepsTheEditThatANodeLoses() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let edit = #"sed -i 's/transport: knet/&\n    token: 9000/' /etc/corosync/corosync.conf"#
+    try lab.require(edit, on: "dos")
+    let files = try lab.files()
+    let edited = try lab.checksums(on: "dos")
+
+    let dryRun = try lab.require("corosync-edit sync --from uno --dry-run")
+    #expect(dryRun.contains(/-\s+token: 9000/), "\(dryRun)")
+    #expect(try lab.files() == files)
+
+    let output = try lab.require("corosync-edit sync --from uno --yes")
+    #expect(output.contains(/-\s+token: 9000/), "\(output)")
+    #expect(unversioned(try lab.commonFile()) == unversioned(files[0]))
+    #expect(Set(try lab.keptChecksums(on: "dos")).isSuperset(of: edited))
+  }
+
+  /// Each daemon has read another key, and the files are equal again.
+  @Test func allNodesAreRestartedEvenIfEachIsAlone() throws {
+    let lab = try LabCluster.withSSH(["--no-start"])
+    defer { lab.takeDown() }
+    let key = try CommandFile.read(lab.keyFile(of: "uno"))
+    for (number, node) in zip(UInt8(1)..., ClusterTests.nodes) {
+      let path = try lab.keyFile(of: node)
+      try CommandFile.write(key.map { $0 ^ number }, to: path, mode: 0o400)
+      try lab.startDaemon(node)
+      try CommandFile.write(key, to: path, mode: 0o400)
+    }
+    let daemons = try ClusterTests.nodes.map(lab.daemon)
+
+    let output = try lab.require("corosync-edit restart --all --yes")
+    try lab.expectOneCluster(ClusterTests.nodes, "\(output)")
+    #expect(Set(try ClusterTests.nodes.map(lab.daemon)).isDisjoint(with: daemons))
+  }
+}
