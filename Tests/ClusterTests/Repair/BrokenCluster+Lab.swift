@@ -73,7 +73,7 @@ extension BrokenCluster {
     case "address-missing":
       !hasUsableFile || suspects.contains { $0.machine.links.contains(.addressLost) }
     case "network-renumbered": addresses == .new
-    case "other-cluster": suspects.contains(where: \.isForeign)
+    case "node-separated", "node-unknown": suspects.contains(where: \.isForeign)
     case "file-missing", "file-refused", "example-runs": !hasUsableFile
     case "key-missing": !hasKey
     default: false
