@@ -18,6 +18,11 @@ extension BrokenCluster {
     /// True if the file names the other nodes.
     var knowsItsPeers: Bool { ![nil, .example, .foreign].contains(machine.file) }
 
+    /// True if Pacemaker runs, or the repair starts corosync on a machine that was a node before.
+    var needsPacemakerAfterRepair: Bool {
+      machine.keepsRunning || machine.runs == nil && machine.file != .example
+    }
+
     /// True if nothing on this machine is beyond the reach of a repair.
     var isRepairable: Bool { machine.hasSSH && hasWorkingLinks && !isForeign }
   }
@@ -68,7 +73,7 @@ extension BrokenCluster {
     let suspects = named.isEmpty ? nodes : named
     return switch cause.cause {
     case "machine-away", "not-asked": suspects.contains { !$0.machine.hasSSH }
-    case "cable-out": suspects.contains { $0.machine.links.contains(.cableCut) }
+    case "cable-out", "interface-down": suspects.contains { $0.machine.links.contains(.cableCut) }
     case "network-cut": nodes.contains { !$0.hasWorkingLinks }
     case "address-missing":
       !hasUsableFile || suspects.contains { $0.machine.links.contains(.addressLost) }

@@ -74,7 +74,7 @@ extension BrokenLab {
   private func expectServices(_ comment: Comment) throws {
     for node in state.nodes {
       #expect(try lab.partition(of: node.name)?.hasAllVotes == true, "\(node.name): \(comment)")
-      guard state.hasPacemaker else { continue }
+      guard state.hasPacemaker, node.needsPacemakerAfterRepair else { continue }
       let service = try lab.run(["systemctl", "is-active", "pacemaker"], on: node.name)
       #expect(service.status == 0, "\(node.name): \(comment)")
     }
