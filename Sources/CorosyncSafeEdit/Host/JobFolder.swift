@@ -51,8 +51,10 @@ struct JobFolder: Sendable {
 
   /// Returns the job that the folder has, or that has left its mark in `configuration`.
   func unfinishedJob(besides configuration: Configuration?) throws -> UnfinishedJob? {
-    try record().map { UnfinishedJob($0, isRunning: hasRunner) }
-      ?? UnfinishedJob(keyRenewalIn: configuration)
+    guard let record = try record(), !record.isOfRepair || hasRunner else {
+      return UnfinishedJob(keyRenewalIn: configuration)
+    }
+    return UnfinishedJob(record, isRunning: hasRunner)
   }
 
   private func read<Value: Decodable>(_ name: String) throws -> Value? {

@@ -55,6 +55,14 @@ struct JobRecord: Codable, Hashable, Sendable {
 
   var id: String { run.job }
 
+  /// The `kind` of a repair's record.
+  static let repairKind = "repair"
+
+  /// True for a repair, which holds other changes back only while it runs.
+  ///
+  /// What an interrupted one leaves is a broken cluster, and no half-done job.
+  var isOfRepair: Bool { kind == Self.repairKind }
+
   /// The machines that show if the job is over: the members, or all machines of a new cluster.
   var witnesses: [Participant] {
     machines.contains(where: \.isMember) ? machines.filter(\.isMember) : machines

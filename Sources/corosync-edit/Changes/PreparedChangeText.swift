@@ -63,7 +63,10 @@ struct PreparedChangeText {
 
   /// The hazards that don't stop the change, which the user must see before it is made.
   var warningsOnCluster: [String] {
-    edit.plan.hazards.filter { !edit.objections.hazards.contains($0) }.map { hazard in
+    let remaining = edit.plan.hazards.filter { hazard in
+      !edit.objections.hazards.contains(hazard) && !(hazard.isRemovedBySteps && edit.takesLinkSteps)
+    }
+    return remaining.map { hazard in
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       return
         "\(hazard.kind == .notice ? "note" : "warning"): \(hazard.message)\(remedy) [\(hazard.id)]"

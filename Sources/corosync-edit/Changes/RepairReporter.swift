@@ -6,7 +6,8 @@ extension JobReporter {
   func repair(from node: String?) throws {
     let console = printer.console
     let repair = try refusing(runner.prepareRepair(from: node))
-    let lines = repair.plan.lines(showsDifferences: true)
+    let faults = repair.plan.hasWork ? repair.plan.faults : []
+    let lines = faults + repair.plan.lines(showsDifferences: true)
     if asks, repair.plan.hasWork {
       console.complain(lines)
       guard console.isInteractive, console.agrees(to: "Repair the cluster?") else {

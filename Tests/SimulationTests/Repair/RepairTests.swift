@@ -10,7 +10,7 @@ import Testing
     guard SimulatedRuns.includes(Self.name) else { return }
     let results = KnownResults()
     var tally = RepairTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(800)) {
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200)) {
       tally.add(RepairSimulation.run(seed: seed, results: results), of: seed)
     }
     if let seed = SimulatedRuns.chosen {

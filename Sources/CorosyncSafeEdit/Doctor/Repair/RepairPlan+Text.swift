@@ -34,12 +34,19 @@ extension RepairPlan {
     return lines + warnings.map { "warning: \($0)" }
   }
 
+  /// The faults that the plan corrects, one line each.
+  package var faults: [String] {
+    findings.map { finding in
+      (finding.node.map { "\(escaped($0)): " } ?? "") + finding.cause.message
+    }
+  }
+
   private static func name(of target: RepairTarget) -> String {
-    let version = target.file.configVersion.map { " as config_version \($0)" } ?? ""
-    let source = escaped(target.source)
-    let name =
-      target.working == nil ? "the configuration of \(source)" : "what \(source) is running"
-    return name + version
+    let kind = target.working == nil ? "configuration" : "running configuration"
+    let version = target.file.configVersion.map { version in
+      target.isRaised ? ", with config_version raised to \(version)" : ", config_version \(version)"
+    }
+    return "the \(kind) of \(escaped(target.source))\(version ?? "")"
   }
 
   private static func lines(asking candidates: [RepairTarget], _ reason: String) -> [String] {
@@ -111,7 +118,9 @@ extension RepairPlan {
     if let bytes = steps.replacedFile {
       titles.append(bytes.isEmpty ? "create corosync.conf" : Self.replaceTitle)
     }
-    if steps.daemon == .reload { titles.append("reload corosync") }
+    if steps.daemon == .reload {
+      titles.append("reload corosync, so that it uses this file and key")
+    }
     let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
     if !started.isEmpty { titles.append("start \(names(started))") }
     return titles

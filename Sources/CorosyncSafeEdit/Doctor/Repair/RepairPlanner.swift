@@ -59,6 +59,7 @@ struct RepairPlanner {
     let sorting = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
     let machines = sorting.machines
     target.file = raisingVersion(of: target)
+    target.isRaised = target.file.version != chosen.file.version
     plan.target = target
     plan.keyHolder = key?.holder
     plan.causes = sorting.causes

@@ -75,6 +75,13 @@ struct RepairRisks {
     let stopped = survey.machines.filter { !$0.runsOwnCluster }
       .compactMap { $0.node(in: target.file)?.id?.value }
     let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
+    let keepsPacemaker = survey.machines.contains { machine in
+      machine.runsOwnCluster && machine.state[.pacemaker].isRunning
+        && plan[machine.label]?.daemon != .restart
+    }
+    if kept.isEmpty, keepsPacemaker {
+      plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
+    }
     let isRisky: Bool
     if kept.isEmpty {
       let mayHaveQuorum = settings.canBeQuorate(absent, withDevice: false)

@@ -13,6 +13,9 @@ struct RepairTarget {
   /// The partition that keeps working during the repair; nil if there is none.
   var working: Partition?
 
+  /// True if the file's `config_version` has been raised.
+  var isRaised = false
+
   /// True if the file has won over one that is not older, which absent nodes may have too.
   var isContested = false
 }

@@ -72,6 +72,15 @@ extension Survey {
       if causes.isEmpty, !plan.machines.contains(where: \.startsCorosync) {
         causes += separation(of: machine, from: repaired, target.file).map { [$0] } ?? []
       }
+      let pacemaker = machine.state[.pacemaker]
+      if pacemaker.isEnabled, !pacemaker.isRunning, machine.isQuorate,
+        plan[machine.label]?.startedServices.contains(.pacemaker) != true
+      {
+        causes.append(
+          Cause(
+            kind: .pacemakerStopped, message: "Pacemaker is enabled, but is not running",
+            advice: "unless it was stopped on purpose, run there: systemctl start pacemaker"))
+      }
       findings += causes.map { Finding(node: machine.label, cause: $0) }
     }
     if let machine = repaired.first(where: { $0.state.job != nil && $0.repairRecord == nil }),
@@ -123,7 +132,7 @@ extension Survey {
 extension SurveyedMachine {
   /// The details of an interrupted repair; nil if the machine has no record of one.
   var repairRecord: RepairRecord? {
-    guard let record = state.record, record.kind == RepairRecord.kind else { return nil }
+    guard let record = state.record, record.isOfRepair else { return nil }
     return (try? JSONDecoder().decode(RepairRecord.self, from: record.details)) ?? RepairRecord()
   }
 
@@ -147,8 +156,6 @@ extension SurveyedMachine {
 ///
 /// It has no steps, because the next repair makes its own plan.
 struct RepairRecord: Codable {
-  static let kind = "repair"
-
   /// The services that the repair has to start after corosync, by the labels of their machines.
   var services: [String: [SystemService]] = [:]
 }

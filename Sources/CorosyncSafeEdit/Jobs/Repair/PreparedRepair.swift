@@ -167,7 +167,10 @@ package struct PreparedRepair {
     if isWhole, result == .repaired, !hasFailed { return outcome(result, findings, survey) }
     if rest.target == nil { return outcome(.incomplete, findings, survey) }
     // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
-    let diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
+    let diagnosis = runner.machine.diagnose(by: runner.reach).filter { finding in
+      // The doctor would take this repair for an unfinished job.
+      !finding.cause.isRepairable && (result == .healthy || finding.cause.kind != .changeUnfinished)
+    }
     findings = findings.refined(by: diagnosis.map { $0.placed(on: surveyor.here) })
     let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
     return outcome(isIncomplete ? .incomplete : result, findings, survey)

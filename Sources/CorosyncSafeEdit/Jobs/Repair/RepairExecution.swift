@@ -38,9 +38,9 @@ final class RepairExecution {
     let id = runner.newJobID()
     record = JobRecord(
       run: JobRecord.Run(job: id, node: surveyor.here, process: runner.machine.identity.process),
-      kind: RepairRecord.kind,
+      kind: JobRecord.repairKind,
       details: (try? JSONEncoder().encode(RepairRecord(services: services))) ?? Data(),
-      subject: RepairRecord.kind, command: runner.command,
+      subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
       forced: runner.options.forced, isPastReturn: true)

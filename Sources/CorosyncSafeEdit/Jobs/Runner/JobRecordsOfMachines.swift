@@ -27,7 +27,7 @@ struct JobRecordsOfMachines {
     self.lost = lost
   }
 
-  var records: [JobRecord] { reached.compactMap(\.state.record) }
+  var records: [JobRecord] { reached.compactMap(\.state.record).filter { !$0.isOfRepair } }
 
   /// True if one of a job's witnesses lacks its record, so that it has not begun or has ended.
   func isOver(_ record: JobRecord) -> Bool {

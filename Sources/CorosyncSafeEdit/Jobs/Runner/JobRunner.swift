@@ -79,12 +79,15 @@ public struct JobRunner: Sendable {
   package func prepare(_ job: ClusterJob) throws(SafeEditError) -> PreparedJob {
     let context = JobContext(self)
     let stored = try storedRecord(context)
-    if job.restartsAllNodes, stored == nil || stored?.kind == RepairRecord.kind, isSplit(context) {
+    if job.restartsAllNodes, stored == nil, isSplit(context) {
       return PreparedJob(try PreparedRepair(self, RepairGoal(restartsAll: true)).settled(), context)
     }
     do throws(StepFailure) {
       let record =
-        stored ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
+        stored
+        ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first {
+          !$0.isOfRepair
+        }
       if let record, case let survey = JobRecordsOfMachines(of: record.machines, context),
         !survey.isOver(record)
       {
@@ -110,9 +113,6 @@ public struct JobRunner: Sendable {
   public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
     let context = JobContext(self)
     if let record = try storedRecord(context) {
-      if record.kind == RepairRecord.kind, direction == .onward {
-        return JobOutcome(try PreparedRepair(self).settled().run())
-      }
       let prepared = try rethrowing(
         PreparedJob(resuming: record, direction, context), as: \StepFailure.error)
       return try prepared.run()
@@ -151,7 +151,8 @@ public struct JobRunner: Sendable {
   }
 
   private func storedRecord(_ context: JobContext) throws(SafeEditError) -> JobRecord? {
-    try rethrowing(context.folder.record()) { .objected([Objection($0)]) }
+    let record = try rethrowing(context.folder.record()) { SafeEditError.objected([Objection($0)]) }
+    return record?.isOfRepair == true ? nil : record
   }
 
   func newJobID() -> String {

@@ -42,7 +42,8 @@ package struct PreparedJob {
 
   init(_ repair: PreparedRepair, _ context: JobContext) {
     let record = JobRecord(
-      run: JobRecord.Run(job: "", node: "", process: 0), kind: RepairRecord.kind, details: Data(),
+      run: JobRecord.Run(job: "", node: "", process: 0), kind: JobRecord.repairKind,
+      details: Data(),
       subject: "", command: "", machines: [], forced: [])
     self.init(
       JobPlan(job: JobOfOtherVersion(), notes: repair.plan.lines(showsDifferences: true)), record,
@@ -54,8 +55,7 @@ package struct PreparedJob {
     resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
-    let canBeClosed = direction == .stay || record.kind == RepairRecord.kind
-    guard let job = record.job ?? (canBeClosed ? JobOfOtherVersion() : nil) else {
+    guard let job = record.job ?? (direction == .stay ? JobOfOtherVersion() : nil) else {
       throw StepFailure(
         "\(unfinished), and was recorded by another version of corosync-edit",
         advice:
