@@ -101,7 +101,9 @@ extension SimulatedProgram: MachineEnvironment {
     -> PipedProcess
   {
     let hasSite = world.state.withLock { $0.site != nil }
-    let found = hasSite ? machine(reachedBy: command()) : Int((node?.rawValue ?? 1) - 1)
+    // Nodeid 0 is this machine, for a repair that does not know its node yet.
+    let numbered = node?.rawValue == 0 ? self.node : Int(node?.rawValue ?? 1) - 1
+    let found = hasSite ? machine(reachedBy: command()) : numbered
     let target = found ?? self.node
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
     let pipe = world.state.withLock { state in
