@@ -1,4 +1,6 @@
+import FoundationEssentials
 import Synchronization
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -18,22 +20,14 @@ import Testing
     }
   }
 
-  /// Returns the first generated cluster that has had only this mishap.
-  private func cluster(
-    after mishap: String, where condition: (BrokenCluster) -> Bool = { $0.machines.count == 3 }
-  ) throws -> BrokenCluster {
-    let clusters = (0..<50_000).lazy.map { BrokenCluster(seed: $0) }
-    return try #require(clusters.first { $0.history == [mishap] && condition($0) })
-  }
-
   @Test func aNodeWithAnOlderFileExits() throws {
-    let (state, reports) = suffer(try cluster(after: "offlineDuringChange 3"))
+    let (state, reports) = suffer(try BrokenCluster.first(after: "offlineDuringChange 3"))
     #expect(state.quoratePartitions == [[0, 1]])
     #expect(!reports[2].isRunning)
   }
 
   @Test func theExampleHasQuorumAloneAsNodeOne() throws {
-    let (state, reports) = suffer(try cluster(after: "exampleStillRuns 2"))
+    let (state, reports) = suffer(try BrokenCluster.first(after: "exampleStillRuns 2"))
     #expect(state.quoratePartitions == [[0, 2]])
     let expected = MachineState.CurrentCluster(
       name: "debian", node: 1, version: nil, members: [1], isQuorate: true, halfConnected: [])
@@ -42,28 +36,30 @@ import Testing
 
   @Test(arguments: [false, true])
   func aDaemonKeepsTheKeyOfItsStart(isRestarted: Bool) throws {
-    let cluster = try cluster(after: "keyReplaced 1") {
+    let cluster = try BrokenCluster.first(after: "keyReplaced 1") {
       $0.machines.count == 3 && $0.machines[0].wasRestarted == isRestarted
     }
     #expect(suffer(cluster).state.quoratePartitions == [isRestarted ? [1, 2] : [0, 1, 2]])
   }
 
   @Test func bothHalvesOfTwoNodeKeepQuorum() throws {
-    let cluster = try cluster(after: "cableCut 2") { $0.hasTwoNode && $0.linkCount == 1 }
+    let cluster = try BrokenCluster.first(after: "cableCut 2") {
+      $0.hasTwoNode && $0.linkCount == 1
+    }
     let (state, reports) = suffer(cluster)
     #expect(state.quoratePartitions == [[0], [1]])
     #expect(reports[1].unplugged == ["10.0.0.2"])
   }
 
   @Test func aRestartedHalfOfTwoNodeWaitsForAll() throws {
-    let cluster = try cluster(after: "keyReplaced 1") {
+    let cluster = try BrokenCluster.first(after: "keyReplaced 1") {
       $0.hasTwoNode && $0.machines[0].wasRestarted
     }
     #expect(suffer(cluster).state.quoratePartitions == [[1]])
   }
 
   @Test func theDeviceVotesForOneHalf() throws {
-    let cluster = try cluster(after: "cableCut 2") {
+    let cluster = try BrokenCluster.first(after: "cableCut 2") {
       $0.hasDevice && $0.machines.count == 2 && $0.linkCount == 1
     }
     #expect(suffer(cluster).state.quoratePartitions == [[0]])
@@ -71,10 +67,39 @@ import Testing
 
   @Test func renumberedMachinesMeetOnlyWithTheNewAddresses() throws {
     for runs in [BrokenCluster.Content.current, .renumbered] {
-      let cluster = try cluster(after: "renumbered") {
+      let cluster = try BrokenCluster.first(after: "renumbered") {
         $0.machines.count == 3 && $0.machines.allSatisfy { $0.runs == runs }
       }
       #expect(suffer(cluster).state.quoratePartitions == (runs == .current ? [] : [[0, 1, 2]]))
     }
+  }
+
+  @Test func theWitnessSeesALostQuorumAndAStoppedPacemaker() throws {
+    let cluster = try BrokenCluster.first(after: "daemonStopped 3") {
+      $0.machines.count == 3 && $0.hasPacemaker
+    }
+    var state = suffer(cluster).state
+    _ = state.beginWatch()
+    try state.perform(.stop, .corosync, on: 1)
+    #expect(state.site?.witness.lost == [[0, 1]])
+    #expect(state.site?.witness.disrupted == [1])
+  }
+
+  @Test func theWitnessSeesAKeySentToAStranger() throws {
+    var state = suffer(try BrokenCluster.first(after: "movedToOtherCluster 2")).state
+    state.watchStrangers()
+    let task = MachineTask.putKey(Data(BrokenCluster.rightKey), path: Node.key.string)
+    for node in 0..<3 { state.observe(Array(try JSONEncoder().encode(task)), sentTo: node) }
+    #expect(state.site?.witness.leaks == [1])
+  }
+}
+
+extension BrokenCluster {
+  /// Returns the first generated cluster that has had exactly these mishaps.
+  static func first(
+    after mishaps: String..., where condition: (BrokenCluster) -> Bool = { $0.machines.count == 3 }
+  ) throws -> BrokenCluster {
+    let clusters = (0..<200_000).lazy.map { BrokenCluster(seed: $0) }
+    return try #require(clusters.first { $0.history == mishaps && condition($0) })
   }
 }

@@ -7,25 +7,39 @@ struct RepairInventory {
     let file: [UInt8]?
     let key: [UInt8]?
     let sharedFile: [UInt8]?
-    let serviceCalls: Int
+  }
+
+  /// The services of a machine; a daemon that starts and exits again leaves them as they were.
+  private struct Services: Equatable {
+    /// The number of the running daemon's start; nil if none runs.
+    let start: Int?
     let reloads: Int
+    let isEnabled: Bool
+    let device: Device
+    let pacemaker: SimulatedPacemaker?
   }
 
   let machines: [Machine]
+  private let services: [Services]
 
   init(_ state: World.State) {
     machines = state.nodes.map { node in
       Machine(
         file: node.files.bytes(at: Node.file), key: node.files.bytes(at: Node.key),
-        sharedFile: node.pmxcfs?.content,
-        serviceCalls: state.site?.witness.serviceCalls[node.number] ?? 0,
-        reloads: node.corosync.reloads)
+        sharedFile: node.pmxcfs?.content)
+    }
+    services = state.nodes.map { node in
+      Services(
+        start: node.corosync.isRunning ? node.corosync.start : nil, reloads: node.corosync.reloads,
+        isEnabled: node.isEnabled, device: node.device, pacemaker: node.pacemaker)
     }
   }
 
   /// Names the first machine that differs from an earlier moment; nil if none does.
   func change(since earlier: RepairInventory) -> String? {
-    machines.indices.first { machines[$0] != earlier.machines[$0] }.map(Site.name)
+    machines.indices.first {
+      machines[$0] != earlier.machines[$0] || services[$0] != earlier.services[$0]
+    }.map(Site.name)
   }
 }
 

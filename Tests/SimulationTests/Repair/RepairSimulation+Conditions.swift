@@ -114,7 +114,9 @@ extension RepairSimulation {
       }
       guard witness.strangers.contains(node.number) else { continue }
       if witness.leaks.contains(node.number) { fail("a key was sent to a stranger", name) }
-      if after.machines[node.number] != former { fail("a stranger was changed", name) }
+      if after.machines[node.number] != former || witness.served.contains(node.number) {
+        fail("a stranger was changed", name)
+      }
       if let key = former.key, state.nodes.count(where: { $0.has(key) }) > 1 {
         fail("the key of a stranger was taken", name)
       }

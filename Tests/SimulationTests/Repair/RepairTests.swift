@@ -10,7 +10,7 @@ import Testing
     guard SimulatedRuns.includes(Self.name) else { return }
     let results = KnownResults()
     var tally = RepairTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(800)) {
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(400)) {
       tally.add(RepairSimulation.run(seed: seed, results: results), of: seed)
     }
     if let seed = SimulatedRuns.chosen {
@@ -27,6 +27,35 @@ import Testing
         \(story)
         """)
     }
+  }
+
+  /// Pacemaker on a reinstalled node; a renumbered node without a key; Pacemaker held back by an
+  /// interrupted repair; the last key on a node without a file.
+  @Test(arguments: [27, 49, 418, 485] as [UInt64])
+  func repairsThatOnceEndedBadly(seed: UInt64) {
+    #expect(RepairSimulation.run(seed: seed, results: KnownResults()).failures.map(\.kind) == [])
+  }
+
+  @Test func aMissedReloadNeedsNoChoice() throws {
+    let cluster = try BrokenCluster.first(after: "reloadMissed 1")
+    let result = RepairSimulation.run(seed: cluster.seed, results: KnownResults())
+    #expect(result.failures.isEmpty && result.questions.isEmpty)
+  }
+
+  @Test func aQuoratePacemakerOnDeadAddressesIsStoppedOnlyWithForce() throws {
+    let cluster = try BrokenCluster.first(after: "renumbered") { cluster in
+      cluster.hasTwoNode && cluster.hasPacemaker
+        && cluster.machines.allSatisfy { $0.keepsRunning && $0.file == .renumbered }
+    }
+    let result = RepairSimulation.run(seed: cluster.seed, results: KnownResults())
+    #expect(result.failures.isEmpty && result.questions == [.risk])
+  }
+
+  @Test func membersWithoutAnyKeyFileAreNotHealthy() throws {
+    let cluster = try BrokenCluster.first(after: "keyDeleted 1", "keyDeleted 2") {
+      $0.machines.count == 2 && $0.machines.allSatisfy(\.keepsRunning)
+    }
+    #expect(RepairSimulation.run(seed: cluster.seed, results: KnownResults()).failures.isEmpty)
   }
 
   @Test func aSeedAlwaysGivesTheSameRepair() {

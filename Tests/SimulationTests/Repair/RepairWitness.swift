@@ -18,8 +18,8 @@ struct RepairWitness {
   /// The machines on which a program has started corosync.
   var started: Set<Int> = []
 
-  /// The number of calls of `systemctl` that change something, by machine.
-  var serviceCalls: [Int: Int] = [:]
+  /// The machines on which a program has started, stopped, enabled or disabled a service.
+  var served: Set<Int> = []
 
   /// The machines of other clusters.
   var strangers: Set<Int> = []

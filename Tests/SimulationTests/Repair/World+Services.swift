@@ -9,7 +9,7 @@ extension World.State {
     guard service == .corosync || service == .device || service == .pacemaker,
       service != .pacemaker || nodes[node].pacemaker != nil
     else { throw NodeRefusal("the service \(service) is not installed") }
-    site?.witness.serviceCalls[node, default: 0] += 1
+    site?.witness.served.insert(node)
     defer { observeQuorum() }
     switch action {
     case .enable, .disable: setEnabled(action == .enable, service, on: node)
