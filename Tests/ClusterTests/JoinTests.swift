@@ -128,9 +128,7 @@ extension JobTests {
       let lint = try edit("lint", "/etc/corosync/corosync.conf", on: "tres", status: 1).output
       #expect(lint.contains("\"tres\" with 10.10.0.3 and 10.10.1.3"), "\(lint)")
       try CommandFile.write(Array(file.utf8), to: live)
-      let sync = verified.replacing("--from uno", with: "--from uno --yes")
-      try follow("here: ", in: sync, on: "tres")
-      try lab.startDaemon("tres")
+      try follow("to repair: ", in: verified.replacing("--fix", with: "--fix --yes"), on: "tres")
       try lab.waitForMembership()
       _ = try edit("verify")
     }

@@ -1,0 +1,79 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The steps that replace files and keys.
+extension RepairExecution {
+  private var bytes: Data { Data(plan.target?.file.document.bytes ?? []) }
+
+  func closeChanges() throws {
+    perform(.repair(.closeChanges), on: labels(where: \.closesChanges))
+    try requireQuorateMachines()
+  }
+
+  func copyKey() throws {
+    guard let file = plan.target?.file, let path = file.keyPath, let holder = plan.keyHolder else {
+      return
+    }
+    let key = try ask(holder, .readKey(path: path))
+    guard Checksum(Array(key)).text == survey[holder]?.key(for: file)?.checksum else {
+      throw Objection(node: holder, message: "its key file has changed meanwhile")
+    }
+    perform(.repair(.replaceKey(key, path: path, copies: copies)), on: labels(where: \.replacesKey))
+  }
+
+  func writeFiles() throws {
+    saveEdits()
+    let labels = labels { $0.replacedFile != nil }
+    for path in labels.compactMap({ survey[$0]?.state.path }).uniqued() {
+      perform(
+        .repair(.replaceFile(bytes, path: path, copies: copies, command: runner.command)),
+        on: labels.filter { survey[$0]?.state.path == path })
+    }
+  }
+
+  /// Stores the unloaded edits with the new `config_version`, without which `apply` would take them
+  /// for outdated files.
+  private func saveEdits() {
+    guard savedEdits.isEmpty, let target = plan.target else { return }
+    for (index, edit) in plan.edits.enumerated() {
+      let node = plan.expectedMembers.contains(surveyor.here) ? surveyor.here : edit.holder
+      let document = target.file.configVersion.flatMap {
+        try? SetConfigVersion($0).apply(to: edit.file.document)
+      }
+      let task = RepairTask.saveEdit(
+        Data((document ?? edit.file.document).bytes), name: "edit-\(index + 1).conf", copies: copies
+      )
+      // The copy of the replaced file has the edit too, so a failure loses nothing.
+      guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
+      let path = String(decoding: answer, as: UTF8.self)
+      let command = machine.state.line("corosync-edit apply \(path) --in-steps")
+      savedEdits.append(.init(node: node, path: path, command: command.description))
+    }
+  }
+
+  /// Waits until all quorate nodes see the file in `/etc/pve`, and writes it where they don't.
+  func writeSharedFile() throws {
+    saveEdits()
+    var failure = Objection(message: "no node has quorum")
+    // pmxcfs takes some seconds to find a corosync that has just started, and to synchronize.
+    let isWritten = wait {
+      let quorate = plan.expectedMembers.filter { label in
+        survey[label]?.sharedFile != nil && cluster(of: label)?.isQuorate == true
+      }
+      do throws(Objection) {
+        // The second round sees if a node that joined during the first one has undone the write.
+        for label in quorate + quorate {
+          noteCopy(
+            at: try ask(label, .repair(.replaceSharedFile(bytes, copies: copies))), on: label)
+        }
+      } catch {
+        failure = error
+        return false
+      }
+      return !quorate.isEmpty
+    }
+    if !isWritten { failures.append(failure.prefixed("cannot write \(Pmxcfs().sharedFile)")) }
+  }
+}
