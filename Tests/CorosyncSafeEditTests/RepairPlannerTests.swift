@@ -33,7 +33,7 @@ struct RepairPlannerTests {
     var key = "right"
     var address: String?
     var names: [String: [String]] = [:]
-    var mayUseOldNames = false
+    var usesOldAddresses = false
     var openChange: RepairFacts.OpenChange?
     var changes: [RepairFacts.Change] = []
 
@@ -59,7 +59,7 @@ struct RepairPlannerTests {
       facts.names = names
       facts.openChange = openChange
       facts.changes = changes
-      facts.mayUseOldNames = mayUseOldNames
+      facts.usesOldAddresses = usesOldAddresses
       var machine = SurveyedMachine(state, facts)
       machine.kinship = file == nil && running == nil ? .blank : .own
       return machine
@@ -138,12 +138,12 @@ struct RepairPlannerTests {
   }
 
   @Test(arguments: [true, false])
-  func aDaemonIsRestartedOnlyIfItsHostNamesMayBeOutdated(isOutdated: Bool) {
+  func aDaemonIsRestartedOnlyIfItsHostNamesAreOutdated(isOutdated: Bool) {
     let file = Self.file(addresses: ["10.0.0.1", "10.0.0.2", "tres"])
     let member = Machine(file: file, running: file, members: [1, 2], names: ["tres": ["10.0.0.3"]])
     var alone = member
     alone.members = [3]
-    alone.mayUseOldNames = isOutdated
+    alone.usesOldAddresses = isOutdated
     let plan = plan(member, member, alone)
     #expect(plan.machines.map(\.daemon) == (isOutdated ? [.restart] : []))
     #expect(plan.causes.map(\.id) == (isOutdated ? [] : ["network-cut"]))

@@ -87,14 +87,23 @@ extension MachineRepairer {
     for name in request.hostNames.sorted().prefix(64) {
       facts.names[name] = Resolver.system?.addresses(of: name).map(\.description)
     }
-    facts.mayUseOldNames =
-      !request.hostNames.isEmpty && machine.hasChangedSinceDaemonStart("/etc/hosts")
+    facts.usesOldAddresses = !request.hostNames.isEmpty && usesOtherAddresses(than: facts)
     let entries = try entries()
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
     facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
     return facts
+  }
+
+  /// True if corosync uses an address that its configuration no longer resolves to.
+  private func usesOtherAddresses(than facts: RepairFacts) -> Bool {
+    guard let running = facts.running.map(Configuration.init(ofClusterNode:)),
+      let cluster = try? machine.daemon?.state(within: LocalDaemonProcess.askLimit)
+    else { return false }
+    let texts = running.nodes.flatMap(\.addresses.texts).flatMap { facts.names[$0] ?? [$0] }
+    let used = cluster.links.flatMap { [$0.localAddress, $0.remoteAddress] }.compactMap(\.self)
+    return !Set(used).isSubset(of: texts.compactMap { IPAddress($0) })
   }
 
   private func change(_ entry: JournalEntry) -> RepairFacts.Change? {

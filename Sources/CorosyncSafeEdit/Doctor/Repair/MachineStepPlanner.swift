@@ -61,7 +61,7 @@ struct MachineStepPlanner {
     }
     let hasOtherKey = key != nil && (replacesKey || machine.key(for: file)?.isInUse != true)
     let isWithAll = machine.state.cluster?.members.count ?? 0 >= file.nodes.count
-    let mayBeOutdated = (hasOtherKey || machine.facts.mayUseOldNames) && !isWithAll
+    let mayBeOutdated = (hasOtherKey || machine.facts.usesOldAddresses) && !isWithAll
     let isRight = machine.runs(file) && !machine.isQuorate && !mayBeOutdated
     return isRight ? nil : .restart
   }

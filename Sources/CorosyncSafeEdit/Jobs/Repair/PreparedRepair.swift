@@ -212,6 +212,7 @@ extension [DoctorReport.Finding] {
     // Only a survey knows who else has an address, and which file counts.
     let decided = filter { [.addressTaken, .nodeSeparated, .nodeRemoved].contains($0.cause.kind) }
     var diagnosis = diagnosis.filter { finding in !decided.contains { $0.node == finding.node } }
+    diagnosis.removeAll { $0.cause.kind == .nodeRemoved }
     let explained = diagnosis.filter(\.isBlocking)
     let kept = filter { finding in
       let kind = finding.cause.kind

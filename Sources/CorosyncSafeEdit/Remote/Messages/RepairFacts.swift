@@ -52,8 +52,8 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The addresses of the requested host names.
   var names: [String: [String]] = [:]
 
-  /// True if there are host names, and `/etc/hosts` has changed since corosync resolved them.
-  var mayUseOldNames = false
+  /// True if corosync resolved a host name to another address than the machine does now.
+  var usesOldAddresses = false
 
   /// The last changes of the file, newest first.
   var changes: [Change] = []
