@@ -30,8 +30,8 @@ import Testing
   }
 
   /// Pacemaker on a reinstalled node; a renumbered node without a key; Pacemaker held back by an
-  /// interrupted repair; the last key on a node without a file.
-  @Test(arguments: [27, 49, 418, 485] as [UInt64])
+  /// interrupted repair; the last key on a node without a file; a key handed out without the reload.
+  @Test(arguments: [27, 49, 418, 485, 3037] as [UInt64])
   func repairsThatOnceEndedBadly(seed: UInt64) {
     #expect(RepairSimulation.run(seed: seed, results: KnownResults()).failures.map(\.kind) == [])
   }

@@ -19,8 +19,11 @@ struct MachineStepPlanner {
   var steps: [Steps] {
     var all = machines.map(steps(for:))
     // A reload reaches all members, and makes them read their key files again.
-    let needsProvenKey =
-      key?.isInUse == false && all.contains { $0.startsCorosync || $0.replacesKey }
+    // An interrupted repair may have handed out the key without that reload.
+    let spreadsKey =
+      all.contains { $0.startsCorosync || $0.replacesKey }
+      || machines.contains { $0.repairRecord != nil }
+    let needsProvenKey = key?.isInUse == false && spreadsKey
     if needsProvenKey || all.contains(where: { $0.daemon == .reload }) {
       for index in all.indices where isMember(machines[index]) && all[index].daemon == nil {
         all[index].daemon = .reload

@@ -280,6 +280,10 @@ final class RepairExecution {
       members.allSatisfy { cluster(of: $0).map { $0.version ?? 0 } == file.version }
     }
     guard isLoaded else { throw Objection(message: "not all members have loaded the file") }
+    if plan.machines.contains(where: \.startsCorosync) { return }
+    // A running node that already has the reloaded key joins only now.
+    let ids = Set(plan.expectedMembers.compactMap(id))
+    wait { cluster(of: first).map { ids.isSubset(of: $0.members) } ?? false }
   }
 
   private func start() throws {
