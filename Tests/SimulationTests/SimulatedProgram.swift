@@ -97,13 +97,13 @@ extension SimulatedProgram: MachineEnvironment {
     }
   }
 
-  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> PipedProcess
-  {
+  func startAgent(
+    of node: NodeID?, at login: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
+  ) throws -> PipedProcess {
     let hasSite = world.state.withLock { $0.site != nil }
     // Nodeid 0 is this machine, for a repair that does not know its node yet.
     let numbered = node?.rawValue == 0 ? self.node : Int(node?.rawValue ?? 1) - 1
-    let found = hasSite ? machine(reachedBy: command()) : numbered
+    let found = hasSite ? machine(at: login) : numbered
     let target = found ?? self.node
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
     let pipe = world.state.withLock { state in

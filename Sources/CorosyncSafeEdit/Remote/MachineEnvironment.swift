@@ -28,9 +28,10 @@ protocol MachineEnvironment: Sendable {
 
   /// Starts the agent of a node by running a command on this machine.
   ///
-  /// For another node, the command is ssh.
-  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> PipedProcess
+  /// For another node, the command is ssh to `target`, which is nil for this machine.
+  func startAgent(
+    of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
+  ) throws -> PipedProcess
 
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
@@ -70,9 +71,9 @@ struct RealMachineEnvironment: MachineEnvironment {
   var copyReader: ProxmoxCopyReader { .ssh }
   var clusterLog: ProxmoxClusterLogWriter { .perl }
 
-  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> PipedProcess
-  {
+  func startAgent(
+    of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
+  ) throws -> PipedProcess {
     let (executable, arguments) = command()
     return try PipedProcess(executable, arguments)
   }

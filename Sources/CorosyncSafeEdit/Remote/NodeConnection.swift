@@ -67,7 +67,8 @@ final class NodeConnection: Sendable {
     identity = destination.identity
     let process: PipedProcess
     do {
-      process = try reach.machine.startAgent(of: destination.id, as: destination.role, by: command)
+      process = try reach.machine.startAgent(
+        of: destination.id, at: target, as: destination.role, by: command)
     } catch {
       throw Failure(reason: "\(error)")
     }

@@ -22,10 +22,10 @@ extension SimulatedProgram {
 
   func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] { [] }
 
-  /// Returns the machine on which a command starts its agent; nil if ssh finds none.
-  func machine(reachedBy command: AgentCommand) -> Int? {
-    guard let end = command.arguments.firstIndex(of: "--") else { return node }
-    return world.state.withLock { $0.site?.machine(at: command.arguments[end + 1], from: node) }
+  /// Returns the machine that ssh reaches, or this one without a target; nil if none answers.
+  func machine(at target: SSHTarget?) -> Int? {
+    guard let target else { return node }
+    return world.state.withLock { $0.site?.machine(at: target.host, from: node) }
   }
 
   /// Returns the basic facts; `state` is nil if no daemon answers.
