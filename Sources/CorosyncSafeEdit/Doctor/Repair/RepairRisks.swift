@@ -55,6 +55,11 @@ struct RepairRisks {
     let untouched = working.machines.map(\.label).filter { !plan.expectedMembers.contains($0) }
     let names = (working.unreachedMembers + untouched).map { escaped($0) }
     guard !names.isEmpty else { return }
+    let checked = ids(plan.machines.filter { $0.daemon == .reload })
+    if !settings.canBeQuorate(checked, withDevice: false) {
+      plan.interruptsQuorum = true
+      plan.warnings.append("quorum is lost if the reload gives \(list(names)) another file or key")
+    }
     plan.objections.append(
       Objection(
         forcedBy: Preflight.Check.members,
