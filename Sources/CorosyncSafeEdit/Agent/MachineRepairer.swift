@@ -76,6 +76,9 @@ extension MachineRepairer {
     if let map = try? machine.daemon?.configuration(within: LocalDaemonProcess.askLimit) {
       facts.running = Data(Configuration(cmap: map, release: .newest).document.bytes)
     }
+    let daemon = facts.running == nil ? nil : machine.daemon
+    let members = try? daemon?.state(within: LocalDaemonProcess.askLimit).joined
+    facts.highestMemberVersion = members?.compactMap(\.configVersion).max()
     for path in request.keyPaths.sorted() {
       guard let key = try? files.contentIfPresent(of: FilePath(path)),
         key.count >= HostFacts.KeyFile.minimum
@@ -99,10 +102,10 @@ extension MachineRepairer {
   /// True if corosync uses an address that its configuration no longer resolves to.
   private func usesOtherAddresses(than facts: RepairFacts) -> Bool {
     guard let running = facts.running.map(Configuration.init(ofClusterNode:)),
-      let cluster = try? machine.daemon?.state(within: LocalDaemonProcess.askLimit)
+      let links = machine.daemon?.linkCounters(of: running).map(\.link)
     else { return false }
     let texts = running.nodes.flatMap(\.addresses.texts).flatMap { facts.names[$0] ?? [$0] }
-    let used = cluster.links.flatMap { [$0.localAddress, $0.remoteAddress] }.compactMap(\.self)
+    let used = links.flatMap { [$0.localAddress, $0.remoteAddress] }.compactMap(\.self)
     return !Set(used).isSubset(of: texts.compactMap { IPAddress($0) })
   }
 

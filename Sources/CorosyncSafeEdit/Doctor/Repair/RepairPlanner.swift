@@ -56,6 +56,10 @@ struct RepairPlanner {
     var target = chosen
     if goal.restartsAll { target.working = nil }
     let key = KeyChoice(for: target, in: survey)
+    if let finding = survey.memberThatMustBeAsked(for: target, key) {
+      plan.causes = [finding]
+      return
+    }
     let sorting = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
     let machines = sorting.machines
     target.file = raisingVersion(of: target)

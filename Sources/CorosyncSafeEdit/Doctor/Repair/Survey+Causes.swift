@@ -31,6 +31,25 @@ extension Survey {
     return nil
   }
 
+  /// Returns a member without ssh if only that could tell the right file or key; nil otherwise.
+  func memberThatMustBeAsked(for target: RepairTarget, _ key: KeyChoice?) -> Finding? {
+    guard let working = target.working,
+      let member = unreachable.first(where: { working.unreachedMembers.contains($0.label) })
+    else { return nil }
+    let runsNewerFile = working.machines.contains {
+      $0.facts.highestMemberVersion ?? 0 > working.version
+    }
+    let keys = machines.filter { $0.kinship == .own }.compactMap { $0.key(for: target.file) }
+    let isKeyDisputed = key?.isInUse == false && Set(keys.map(\.checksum)).count > 1
+    guard runsNewerFile || isKeyDisputed else { return nil }
+    let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"
+    let cause = Cause(
+      kind: .machineAway,
+      message: "only this member can tell \(needed), and it \(member.problem): "
+        + escaped(member.reason), advice: member.solution)
+    return Finding(node: member.label, cause: cause)
+  }
+
   /// The causes if no machine has a file with which corosync starts.
   var causesWithoutFile: [Finding] {
     let fromNode = "if it is a node of a cluster: \(here: "corosync-edit doctor --fix --from NODE")"

@@ -46,6 +46,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The keys that corosync has loaded, written as a file; nil if no corosync answers.
   var running: Data?
 
+  /// The highest `config_version` that a member of its partition runs; nil if none is known.
+  var highestMemberVersion: UInt64?
+
   /// Those of the requested key files that corosync could use, by their paths.
   var keys: [String: Key] = [:]
 
