@@ -31,7 +31,7 @@ struct RepairPlanner {
   }
 
   private mutating func makePlan() {
-    if let finding = survey.workInProgress {
+    if let finding = survey.unaskedDaemon ?? survey.workInProgress {
       plan.causes = [finding]
       return
     }

@@ -18,7 +18,9 @@ struct RepairableMachines {
     all = survey.machines
     self.target = target
     self.key = key
-    let absent = survey.absentNodes(of: file)
+    // A corosync that does not answer may have quorum, just like one that ssh does not reach.
+    let silent = survey.machines.filter { $0.state.isRunning && $0.running == nil }
+    let absent = survey.absentNodes(of: file) + silent.compactMap { $0.node(in: target.file) }
     if target.working == nil, !forced.contains(Preflight.Check.members.rawValue),
       QuorumSettings(file).canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true)
     {
@@ -110,7 +112,7 @@ struct RepairableMachines {
     }
     if state.isRunning, state.cluster == nil || machine.running == nil {
       return Cause(
-        kind: state.isUnasked ? .corosyncNotAsked : .corosyncSilent,
+        kind: .corosyncSilent,
         message: "corosync is running, but does not answer", advice: "stop it, then try again")
     }
     if let fault = state.unreadableFile {

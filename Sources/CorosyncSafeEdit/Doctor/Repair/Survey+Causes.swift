@@ -10,6 +10,17 @@ extension Survey {
     file.nodes.filter { node in !machines.contains { $0.label == node.label } }
   }
 
+  /// A corosync that this build of the program can't ask, and that may have quorum; nil for none.
+  var unaskedDaemon: Finding? {
+    machines.first(where: \.state.isUnasked).map { machine in
+      let cause = Cause(
+        kind: .corosyncNotAsked,
+        message: "corosync is running, and this build of the program can't ask it",
+        advice: "use the program from the package or from \"make install\"")
+      return Finding(node: machine.label, cause: cause)
+    }
+  }
+
   /// A change that must end before a repair may begin; nil if there is none.
   var workInProgress: Finding? {
     // A change that has cost the quorum is about to be rolled back by its guards.
