@@ -14,6 +14,9 @@ public final class LabCluster: Sendable {
   /// The reason why no lab with Pacemaker can run here; nil if one can.
   public static let pacemakerObstacle = obstacle(to: ["--pacemaker"])
 
+  /// The reason why no lab with the pmxcfs of Proxmox VE can run here; nil if one can.
+  public static let pmxcfsObstacle = obstacle(to: ["--pmxcfs"])
+
   /// The time after which `corosync-edit` counts as hanging.
   ///
   /// Beside other labs, the certificates of a quorum device alone can take over a minute.

@@ -27,18 +27,21 @@ extension BrokenCluster {
     var isRepairable: Bool { machine.hasSSH && hasWorkingLinks && !isForeign }
   }
 
-  /// The states without pmxcfs that meet a condition, from a seed on.
+  /// The states that meet a condition, from a seed on.
   static func states(
     _ count: Int, from seed: UInt64, where isWanted: (BrokenCluster) -> Bool
   ) -> [BrokenCluster] {
     var states: [BrokenCluster] = []
     for seed in seed... {
       let state = BrokenCluster(seed: seed)
-      if !state.isOnPmxcfs, state.operatorNode != nil, isWanted(state) { states.append(state) }
+      if state.operatorNode != nil, isWanted(state) { states.append(state) }
       if states.count == count { break }
     }
     return states
   }
+
+  /// True if nothing runs on top of corosync.
+  var isPlain: Bool { !hasPacemaker && !isOnPmxcfs }
 
   var nodes: [Node] { machines.enumerated().map { Node(index: $0, machine: $1) } }
 
@@ -53,8 +56,8 @@ extension BrokenCluster {
 
   /// True if ssh reaches a valid file with addresses that the machines have.
   var hasUsableFile: Bool {
-    reachableNodes.contains { node in
-      switch node.machine.file {
+    reachableNodes.flatMap { [$0.machine.file, sharedFile] }.contains { content in
+      switch content {
       case .current, .older, .newer, .edited, .unversioned: addresses != .new
       case .renumbered: addresses != .old
       case .broken, .foreign, .example, nil: false

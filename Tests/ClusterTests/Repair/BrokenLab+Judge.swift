@@ -74,6 +74,10 @@ extension BrokenLab {
   private func expectServices(_ comment: Comment) throws {
     for node in state.nodes {
       #expect(try lab.partition(of: node.name)?.hasAllVotes == true, "\(node.name): \(comment)")
+      if state.isOnPmxcfs {
+        let files = ["/etc/pve/corosync.conf", "/etc/corosync/corosync.conf"]
+        #expect(try lab.run(["cmp"] + files, on: node.name).status == 0, "\(node.name): \(comment)")
+      }
       guard state.hasPacemaker, node.needsPacemakerAfterRepair else { continue }
       let service = try lab.run(["systemctl", "is-active", "pacemaker"], on: node.name)
       #expect(service.status == 0, "\(node.name): \(comment)")

@@ -18,17 +18,42 @@ struct BrokenLab {
     let base = try LabCluster.configuration(size + ["--links", "\(state.linkCount)"])
     texts = state.texts(
       from: base.replacing("10.10.1.", with: "10.10.2."), deviceHost: "10.10.1.100")
-    let options =
-      size + (state.hasDevice ? ["--qnetd"] : []) + (state.hasPacemaker ? ["--pacemaker"] : [])
+    var options = size
+    if state.hasDevice { options.append("--qnetd") }
+    if state.hasPacemaker { options.append("--pacemaker") }
+    if state.isOnPmxcfs { options.append("--pmxcfs") }
     lab = try LabCluster.withSSH(options, file: texts.text(of: .older, on: 0))
     rightKey = try CommandFile.read(lab.keyFile(of: "uno"))
     try lab.resolveNamesToNetwork1()
+    if let content = state.sharedFile { try restartPmxcfs(with: content, on: state.nodes) }
     try loadLastChange()
     try stopDaemons()
     try damageNetwork()
     try restartDaemons()
+    // pmxcfs overwrites the local file whenever it has synchronized with a new membership.
+    if state.isOnPmxcfs { try waitUntilStable() }
     try damageFilesAndServices()
     try waitUntilStable()
+  }
+
+  /// Gives pmxcfs a new database with a shared file; a write to `/etc/pve` would cause a reload.
+  private func restartPmxcfs(with content: BrokenCluster.Content, on nodes: [BrokenCluster.Node])
+    throws
+  {
+    for node in nodes {
+      try lab.require("systemctl stop pve-cluster", on: node.name)
+      try lab.require("find /var/lib/pve-cluster -type f -delete", on: node.name)
+      try put(content, on: node)
+    }
+    for node in nodes { try lab.require("systemctl start pve-cluster", on: node.name) }
+    guard content != .foreign else { return }
+    for node in nodes {
+      let folders = ["/etc/pve/priv/lock", "/etc/pve/nodes/\(node.name)"]
+      let isWritable = try poll(within: .seconds(60)) {
+        try lab.run(["mkdir", "-p"] + folders, on: node.name).status == 0 ? true : nil
+      }
+      try #require(isWritable == true, "/etc/pve is read-only on \(node.name)")
+    }
   }
 
   private func loadLastChange() throws {
@@ -70,6 +95,7 @@ struct BrokenLab {
   }
 
   private func restartDaemons() throws {
+    if state.isOnPmxcfs { try restartPmxcfs(with: .foreign, on: state.nodes.filter(\.isForeign)) }
     for node in state.nodes where node.machine.wasRestarted {
       guard let content = node.machine.runs else { continue }
       try put(content, on: node)

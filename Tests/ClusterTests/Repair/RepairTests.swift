@@ -10,12 +10,13 @@ import Testing
 )
 struct RepairTests {
   private static let seed = SplitMix64.seed(default: 1)
-  private static let plain = BrokenCluster.states(18, from: seed) { !$0.hasPacemaker }
+  private static let plain = BrokenCluster.states(18, from: seed, where: \.isPlain)
   private static let withPacemaker = BrokenCluster.states(10, from: seed, where: \.hasPacemaker)
+  private static let onPmxcfs = BrokenCluster.states(10, from: seed, where: \.isOnPmxcfs)
 
   /// Small clusters with several mishaps, in which no timeout has to pass.
   private static let quick = BrokenCluster.states(2, from: seed + 1000) {
-    $0.machines.count == 3 && $0.history.count > 1 && !$0.hasPacemaker && $0.isRepairable
+    $0.machines.count == 3 && $0.history.count > 1 && $0.isPlain && $0.isRepairable
       && $0.addresses == .old
   }
 
@@ -47,6 +48,17 @@ struct RepairTests {
   struct PacemakerStates {
     @Test(arguments: TestRun.sample(withPacemaker.map(\.seed), every: 1))
     func noResourceStopsOnAWorkingNode(seed: UInt64) throws {
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+    }
+  }
+
+  @Suite(
+    .enabled(
+      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? ""))
+  )
+  struct ProxmoxStates {
+    @Test(arguments: TestRun.sample(onPmxcfs.map(\.seed), every: 1))
+    func theSharedFileIsRepairedToo(seed: UInt64) throws {
       try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
     }
   }
