@@ -32,7 +32,7 @@ struct ChangeRestarter {
   /// Runs a job; `asks` is false if the user has agreed to it along with the change.
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     do {
-      let prepared = try runner.prepare(job)
+      let prepared = try runner.prepareWork(for: job)
       let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes, wasAnnounced: !asks)
       if prepared.hasWork, !runner.observer.confirmRestart(restart) { return .declined }
       let outcome = try prepared.run()

@@ -39,25 +39,28 @@ struct JobReporter {
 
   /// Prepares a job, runs it and prints its result.
   func perform(_ job: ClusterJob, asking question: String, notes: [String] = []) throws {
-    try printer.show(run(prepare(job, asking: question, notes: notes)))
+    let work = try refusing(runner.prepareWork(for: job))
+    try confirm(work, asking: question, notes: notes)
+    try printer.show(run(work))
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.
-  func prepare(_ job: ClusterJob, asking question: String, notes: [String] = []) throws
-    -> PreparedJob
-  {
+  func prepare(_ job: ClusterJob, asking question: String) throws -> PreparedJob {
     let prepared = try refusing(runner.prepare(job))
-    guard prepared.hasWork else { return prepared }
-    guard
-      printer.confirm(prepared.edit, notes: notes + prepared.notes, asking: asks ? question : nil)
-    else { try printer.decline() }
+    try confirm(prepared, asking: question, notes: [])
     return prepared
+  }
+
+  private func confirm(_ work: some PreparedWork, asking question: String, notes: [String]) throws {
+    guard work.hasWork else { return }
+    guard printer.confirm(work.edit, notes: notes + work.notes, asking: asks ? question : nil)
+    else { try printer.decline() }
   }
 
   /// Runs a job; if it does not succeed, shows that and ends the command.
   ///
   /// With `refusesLate`, a job whose first change is refused counts as refused, not as rolled back.
-  func run(_ job: PreparedJob, refusesLate: Bool = true) throws -> JobOutcome {
+  func run(_ job: some PreparedWork, refusesLate: Bool = true) throws -> JobOutcome {
     let outcome = try refusing(job.run())
     reporter.didEnd(outcome)
     if refusesLate, let refusal = outcome.refusal { try printer.refuse(refusal) }

@@ -24,6 +24,9 @@ final class StopSignals: Sendable {
   private let state: Mutex<State>
   private let console: Console
 
+  /// What the first signal leads to, once the program writes.
+  private let consequence: String
+
   /// Describes the state of the file if the program ends in the middle of a change.
   private let fileState: @Sendable () -> String
 
@@ -35,7 +38,8 @@ final class StopSignals: Sendable {
     let store = workspace.store
     let path = workspace.path
     let release = workspace.release
-    self.init(workspace.console, State(finalLines: finalLines, status: status)) {
+    let state = State(finalLines: finalLines, status: status)
+    self.init(workspace.console, state, consequence: "an unverified change is rolled back") {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"
@@ -47,12 +51,18 @@ final class StopSignals: Sendable {
 
   /// Handles the signals during a job.
   convenience init(ofJob console: Console) {
-    self.init(console, State(finalLines: ["nothing was changed"], status: .refused)) {
+    let state = State(finalLines: ["nothing was changed"], status: .refused)
+    // A repair, and a job past its point of no return, would leave nodes down if they stopped.
+    self.init(console, state, consequence: "the job is rolled back if possible, or else finished") {
       "aborted: the job is not finished; to finish it, run the same command again"
     }
   }
 
-  private init(_ console: Console, _ state: State, fileState: @escaping @Sendable () -> String) {
+  private init(
+    _ console: Console, _ state: State, consequence: String,
+    fileState: @escaping @Sendable () -> String
+  ) {
+    self.consequence = consequence
     self.state = Mutex(state)
     self.console = console
     self.fileState = fileState
@@ -133,8 +143,7 @@ final class StopSignals: Sendable {
         _exit(ExitStatus.uncertain.rawValue)
       }
       state.reason = "stopped by \(name)"
-      console.complain(
-        "stopping: an unverified change is rolled back; a second signal aborts immediately")
+      console.complain("stopping: \(consequence); a second signal aborts immediately")
     }
   }
 }

@@ -73,15 +73,24 @@ public struct JobRunner: Sendable {
   /// Runs a job; if the same job was interrupted, it is continued.
   ///
   /// - Throws: ``SafeEditError`` if the job is refused, and nothing was changed.
-  public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome { try prepare(job).run() }
+  public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome {
+    try prepareWork(for: job).run()
+  }
+
+  /// Prepares a job, or the repair that takes its place if the cluster is too broken for it.
+  package func prepareWork(for job: ClusterJob) throws(SafeEditError) -> any PreparedWork {
+    if job.restartsAllNodes, case let context = JobContext(self), try storedRecord(context) == nil,
+      isSplit(context)
+    {
+      return try RestartOfSplitCluster(self)
+    }
+    return try prepare(job)
+  }
 
   /// Connects to the machines of a job and checks them, without changing anything.
   package func prepare(_ job: ClusterJob) throws(SafeEditError) -> PreparedJob {
     let context = JobContext(self)
     let stored = try storedRecord(context)
-    if job.restartsAllNodes, stored == nil, isSplit(context) {
-      return PreparedJob(try PreparedRepair(self, RepairGoal(restartsAll: true)).settled(), context)
-    }
     do throws(StepFailure) {
       let record =
         stored

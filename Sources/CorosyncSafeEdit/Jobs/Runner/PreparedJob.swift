@@ -4,7 +4,7 @@ import FoundationEssentials
 import SystemPackage
 
 /// A job that is ready to run, with the one order in which every job is recorded, done and undone.
-package struct PreparedJob {
+package struct PreparedJob: PreparedWork {
   /// The number of times that a step is tried if the job can't be undone.
   private static let tries = 3
 
@@ -18,16 +18,8 @@ package struct PreparedJob {
   private var record: JobRecord
   var job: any Job { plan.job }
 
-  /// The repair that does the work, because the cluster is too broken for a job; nil otherwise.
-  private var repair: PreparedRepair?
-
-  /// The effects of the job that the user should know, one clause each.
   package var notes: [String] { plan.notes }
-
-  /// The change of the file; nil if the job has no single one.
   package var edit: PreparedEdit? { plan.change?.edit }
-
-  /// False if the job has nothing to do.
   package var hasWork: Bool { plan.whyUnchanged == nil }
 
   /// The titles of the steps, in the imperative.
@@ -38,17 +30,6 @@ package struct PreparedJob {
     self.record = record
     self.context = context
     direction = .onward
-  }
-
-  init(_ repair: PreparedRepair, _ context: JobContext) {
-    let record = JobRecord(
-      run: JobRecord.Run(job: "", node: "", process: 0), kind: JobRecord.repairKind,
-      details: Data(),
-      subject: "", command: "", machines: [], forced: [])
-    self.init(
-      JobPlan(job: JobOfOtherVersion(), notes: repair.plan.lines(showsDifferences: true)), record,
-      context)
-    self.repair = repair
   }
 
   init(
@@ -70,9 +51,7 @@ package struct PreparedJob {
     context.isResumed = true
   }
 
-  /// Runs the job; throws if it is refused, and nothing was changed.
   package func run() throws(SafeEditError) -> JobOutcome {
-    if let repair { return JobOutcome(try repair.run()) }
     if !hasWork { return outcome(.unchanged) }
     if context.runner.options.isDryRun { return outcome(.dryRun) }
     var run = self

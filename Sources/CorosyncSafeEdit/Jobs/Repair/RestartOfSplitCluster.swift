@@ -1,0 +1,15 @@
+/// A restart of all nodes that takes a repair, because a job reaches only the members.
+struct RestartOfSplitCluster: PreparedWork {
+  private let repair: PreparedRepair
+
+  /// Throws if the repair is refused, or if the user would have to choose a configuration.
+  init(_ runner: JobRunner) throws(SafeEditError) {
+    repair = try PreparedRepair(runner, RepairGoal(restartsAll: true)).settled()
+  }
+
+  var notes: [String] { repair.plan.lines(showsDifferences: true) }
+  var edit: PreparedEdit? { nil }
+  var hasWork: Bool { true }
+
+  func run() throws(SafeEditError) -> JobOutcome { JobOutcome(try repair.run()) }
+}
