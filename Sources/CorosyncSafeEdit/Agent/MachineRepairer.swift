@@ -62,7 +62,7 @@ struct MachineRepairer {
 
   /// Returns the changes of the file that corosync reads, or of the shared file; newest first.
   private func entries() throws -> [JournalEntry] {
-    let path = FilePath(machine.report().path)
+    let path = FilePath(machine.daemonFile)
     let paths = [path, try? files.resolve(path), Pmxcfs().sharedFile]
     return try journal.list().entries.filter { paths.contains($0.file) }
   }
@@ -205,21 +205,14 @@ extension MachineRepairer {
     let store = try ConfigurationStore(
       path: Pmxcfs().sharedFile, state: state, process: process(), clock: machine.clock)
     guard let file = try SharedFile(of: store) else { throw NodeRefusal("pmxcfs is not running") }
-    if try file.read().bytes == bytes { return nil }
-    try file.lock(waiting: .seconds(5), isPatient: false)
-    defer { file.unlock() }
-    let snapshot = try file.read()
-    if snapshot.bytes == bytes { return nil }
-    guard
-      ProxmoxVersion(firstIn: snapshot.bytes)?.value ?? 0 < ProxmoxVersion(firstIn: bytes)?.value
-        ?? 0
-    else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
+    let old = try file.read().bytes
+    if old == bytes { return nil }
     let copy = try self.store(
-      snapshot.bytes, as: "pve-corosync.conf.\(Checksum(snapshot.bytes).text.prefix(8))", in: copies
-    )
-    try file.replace(
-      snapshot, with: bytes, as: EntryID(time: machine.clock.now(), number: 1),
-      keepingBackup: false)
+      old, as: "pve-corosync.conf.\(Checksum(old).text.prefix(8))", in: copies)
+    let isWritten = try SharedFileUpdate(store: store).write(
+      bytes, as: EntryID(time: machine.clock.now(), number: 1), waiting: .seconds(5),
+      replaces: { $0 == old }, keepsBackup: { _ in false })
+    guard isWritten else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
     return copy
   }
 }

@@ -36,6 +36,7 @@ struct DoctorMachineAnswers {
     let hostName = here.state?.hostName
     // If this machine has another name in the file, it was also asked over ssh.
     machines = [here] + others.filter { here.node != nil || $0.state?.hostName != hostName }
+    assignAnswersByHostName()
     let answers = machines
     for index in machines.indices.dropFirst() {
       // A wrong address or host name can lead to another node.
@@ -49,6 +50,17 @@ struct DoctorMachineAnswers {
       machines[index].state = nil
       machines[index].failure = UnreachableNode(
         label: answers[index].label, reason: "\(other.label) answers in its place", advice: nil)
+    }
+  }
+
+  /// Gives each node its own answer if machines have swapped addresses, and answered for each other.
+  private mutating func assignAnswersByHostName() {
+    let states = machines.dropFirst().compactMap(\.state)
+    for index in machines.indices.dropFirst() {
+      guard let node = machines[index].node, machines[index].state?.hasName(of: node) == false,
+        let own = states.first(where: { $0.hasName(of: node) })
+      else { continue }
+      machines[index].state = own
     }
   }
 

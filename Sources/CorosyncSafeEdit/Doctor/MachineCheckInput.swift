@@ -113,6 +113,11 @@ extension MachineState {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
 
+  /// True if the host name is the name of a node, apart from the domain.
+  func hasName(of node: Node) -> Bool {
+    node.name?.value.prefix { $0 != "." } == hostName.prefix { $0 != "." }
+  }
+
   /// Returns the facts about the machine, in the form that the rules need.
   ///
   /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.

@@ -40,7 +40,7 @@ struct JobRecord: Codable, Hashable, Sendable {
 
   /// The name of the job's type, and the job as JSON.
   let kind: String
-  let details: Data
+  var details: Data
 
   /// The request in a form that is equal if the same is asked for again; never printed.
   let subject: String

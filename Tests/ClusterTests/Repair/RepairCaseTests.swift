@@ -63,6 +63,21 @@ import Testing
     #expect(Set(try lab.keptChecksums(on: "dos")).isSuperset(of: edited))
   }
 
+  @Test func machinesWithSwappedAddressesAreToldApart() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    for (node, address) in [("dos", "10.10.0.3"), ("tres", "10.10.0.2")] {
+      try lab.require("systemctl stop corosync", on: node)
+      try lab.require("ip -4 address flush net0 && ip address add \(address)/24 dev net0", on: node)
+    }
+    try lab.require("ip neighbour flush all")
+
+    for command in ["doctor", "doctor --fix --yes"] {
+      let output = try lab.require("corosync-edit \(command)", status: 1)
+      #expect(output.contains(/dos: tres has [a-z ]*10\.10\.0\.2/), "\(output)")
+    }
+  }
+
   /// Each daemon has read another key, and the files are equal again.
   @Test func allNodesAreRestartedEvenIfEachIsAlone() throws {
     let lab = try LabCluster.withSSH(["--no-start"])

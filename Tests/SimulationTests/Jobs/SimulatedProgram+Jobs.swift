@@ -51,6 +51,8 @@ extension SimulatedProgram: JobMachineEnvironment {
     try live(command: command, needsCluster: true)
   }
 
+  var daemonFile: String { Node.file.string }
+
   func report() -> MachineState {
     let addresses = addresses
     let state = try? self.state(within: .seconds(10))

@@ -58,10 +58,12 @@ struct RepairProspects {
 
   private func machines(thatCanJoin partition: Set<Int>) -> Set<Int> {
     let daemons = partition.sorted().map { nodes[$0].corosync }
+    // Without all members, only a member's key file can be known to be the one in use.
+    let keyHolders = partition.isSubset(of: reached) ? own : own.filter(partition.contains)
     guard partition.contains(where: own.contains), let running = daemons.first?.loaded,
       contents.contains(where: { $0.bytes == running.bytes }),
       daemons.allSatisfy({ $0.loaded?.bytes == running.bytes }),
-      keys.contains(where: { $0 == daemons.first?.key }),
+      keyHolders.contains(where: { nodes[$0].files.bytes(at: Node.key) == daemons.first?.key }),
       partition.subtracting(own).allSatisfy({ nodes[$0].runsItsFiles })
     else { return [] }
     return connected(by: running, with: partition)
@@ -155,8 +157,13 @@ extension World.State {
 
 extension Node {
   /// True if the daemon runs the file and the key that are on the disk.
+  ///
+  /// A file that was restored from the daemon's map may have its lines in another order.
   var runsItsFiles: Bool {
-    corosync.isRunning && corosync.loaded?.bytes == content
+    func lines(_ bytes: [UInt8]?) -> [Substring]? {
+      bytes.map { String(decoding: $0, as: UTF8.self).split(separator: "\n").sorted() }
+    }
+    return corosync.isRunning && lines(corosync.loaded?.bytes) == lines(content)
       && corosync.key == files.bytes(at: Self.key)
   }
 }

@@ -5,11 +5,6 @@ import Testing
 @Suite struct RepairTests {
   private static let name = "repair"
 
-  /// The runs that are known to fail, with the reason.
-  private static let knownFailures: [UInt64: Comment] = [
-    1_500_000_003: "the keys disagree and a member has no ssh, so the repair stops and does not ask"
-  ]
-
   @Test(arguments: SimulatedRuns.starts)
   func aBrokenClusterIsRepairedWithoutHarm(from start: UInt64) {
     guard SimulatedRuns.includes(Self.name) else { return }
@@ -24,7 +19,7 @@ import Testing
       print("\(Self.name) from seed \(start): \(tally)")
     }
     for (kind, seeds) in tally.failures.sorted(by: { $0.key < $1.key }) {
-      guard let seed = seeds.first(where: { Self.knownFailures[$0] == nil }) else { continue }
+      guard let seed = seeds.first else { continue }
       let story = SimulatedRuns.wanted == nil ? Self.story(of: seed) : ""
       Issue.record(
         """
@@ -35,19 +30,24 @@ import Testing
     }
   }
 
-  /// Pacemaker on a reinstalled node; a renumbered node without a key; Pacemaker held back by an
-  /// interrupted repair; the last key on a node without a file; a key handed out without the reload;
-  /// a member without ssh that runs a higher version.
-  @Test(arguments: [27, 49, 418, 485, 3037, 2970] as [UInt64])
+  private static let formerFailures: [UInt64] = [
+    27,  // Pacemaker on a reinstalled node
+    49,  // a renumbered node without a key
+    418,  // Pacemaker held back by an interrupted repair
+    485,  // the last key on a node without a file
+    3037,  // a key handed out without the reload
+    2970,  // a member without ssh that runs a higher version
+    4_000_000_469,  // a key file that only a member without ssh could confirm
+    4_000_000_468,  // unreachable nodes that keep a file from being replaced
+    5_000_000_083,  // Pacemaker held back on some members
+    1_000_002_127,  // Pacemaker held back for a node that returns by itself
+    1_000_001_750,  // a node whose links reach only one of two members
+    1_000_000_593,  // --from names a node whose file has dead addresses
+  ]
+
+  @Test(arguments: formerFailures)
   func repairsThatOnceEndedBadly(seed: UInt64) {
     #expect(RepairSimulation.run(seed: seed, results: KnownResults()).failures.map(\.kind) == [])
-  }
-
-  @Test(arguments: knownFailures.keys.sorted())
-  func repairsThatStillEndBadly(seed: UInt64) {
-    let failures = RepairSimulation.run(seed: seed, results: KnownResults()).failures.map(\.kind)
-    #expect(failures.count <= 1)
-    withKnownIssue(Self.knownFailures[seed]) { #expect(failures == []) }
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

@@ -153,8 +153,8 @@ extension KnownLogMessages {
     Corosync Cluster Engine was skipped because of an unmet condition check
     Condition check resulted in Corosync Cluster Engine being skipped
       error: there is no /etc/corosync/corosync.conf on this node, and corosync is not started
-      do: on a node of a plain cluster run "corosync-edit sync --from NODE"; otherwise the machine
-        has to join a cluster first
+      do: if it is a node of a cluster, run "corosync-edit doctor --fix" on another node. Otherwise
+        the machine has to join a cluster first
     Dependency failed for Pacemaker High Availability Cluster Manager
     Dependency failed for Corosync Qdevice daemon | pacemaker.service: Job * failed with result 'dependency'
       error: corosync did not start, so this unit was not started either

@@ -108,9 +108,7 @@ extension KnownLogMessages {
       do: pass the preceding error to "corosync-edit explain"
     Received config version (*) is different than my config version (*)! Exiting
       critical: this node started with a different config_version from the cluster, and exits
-      do: give it the cluster's file before corosync is started there: on a plain cluster with
-        "corosync-edit sync --from NODE" on this node, on Proxmox VE by copying
-        /etc/pve/corosync.conf of a running node to /etc/corosync/corosync.conf here
+      do: run "corosync-edit doctor --fix", which gives the node the cluster's file and starts it
     new config has different address for link * (addr changed from * to *)
     New config has different knet transport for link
       error: the reload was refused: it cannot change the address or the transport of an existing

@@ -15,15 +15,14 @@ struct KeyChoice {
   /// Returns nil if the file needs no key file, or if no machine of the cluster has one.
   init?(for target: RepairTarget, in survey: Survey) {
     let file = target.file
-    let nodes = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    let nodes = survey.possibleNodes
     var holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
     if holders.isEmpty {
       // A node that has lost its file counts only if it could also be given the key.
       holders = nodes.filter { $0.key(for: file) != nil && $0.hasNameAndAddress(in: file) }
     }
-    func isMember(_ machine: SurveyedMachine) -> Bool { target.working?.contains(machine) == true }
     func isProven(_ machine: SurveyedMachine) -> Bool {
-      isMember(machine) && machine.key(for: file)?.isInUse == true
+      target.hasMember(machine) && machine.key(for: file)?.isInUse == true
     }
     // The key that disturbs the fewest nodes wins, and those that run count most.
     func weight(_ machine: SurveyedMachine) -> [Int] {
@@ -31,7 +30,8 @@ struct KeyChoice {
       let peers = alike.filter { $0.key(for: file)?.isInUse == true && $0.runsOwnCluster }
         .map { ($0.state.cluster?.members.count ?? 1) - 1 }
       return [
-        isProven(machine) ? 1 : 0, alike.count(where: isMember), peers.max() ?? 0, alike.count,
+        isProven(machine) ? 1 : 0, alike.count(where: target.hasMember), peers.max() ?? 0,
+        alike.count,
         machine.label == target.source ? 1 : 0,
       ]
     }

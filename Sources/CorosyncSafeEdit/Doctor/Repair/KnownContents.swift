@@ -23,7 +23,7 @@ struct KnownContents {
   private let sample: Configuration?
 
   init(_ survey: Survey) {
-    machines = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    machines = survey.possibleNodes
     let sample = machines.first { $0.kinship == .own }?.configurations.first
     self.sample = sample
     let files = machines.flatMap { machine in

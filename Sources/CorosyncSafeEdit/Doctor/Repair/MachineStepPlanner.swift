@@ -11,9 +11,6 @@ struct MachineStepPlanner {
   let isSplitBrain: Bool
 
   private var file: Configuration { target.file }
-  private func isMember(_ machine: SurveyedMachine) -> Bool {
-    target.working?.contains(machine) == true
-  }
 
   /// The steps of all machines, even if they are empty.
   var steps: [Steps] {
@@ -22,18 +19,20 @@ struct MachineStepPlanner {
     // An interrupted repair may have handed out the key without that reload.
     let spreadsKey =
       all.contains { $0.startsCorosync || $0.replacesKey }
-      || machines.contains { $0.repairRecord != nil }
+      || machines.contains(where: \.hasInterruptedRepair)
     let needsProvenKey = key?.isInUse == false && spreadsKey
     if needsProvenKey || all.contains(where: { $0.daemon == .reload }) {
-      for index in all.indices where isMember(machines[index]) && all[index].daemon == nil {
+      for index in all.indices where target.hasMember(machines[index]) && all[index].daemon == nil {
         all[index].daemon = .reload
       }
     }
-    if all.contains(where: \.startsCorosync) {
-      for index in all.indices where !all[index].startsCorosync && isHeldBack(on: machines[index]) {
-        all[index].startedServices = (all[index].startedServices + [.pacemaker]).uniqued()
+    // Unless nodes join, the reason for which Pacemaker was held back may still apply.
+    if all.allSatisfy({ $0.daemon == nil }) {
+      for index in all.indices where isStillHeldBack(on: machines[index]) {
+        all[index].startedServices.removeAll { $0 == .pacemaker }
       }
     }
+    for index in all.indices { all[index].cause = cause(of: all[index], on: machines[index]) }
     return all
   }
 
@@ -49,7 +48,6 @@ struct MachineStepPlanner {
     }
     steps.putsPacemakerAside = steps.startsCorosync && hasForeignCIB(machine)
     steps.startedServices = services(toStartOn: machine, steps)
-    steps.cause = cause(of: steps, on: machine)
     return steps
   }
 
@@ -58,7 +56,7 @@ struct MachineStepPlanner {
   private func daemonAction(on machine: SurveyedMachine, replacesKey: Bool) -> Steps.DaemonAction? {
     guard let running = machine.running else { return .start }
     if restartsAll { return .restart }
-    if isMember(machine) {
+    if target.hasMember(machine) {
       if machine.runs(file) { return nil }
       return running.match(file) != .different || canReload(running) ? .reload : .restart
     }
@@ -83,14 +81,14 @@ struct MachineStepPlanner {
       let own = state[service]
       return own.isInstalled && !own.isMasked && (!own.isRunning || steps.daemon == .restart)
     }
-    let interrupted = machine.repairRecord?.services[machine.label] ?? []
+    let pending = machine.pendingServices
     var services: [SystemService] = []
     if file.quorum.device != nil, canStart(.device) { services.append(.device) }
     let needsPacemaker =
-      steps.startsCorosync && usesPacemaker(machine) || interrupted.contains(.pacemaker)
+      steps.startsCorosync && usesPacemaker(machine) || pending.contains(.pacemaker)
     if needsPacemaker, canStart(.pacemaker) { services.append(.pacemaker) }
     let units = steps.daemon == .restart ? state.dependents.value?.unmanaged ?? [] : []
-    return (services + units + interrupted.filter { !SystemService.stack.contains($0) }).uniqued()
+    return (services + units + pending.filter { !SystemService.stack.contains($0) }).uniqued()
   }
 
   private func usesPacemaker(_ machine: SurveyedMachine) -> Bool {
@@ -103,12 +101,12 @@ struct MachineStepPlanner {
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
 
-  /// True if Pacemaker is enabled on the machine but runs nowhere, as after a repair that did not
-  /// start it because it would have fenced an absent node.
-  private func isHeldBack(on machine: SurveyedMachine) -> Bool {
-    let pacemaker = machine.state[.pacemaker]
-    return pacemaker.isEnabled && !pacemaker.isMasked
-      && !machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
+  /// True if an earlier repair has held Pacemaker back, and it would still fence an absent node.
+  private func isStillHeldBack(on machine: SurveyedMachine) -> Bool {
+    guard machine.isPacemakerHeldBack else { return false }
+    guard target.hasMember(machine), let working = target.working else { return true }
+    return working.ids.count < file.nodes.count
+      && !working.machines.contains { $0.state[.pacemaker].isRunning }
   }
 
   /// True if the machine has a CIB that is not the cluster's, and could replace it.
@@ -116,7 +114,7 @@ struct MachineStepPlanner {
     guard let name = machine.state.pacemaker?.clusterName, name != file.totem.clusterName?.value
     else { return false }
     return machines.contains { other in
-      guard isMember(other), let pacemaker = other.state.pacemaker else { return false }
+      guard target.hasMember(other), let pacemaker = other.state.pacemaker else { return false }
       return pacemaker.isRunning && pacemaker.clusterName != name
     }
   }
@@ -128,12 +126,12 @@ struct MachineStepPlanner {
     let (kind, message): (Cause.Kind, String)
     if machine.runsExample {
       (kind, message) = (.exampleRuns, "corosync runs the example configuration of its package")
-    } else if machine.isQuorate, !isMember(machine), target.working != nil {
+    } else if machine.isQuorate, !target.hasMember(machine), target.working != nil {
       (kind, message) = (.fileDiffers, "split brain: it has quorum apart from \(source)")
     } else if machine.state.file == nil {
       (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
     } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {
-      kind = isMember(machine) ? .fileNotLoaded : .fileDiffers
+      kind = target.hasMember(machine) ? .fileNotLoaded : .fileDiffers
       let right = target.working == nil ? "configuration of \(source)" : "running configuration"
       message = "corosync.conf differs from the \(right)"
     } else if steps.replacesKey {
@@ -141,11 +139,15 @@ struct MachineStepPlanner {
       message = "the key file is not that of \(escaped(key?.holder ?? target.source))"
     } else if steps.daemon == .start {
       (kind, message) = (.corosyncNotStarted, "corosync is not running")
-    } else if steps.daemon != nil, machine.running?.match(file) != .exact || !isMember(machine) {
-      kind = isMember(machine) ? .versionNotLoaded : .fileOutdated
+    } else if steps.daemon != nil,
+      machine.running?.match(file) != .exact || !target.hasMember(machine)
+    {
+      kind = target.hasMember(machine) ? .versionNotLoaded : .fileOutdated
       message = "corosync has not loaded the cluster's configuration and key"
     } else if steps.startedServices.contains(.device), steps.daemon == nil {
       (kind, message) = (.deviceStopped, "corosync-qdevice is not running")
+    } else if steps.startedServices.contains(.pacemaker), steps.daemon == nil {
+      (kind, message) = (.pacemakerStopped, "an earlier repair has left Pacemaker stopped")
     } else {
       return nil
     }

@@ -28,8 +28,8 @@ extension RepairPlan {
       }
     }
     if !edits.isEmpty {
-      let count = counted(edits.count, "edit that was", "edits that were")
-      lines.append("note: \(count) never loaded will be saved, to be applied afterwards")
+      let count = counted(edits.count, "edit was", "edits were")
+      lines.append("note: \(count) never loaded, and will be saved for you to apply later")
     }
     return lines + warnings.map { "warning: \($0)" }
   }
@@ -101,7 +101,7 @@ extension RepairPlan {
     }
     return entries
       + staleRecords.filter { self[$0] == nil }.map {
-        Entry(node: $0, steps: ["close the record of an interrupted repair"], difference: [])
+        Entry(node: $0, steps: ["close the record of an earlier repair"], difference: [])
       }
   }
 
@@ -114,7 +114,7 @@ extension RepairPlan {
       titles.append("stop \(names(steps.stoppedServices + [.corosync]))")
     }
     if steps.putsPacemakerAside { titles.append("move the CIB of another cluster aside") }
-    if steps.replacesKey { titles.append("copy the key file from \(escaped(keyHolder ?? ""))") }
+    if steps.replacesKey { titles.append("copy the authkey from \(escaped(keyHolder ?? ""))") }
     if let bytes = steps.replacedFile {
       titles.append(bytes.isEmpty ? "create corosync.conf" : Self.replaceTitle)
     }

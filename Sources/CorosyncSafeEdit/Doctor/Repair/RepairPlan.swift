@@ -60,7 +60,7 @@ package struct RepairPlan: Sendable {
   /// The machine that writes `/etc/pve/corosync.conf`, with what it has now; nil if that file stays.
   var sharedFile: (writer: String, bytes: [UInt8])?
 
-  /// The machines on which an interrupted repair has left its record.
+  /// The machines on which the record of an earlier repair is closed.
   var staleRecords: [String] = []
   var edits: [UnloadedEdit] = []
 

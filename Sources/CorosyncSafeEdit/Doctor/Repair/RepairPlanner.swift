@@ -35,14 +35,20 @@ struct RepairPlanner {
       plan.causes = [finding]
       return
     }
-    plan.staleRecords = survey.machines.filter { $0.repairRecord != nil }.map(\.label)
     switch chooseTarget() {
     case .target(let target): planSteps(towards: target)
-    case .ambiguous(let candidates, let reason):
-      plan.question = (candidates, reason)
-      plan.staleRecords = []
+    case .ambiguous(let candidates, let reason): plan.question = (candidates, reason)
     case .none: plan.causes = survey.causesWithoutFile
     }
+    if plan.question == nil {
+      plan.staleRecords = survey.machines.filter(hasStaleRecord).map(\.label)
+    }
+  }
+
+  /// True if the machine has the record of an earlier repair, which no later one will need.
+  private func hasStaleRecord(_ machine: SurveyedMachine) -> Bool {
+    let startsPacemaker = plan[machine.label]?.startedServices.contains(.pacemaker) == true
+    return machine.repairRecord != nil && (startsPacemaker || !machine.isPacemakerHeldBack)
   }
 
   private func chooseTarget() -> RepairTargetChooser.Answer {
@@ -87,7 +93,7 @@ struct RepairPlanner {
   /// exits if a member runs a higher version.
   private func raisingVersion(of target: RepairTarget) -> Configuration {
     let file = target.file
-    let own = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    let own = survey.possibleNodes
     let shared = own.compactMap(\.sharedFile).filter { $0.document.bytes != file.document.bytes }
       .map { max($0.version, ProxmoxVersion(firstIn: $0.document.bytes)?.value ?? 0) }
     let isDisplaced =
@@ -105,7 +111,7 @@ struct RepairPlanner {
     guard target.working != nil || QuorumSettings(target.file).canBeQuorate(ids, withDevice: true)
     else { return }
     let mounted = machines.filter { $0.sharedFile != nil }
-    let members = mounted.filter { target.working?.contains($0) == true }
+    let members = mounted.filter(target.hasMember)
     let outdated = (members.isEmpty ? mounted : members).first {
       $0.sharedFile?.document.bytes != target.file.document.bytes
     }

@@ -21,7 +21,7 @@ struct RepairRisks {
   private func assessStops(_ plan: inout RepairPlan) {
     let stopped = plan.machines.filter { $0.daemon == .restart }
       .compactMap { survey[$0.label] }
-      .filter { $0.isQuorate || target.working?.contains($0) == true }
+      .filter { $0.isQuorate || target.hasMember($0) }
     guard !stopped.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(

@@ -18,6 +18,9 @@ struct RepairTarget {
 
   /// True if the file has won over one that is not older, which absent nodes may have too.
   var isContested = false
+
+  /// True if the machine is a member of the ``working`` partition.
+  func hasMember(_ machine: SurveyedMachine) -> Bool { working?.contains(machine) == true }
 }
 
 /// The choice of a ``RepairTarget``; it never guesses between two sensible answers.
@@ -144,9 +147,11 @@ struct RepairTargetChooser {
       lower.file.version < highest && best.contains { contents.haveDiverged(lower, $0) }
     }
     let answers = best + diverged
+    // The user may have named the node only to find the cluster, and can't mean dead addresses.
+    let connected = answers.map { contents.machinesConnected(by: $0.file) }.min() ?? 0
     if let chosen = choice.flatMap({ survey[$0] }),
       let content = answers.first(where: { $0.holders.contains(chosen.label) })
-        ?? ownContent(of: chosen)
+        ?? ownContent(of: chosen), contents.machinesConnected(by: content.file) >= connected
     {
       return .target(
         RepairTarget(

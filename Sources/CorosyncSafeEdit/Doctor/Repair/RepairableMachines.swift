@@ -27,7 +27,9 @@ struct RepairableMachines {
       possibleCluster = absent.map { escaped($0.label) }
     }
     for machine in survey.machines {
-      if let cause = exclusion(of: machine) ?? obstacle(on: machine) ?? doubt(about: machine) {
+      if let cause = exclusion(of: machine) ?? obstacle(on: machine) ?? gap(on: machine)
+        ?? doubt(about: machine)
+      {
         causes.append(DoctorReport.Finding(node: machine.label, cause: cause))
       } else {
         machines.append(machine)
@@ -37,7 +39,6 @@ struct RepairableMachines {
 
   /// Returns the reason why the machine is not a node that may get the cluster's files.
   private func exclusion(of machine: SurveyedMachine) -> Cause? {
-    let isMember = target.working?.contains(machine) == true
     guard let node = machine.node(in: file) else { return absence(of: machine) }
     if machine.kinship == .separated || machine.kinship == .foreign {
       let sign = machine.kinship == .foreign ? "belongs to another" : "was separated from the"
@@ -46,11 +47,10 @@ struct RepairableMachines {
         kind: .nodeSeparated, message: "it \(sign) cluster, and is left alone",
         advice: "if that is intended, run on a member: \(command: removal)")
     }
-    if isMember { return nil }
+    if target.hasMember(machine) { return nil }
     if machine.links(in: file).isEmpty { return missingAddress(of: node, on: machine) }
     let hasKey = key != nil && machine.key(for: file)?.checksum == key?.checksum
-    guard machine.kinship == .blank, !hasKey, let name = node.name?.value,
-      name.prefix(while: { $0 != "." }) != machine.state.hostName.prefix(while: { $0 != "." })
+    guard machine.kinship == .blank, !hasKey, node.name != nil, !machine.state.hasName(of: node)
     else { return nil }
     return Cause(
       kind: .nodeUnknown,
@@ -135,6 +135,17 @@ struct RepairableMachines {
     return Cause(
       kind: .folderReadOnly, message: "corosync.conf can't be written: \(escaped(fault))",
       advice: "correct that, then try again")
+  }
+
+  /// Returns the broken link with which the machine would reach only some of the members.
+  ///
+  /// All members must reach each other, so such a node would push others out when it joins.
+  private func gap(on machine: SurveyedMachine) -> Cause? {
+    guard let members = target.working?.machines, !target.hasMember(machine) else { return nil }
+    let links = machine.workingLinks(in: file)
+    let reached = members.count { !$0.workingLinks(in: file).isDisjoint(with: links) }
+    return (1..<max(members.count, 1)).contains(reached)
+      ? machine.linkFaults(with: file).first : nil
   }
 
   /// Returns the reason not to give the machine other votes, addresses or another key.

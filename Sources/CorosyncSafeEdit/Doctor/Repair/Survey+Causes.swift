@@ -106,10 +106,7 @@ extension Survey {
       if pacemaker.isEnabled, !pacemaker.isRunning, machine.isQuorate,
         plan[machine.label]?.startedServices.contains(.pacemaker) != true
       {
-        causes.append(
-          Cause(
-            kind: .pacemakerStopped, message: "Pacemaker is enabled, but is not running",
-            advice: "unless it was stopped on purpose, run there: systemctl start pacemaker"))
+        causes.append(machine.stoppedPacemaker)
       }
       findings += causes.map { Finding(node: machine.label, cause: $0) }
     }
@@ -160,18 +157,27 @@ extension Survey {
 }
 
 extension SurveyedMachine {
-  /// The details of an interrupted repair; nil if the machine has no record of one.
-  var repairRecord: RepairRecord? {
-    guard let record = state.record, record.isOfRepair else { return nil }
-    return (try? JSONDecoder().decode(RepairRecord.self, from: record.details)) ?? RepairRecord()
+  fileprivate var stoppedPacemaker: Cause {
+    guard isPacemakerHeldBack else {
+      return Cause(
+        kind: .pacemakerStopped, message: "Pacemaker is enabled, but is not running",
+        advice: "unless it was stopped on purpose, run there: systemctl start pacemaker")
+    }
+    return Cause(
+      kind: .pacemakerStopped, message: "Pacemaker is stopped, because it would fence absent nodes",
+      advice: "repair again when they are back, or else run there: systemctl start pacemaker")
   }
 
-  /// Returns the faults of its addresses and of pmxcfs.
+  /// Returns a fault for each link whose address is missing, or is on an interface that is down.
+  func linkFaults(with file: Configuration) -> [Cause] {
+    node(in: file)?.addresses.compactMap { link, text in
+      facts.names.address(of: text.value).flatMap { AddressCheck.fault(of: $0, on: link, state) }
+    } ?? []
+  }
+
+  /// Returns the faults of its links and of pmxcfs.
   fileprivate func faults(with file: Configuration) -> [Cause] {
-    var causes: [Cause] =
-      node(in: file)?.addresses.compactMap { link, text in
-        facts.names.address(of: text.value).flatMap { AddressCheck.fault(of: $0, on: link, state) }
-      } ?? []
+    var causes = linkFaults(with: file)
     if facts.proxmox?.isMounted == false {
       causes.append(
         Cause(
@@ -180,12 +186,4 @@ extension SurveyedMachine {
     }
     return causes
   }
-}
-
-/// What a repair stores in its ``JobRecord``, for the next one if it is interrupted.
-///
-/// It has no steps, because the next repair makes its own plan.
-struct RepairRecord: Codable {
-  /// The services that the repair has to start after corosync, by the labels of their machines.
-  var services: [String: [SystemService]] = [:]
 }

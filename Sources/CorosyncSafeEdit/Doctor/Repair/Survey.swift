@@ -13,6 +13,9 @@ struct Survey {
 
   subscript(label: String) -> SurveyedMachine? { machines.first { $0.label == label } }
 
+  /// The machines that neither have left the cluster nor belong to another one.
+  var possibleNodes: [SurveyedMachine] { machines.filter { [.own, .blank].contains($0.kinship) } }
+
   /// False while the daemons disagree about their members, as they do for seconds after a failure.
   var isSettled: Bool {
     let own = machines.filter { $0.kinship == .own }
@@ -88,7 +91,16 @@ struct SurveyedMachine {
 
   /// Returns the links on which the machine has the address that a file gives its node.
   func links(in file: Configuration) -> Set<LinkNumber> {
-    let own = state.ipAddresses
+    links(in: file, among: state.ipAddresses)
+  }
+
+  /// Returns those of the ``links(in:)`` whose interfaces are up and have a carrier.
+  func workingLinks(in file: Configuration) -> Set<LinkNumber> {
+    let unplugged = state.unplugged.compactMap { IPAddress($0) }
+    return links(in: file).subtracting(links(in: file, among: unplugged))
+  }
+
+  private func links(in file: Configuration, among own: [IPAddress]) -> Set<LinkNumber> {
     let present = node(in: file)?.addresses.filter { _, text in
       facts.names.address(of: text.value).map { own.contains($0) && !$0.isLoopback } ?? false
     }
@@ -97,8 +109,7 @@ struct SurveyedMachine {
 
   /// True if the machine has both the host name and an address of a node of the file.
   func hasNameAndAddress(in file: Configuration) -> Bool {
-    node(in: file)?.name?.value.prefix { $0 != "." } == state.hostName.prefix { $0 != "." }
-      && !links(in: file).isEmpty
+    node(in: file).map(state.hasName) == true && !links(in: file).isEmpty
   }
 
   /// Returns its key file for a configuration; nil if it has none, or if none is needed.

@@ -60,7 +60,7 @@ package struct PreparedRepair {
     if goal.file != nil { self.goal.choice = surveyor.here }
     plan = makePlan(survey, self.goal)
     let refused = testFile()
-    plan = makePlan(survey, self.goal)
+    if !refusals.isEmpty { plan = makePlan(survey, self.goal) }
     let objections = plan.objections + refused
     guard objections.isEmpty else { throw .objected(objections) }
   }
@@ -163,7 +163,10 @@ package struct PreparedRepair {
     hasFailed: Bool = false
   ) -> RepairOutcome {
     var findings = rest.causes + rest.findings
-    let isWhole = !findings.contains(where: \.isFatal) && !rest.hasWork && rest.question == nil
+    // A member whose files nobody has seen may fail at its next start.
+    let isWhole =
+      !findings.contains { $0.isFatal || $0.cause.kind == .notAsked } && !rest.hasWork
+      && rest.question == nil
     if isWhole, result == .repaired, !hasFailed { return outcome(result, findings, survey) }
     if rest.target == nil { return outcome(.incomplete, findings, survey) }
     // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
@@ -180,10 +183,12 @@ package struct PreparedRepair {
     _ result: RepairOutcome.Result, _ findings: [DoctorReport.Finding], _ survey: Survey
   ) -> RepairOutcome {
     func rank(_ finding: DoctorReport.Finding) -> Int {
-      // An absent node and a lack of quorum often follow from the other faults.
+      // An absent node often follows from other faults, and so do a lack of quorum and files that
+      // were left as they are.
+      let kind = finding.cause.kind
+      if [.machineAway, .notAsked].contains(kind) { return 1 }
       if !finding.isFatal { return 3 }
-      if finding.cause.isRepairable || !finding.isBlocking { return 2 }
-      return finding.cause.kind == .machineAway ? 1 : 0
+      return finding.cause.isRepairable || !finding.isBlocking || kind == .fileDiffers ? 2 : 0
     }
     let sorted = findings.sorted { $0.cause.kind < $1.cause.kind }.sorted { rank($0) < rank($1) }
     var outcome = RepairOutcome(result: result, remaining: sorted, plan: plan)
@@ -209,10 +214,14 @@ extension Survey {
 extension [DoctorReport.Finding] {
   /// Returns the findings of a plan with those of the ``Doctor``, so that each fault is named once.
   fileprivate func refined(by diagnosis: Self) -> Self {
-    // Only a survey knows who else has an address, and which file counts.
+    // Only a survey knows who else has an address, which file counts, and why Pacemaker is stopped.
     let decided = filter { [.addressTaken, .nodeSeparated, .nodeRemoved].contains($0.cause.kind) }
     var diagnosis = diagnosis.filter { finding in !decided.contains { $0.node == finding.node } }
     diagnosis.removeAll { $0.cause.kind == .nodeRemoved }
+    diagnosis.removeAll { finding in
+      finding.cause.kind == .pacemakerStopped
+        && contains { $0.node == finding.node && $0.id == finding.id }
+    }
     let explained = diagnosis.filter(\.isBlocking)
     let kept = filter { finding in
       let kind = finding.cause.kind

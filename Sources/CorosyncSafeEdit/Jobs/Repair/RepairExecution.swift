@@ -42,7 +42,7 @@ final class RepairExecution {
     record = JobRecord(
       run: JobRecord.Run(job: id, node: surveyor.here, process: runner.machine.identity.process),
       kind: JobRecord.repairKind,
-      details: (try? JSONEncoder().encode(RepairRecord(services: services))) ?? Data(),
+      details: RepairRecord(services: services).encoded,
       subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
@@ -82,7 +82,7 @@ final class RepairExecution {
     return [
       ("close unfinished changes", any(\.closesChanges), closeChanges),
       ("stop corosync on \(names { $0.daemon == .restart })", any { $0.daemon == .restart }, stop),
-      ("copy the key file", any(\.replacesKey), copyKey),
+      ("copy the authkey", any(\.replacesKey), copyKey),
       ("write corosync.conf", any { $0.replacedFile != nil }, writeFiles),
       ("reload corosync on the members", any { $0.daemon == .reload }, reload),
       ("start corosync on \(names(where: \.startsCorosync))", any(\.startsCorosync), start),
@@ -167,7 +167,8 @@ final class RepairExecution {
   /// Records the repair, so that other changes are refused; the record of another job stays.
   private func writeRecords() {
     for label in (plan.expectedMembers + plan.staleRecords).uniqued() {
-      guard let machine = survey[label], machine.state.record == nil || machine.repairRecord != nil
+      guard let machine = survey[label],
+        machine.state.record == nil || plan.staleRecords.contains(label)
       else { continue }
       do {
         _ = try ask(label, .record(record, replaced: machine.state.record?.id))
@@ -178,11 +179,20 @@ final class RepairExecution {
     }
   }
 
-  /// Closes the record, except where the next repair needs it to start a service that this one stopped.
+  /// Closes the record, except where the next repair needs it to start services.
   private func closeRecords() {
-    let done = recorded.filter {
-      !failed.contains($0) || plan[$0]?.stoppedServices.isEmpty != false
+    var closed: [String] = []
+    for label in recorded.sorted() {
+      // Every repair starts the service of a quorum device, with or without a record.
+      let services = plan[label]?.startedServices.filter { $0 != .device } ?? []
+      guard failed.contains(label), !services.isEmpty else {
+        closed.append(label)
+        continue
+      }
+      var ended = record
+      ended.details = RepairRecord(heldBack: services).encoded
+      _ = try? ask(label, .record(ended, replaced: nil))
     }
-    _ = answers(of: done.sorted(), to: .closeRecord(record.id))
+    _ = answers(of: closed, to: .closeRecord(record.id))
   }
 }

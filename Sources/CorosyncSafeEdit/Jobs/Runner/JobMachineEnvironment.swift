@@ -20,6 +20,9 @@ protocol JobMachineEnvironment: MachineEnvironment {
   /// The running corosync; nil if none runs, or if this program can't ask it.
   var daemon: (any ClusterRuntime)? { get }
 
+  /// The path of the file that corosync reads, or would read if it started.
+  var daemonFile: String { get }
+
   /// Returns true unless a file is known to be as it was when the running corosync started.
   func hasChangedSinceDaemonStart(_ path: String) -> Bool
 
@@ -80,6 +83,10 @@ extension RealMachineEnvironment: JobMachineEnvironment {
 
   func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] {
     Doctor(reach: reach).findingsOnAllNodes()
+  }
+
+  var daemonFile: String {
+    LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
   }
 
   func report() -> MachineState { .here() }
