@@ -30,6 +30,9 @@ struct RepairPlannerTests {
     /// The file that corosync has loaded; nil if it is stopped.
     var running: String? = RepairPlannerTests.file()
     var members: [UInt32] = [1, 2, 3]
+
+    /// Nil for the quorum that the members have in a cluster of three nodes.
+    var isQuorate: Bool?
     var key = "right"
     var address: String?
     var names: [String: [String]] = [:]
@@ -47,7 +50,7 @@ struct RepairPlannerTests {
         cluster: loaded.map {
           MachineState.CurrentCluster(
             name: "demo", node: UInt32(number), version: $0.configVersion, members: members,
-            isQuorate: members.count > 1)
+            isQuorate: isQuorate ?? (members.count > 1))
         }, diskFault: nil, needsSudo: false)
       state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
       state.services = .known(
@@ -92,6 +95,32 @@ struct RepairPlannerTests {
     let plan = plan(member, member, Machine(file: edit, running: edit, members: [3]))
     #expect(plan["tres"]?.daemon == .restart)
     #expect(plan.edits.map(\.file.document.bytes) == [Array(edit.utf8)])
+  }
+
+  @Test func aMemberThatLacksOnlyTheVersionIsNamed() {
+    let new = Self.file(version: 2)
+    let plan = plan(Machine(file: new), Machine(file: new), Machine(file: new, running: new))
+    #expect(plan.findings.map(\.node) == ["dos", "uno"])
+    #expect(plan.target?.reason == "tres runs it with quorum")
+  }
+
+  @Test func aStaleNodeThatIsQuorateAloneDoesNotWinUnasked() {
+    let old = Self.file(addresses: ["10.0.0.1", "10.0.0.2"])
+    let stopped = Machine(file: Self.file(version: 2), running: nil)
+    let plan = plan(
+      Machine(file: old, running: old, members: [1], isQuorate: true), stopped, stopped)
+    #expect(plan.choices == ["uno", "dos"])
+  }
+
+  @Test func aFileThatLacksItsOwnNodeLosesATie() {
+    let stopped = Machine(running: nil)
+    let pair = Self.file(addresses: ["10.0.0.1", "10.0.0.2"])
+    let plan = plan(stopped, stopped, Machine(file: pair, running: nil))
+    #expect(plan.target?.file.nodes.count == 3)
+  }
+
+  @Test func anEmptiedFileIsNotTakenForTheExample() {
+    #expect(!Machine(file: "", members: [1]).surveyed(as: 1).state.runsExample)
   }
 
   @Test func aNodeThatIsOnlyInAnEditIsNotCalledRemoved() {

@@ -7,10 +7,6 @@ package import SystemPackage
 ///
 /// It keeps nothing in memory: all that a later program needs is in the ``JobFolder``.
 package struct MachineAgent {
-  /// The permissions of key files, strict because anyone with the key can read and forge all
-  /// traffic.
-  static let keyPermissions: UInt32 = 0o400
-
   private let machine: any JobMachineEnvironment
   private let state: StateDirectory
   private var files: any FileSystem { state.fileSystem }
@@ -112,7 +108,7 @@ package struct MachineAgent {
       }
       return .output(Data(key))
     case .putKey(let key, let path):
-      try files.putWhole(Array(key), at: FilePath(path), permissions: Self.keyPermissions)
+      try files.putKey(Array(key), at: FilePath(path))
     case .dropNewKeys(let place): try dropNewKeys(of: place)
     case .putPacemakerKey(let key): try PacemakerFacts.putKey(Array(key))
     case .putFile(let new): return .done(doubts: try take(new))
@@ -223,7 +219,7 @@ extension MachineAgent {
     key: [UInt8], for configuration: Configuration, in files: any FileSystem = BoundedFileSystem()
   ) throws -> String? {
     guard let path = configuration.keyPath, try !holds(key, path, files) else { return nil }
-    try files.putWhole(key, at: FilePath(path), permissions: keyPermissions)
+    try files.putKey(key, at: FilePath(path))
     return path
   }
 

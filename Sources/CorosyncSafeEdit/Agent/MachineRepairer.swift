@@ -34,8 +34,7 @@ struct MachineRepairer {
     case .replaceKey(let key, let file, let copies):
       path = try save(FilePath(file), as: "authkey", in: copies)
       let place = try tolerating(.noSuchFileOrDirectory, try files.resolve(FilePath(file)))
-      try files.putWhole(
-        Array(key), at: place ?? FilePath(file), permissions: MachineAgent.keyPermissions)
+      try files.putKey(Array(key), at: place ?? FilePath(file))
     case .replaceSharedFile(let bytes, let copies):
       path = try replaceSharedFile(with: Array(bytes), copies: copies)
     case .saveDatabase(let copies):
@@ -214,14 +213,5 @@ extension MachineRepairer {
       replaces: { $0 == old }, keepsBackup: { _ in false })
     guard isWritten else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
     return copy
-  }
-}
-
-extension FileSystem {
-  /// Makes a file readable only for its owner, as it must be before it contains a secret.
-  func makePrivate(_ path: FilePath) throws(FileSystemError) {
-    let file = try open(path, for: .reading)
-    defer { close(file) }
-    try setPermissions(of: file, to: 0o600)
   }
 }

@@ -16,6 +16,7 @@ struct DoctorReportBuilder {
   private let diagnoses: [MachineCheckResults?]
   private let network: NetworkDiagnosis
   private let renumbering: Cause?
+  private let formerTransport: Cause?
   private let history: PastIncidentsReport
   private let showsHistory: Bool
 
@@ -25,9 +26,11 @@ struct DoctorReportBuilder {
     let inputs = picture.machines.indices.map(picture.checkInput)
     let diagnoses = inputs.map { $0.map { MachineCheckResults($0) } }
     self.diagnoses = diagnoses
-    renumbering = MovedNetworkCheck.cause(
-      zip(picture.machines, inputs).compactMap { machine, input in input.map { (machine.label, $0) }
-      })
+    let answered = zip(picture.machines, inputs).compactMap { machine, input in
+      input.map { (machine.label, $0) }
+    }
+    renumbering = MovedNetworkCheck.cause(answered)
+    formerTransport = FormerTransportCheck.cause(answered)
     let incidents = picture.history.incidents
     let able = diagnoses.indices.filter { diagnoses[$0]?.isBlocked != true }
     network = NetworkDiagnosis(picture.network(of: able, incidents: incidents))
@@ -48,6 +51,10 @@ struct DoctorReportBuilder {
     let shown = position.map { [$0] } ?? (isAlone ? [0] : all)
     let labels = Set(shown.map { picture.machines[$0].label })
     var findings = network.findings.filter { !$0.concerned.isDisjoint(with: labels) }
+    if let formerTransport, findings.contains(where: { $0.cause.kind == .portFiltered }) {
+      findings.removeAll { $0.cause.kind == .portFiltered }
+      findings.append(Finding(node: nil, cause: formerTransport))
+    }
     // Different settings of the interfaces explain lost frames, and have a command that helps.
     if diagnoses.contains(where: { $0?.causes.contains { $0.kind == .mtuDiffers } == true }) {
       findings.removeAll { $0.cause.kind == .bigFramesLost }

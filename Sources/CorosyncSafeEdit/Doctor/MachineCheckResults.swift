@@ -65,6 +65,12 @@ package struct MachineCheckResults: Sendable {
     if verdict.steps?.replacesKey == true {
       causes.removeAll { $0.kind == .keyMissing && !$0.isRepairable }
     }
+    // Only running daemons can tell how a change has ended, so `recover` comes after the repair.
+    if verdict.steps?.daemon == .start {
+      for index in causes.indices where causes[index].kind == .changeUnfinished {
+        causes[index] = .repairable(.changeUnfinished, causes[index].message)
+      }
+    }
     if verdict.steps?.daemon == .restart { causes.removeAll { $0.kind == .restartNeeded } }
     // The way in which corosync has ended says more than that it is not running.
     if let planned, planned.kind != .corosyncNotStarted,

@@ -64,6 +64,7 @@ extension MachineDiagnostics {
         diagnostics.readQuorum(file)
         machine.workloads = .known(.here())
         diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
+        diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
       }
     }
     diagnostics.readLogs(

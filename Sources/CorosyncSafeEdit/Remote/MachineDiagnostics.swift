@@ -118,6 +118,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
 
+  /// The UDP ports that corosync has bound; nil if they were not looked at.
+  var boundPorts: Set<Int>?
+
   /// The reason why the records of changes and jobs can't be read; nil if they can.
   var unreadableRecords: Objection?
 
@@ -131,7 +134,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
-    case unreadableRecords
+    case unreadableRecords, boundPorts
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
   }
 }

@@ -229,7 +229,11 @@ extension MachineState {
   }
 
   /// True if corosync runs with the example file of its package, which no other machine can join.
-  var runsExample: Bool { cluster?.members.count == 1 && configuration?.isExample == true }
+  var runsExample: Bool {
+    guard let cluster, let configuration, configuration.isExample else { return false }
+    // A file that was emptied has no nodes either.
+    return cluster.members.count == 1 && cluster.name == configuration.totem.clusterName?.value
+  }
 
   /// True if corosync runs, and the program there can't ask it.
   var isUnasked: Bool { isRunning && cannotAsk == true }

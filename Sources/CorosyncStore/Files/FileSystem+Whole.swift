@@ -33,6 +33,15 @@ extension FileSystem {
     try synchronizeDirectory(path.removingLastComponent())
   }
 
+  /// Makes the missing folders on the way to a path, and waits until they are on disk.
+  package func makeFolders(above path: FilePath) throws(FileSystemError) {
+    let folder = path.removingLastComponent()
+    guard folder.lastComponent != nil, isMissing(folder) else { return }
+    try makeFolders(above: folder)
+    try makeDirectory(folder, permissions: 0o755)
+    try synchronizeDirectory(folder.removingLastComponent())
+  }
+
   /// Removes a file if it is there, and waits until that is on disk.
   package func removeWhole(_ path: FilePath) throws(FileSystemError) {
     let hadTemporary = try removeIfPresent(temporary(for: path))

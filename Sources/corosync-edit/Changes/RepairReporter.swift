@@ -39,7 +39,7 @@ extension RepairOutcome {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }
     }
     for edit in savedEdits {
-      lines.append("note: an edit that was never loaded is saved. To apply it,")
+      lines.append("note: an edit that the cluster had not loaded is saved. If you still want it,")
       lines.append("  run on \(escaped(edit.node)): \(edit.command)")
     }
     return lines + [summary]

@@ -78,6 +78,72 @@ import Testing
     }
   }
 
+  @Test func aMistypedClusterNameIsCorrectedEvenWithoutAKey() throws {
+    let lab = try LabCluster.withSSH(["--crypto", "none"])
+    defer { lab.takeDown() }
+    let file = try lab.commonFile()
+    let typo = "sed -i 's/cluster_name: .*/&x/' /etc/corosync/corosync.conf"
+    try lab.require("systemctl stop corosync && \(typo)", on: "tres")
+    try lab.require("corosync-edit doctor --fix --yes", on: "tres")
+    #expect(try lab.commonFile() == file)
+
+    // With that name a node still joins, and keeps the name until it restarts.
+    try lab.require("\(typo) && systemctl restart corosync", on: "tres")
+    try lab.require("corosync-edit doctor --fix --yes", prints: "restart --if-needed")
+    try lab.require("corosync-edit restart --if-needed --yes", on: "tres")
+    try lab.expectOneCluster(ClusterTests.nodes, "after the restart")
+  }
+
+  @Test func aNodeThatWasCutDownToAClusterOfItsOwnComesBackAsAdvised() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let alone = try lab.commonFile().replacing(/\n\tnode \{\n\t\tname: (dos|tres)[^}]*\}/, with: "")
+    try lab.require("systemctl stop corosync")
+    try CommandFile.write(Array(alone.utf8), to: lab.configuration(of: "uno"))
+    try lab.startDaemon("uno")
+
+    let repair = "corosync-edit doctor --fix --yes"
+    for node in ["dos", "tres"] { try lab.require("systemctl stop corosync", on: node) }
+    try lab.require(repair, on: "dos", status: 1, prints: "split brain")
+    #expect(try lab.daemon(of: "dos").isEmpty)
+
+    for node in ["dos", "tres"] { try lab.startDaemon(node) }
+    try lab.require(repair, on: "dos", status: 1, prints: "move its corosync.conf away")
+    try lab.require("systemctl stop corosync && mv /etc/corosync/corosync.conf /run")
+    let output = try lab.require(repair, on: "dos")
+    try lab.expectOneCluster(ClusterTests.nodes, "\(output)")
+  }
+
+  @Test func aPortThatOnlyOneNodeHasTakenUpIsNoFirewall() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let interface = #"interface {\n linknumber: 0\n mcastport: 5415\n }"#
+    for node in ClusterTests.nodes {
+      try lab.require(
+        "sed -i 's/transport: knet/&\\n \(interface)/' /etc/corosync/corosync.conf", on: node)
+    }
+    try lab.require("corosync-cfgtool -R")
+    try lab.require("systemctl restart corosync", on: "tres")
+
+    let advice = try lab.require(
+      "corosync-edit doctor", status: 1, prints: "restart --all --force members")
+    #expect(!advice.contains("blocked"), "\(advice)")
+    let output = try lab.require("corosync-edit restart --all --force members --yes")
+    try lab.waitForMembership()
+    try lab.expectOneCluster(ClusterTests.nodes, "\(output)")
+  }
+
+  @Test func theFolderOfAKeyFileIsCreated() throws {
+    let file = try LabCluster.configuration()
+      .replacing("transport: knet", with: "transport: knet\n    keyfile: /etc/corosync/keys/a.key")
+    let lab = try LabCluster.withSSH(["--no-start"], file: file)
+    defer { lab.takeDown() }
+    try lab.require("install -D -m 0400 /etc/corosync/authkey /etc/corosync/keys/a.key")
+
+    let output = try lab.require("corosync-edit doctor --fix --yes")
+    try lab.expectOneCluster(ClusterTests.nodes, "\(output)")
+  }
+
   /// Each daemon has read another key, and the files are equal again.
   @Test func allNodesAreRestartedEvenIfEachIsAlone() throws {
     let lab = try LabCluster.withSSH(["--no-start"])

@@ -58,15 +58,16 @@ struct RepairProspects {
 
   private func machines(thatCanJoin partition: Set<Int>) -> Set<Int> {
     let daemons = partition.sorted().map { nodes[$0].corosync }
-    // Without all members, only a member's key file can be known to be the one in use.
-    let keyHolders = partition.isSubset(of: reached) ? own : own.filter(partition.contains)
     guard partition.contains(where: own.contains), let running = daemons.first?.loaded,
       contents.contains(where: { $0.bytes == running.bytes }),
       daemons.allSatisfy({ $0.loaded?.bytes == running.bytes }),
-      keyHolders.contains(where: { nodes[$0].files.bytes(at: Node.key) == daemons.first?.key }),
       partition.subtracting(own).allSatisfy({ nodes[$0].runsItsFiles })
     else { return [] }
-    return connected(by: running, with: partition)
+    let joining = connected(by: running, with: partition)
+    // A daemon does not reveal its key. Only a reload settles it, and that needs all members.
+    let holders = partition.isSubset(of: reached) ? joining : joining.intersection(partition)
+    let hasKey = holders.contains { nodes[$0].files.bytes(at: Node.key) == daemons.first?.key }
+    return hasKey ? joining : []
   }
 
   // MARK: Questions
@@ -77,10 +78,13 @@ struct RepairProspects {
     if partitions.count > 1 { return true }
     if let partition = partitions.first { return !isContentClear(in: partition) }
     let running = own.filter(state.runsCluster).compactMap { nodes[$0].corosync.loaded }
-    let most = contents.map { connected(by: $0).count }.max() ?? 0
-    let working = (contents + running).filter { connected(by: $0).count >= most }
-    let highest = working.map(\.version).max() ?? 0
-    return Set(working.filter { $0.version == highest || $0.version == 0 }.map(\.bytes)).count > 1
+    // A newer file that no daemon has loaded does not settle a tie between those that run.
+    return [contents + running, running].contains { candidates in
+      let most = candidates.map { connected(by: $0).count }.max() ?? 0
+      let working = candidates.filter { connected(by: $0).count == most }
+      let highest = working.map(\.version).max() ?? 0
+      return Set(working.filter { $0.version == highest || $0.version == 0 }.map(\.bytes)).count > 1
+    }
   }
 
   /// True if a file has what a partition runs, apart from members that have missed a reload.

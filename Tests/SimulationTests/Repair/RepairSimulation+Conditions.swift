@@ -7,6 +7,9 @@ import TestSupport
 
 /// What must hold before, during and after a repair.
 extension RepairSimulation {
+  /// The faults that change the membership by themselves.
+  private static let daemonLosses: Set<Fault> = [.powerLoss, .blackout, .deadDaemon]
+
   // MARK: Before
 
   /// Checks that nodes which reach the same machines make the same plan, and change nothing for it.
@@ -44,7 +47,7 @@ extension RepairSimulation {
     if witness.mostPartitions > max(partitions.count, 1) {
       fail("a second partition got quorum")
     }
-    if !Set(faults).isDisjoint(with: [.powerLoss, .blackout, .deadDaemon]) { return }
+    if !Set(faults).isDisjoint(with: Self.daemonLosses) { return }
     if let lost = witness.lost.first, !warnedOfQuorum {
       fail("quorum was lost without a warning", names(lost))
     }
@@ -100,13 +103,11 @@ extension RepairSimulation {
     let state = state
     guard let witness = state.site?.witness else { return }
     let after = RepairInventory(state)
-    let hasRebooted = result.withLock {
-      !Set($0.faults).isDisjoint(with: [.powerLoss, .blackout])
-    }
+    let hasLostDaemon = result.withLock { !Set($0.faults).isDisjoint(with: Self.daemonLosses) }
     for (node, former) in zip(state.nodes, before.machines) {
       let name = Site.name(of: node.number)
       // pmxcfs overwrites the local copy by itself, where no repair could save it first.
-      let isExposed = node.pmxcfs != nil && (hasRebooted || !reached.contains(node.number))
+      let isExposed = node.pmxcfs != nil && (hasLostDaemon || !reached.contains(node.number))
       if let file = former.file, !isExposed, !node.has(file) { fail("a file is lost", name) }
       if let key = former.key, !node.has(key) { fail("a key is lost", name) }
       if let shared = former.sharedFile, !state.nodes.contains(where: { $0.has(shared) }) {

@@ -43,6 +43,10 @@ import Testing
     1_000_002_127,  // Pacemaker held back for a node that returns by itself
     1_000_001_750,  // a node whose links reach only one of two members
     1_000_000_593,  // --from names a node whose file has dead addresses
+    1_000_003_971,  // a tie between a quorate node without its address and an edit
+    1_000_004_501,  // Pacemaker on nodes that all run the example
+    1_000_008_128,  // a node that shares addresses only with the edited file of another
+    1_000_009_881,  // an unreachable node that has quorum with an older version
   ]
 
   @Test(arguments: formerFailures)

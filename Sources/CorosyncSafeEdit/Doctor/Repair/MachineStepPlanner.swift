@@ -95,8 +95,10 @@ struct MachineStepPlanner {
     func wantsPacemaker(_ machine: SurveyedMachine) -> Bool {
       machine.state[.pacemaker].isRunning || machine.state[.pacemaker].isEnabled
     }
-    // Debian starts Pacemaker with the example, which says nothing about the cluster.
-    let users = machines.filter { $0.kinship == .own && !$0.runsExample && wantsPacemaker($0) }
+    // Debian starts Pacemaker with the example, so there only the CIB says anything about the cluster.
+    let name = file.totem.clusterName?.value
+    let users = machines.filter { $0.kinship == .own && wantsPacemaker($0) }
+      .filter { !$0.runsExample || name != nil && $0.state.pacemaker?.clusterName == name }
     if wantsPacemaker(machine), !users.isEmpty { return true }
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
@@ -121,6 +123,12 @@ struct MachineStepPlanner {
 
   // MARK: The reason
 
+  /// True if the machine is a member, and runs the file as it was before the repair raised its version.
+  private func hasLoadedFile(_ machine: SurveyedMachine) -> Bool {
+    target.hasMember(machine)
+      && (target.isRaised ? machine.running?.match(file) == .exact : machine.runs(file))
+  }
+
   private func cause(of steps: Steps, on machine: SurveyedMachine) -> Cause? {
     let source = escaped(target.source)
     let (kind, message): (Cause.Kind, String)
@@ -134,14 +142,14 @@ struct MachineStepPlanner {
       kind = target.hasMember(machine) ? .fileNotLoaded : .fileDiffers
       let right = target.working == nil ? "configuration of \(source)" : "running configuration"
       message = "corosync.conf differs from the \(right)"
+    } else if steps.replacesKey, machine.key(for: file) == nil {
+      (kind, message) = (.keyMissing, "the authkey is missing, or is too short")
     } else if steps.replacesKey {
-      kind = machine.key(for: file) == nil ? .keyMissing : .keyDiffers
-      message = "the key file is not that of \(escaped(key?.holder ?? target.source))"
+      kind = .keyDiffers
+      message = "the authkey differs from that of \(escaped(key?.holder ?? target.source))"
     } else if steps.daemon == .start {
       (kind, message) = (.corosyncNotStarted, "corosync is not running")
-    } else if steps.daemon != nil,
-      machine.running?.match(file) != .exact || !target.hasMember(machine)
-    {
+    } else if steps.daemon != nil, !hasLoadedFile(machine) {
       kind = target.hasMember(machine) ? .versionNotLoaded : .fileOutdated
       message = "corosync has not loaded the cluster's configuration and key"
     } else if steps.startedServices.contains(.device), steps.daemon == nil {

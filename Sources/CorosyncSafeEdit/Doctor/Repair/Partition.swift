@@ -28,6 +28,10 @@ struct Partition {
 }
 
 extension Survey {
+  func isRunWithQuorum(_ file: Configuration) -> Bool {
+    machines.contains { $0.isQuorate && $0.runs(file) }
+  }
+
   /// The partitions that have quorum, without nodes that another of them has removed since.
   var quoratePartitions: [Partition] {
     let quorate = machines.filter(\.isQuorate)

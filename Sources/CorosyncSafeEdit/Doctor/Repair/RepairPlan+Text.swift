@@ -28,15 +28,16 @@ extension RepairPlan {
       }
     }
     if !edits.isEmpty {
-      let count = counted(edits.count, "edit was", "edits were")
-      lines.append("note: \(count) never loaded, and will be saved for you to apply later")
+      lines.append(
+        "note: \(counted(edits.count, "edit")) that the cluster has not loaded will be saved")
     }
     return lines + warnings.map { "warning: \($0)" }
   }
 
-  /// The faults that the plan corrects, one line each.
+  /// The faults that the plan corrects, and those for which it leaves nodes out; one line each.
   package var faults: [String] {
-    findings.map { finding in
+    let obstacles = causes.filter { $0.node.map(expectedMembers.contains) == false }
+    return (findings + obstacles).map { finding in
       (finding.node.map { "\(escaped($0)): " } ?? "") + finding.cause.message
     }
   }

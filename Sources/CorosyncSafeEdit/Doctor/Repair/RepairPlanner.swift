@@ -122,15 +122,12 @@ struct RepairPlanner {
   /// Returns the replaced contents that are edits of the base, and with which the cluster could work.
   private func unloadedEdits(besides base: Configuration) -> [RepairPlan.UnloadedEdit] {
     let connected = contents.machinesConnected(by: base)
-    func isRunWithQuorum(_ file: Configuration) -> Bool {
-      survey.machines.contains { $0.isQuorate && $0.runs(file) }
-    }
     return contents.ofFiles.compactMap { content in
       let file = content.file
       let isShared = plan.sharedFile?.bytes == content.bytes
       let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
       guard let holder = holder ?? (isShared ? plan.sharedFile?.writer : nil), goal.file == nil,
-        file.version >= base.version, !file.runsLike(base), !isRunWithQuorum(file),
+        file.version >= base.version, !file.runsLike(base), !survey.isRunWithQuorum(file),
         !contents.wasRolledBack(file), contents.machinesConnected(by: file) >= connected
       else { return nil }
       return RepairPlan.UnloadedEdit(holder: holder, file: file)

@@ -12,6 +12,7 @@ struct RepairRisks {
     assessStops(&plan)
     assessReload(&plan)
     assessStarts(&plan)
+    assessUntouchedQuorum(&plan)
   }
 
   private func ids(_ steps: [RepairPlan.MachineSteps]) -> Set<NodeID> {
@@ -109,5 +110,28 @@ struct RepairRisks {
         forcedBy: Preflight.Check.members,
         "a node that starts and does not reach all others would form a second quorate partition",
         advice: "first make sure that the cluster network works, or that the other nodes are down"))
+  }
+
+  /// Machines that the repair does not touch may have quorum, although no repairable one has.
+  private func assessUntouchedQuorum(_ plan: inout RepairPlan) {
+    guard target.working == nil, plan.machines.contains(where: \.startsCorosync) else { return }
+    let absent = survey.absentNodes(of: target.file)
+    if settings.canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true) {
+      plan.interruptsQuorum = true
+      plan.warnings.append(
+        "if corosync runs an older config_version on \(list(absent.map { escaped($0.label) })), "
+          + "it may exit there")
+    }
+    // To regain quorum, people delete all other nodes from the file of the last one.
+    for machine in survey.machines where machine.kinship == .foreign {
+      guard let cluster = machine.state.cluster, cluster.isQuorate == true,
+        cluster.name == target.file.totem.clusterName?.value, machine.node(in: target.file) != nil
+      else { continue }
+      let objection = Objection(
+        forcedBy: Preflight.Check.members,
+        "it has quorum in a cluster of the same name, so starting the others risks a split brain",
+        advice: "stop corosync there, or leave the other nodes stopped")
+      plan.objections.append(objection.on(machine.label))
+    }
   }
 }

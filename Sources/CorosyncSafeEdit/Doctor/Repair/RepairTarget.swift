@@ -66,9 +66,14 @@ struct RepairTargetChooser {
 
   private func choose(in partition: Partition) -> Answer {
     let targets = targets(in: partition)
-    if targets.count == 1 { return .target(targets[0]) }
+    let rivals = rivals(of: partition)
+    if targets.count == 1, rivals.isEmpty { return .target(targets[0]) }
     if let chosen = choice.flatMap({ survey[$0] }), let target = target(of: chosen, in: partition) {
       return .target(target)
+    }
+    guard rivals.isEmpty else {
+      let reason = "the nodes with quorum would have none with the newer file of the others"
+      return .ambiguous(targets + rivals, reason: reason)
     }
     if let newest = targets.first, othersMissedReload(of: newest, targets, in: partition) {
       return .target(newest)
@@ -79,6 +84,19 @@ struct RepairTargetChooser {
     let files = contents.ofFiles.map { target(for: $0, reason: "chosen with --from") }
     if files.isEmpty { return .none }
     return .ambiguous(files, reason: "no file is left of the configuration that the members run")
+  }
+
+  /// Returns the newer files with which other nodes would have quorum, and the partition would not.
+  private func rivals(of partition: Partition) -> [RepairTarget] {
+    contents.ofFiles.filter { $0.file.version > partition.version }.compactMap { content in
+      let holders = content.holders.compactMap { survey[$0] }.filter { !partition.contains($0) }
+      let ids = Set(holders.compactMap { $0.node(in: content.file)?.id?.value })
+      let votes = QuorumSettings(content.file)
+      guard votes.canBeQuorate(ids, withDevice: false),
+        !votes.canBeQuorate(partition.ids, withDevice: true)
+      else { return nil }
+      return holders.first.flatMap { target(of: $0, in: partition) }
+    }
   }
 
   /// True if the newest of the running configurations is the cluster's, and not one node's change:
@@ -105,7 +123,9 @@ struct RepairTargetChooser {
           || match == .incomplete && machine.state.cluster?.version ?? 0 == target.file.version
       }
       guard !isCovered, let file = contents.content(runBy: machine) else { continue }
-      let runners = partition.machines.filter { $0.running?.match(file) != .different }
+      let runners = partition.machines.filter {
+        $0.running?.match(file) != .different && $0.state.cluster?.version ?? 0 == file.version
+      }
       let names = list(runners.map { escaped($0.label) })
       targets.append(
         RepairTarget(
@@ -136,8 +156,10 @@ struct RepairTargetChooser {
     let candidates = candidatesWithoutQuorum()
     guard let highest = candidates.map(\.file.version).max() else { return .none }
     var best = candidates.filter { $0.file.version == highest }
-    if best.contains(where: { contents.hasRun($0.file) }) {
-      best.removeAll { !contents.hasRun($0.file) }
+    best.prefer { contents.hasRun($0.file) }
+    // A node that has lost its addresses may still have quorum.
+    best.prefer { survey.isRunWithQuorum($0.file) }
+    best.prefer { content in content.holders.contains { survey[$0]?.node(in: content.file) != nil }
     }
     // Files that differ only in comments or layout are one answer.
     best = best.reduce(into: []) { kept, content in
@@ -180,17 +202,12 @@ struct RepairTargetChooser {
     }
     if candidates.isEmpty { candidates = contents.ofJournals.filter { contents.hasRun($0.file) } }
 
-    // Each test is skipped if no candidate would pass it.
-    func keep(where isGood: (KnownContents.Content) -> Bool) {
-      let good = candidates.filter(isGood)
-      if !good.isEmpty { candidates = good }
-    }
     if candidates.allSatisfy({ contents.wasRolledBack($0.file) }) {
       candidates += contents.ofJournals.filter { !contents.wasRolledBack($0.file) }.prefix(1)
     }
-    keep { !contents.wasRolledBack($0.file) }
+    candidates.prefer { !contents.wasRolledBack($0.file) }
     let all = candidates.map { (nodes: Set($0.file.nodes.map(\.label)), file: $0.file) }
-    keep { content in
+    candidates.prefer { content in
       let connected = contents.machinesConnected(by: content.file)
       let nodes = Set(content.file.nodes.map(\.label))
       return connected > 0
@@ -198,7 +215,7 @@ struct RepairTargetChooser {
           $0.nodes == nodes && contents.machinesConnected(by: $0.file) > connected
         }
     }
-    keep { !contents.wasNeverLoaded($0) }
+    candidates.prefer { !contents.wasNeverLoaded($0) }
     return candidates
   }
 
@@ -208,5 +225,13 @@ struct RepairTargetChooser {
       content.holders.first { survey[$0]?.state.bytes == content.bytes } ?? content.holders.first
     return RepairTarget(
       file: content.file, source: source ?? survey.machines.first?.label ?? "", reason: reason)
+  }
+}
+
+extension Array {
+  /// Keeps only the elements that pass a test, unless none does.
+  fileprivate mutating func prefer(where isGood: (Element) -> Bool) {
+    let good = filter(isGood)
+    if !good.isEmpty { self = good }
   }
 }

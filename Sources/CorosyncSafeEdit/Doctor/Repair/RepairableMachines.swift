@@ -41,11 +41,7 @@ struct RepairableMachines {
   private func exclusion(of machine: SurveyedMachine) -> Cause? {
     guard let node = machine.node(in: file) else { return absence(of: machine) }
     if machine.kinship == .separated || machine.kinship == .foreign {
-      let sign = machine.kinship == .foreign ? "belongs to another" : "was separated from the"
-      let removal: ShellCommand = "corosync-edit node remove \(node.nameOrID ?? node.label)"
-      return Cause(
-        kind: .nodeSeparated, message: "it \(sign) cluster, and is left alone",
-        advice: "if that is intended, run on a member: \(command: removal)")
+      return separation(of: node, on: machine)
     }
     if target.hasMember(machine) { return nil }
     if machine.links(in: file).isEmpty { return missingAddress(of: node, on: machine) }
@@ -56,6 +52,27 @@ struct RepairableMachines {
       kind: .nodeUnknown,
       message: "the machine at its address has neither the cluster's files nor its host name",
       advice: "if \"\(escaped(machine.state.hostName))\" is this node, correct its host name")
+  }
+
+  /// Returns the cause for a node whose machine has left the cluster.
+  private func separation(of node: Node, on machine: SurveyedMachine) -> Cause {
+    let isForeign = machine.kinship == .foreign
+    let state =
+      if !isForeign {
+        "was separated from the cluster"
+      } else if machine.configurations.first?.nodes.count == 1 {
+        "is configured as a cluster of its own"
+      } else {
+        "belongs to another cluster"
+      }
+    let removal: ShellCommand = "corosync-edit node remove \(node.nameOrID ?? node.label)"
+    var advice = "to leave it out, run on a member: \(command: removal)"
+    if isForeign, machine.facts.proxmox == nil {
+      advice =
+        "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
+        + advice
+    }
+    return Cause(kind: .nodeSeparated, message: "it \(state), and is left alone", advice: advice)
   }
 
   /// Returns the reason why the file has no node for a machine.

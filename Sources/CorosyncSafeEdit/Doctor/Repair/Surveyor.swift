@@ -260,6 +260,12 @@ extension SurveyedMachine {
     return facts.hasRemovedFile || facts.proxmox?.isMounted == true
   }
 
+  /// The addresses of all nodes in the files that the machine has, runs or had lately.
+  private var knownAddresses: Set<String> {
+    let former = journalContents.map(Configuration.init(ofClusterNode:)).filter(\.describesCluster)
+    return Set((configurations + former).flatMap(\.nodes).flatMap(\.addresses.texts))
+  }
+
   fileprivate func kinship(to reference: (machine: SurveyedMachine, file: Configuration)?)
     -> Kinship
   {
@@ -270,12 +276,16 @@ extension SurveyedMachine {
     let hasName = own.totem.clusterName?.value == file.totem.clusterName?.value
     // After a renumbering the files share no address, but one still has that of the other machine.
     let hasAddress =
-      !Set(own.nodes.flatMap(\.addresses.texts))
-      .isDisjoint(with: file.nodes.flatMap(\.addresses.texts))
+      !knownAddresses.isDisjoint(with: other.knownAddresses)
       || ([file] + other.configurations).contains { !links(in: $0).isEmpty }
       || configurations.contains { !other.links(in: $0).isEmpty }
     let key = key(for: own)?.checksum
     let hasKey = key != nil && key == other.key(for: file)?.checksum
-    return hasName && (hasAddress || file.keyPath == nil) || hasKey ? .own : .foreign
+    // Without a key file to tell them apart, such daemons join each other whatever their names are.
+    let isCompatible =
+      file.keyPath == nil && own.totem.crypto.key?.value == file.totem.crypto.key?.value
+      && hasNameAndAddress(in: file)
+    return hasName && (hasAddress || file.keyPath == nil) || hasKey || isCompatible
+      ? .own : .foreign
   }
 }

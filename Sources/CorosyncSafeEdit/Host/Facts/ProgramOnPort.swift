@@ -14,13 +14,10 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
 
   /// Returns the programs other than corosync that use one of the ports on one of the addresses.
   static func others(at ports: [Int], on addresses: [IPAddress]) -> [ProgramOnPort] {
-    let sockets = ["udp", "udp6"].flatMap { name in
-      let bytes = (try? FileReader.read("/proc/net/\(name)", limit: 1 << 24)) ?? []
-      return Self.sockets(in: String(decoding: bytes, as: UTF8.self), at: ports, on: addresses)
-    }
+    let sockets = tables.flatMap { Self.sockets(in: $0, at: ports, on: addresses) }
     // The sockets of corosync are quick to find; a search of all processes takes long.
     let table = ProcessTable()
-    let own = Set(DaemonProcess.running().map { table.sockets(of: $0.processID) } ?? [])
+    let own = socketsOfCorosync
     // If corosync has a port, the other sockets there have not kept it out.
     let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
     let foreign = sockets.filter { !bound.contains($0.port) }
@@ -38,19 +35,44 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
     }.filter { $0.program != "corosync" }
   }
 
-  /// Returns the sockets in a table of proc(5) that block the ports.
+  /// The UDP ports that the running corosync has bound.
+  static var portsOfCorosync: Set<Int> {
+    let own = socketsOfCorosync
+    return Set(tables.flatMap(sockets(in:)).filter { own.contains($0.inode) }.map(\.port))
+  }
+
+  private static var socketsOfCorosync: Set<UInt64> {
+    Set(DaemonProcess.running().map { ProcessTable().sockets(of: $0.processID) } ?? [])
+  }
+
+  /// The tables of proc(5) with the UDP sockets of this machine.
+  private static var tables: [String] {
+    ["udp", "udp6"].map { name in
+      let bytes = (try? FileReader.read("/proc/net/\(name)", limit: 1 << 24)) ?? []
+      return String(decoding: bytes, as: UTF8.self)
+    }
+  }
+
+  /// Returns the sockets in a table that block the ports.
   static func sockets(
     in table: String, at ports: [Int], on addresses: [IPAddress]
   ) -> [(port: Int, inode: UInt64)] {
+    sockets(in: table)
+      .filter {
+        ports.contains($0.port) && ($0.address.isUnspecified || addresses.contains($0.address))
+      }
+      .map { ($0.port, $0.inode) }
+  }
+
+  private static func sockets(in table: String) -> [(address: IPAddress, port: Int, inode: UInt64)]
+  {
     table.split(separator: "\n").dropFirst().compactMap { line in
       let fields = line.split(separator: " ")
       guard fields.count > 9, let colon = fields[1].lastIndex(of: ":"),
         let port = Int(fields[1][fields[1].index(after: colon)...], radix: 16),
-        ports.contains(port),
-        let address = address(fields[1][..<colon]),
-        address.isUnspecified || addresses.contains(address), let inode = UInt64(fields[9])
+        let address = address(fields[1][..<colon]), let inode = UInt64(fields[9])
       else { return nil }
-      return (port, inode)
+      return (address, port, inode)
     }
   }
 

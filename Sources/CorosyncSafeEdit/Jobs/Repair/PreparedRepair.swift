@@ -118,16 +118,20 @@ package struct PreparedRepair {
     if plan.question != nil { return outcome(.needsChoice, plan.causes, survey) }
     if !plan.hasWork { return verdict(plan, survey, ifWhole: .healthy) }
     if runner.options.isDryRun { return outcome(.dryRun, plan.causes, survey) }
+    let execution: RepairExecution
     do {
       let folder = JobFolder(in: runner.state, clock: runner.machine.clock)
-      if let outcome = try folder.asRunner(runAlone) { return outcome }
-      throw JobRecordsOfMachines.otherRunner
+      guard let ended = try folder.asRunner(runAlone) else {
+        throw JobRecordsOfMachines.otherRunner
+      }
+      execution = ended
     } catch {
       throw .objected([Objection(error)])
     }
+    return outcome(of: execution)
   }
 
-  private func runAlone() throws(Objection) -> RepairOutcome {
+  private func runAlone() throws(Objection) -> RepairExecution {
     // Of two runners at least one sees the other, because each has locked its own machine first.
     let before = try surveyor.survey()
     try before.refuseIfJobIsRunning(besides: surveyor.here)
@@ -140,15 +144,18 @@ package struct PreparedRepair {
     if let reason = runner.observer.interruption { throw Objection(message: reason) }
     let execution = RepairExecution(current, before, surveyor, runner)
     execution.run()
+    return execution
+  }
 
-    // Only a fresh survey, in which nothing is left to do, shows that the repair has worked.
+  /// Only a fresh survey, in which nothing is left to do, shows that the repair has worked.
+  private func outcome(of execution: RepairExecution) -> RepairOutcome {
     var outcome: RepairOutcome
     do {
       let after = try surveyor.survey()
       let rest = makePlan(after, RepairGoal(choice: plan.target?.source, forced: goal.forced))
       outcome = verdict(rest, after, ifWhole: .repaired, hasFailed: !execution.failures.isEmpty)
     } catch {
-      outcome = self.outcome(.incomplete, [], before)
+      outcome = self.outcome(.incomplete, [], execution.survey)
       outcome.reasons = [error]
     }
     if outcome.result != .repaired { outcome.reasons += execution.failures }
@@ -167,12 +174,12 @@ package struct PreparedRepair {
     let isWhole =
       !findings.contains { $0.isFatal || $0.cause.kind == .notAsked } && !rest.hasWork
       && rest.question == nil
-    if isWhole, result == .repaired, !hasFailed { return outcome(result, findings, survey) }
     if rest.target == nil { return outcome(.incomplete, findings, survey) }
-    // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
-    let diagnosis = runner.machine.diagnose(by: runner.reach).filter { finding in
-      // The doctor would take this repair for an unfinished job.
-      !finding.cause.isRepairable && (result == .healthy || finding.cause.kind != .changeUnfinished)
+    // The diagnosis takes seconds, but it sees cables, firewalls and host names.
+    var diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
+    if isWhole, result == .repaired, !hasFailed {
+      // Links and Pacemaker are still coming up, which is no fault.
+      diagnosis.removeAll { ![.restartNeeded, .changeUnfinished].contains($0.cause.kind) }
     }
     findings = findings.refined(by: diagnosis.map { $0.placed(on: surveyor.here) })
     let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
@@ -227,6 +234,7 @@ extension [DoctorReport.Finding] {
       let kind = finding.cause.kind
       if kind == .networkCut, !explained.isEmpty { return false }
       if kind.isLackOfQuorum { return !diagnosis.contains(where: \.cause.kind.isLackOfQuorum) }
+      if kind == .changeUnfinished { return !diagnosis.contains { $0.id == finding.id } }
       return !diagnosis.contains { other in
         other.node == finding.node && (other.id == finding.id || other.isBlocking)
       }

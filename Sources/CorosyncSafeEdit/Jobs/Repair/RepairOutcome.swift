@@ -125,7 +125,7 @@ extension JobOutcome {
       reasons: repair.objections,
       warnings: repair.savedEdits.map { edit in
         Objection(
-          node: edit.node, message: "an edit that was never loaded is saved",
+          node: edit.node, message: "an edit that the cluster had not loaded is saved",
           advice: "to apply it, run there: \(edit.command)")
       },
       file: LocalDaemonProcess.defaultFile, isPastReturn: true, place: nil, change: nil,
