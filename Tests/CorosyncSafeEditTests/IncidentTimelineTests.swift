@@ -112,6 +112,42 @@ struct IncidentTimelineTests {
     #expect(Self.incidents([1: lines, 2: lines]).map(\.origin) == [.stop])
   }
 
+  /// The lines of the others when nodeid 4 is stopped at second 85, and then removed from the file.
+  private static let removal = [
+    "85 corosync[1]: [QUORUM] Sync left[1]: 4",
+    "86 corosync[1]: [KNET  ] link: host: 4 link: 0 is down",
+    "86 corosync[1]: [KNET  ] link: host: 4 link: 1 is down",
+  ]
+
+  @Test func aRemovedNodeIsNoPartOfAFaultSoonAfterwards() {
+    let others = Self.removal + [Self.loss[0]]
+    let incidents = Self.incidents([1: others, 2: others, 3: Self.removal + Self.cutOff])
+    #expect(incidents.map(\.origin) == [.stop, .linkDown])
+    #expect(incidents.first?.message == "corosync on nodeid 4 was stopped")
+    #expect(incidents.last?.message.hasPrefix("link 0 of tres went down") == true)
+    #expect(incidents.last?.results == [.init(time: 100, text: "link 0 to tres went down")])
+  }
+
+  @Test func aRollingRestartIsRecognizedInOneLog() {
+    let log = [(node: 2, time: 100), (node: 3, time: 108)].flatMap { node, time in
+      [
+        "\(time) corosync[1]: [QUORUM] Sync left[1]: \(node)",
+        "\(time + 1) corosync[1]: [KNET  ] link: host: \(node) link: 0 is down",
+        "\(time + 4) corosync[1]: [QUORUM] Sync joined[1]: \(node)",
+      ]
+    }
+    #expect(Self.incidents([1: log]).map(\.node) == ["dos", "tres"])
+  }
+
+  /// With a long token timeout, the other signs of a failure are much older than the departure.
+  @Test func aNodeThatLeavesWithoutItsLeaveMessageWasNotStopped() {
+    let log = [
+      "100 corosync[1]: [TOTEM ] Failed to receive the leave message. failed: 3",
+      "100 corosync[1]: [QUORUM] Sync left[1]: 3",
+    ]
+    #expect(Self.incidents([1: log, 2: log]).map(\.origin) == [.silence])
+  }
+
   @Test func aStartIsNoIncident() {
     let alone =
       "299 corosync[2]: [QUORUM] This node is within the non-primary component and will NOT"

@@ -249,6 +249,7 @@ struct IncidentAnalyzer {
     var results = signs.compactMap { entry in
       text(of: entry).map { Incident.Result(time: entry.time, text: $0) }
     }
+    results += lostLinks
     let withoutQuorum = signs.filter { entry in
       // Every node begins without quorum.
       entry.kind == .quorumLost
@@ -270,6 +271,25 @@ struct IncidentAnalyzer {
     return results.sorted { $0.time < $1.time }.uniqued(on: \.text)
   }
 
+  /// The first loss of each link, with the nodes that it has hit.
+  private var lostLinks: [Incident.Result] {
+    downs.uniqued(on: \.event.link).map { first in
+      let losses = downs.filter { $0.event.link == first.event.link }
+      let reporters = Set(losses.map(\.node))
+      let peers = Set(losses.flatMap(\.event.nodes))
+      let common = peers.filter { node in losses.allSatisfy { $0.pair.contains(node) } }
+      let place =
+        if common.count == 1 {
+          "to \(names(common))"
+        } else if reporters.isDisjoint(with: peers) {
+          "to \(names(peers))"
+        } else {
+          "between \(names(reporters.union(peers)))"
+        }
+      return .init(time: first.time, text: "link \(first.event.link ?? 0) \(place) went down")
+    }
+  }
+
   /// The departure of members as the largest part of the cluster saw it.
   private var departure: Entry? {
     let all = signs.filter { $0.kind == .membersLeft }
@@ -279,7 +299,6 @@ struct IncidentAnalyzer {
 
   private func text(of entry: Entry) -> String? {
     switch entry.kind {
-    case .linkDown: "link \(entry.event.link ?? 0) went down"
     case .fenced: "Pacemaker fenced \(escaped(entry.event.name ?? ""))"
     case .watchdog: "the watchdog reset \(name(entry.node))"
     default: nil

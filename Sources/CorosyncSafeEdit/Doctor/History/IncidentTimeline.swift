@@ -19,14 +19,16 @@ struct IncidentTimeline {
   ///   - names: The names of all nodes.
   ///   - idle: The nodes that were asked, and whose corosync does not run or is stopped.
   init(logs: [UInt32: [LogEvent]], names: [UInt32: String], idle: Set<UInt32> = []) {
-    let entries = logs.sorted { $0.key < $1.key }
+    let logged = logs.sorted { $0.key < $1.key }
       .flatMap { node, events in events.map { Entry(node: node, event: $0) } }
       .sorted { $0.time < $1.time }
+    let asked = Set(logs.keys)
+    let entries = OrderlyStop.addingUnlogged(to: logged, asked: asked)
     let (stops, others) = OrderlyStop.separate(from: entries)
     let groups = Self.groups(in: others).filter(Self.isTrouble) + stops.map(\.signs)
     // Only the last incidents are looked at closely, because each needs a search in all events.
     incidents = groups.sorted { $0[0].time < $1[0].time }.suffix(200).map {
-      Incident(.init(signs: $0, entries: entries, names: names, asked: Set(logs.keys), idle: idle))
+      Incident(.init(signs: $0, entries: entries, names: names, asked: asked, idle: idle))
     }
   }
 

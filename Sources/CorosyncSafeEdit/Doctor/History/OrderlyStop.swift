@@ -19,6 +19,33 @@ struct OrderlyStop {
   /// The time at which corosync started again; nil if it has not.
   private var restart: Double?
 
+  /// Adds a ``LogEvent/Kind/peerStop`` for each orderly departure of a node whose log was not read.
+  ///
+  /// Only a node's own log records a stop by a signal, and the log of a removed node is never read.
+  /// The others see such a node leave before the token or a link to it is lost.
+  static func addingUnlogged(to entries: [Entry], asked: Set<UInt32>) -> [Entry] {
+    var completed: [Entry] = []
+    var lastTokenLoss = -Double.infinity
+    var lastLinkLoss: [UInt32: Double] = [:]
+    for entry in entries {
+      switch entry.kind {
+      case .tokenLost: lastTokenLoss = entry.time
+      case .linkDown: for node in entry.event.nodes { lastLinkLoss[node] = entry.time }
+      case .membersJoined: for node in entry.event.nodes { lastLinkLoss[node] = nil }
+      case .membersLeft:
+        for node in entry.event.nodes where !asked.contains(node) {
+          let lastLoss = max(lastTokenLoss, lastLinkLoss[node] ?? -.infinity)
+          guard entry.time - lastLoss > timeToNotice else { continue }
+          let stop = LogEvent(time: entry.time, kind: .peerStop, nodes: [node])
+          completed.append(Entry(node: entry.node, event: stop))
+        }
+      default: break
+      }
+      completed.append(entry)
+    }
+    return completed
+  }
+
   /// Separates the stops and their results from all other events, which are in the order of time.
   static func separate(from entries: [Entry]) -> (stops: [OrderlyStop], others: [Entry]) {
     var ended: [OrderlyStop] = []
@@ -34,6 +61,12 @@ struct OrderlyStop {
       } else if entry.kind == .start, let index = recent.lastIndex(where: { $0.node == entry.node })
       {
         recent[index].restart = entry.time
+      } else if entry.kind == .membersJoined {
+        // This is the only sign of the start of a node whose log was not read.
+        for index in recent.indices where entry.event.nodes.contains(recent[index].node) {
+          recent[index].restart = recent[index].restart ?? entry.time
+        }
+        others.append(entry)
       } else if let index = cause(of: entry, among: recent) {
         recent[index].signs.append(entry)
       } else {

@@ -48,16 +48,11 @@ package struct PastIncidentsReport: Sendable, Encodable {
     let losses = incidents.filter { $0.isLoss && !$0.isIntended }
     guard let last = losses.last else { return nil }
     let time = LocalDateTime(seconds: last.time).timeOfDay
-    let when =
-      if losses.count == 1 {
-        "once in the last hour, at \(time)"
-      } else {
-        "\(losses.count) times in the last hour, last at \(time)"
-      }
+    let when = losses.count == 1 ? "at \(time)" : "the latest at \(time)"
     return Cause(
       kind: .pastLoss,
-      message: "links or members were lost \(when): \(last.message)",
-      advice: "to see more: \(here: "corosync-edit doctor --since 1h")", isNote: true)
+      message: "\(counted(losses.count, "incident")) in the last hour, \(when): \(last.message)",
+      advice: "for details: \(here: "corosync-edit doctor --since 1h")", isNote: true)
   }
 
   package func encode(to encoder: any Encoder) throws {

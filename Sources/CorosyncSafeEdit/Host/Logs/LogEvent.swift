@@ -49,6 +49,7 @@ extension LogEvent {
     ("Retransmit List: ", "TOTEM", .retransmits), (" is down", "link: host: ", .linkDown),
     (" is up", "rx: host: ", .linkUp), ("Token has not been received", "TOTEM", .tokenLate),
     ("A processor failed", "TOTEM", .tokenLost), ("Sync left[", "QUORUM", .membersLeft),
+    ("Failed to receive the leave message", "TOTEM", .tokenLost),
     ("Sync joined[", "QUORUM", .membersJoined), ("non-primary component", "QUORUM", .quorumLost),
     ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
     ("Node was shut down by a signal", "MAIN", .stop), ("Engine exiting normally", "MAIN", .stop),
