@@ -7,9 +7,12 @@ import Testing
 /// The text of `status` for given states of a cluster, as uno sees it.
 @Suite struct StatusTextTests {
   /// A cluster with two links, of which link 1 has the higher priority.
+  ///
+  /// `left` are former members whose links knet still reports as connected.
   private static func cluster(
     votes: [UInt32] = [1, 1, 1], online: [UInt32], needed: UInt32 = 2, isQuorate: Bool = true,
-    hasDownLink: Bool = false, prefix: String = "10.0.", options: String = ""
+    hasDownLink: Bool = false, prefix: String = "10.0.", options: String = "",
+    left: [NodeID] = []
   ) -> FileWithClusterState {
     let names = ["uno", "dos", "tres", "cuatro", "cinco"]
     var text = """
@@ -34,16 +37,19 @@ import Testing
       text += "quorum_votes: \(count)\n}\n"
     }
     let ids = online.map { NodeID(rawValue: $0) }
-    let links = ids.dropFirst().flatMap { peer in
+    let links = (ids.dropFirst() + left).flatMap { peer in
       [
         ClusterState.Link(peer: peer, number: 0, isConnected: true),
         ClusterState.Link(peer: peer, number: 1, isConnected: !hasDownLink),
       ]
     }
     let total = online.reduce(0) { $0 + votes[Int($1) - 1] }
+    let members = (ids + left).map {
+      ClusterState.Member(id: $0, isJoined: ids.contains($0), configVersion: 4)
+    }
     let state = ClusterState(
       localNode: 1, loadedVersion: 4,
-      members: ids.map { .init(id: $0, isJoined: true, configVersion: 4) }, links: links,
+      members: members, links: links,
       quorum: .init(
         isQuorate: isQuorate, totalVotes: total, expectedVotes: votes.reduce(0, +), quorum: needed))
     return FileWithClusterState(
@@ -62,7 +68,7 @@ import Testing
         == ColoredLine("demo: quorate, 3 of 3 nodes online, tolerates 1 node failure", .green))
     #expect(
       Self.cluster(online: [1, 2]).verdict
-        == ColoredLine("demo: quorate, 2 of 3 nodes online, tolerates 0 node failures", .yellow))
+        == ColoredLine("demo: quorate, 2 of 3 nodes online, no further node may fail", .yellow))
     #expect(
       Self.cluster(online: [1], isQuorate: false).verdict
         == ColoredLine("demo: NOT quorate, 1 of 3 nodes online", .red))
@@ -106,9 +112,20 @@ import Testing
         "  id  node  state      version  link 0            link 1",
         "   1  uno   this node  4        10.0.0.1          10.0.1.1",
         "   2  dos   online     4        10.0.0.2 standby  10.0.1.2 active",
-        "   3  tres  OFFLINE    -        10.0.0.3 DOWN     10.0.1.3 DOWN",
+        "   3  tres  OFFLINE    -        10.0.0.3          10.0.1.3",
       ])
     #expect(lines.map(\.color) == [nil, nil, nil, .red])
+  }
+
+  @Test func `a node that has just left has no working links`() throws {
+    let cluster = Self.cluster(online: [1, 2], left: [3])
+    #expect(try table(cluster)[3].text.hasSuffix("OFFLINE    4        10.0.0.3          10.0.1.3"))
+    let links = LinkListReport(cluster).lines(nil).filter { $0.contains("tres") }
+    #expect(links.count == 2 && links.allSatisfy { $0.hasSuffix("the node is offline") })
+  }
+
+  @Test func `a removed node has no row`() throws {
+    #expect(try table(Self.cluster(online: [1, 2, 3], left: [4])).count == 4)
   }
 
   @Test func `a link that is down degrades the cluster`() throws {

@@ -21,7 +21,7 @@ package struct ClusterStatus {
   /// The programs that run on top of this node's corosync, in a few words each.
   package let workloads: [String]
 
-  /// The names of nodes that the running cluster still lists and the file no longer has.
+  /// The names of members that the file no longer has.
   package let removedNames: [NodeID: String]
 
   /// Collects the status with the editor of the cluster's file.
@@ -187,7 +187,7 @@ extension SafeEditor {
   /// contents of the file, the newest first.
   fileprivate func removedNames(in current: FileWithClusterState) -> [NodeID: String] {
     var names: [NodeID: String] = [:]
-    var missing = Set(current.state?.members.map(\.id) ?? [])
+    var missing = Set(current.state?.joinedIDs ?? [])
       .subtracting(current.configuration.nodeIDs)
     func search(_ configuration: Configuration) {
       for node in configuration.nodes {

@@ -20,6 +20,9 @@ struct LinkListReport {
 
     /// True if this node currently uses the link to send to the other one.
     let isActive: Bool
+
+    /// True if the node is a member; knet can reach one that is not.
+    let isOnline: Bool
   }
 
   private let view: FileWithClusterState
@@ -44,7 +47,8 @@ struct LinkListReport {
   }
 
   private func peers(on link: LinkNumber) -> [Peer] {
-    view.configuration.nodes.compactMap { node in
+    let members = view.state?.joinedIDs ?? []
+    return view.configuration.nodes.compactMap { node in
       guard let address = node.addresses[link]?.value else { return nil }
       let id = node.id?.value
       let isLocal = view.state.map { $0.localNode == id }
@@ -57,7 +61,8 @@ struct LinkListReport {
         runningAddress: view.state?.address(of: id, on: link, besides: address).map { "\($0)" },
         isLocal: isLocal,
         isConnected: isRemote ? isConnected : nil,
-        isActive: id.flatMap { active[$0] }?.contains(link) ?? false)
+        isActive: id.flatMap { active[$0] }?.contains(link) ?? false,
+        isOnline: id.map(members.contains) ?? false)
     }
   }
 
@@ -146,6 +151,7 @@ struct LinkListReport {
       switch peer.isConnected {
       case nil: peer.isLocal == true ? "this node" : ""
       case false?: "NOT connected"
+      case true? where !peer.isOnline: "connected, but the node is offline"
       case true?: peer.isActive ? "connected, carries the traffic" : "connected"
       }
     var text = state

@@ -108,8 +108,13 @@ extension FileWithClusterState {
     }
     let lacksDevice = configuration.quorum.device != nil && quorum.device != .cast
     if lacksDevice { facts.append("no qdevice vote") }
-    facts.append("tolerates \(counted(failures, "node failure"))")
-    let isHealthy = state.joined.count == all && downLinks.isEmpty && !lacksDevice
+    let isComplete = state.joined.count == all
+    if failures > 0 {
+      facts.append("tolerates \(counted(failures, "node failure"))")
+    } else {
+      facts.append(isComplete ? "no node may fail" : "no further node may fail")
+    }
+    let isHealthy = isComplete && downLinks.isEmpty && !lacksDevice
     return ColoredLine(
       "\(name): quorate, \(facts.joined(separator: ", "))", isHealthy ? .green : .yellow)
   }

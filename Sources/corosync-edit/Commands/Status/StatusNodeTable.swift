@@ -20,7 +20,7 @@ struct StatusNodeTable {
   private struct LinkCell {
     let address: String
 
-    /// Empty for this node, and for transports whose links have no state.
+    /// Empty for this node, for offline nodes, and for transports whose links have no state.
     let state: String
   }
 
@@ -38,7 +38,10 @@ struct StatusNodeTable {
     self.cluster = cluster
     self.reports = reports.keyed(by: \.name)
     self.removedNames = removedNames
-    members = running.members.sorted { $0.nodeid < $1.nodeid }
+    // corosync lists a removed node until it restarts.
+    let inFile = Set(cluster.configuration.nodeIDs.map(\.rawValue))
+    members = running.members.filter { $0.joined || inFile.contains($0.nodeid) }
+      .sorted { $0.nodeid < $1.nodeid }
     links = Dictionary(grouping: running.links, by: \.nodeid)
     active = cluster.activeLinks
   }
@@ -76,15 +79,15 @@ struct StatusNodeTable {
     let name = (member.name ?? removedNames[id]).map { escaped($0) } ?? "-"
     let state = state(of: member, isInFile: node != nil)
     let version = (report?.configVersion ?? member.configVersion)?.description ?? "-"
-    let cells = cluster.configuration.links.map { cell(of: node, on: $0) }
+    let cells = cluster.configuration.links.map { cell(of: node, on: $0, isOnline: member.joined) }
     let summary = report?.summary ?? ""
     let hasDownLink = cells.contains { $0.state == Self.down }
 
     var color: ColoredLine.Color?
     if hasDownLink || report?.messages.isEmpty == false { color = .yellow }
-    if node != nil, !member.joined { color = .red }
+    if !member.joined { color = .red }
     var kind = [state, "version \(version)"]
-    if hasDownLink, member.joined { kind.append("link down") }
+    if hasDownLink { kind.append("link down") }
     if !summary.isEmpty { kind.append(summary) }
     return Row(
       node: ["\(id)", name, state, version], links: cells, report: summary, color: color,
@@ -92,19 +95,21 @@ struct StatusNodeTable {
   }
 
   private func state(of member: MemberJSON, isInFile: Bool) -> String {
-    guard isInFile else { return member.joined ? "online, removed" : "removed" }
+    guard isInFile else { return "online, removed" }
     if member.nodeid == cluster.state?.localNode.rawValue { return "this node" }
     return member.joined ? "online" : "OFFLINE"
   }
 
   private static let down = "DOWN"
 
-  private func cell(of node: Node?, on number: LinkNumber) -> LinkCell {
+  private func cell(of node: Node?, on number: LinkNumber, isOnline: Bool) -> LinkCell {
     guard let node, let id = node.id?.value else { return LinkCell(address: "-", state: "") }
     let written = node.addresses[number]?.value ?? "-"
     let running = cluster.state?.address(of: id, on: number, besides: written)
     let address = running?.description ?? redacted(written)
-    guard let link = links[id.rawValue]?.first(where: { $0.link == number.rawValue }) else {
+    // knet reports the links to a stopped node as up until their pings time out.
+    guard isOnline, let link = links[id.rawValue]?.first(where: { $0.link == number.rawValue })
+    else {
       return LinkCell(address: address, state: "")
     }
     guard link.connected else { return LinkCell(address: address, state: Self.down) }
