@@ -67,6 +67,7 @@ struct CorosyncEditCommand: ParsableCommand {
           if (command as? any ReadOnlyCommand)?.isReadOnly == true { ProgressLine.showIfSilent() }
         }
       }
+      if let command = command as? any CommandWithSSH { console.complain(command.sshWarning) }
       do {
         try command.run()
       } catch let error as ValidationError {

@@ -55,7 +55,7 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
 }
 
 /// A command that decides about a change which waits for a confirmation.
-protocol ConfirmOrRollbackCommand: CommandWithOutputOptions {
+protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH {
   var nodes: HereOrSSHOptions { get }
   var files: TargetFileOptions { get }
 }

@@ -10,7 +10,7 @@ struct AllChangeOptions: ParsableArguments {
   @OptionGroup var output: OutputOptions
 }
 
-protocol ChangingCommand: CommandWithOutputOptions {
+protocol ChangingCommand: CommandWithOutputOptions, CommandWithSSH {
   var options: AllChangeOptions { get }
 }
 
@@ -162,6 +162,9 @@ struct SSHOptions: ParsableArguments {
       discussion: "Default: its name in the file, then its addresses.",
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []
+
+  /// The nodes that have a target, sorted.
+  var names: [String] { (try? pairs().keys.sorted()) ?? [] }
 
   func validate() throws { ShellCommandPrefix.repeatInAdvice(try pairs()) }
 

@@ -1,0 +1,159 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+import Glibc
+
+/// A command that takes `--ssh`, and knows the machines that the option can name.
+///
+/// `recover` is none, because an interrupted job can involve machines that no file lists.
+protocol CommandWithSSH {
+  var ssh: SSHOptions { get }
+
+  /// Nil if the machines are not known before the command runs.
+  var knownMachines: KnownMachines? { get }
+}
+
+extension CommandWithSSH {
+  /// The warning about each `--ssh` that names no known machine.
+  ///
+  /// It is no error, because a script may pass one list of machines to all of its commands.
+  var sshWarning: [String] {
+    guard !ssh.targets.isEmpty, let known = knownMachines else { return [] }
+    let unknown = ssh.names.filter { !known.contains($0) }
+    if unknown.isEmpty { return [] }
+    let nodes = list(known.nodes.map { redacted($0) }, "or")
+    return unknown.map { "warning: --ssh: there is no node \"\(redacted($0))\"" }
+      + [hintLine("in --ssh NODE=[USER@]HOST[:PORT], NODE is \(nodes)")]
+  }
+}
+
+/// The machines to which a command may connect.
+struct KnownMachines {
+  /// The labels of the nodes; never empty.
+  let nodes: [String]
+
+  /// The nodeids, and the names of machines that are not nodes.
+  private var others: [String] = []
+
+  init?(nodes: [String]) {
+    if nodes.isEmpty { return nil }
+    self.nodes = nodes
+  }
+
+  /// Reads the nodes and the qnetd host from a file.
+  ///
+  /// Returns nil unless it is a regular file with nodes; a pipe can be read only once.
+  init?(file path: String) {
+    var status = stat()
+    // A call below /etc/pve can hang, and only the read has a time limit.
+    let isRegular =
+      path.hasPrefix("/etc/pve/")
+      || (stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG)
+    guard isRegular, let bytes = try? FileReader.readInTime(path) else { return nil }
+    let file = Configuration(Document(bytes))
+    self.init(nodes: file.nodes.map(\.label))
+    others = file.nodeIDs.map { "\($0)" }
+    if let host = file.quorum.device?.net.host?.value { others.append(host) }
+  }
+
+  func contains(_ name: String) -> Bool { nodes.contains(name) || others.contains(name) }
+
+  func adding(_ names: [String?]) -> KnownMachines {
+    var known = self
+    known.others += names.compactMap(\.self)
+    return known
+  }
+
+  func adding(_ machines: KnownMachines) -> KnownMachines {
+    adding(machines.nodes + machines.others)
+  }
+}
+
+// MARK: Commands that connect to the nodes of the file
+
+extension ChangingCommand {
+  var ssh: SSHOptions { change.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+extension ConfirmOrRollbackCommand {
+  var ssh: SSHOptions { nodes.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+extension ReloadCommand: CommandWithSSH {
+  var ssh: SSHOptions { nodes.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+extension StatusCommand: CommandWithSSH {
+  var ssh: SSHOptions { nodes.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: input.files.path) }
+}
+
+extension VerifyCommand: CommandWithSSH {
+  var ssh: SSHOptions { nodes.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: input.files.path) }
+}
+
+extension RestartCommand: CommandWithSSH {
+  var ssh: SSHOptions { job.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+extension KeyRenewCommand: CommandWithSSH {
+  var ssh: SSHOptions { job.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+extension NodeReplaceCommand: CommandWithSSH {
+  var ssh: SSHOptions { job.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path) }
+}
+
+// MARK: Commands whose arguments name more machines
+
+extension ApplyCommand {
+  var knownMachines: KnownMachines? {
+    KnownMachines(file: candidate).flatMap { KnownMachines(file: files.path)?.adding($0) }
+  }
+}
+
+extension NodeAddCommand {
+  var knownMachines: KnownMachines? {
+    KnownMachines(file: files.path)?.adding([name, nodeid?.description])
+  }
+}
+
+extension NodeRenameCommand {
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path)?.adding([name]) }
+}
+
+extension SyncCommand {
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path)?.adding([from]) }
+}
+
+extension DeviceAddCommand {
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path)?.adding([host]) }
+}
+
+extension DeviceSetupCommand: CommandWithSSH {
+  var ssh: SSHOptions { job.ssh }
+  var knownMachines: KnownMachines? { KnownMachines(file: files.path)?.adding([host]) }
+}
+
+extension DoctorCommand: CommandWithSSH {
+  var ssh: SSHOptions { nodes.ssh }
+
+  /// With `--from`, the nodes are those in the file of another machine.
+  var knownMachines: KnownMachines? {
+    from == nil ? KnownMachines(file: LocalDaemonProcess.file())?.adding([node]) : nil
+  }
+}
+
+extension CreateCommand: CommandWithSSH {
+  var knownMachines: KnownMachines? {
+    KnownMachines(nodes: nodes.compactMap { nameAndValue($0)?.name })?
+      .adding(nodes.indices.map { "\($0 + 1)" })
+  }
+}
