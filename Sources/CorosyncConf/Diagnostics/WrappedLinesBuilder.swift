@@ -44,8 +44,8 @@ extension String {
   package func wrapped(_ width: Int = 78, indent: Int = 0) -> [String] {
     let start = String(repeating: " ", count: indent)
     var wrap = WrappedLinesBuilder(width: width, start: start) { $0.unicodeScalars.count }
-    for word in split(separator: " ", omittingEmptySubsequences: false) {
-      wrap.add(String(word), indentation: "\(start)  ")
+    for part in UnbreakableParts(self[...]).fitting(width - indent - 2) {
+      wrap.add(part, indentation: "\(start)  ")
     }
     return wrap.lines
   }

@@ -22,44 +22,12 @@ struct WrappedLine {
       repeating: " ",
       count: column.map { Self.width(of: String(line[..<$0.range.upperBound])) } ?? start.count + 2)
     var wrap = WrappedLinesBuilder(width: width, start: String(start), measure: Self.width(of:))
-    for part in Self.parts(of: line.dropFirst(start.count)) {
+    for part in UnbreakableParts(line.dropFirst(start.count)).all {
       // A command that does not fit below the text gets the whole width of the terminal.
       let hasRoom = indentation.count + Self.width(of: part) <= width
       wrap.add(part, indentation: hasRoom ? indentation : "\(start)  ")
     }
     lines = wrap.lines
-  }
-
-  /// The programs whose commands appear in advice.
-  private static let programs: Set<String> = [
-    "apt", "corosync-edit", "corosync-qdevice-net-certutil", "crm_node", "hostnamectl", "mv", "pcs",
-    "pvecm", "rm", "sudo", "systemctl", "touch", "vi",
-  ]
-
-  /// The words of a line, with each command as one part.
-  private static func parts(of line: Substring) -> [String] {
-    var parts: [String] = []
-    var isCommand = false
-    // Everything after "run:" or "run on NODE:" is a command.
-    var isTyped = false
-    var before: [Substring] = []
-    for word in line.split(separator: " ", omittingEmptySubsequences: false) {
-      if isCommand, let last = parts.indices.last {
-        parts[last] += " \(word)"
-      } else {
-        parts.append(String(word))
-        isCommand = isTyped || programs.contains(String(word.drop { $0 == "\"" || $0 == "(" }))
-      }
-      // A blank or a semicolon between quotes belongs to a word of the command.
-      let quotes = parts.last?.replacing(#"\'"#, with: "").count { $0 == "'" } ?? 0
-      if !isTyped, quotes.isMultiple(of: 2), let end = word.last, "\";,)".contains(end) {
-        isCommand = false
-      }
-      let namesMachine = word.hasSuffix(":") && before.suffix(2) == ["run", "on"]
-      if word == "run:" && before.last != "dry" || namesMachine { isTyped = true }
-      before.append(word)
-    }
-    return parts
   }
 
   /// The width of a text in columns, without the codes of its colors.

@@ -19,26 +19,11 @@ package enum ExplanationLayout {
       repeating: " ", count: start.isEmpty && !line.hasSuffix(".") ? 2 : start.count)
     var wrap = WrappedLinesBuilder(width: width, start: start, measure: displayWidth)
     let room = width - indentation.count
-    for word in words(of: line.dropFirst(start.count), within: room) {
-      for piece in LineWrapping.pieces(word, width: room) {
+    for part in UnbreakableParts(line.dropFirst(start.count)).fitting(room) where !part.isEmpty {
+      for piece in LineWrapping.pieces(part, width: room) {
         wrap.add(piece, indentation: indentation)
       }
     }
     return wrap.lines
-  }
-
-  /// Returns the words of a text; a command in quotes is one word, so that it can be copied.
-  private static func words(of text: Substring, within room: Int) -> [String] {
-    var words: [String] = []
-    var isQuoted = false
-    for word in text.split(separator: " ") {
-      if isQuoted, let last = words.last, displayWidth(last) + word.count < room {
-        words[words.count - 1] += " \(word)"
-      } else {
-        words.append(String(word))
-      }
-      if !word.count(where: { $0 == "\"" }).isMultiple(of: 2) { isQuoted.toggle() }
-    }
-    return words
   }
 }
