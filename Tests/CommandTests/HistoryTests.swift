@@ -16,7 +16,7 @@ import Testing
     let result = try bench.run("history")
     #expect(result.status == 0)
     try #require(result.lines.count == 3)
-    #expect(result.lines[0].wholeMatch(of: /id  date +user +version  stage +command/) != nil)
+    #expect(result.lines[0].wholeMatch(of: /id  date +user +version  result +command/) != nil)
     let newest = #/ 2  \w{3} [ \d]\d \d\d:\d\d  \w+ +8 -> 9   completed  set totem.token 5000/#
     #expect(result.lines[1].wholeMatch(of: newest) != nil, "\(result)")
   }
@@ -110,16 +110,25 @@ import Testing
   @Test func saysWhatElseIsTakenBack() throws {
     let ids = try bench.history().map(\.id)
     let first = try bench.run("restore", ids[1], "--dry-run")
-    #expect(first.errors.contains("this also undoes 1 later change:\n  \(ids[0])  "))
+    #expect(first.errors.contains("this also undoes 1 later change:\n  2  "))
     #expect(first.errors.contains("\n    totem.token: 4000 -> 5000"), "\(first)")
-    #expect(first.errors.contains("corosync-edit restore \(ids[1]) --only-this\n"), "\(first)")
+    #expect(first.errors.contains("corosync-edit restore 1 --only-this\n"), "\(first)")
     let last = try bench.run("restore", "last", "--dry-run")
     #expect(!last.errors.contains("also"), "\(last)")
     try CommandFile.write(
       Array(try bench.text().replacing("version: 2", with: "version: 2\n    join: 60").utf8),
       to: bench.live)
     let byHand = try bench.run("restore", "last", "--dry-run")
-    #expect(byHand.errors.contains("  made without this program\n    totem.join: none -> 60"))
+    #expect(byHand.errors.contains("  made without this program\n    totem.join: unset -> 60"))
+  }
+
+  @Test func aRestoreShowsLinesOnlyIfCommentsChange() throws {
+    let plain = try bench.run("restore", "last", "--yes")
+    #expect(plain.errors.hasPrefix("undoing change 2: "), "\(plain)")
+    #expect(plain.lines.first?.hasPrefix("totem.token: 5000 -> 4000") == true, "\(plain)")
+    try CommandFile.write(Array("\(try bench.text())# mine\n".utf8), to: bench.live)
+    let commented = try bench.run("restore", "last", "--yes")
+    #expect(commented.output.contains("# mine"), "\(commented)")
   }
 
   @Test func takesOneChangeBackAloneAndKeepsLaterOnes() throws {

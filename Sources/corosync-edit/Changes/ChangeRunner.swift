@@ -26,6 +26,9 @@ struct ChangeRunner {
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
+  /// True to show the changed lines besides their meaning; nil to show them for a whole file.
+  var showsLines: Bool?
+
   /// The link that the change moves, with its new addresses; nil for other changes.
   var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
 
@@ -84,7 +87,7 @@ struct ChangeRunner {
     var reporter = ChangeReporter(
       path: workspace.path, isConfirmed: options.yes || options.dryRun, console: console,
       signals: signals)
-    reporter.showsLines = console.isVerbose || content.mayChangeComments
+    reporter.showsLines = console.isVerbose || (showsLines ?? content.mayChangeComments)
     reporter.asksAtEachStep = options.oneStepAtATime
     reporter.beforehand = beforehand
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil

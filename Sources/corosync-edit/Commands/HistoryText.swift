@@ -6,31 +6,28 @@ import CorosyncStore
 /// The recorded changes of a file as lines for the user.
 struct HistoryText {
   private let changes: [ChangesOfOneCommand]
-
-  /// The numbers that several entries have, because different nodes began them.
-  private let ambiguous: Set<Int>
+  private let numbers: ChangeNumbers
 
   /// The width at which commands are cut off; nil to print them whole.
   private let width: Int?
 
   init(_ newestFirst: [JournalEntry], in journal: Journal, width: Int?) {
     changes = ChangesOfOneCommand.history(of: newestFirst, in: journal)
-    ambiguous = Set(Dictionary(grouping: newestFirst, by: \.id.number).filter { $1.count > 1 }.keys)
+    numbers = ChangeNumbers(newestFirst)
     self.width = width
   }
 
   /// The list, with one line for each command; `limit` shortens it: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?) -> [String] {
     let list = ShortenedList(changes, limit: limit) { _ in "older" }
-    let head = ["id", "date", "user", "version", "stage", "command"]
+    let head = ["id", "date", "user", "version", "result", "command"]
     let table = TextTable(rows: [head] + list.shown.map(row(of:)), rightAligned: [0])
     return table.unwrappedLines.map(cutOff) + list.rest
   }
 
   private func row(of change: ChangesOfOneCommand) -> [String] {
-    let id = change.first.id
-    return [
-      ambiguous.contains(id.number) ? "\(id)" : "\(id.number)", change.time.brief(at: .now),
+    [
+      numbers[change.first.id], change.time.brief(at: .now),
       escaped(change.first.change.userName), change.versions, change.stageName,
       escaped(Self.shortened(change.command)),
     ]
@@ -65,7 +62,7 @@ struct HistoryText {
       "user:    \(escaped(first.change.userName))",
       "command: \(escaped(entries.count == 1 ? first.change.command : change.command))",
       "version: \(change.versions)",
-      "stage:   \(entries.count == 1 ? first.stage.rawValue : change.stageName)",
+      "result:  \(entries.count == 1 ? first.stage.rawValue : change.stageName)",
     ]
     if entries.count > 1 {
       lines += entries.map { "step:    \($0.id)  \($0.stage.rawValue)" }

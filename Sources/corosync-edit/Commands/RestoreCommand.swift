@@ -32,19 +32,23 @@ struct RestoreCommand: ChangingCommand {
     try workspace.requireReadableJournal()
     let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)
-    try refuseImpossible(chosen, workspace)
     let id = chosen.first.id
+    let entries = try workspace.store.journal.list().entries.filter { workspace.store.isAbout($0) }
+    let numbers = ChangeNumbers(entries)
+    try refuseImpossible(chosen, named: numbers[id], workspace)
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
-      console.note("undoing \(subject) \(id): \(escaped(chosen.command))")
+      console.note("undoing \(subject) \(numbers[id]): \(escaped(chosen.command))")
     }
     var runner = ChangeRunner(workspace, change)
     do {
+      runner.showsLines = try changesComments(chosen, workspace)
       if !onlyThis {
-        runner.beforehand = try ChangesLostByRestore(than: chosen, among: changes, workspace).lines
+        runner.beforehand =
+          try ChangesLostByRestore(than: chosen, among: changes, numbers, workspace).lines
       }
       try runner.run(
-        onlyThis ? .operations([try undoing(chosen, workspace)]) : .restore(id),
+        onlyThis ? .operations([try undoing(chosen, named: numbers[id], workspace)]) : .restore(id),
         inSteps: chosen.isInSteps)
     } catch {
       let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
@@ -53,7 +57,9 @@ struct RestoreCommand: ChangingCommand {
     }
   }
 
-  private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws {
+  private func refuseImpossible(
+    _ change: ChangesOfOneCommand, named name: String, _ workspace: TargetFile
+  ) throws {
     let id = change.first.id
     let file = change.first.file
     guard workspace.store.isAbout(change.first) else {
@@ -68,12 +74,24 @@ struct RestoreCommand: ChangingCommand {
     if change.renewsKey(in: workspace.store.journal) {
       throw CommandError(
         .refused,
-        "change \(id) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
+        "change \(name) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
     }
   }
 
+  /// True if the restore may change comments, which only the changed lines show.
+  private func changesComments(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws
+    -> Bool
+  {
+    func comments(_ document: Document) -> [String] {
+      document.lines.filter { $0.kind == .comment }.map { document.text($0.content) }
+    }
+    let (old, new) = try change.documents(in: workspace)
+    return try comments(old) != comments(onlyThis ? new : workspace.configuration().document)
+  }
+
   /// The operation that undoes one change in the current file.
-  private func undoing(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws
+  private func undoing(_ change: ChangesOfOneCommand, named name: String, _ workspace: TargetFile)
+    throws
     -> MergeChanges
   {
     let (old, new) = try change.documents(in: workspace)
@@ -86,7 +104,7 @@ struct RestoreCommand: ChangingCommand {
       throw CommandError(
         .refused,
         "\(keys) \(verb) changed again since",
-        hints: ["to undo the later changes too: corosync-edit restore \(change.first.id)"])
+        hints: ["to undo the later changes too: corosync-edit restore \(name)"])
     }
     return undo
   }
@@ -97,17 +115,22 @@ struct ChangesLostByRestore {
   /// The highest number of changes that are listed one by one.
   private static let limit = 10
 
-  private let id: EntryID
+  /// The restored change, as `history` names it.
+  private let name: String
 
   /// The changes, the oldest first.
   ///
   /// The heading is the command, or says that the change was made without this program.
   private var changes: [(heading: String, differences: [String])] = []
 
-  init(than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ workspace: TargetFile)
+  init(
+    than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ numbers: ChangeNumbers,
+    _ workspace: TargetFile
+  )
     throws
   {
-    id = change.first.id
+    let id = change.first.id
+    name = numbers[id]
     let journal = workspace.store.journal
     // On Proxmox VE a change without ssh is on record only where it was made.
     let unrecorded =
@@ -125,7 +148,9 @@ struct ChangesLostByRestore {
       // A record that can no longer be read is skipped.
       guard let (old, new) = try? later.documents(in: workspace) else { continue }
       add(unrecorded, differences(to: Configuration(old)))
-      add("\(later.first.id)  \(escaped(later.command))", differences(to: Configuration(new)))
+      add(
+        "\(numbers[later.first.id])  \(escaped(later.command))", differences(to: Configuration(new))
+      )
     }
     add(unrecorded, differences(to: try workspace.configuration()))
   }
@@ -144,7 +169,7 @@ struct ChangesLostByRestore {
     var lines = ["this also undoes \(counted(changes.count, "later change")):"]
     if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
     lines += shown
-    lines.append("to keep later changes: corosync-edit restore \(id) --only-this")
+    lines.append("to keep later changes: corosync-edit restore \(name) --only-this")
     return lines
   }
 }
