@@ -27,7 +27,8 @@ extension JobTests {
       Fault(
         cause: "address-missing", words: "no interface has 10.10.0.3",
         make: "ip addr del 10.10.0.3/24 dev net0"),
-      Fault(cause: "interface-down", words: "net0 with 10.10.0.3", make: "ip link set net0 down"),
+      Fault(
+        cause: "interface-down", words: "net0 (10.10.0.3, link 0)", make: "ip link set net0 down"),
       Fault(
         cause: "port-taken", words: "has UDP port 5405",
         make: """

@@ -29,6 +29,31 @@ import Testing
     #expect(lines[2].hasSuffix("--ssh dos=ana@dos --ssh tres=ana@tres"))
   }
 
+  @Test func `a job says the same as a change`() {
+    let error = SafeEditError.objected(nodes.map { Objection(unreachable: $0) })
+    #expect(error.lines(for: "corosync.conf") == RefusedLoginText(nodes)?.lines)
+  }
+
+  @Test func `other objections follow the shared text`() {
+    let objections = [Objection(message: "busy")] + nodes.map { Objection(unreachable: $0) }
+    #expect(objections.lines.count == 4 && objections.lines.last == "error: busy")
+  }
+
+  @Test func `verify and status name all nodes in one note`() {
+    let lines = nodes.notCheckedLines
+    #expect(lines.count == 3 && lines[0].hasPrefix("note: dos and tres could not be checked: "))
+  }
+
+  @Test func `doctor names all nodes in one warning`() {
+    let findings = nodes.map {
+      DoctorReport.Finding(node: $0.label, cause: Cause(kind: .notAsked, message: $0.failure))
+    }
+    let lines = DoctorReport(
+      findings, notAsked: nodes, soundSubjects: [], machineCount: 1, history: nil
+    ).lines
+    #expect(lines.count == 3 && lines[0].hasPrefix("warning: ssh login to dos and tres failed"))
+  }
+
   @Test func `another failure is not called a refused login`() {
     let offline = UnreachableNode(label: "cuatro", reason: "No route to host", advice: nil)
     #expect(RefusedLoginText(nodes + [offline]) == nil)

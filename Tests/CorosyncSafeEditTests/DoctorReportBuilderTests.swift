@@ -164,7 +164,7 @@ struct DoctorReportBuilderTests {
       $0.states[3]?.watch?.pauses = [.init(age: 5, seconds: 11)]
     },
     Case("corosync messages are being lost") { $0.states[1]?.watch?.retransmits = 3000 },
-    Case("warning: tres: it could not be asked: timed out") { $0.states[3] = nil },
+    Case("warning: tres: ssh failed: timed out") { $0.states[3] = nil },
     Case("tres: its corosync is a member, but pmxcfs does not run there") {
       $0.states[3] = nil
       $0.states[1]?.proxmox = PmxcfsState(
@@ -216,7 +216,7 @@ struct DoctorReportBuilderTests {
     var answers = Answers()
     answers.states[1]?.eventLog.events = Self.flaps(endingAt: 500)
     #expect(answers.report.causes.isEmpty)
-    #expect(answers.report.notes.first?.description.contains("lost 2 times") == true)
+    #expect(answers.report.notes.first?.description.contains("2 incidents in the") == true)
   }
 
   @Test func nothingIsCalledSoundIfANodeWasNotAsked() {

@@ -46,6 +46,14 @@ struct LoginTests {
     #expect(UnreachableNode(Self.dos, plan.failure).advice == nil)
   }
 
+  @Test func aClosedPortPointsToSSHD() {
+    var plan = plan()
+    _ = fail(&plan) { "ssh: connect to host \($0) port 22: Connection refused" }
+    let node = UnreachableNode(Self.dos, plan.failure)
+    #expect(node.failure == "ssh failed: connect to host 10.0.1.2 port 22: Connection refused")
+    #expect(node.solution.hasPrefix("check that sshd is running on dos, or "))
+  }
+
   @Test func adviceNamesTheAddressThatRefusedTheLogin() {
     var plan = plan()
     _ = fail(&plan) { $0 == "10.0.1.2" ? Self.refused : Self.noRoute }

@@ -23,6 +23,9 @@ public struct DoctorReport: Sendable, Encodable {
     /// The machine on which to run the commands; nil for this one.
     public var commandsOn: String? { cause.isRepairable ? nil : cause.place ?? node }
 
+    /// True if the problem is that a member can't be checked.
+    package var isNotChecked: Bool { cause.kind == .notAsked }
+
     /// True if the cluster is not whole and quorate while the problem exists.
     var isFatal: Bool {
       let kinds: [Cause.Kind] = [

@@ -124,11 +124,7 @@ struct DoctorReportBuilder {
           commands: ["systemctl start pve-cluster"])
       ]
     }
-    return [
-      Cause(
-        kind: .notAsked, message: "it could not be asked: \(escaped(failure.reason))",
-        advice: failure.solution)
-    ]
+    return [Cause(kind: .notAsked, message: failure.failure, advice: failure.solution)]
   }
 
   /// Returns the cause for a machine that is no member, and whose corosync nobody hears.
@@ -143,9 +139,9 @@ struct DoctorReportBuilder {
     let log = "read its log there: journalctl -b -u corosync"
     return Cause(
       kind: .machineAway,
-      message: machine.failure.map { "it can't be asked: \(escaped($0.reason))" }
+      message: machine.failure?.failure
         ?? "no node hears its corosync: that does not run, or a firewall blocks its port",
-      advice: machine.failure.map { "\($0.advice == nil ? "" : "run ")\($0.solution), or \(log)" }
+      advice: machine.failure.map { "\($0.solution), or \(log)" }
         ?? log)
   }
 }

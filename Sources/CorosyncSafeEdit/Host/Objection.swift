@@ -22,6 +22,9 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   /// The risk of overriding the objection, as one clause; empty if none is known.
   package internal(set) var risk = ""
 
+  /// The address at which sshd has refused the login, if that is the objection; it is not encoded.
+  var refusedLogin: SSHTarget?
+
   /// Creates an objection; text of users or other machines in `message` must be escaped already.
   package init(
     node: String = "", id: String = "", message: String, advice: String = "",

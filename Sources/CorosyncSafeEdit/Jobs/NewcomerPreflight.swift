@@ -87,7 +87,7 @@ package struct NewcomerPreflight {
   package static func finding(_ machine: UnreachableNode) -> Objection {
     Objection(
       node: machine.label, id: "unreachable",
-      message: "it \(machine.problem), and would get no file: \(escaped(machine.reason))",
+      message: "it would get no file: \(machine.failure)",
       advice: (machine.advice.map { "\($0); " } ?? "")
         + "or leave out --with-key, and copy the files yourself",
       isForcible: false)

@@ -48,7 +48,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The addresses of all interfaces.
   package let addresses: [String]
 
-  /// The addresses of interfaces that are down or have no cable.
+  /// The addresses of interfaces that are down or have no carrier.
   package let unplugged: [String]
 
   /// The path of the file that corosync reads, or would read if it started.

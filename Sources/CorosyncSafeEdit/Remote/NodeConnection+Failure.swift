@@ -28,6 +28,9 @@ extension NodeConnection {
     /// True if sudo did not let the user of the login become root.
     var isOfSudo = false
 
+    /// True if the machine answers, but nothing listens on its ssh port.
+    var isPortClosed = false
+
     /// True if another address of the node may work.
     var isOfAddress: Bool { kind != .login && kind != .machine }
 
@@ -57,6 +60,7 @@ extension NodeConnection.Failure {
     case let message?:
       let isSlow = message.contains("timed out") && !message.contains("connect to host")
       self.init(reason: message, kind: isSlow ? .slow : .address)
+      isPortClosed = message.contains("Connection refused")
     }
   }
 }

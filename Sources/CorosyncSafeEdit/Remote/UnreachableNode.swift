@@ -18,6 +18,15 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The address at which sshd has refused the login; nil for other failures.
   package var refusedLogin: SSHTarget?
 
+  /// True if the machine answers, but nothing listens on its ssh port.
+  var isPortClosed = false
+
+  /// What has failed and why, for a line that begins with the node's name and a colon.
+  package var failure: String {
+    if isReached { return "it \(problem): \(escaped(reason))" }
+    return "ssh failed: \(escaped(String(reason.trimmingPrefix("ssh: "))))"
+  }
+
   /// The words after the node's name that say what is wrong, without the reason.
   package var problem: String { isReached ? "can't be used" : "can't be reached with ssh" }
 
@@ -30,7 +39,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The thing that the user can do, as one clause.
   package var solution: String {
     if isReached { return "fix that first" }
-    return advice ?? "specify its ssh address: \(command: "--ssh \(label + "=HOST")")"
+    if let advice { return "try: \(advice)" }
+    let address = "specify its ssh address: \(command: "--ssh \(label + "=HOST")")"
+    return isPortClosed ? "check that sshd is running on \(escaped(label)), or \(address)" : address
   }
 }
 
@@ -57,7 +68,7 @@ extension UnreachableNode {
     self.init(
       label: label, reason: reason, advice: advice?.description,
       isReached: failure.kind == .machine && target != nil,
-      refusedLogin: failure.kind == .login ? target : nil)
+      refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed)
   }
 }
 
@@ -66,7 +77,15 @@ extension Objection {
   package init(unreachable machine: UnreachableNode) {
     self.init(
       node: machine.label, id: "unreachable",
-      message: "it \(machine.problem): \(escaped(machine.reason))", advice: machine.solution,
-      isForcible: false)
+      message: machine.failure, advice: machine.solution, isForcible: false)
+    refusedLogin = machine.refusedLogin
+  }
+
+  /// The node that has refused the ssh login; nil for other objections.
+  package var nodeRefusingLogin: UnreachableNode? {
+    refusedLogin.map {
+      UnreachableNode(
+        label: node, reason: message, advice: $0.lineToCopyKey.description, refusedLogin: $0)
+    }
   }
 }

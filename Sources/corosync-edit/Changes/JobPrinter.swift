@@ -74,7 +74,7 @@ struct JobPrinter {
       if !warning.advice.isEmpty { warnings.append("  \(warning.advice)") }
     }
     console.note(warnings)
-    console.complain(outcome.reasons.flatMap(\.lines))
+    console.complain(outcome.reasons.lines)
     guard outcome.result == .uncertain else { return }
     if outcome.isRepair {
       return console.complain("to try again: \(here: "corosync-edit doctor --fix")")

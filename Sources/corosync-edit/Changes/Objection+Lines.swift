@@ -12,9 +12,19 @@ extension Objection {
     var lines = ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
     if !advice.isEmpty { lines.append(hintLine(advice)) }
     if isForcible {
-      lines.append("  to override: --force \(id)" + (risk.isEmpty ? "" : "; the risk: \(risk)"))
+      lines.append("  to override: --force \(id)")
+      if !risk.isEmpty { lines.append("  risk: \(risk)") }
     }
     return lines
+  }
+}
+
+extension [Objection] {
+  /// The lines of all objections; refused ssh logins are told once for all nodes.
+  var lines: [String] {
+    guard let login = compactMap(\.nodeRefusingLogin).refusedLogins else { return flatMap(\.lines) }
+    let others = filter { $0.nodeRefusingLogin == nil }
+    return ["error: \(login.problem)"] + login.hints + others.flatMap(\.lines)
   }
 }
 
@@ -27,7 +37,7 @@ extension Console {
       return try body()
     } catch {
       guard case .objected(let objections) = error else { throw error }
-      complain(objections.flatMap(\.lines))
+      complain(objections.lines)
       throw ExitStatus.refused.code
     }
   }

@@ -94,10 +94,9 @@ extension SafeEditError {
   ///
   /// If a change was made before it, `state` takes the place of "nothing was written".
   func lines(for path: String, state: String? = nil) -> [String] {
-    if let state { return reasons.flatMap(\.lines) + ["error: \(state)"] }
-    if case .unreachable(let nodes, _) = self, let login = RefusedLoginText(nodes) {
-      return login.lines
-    }
+    if let state { return reasons.lines + ["error: \(state)"] }
+    let nodes = reasons.compactMap(\.nodeRefusingLogin)
+    if nodes.count == reasons.count, let login = RefusedLoginText(nodes) { return login.lines }
     let details =
       switch self {
       case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
@@ -111,16 +110,14 @@ extension SafeEditError {
   var details: [String] {
     switch self {
     case .unreachable(let nodes, _):
-      nodes.flatMap { node in
-        ["error: \(escaped(node.label)): \(escaped(node.reason))"]
-          + (node.advice.map { [hintLine("try: \($0)")] } ?? [])
-      }
+      (nodes.refusedLogins.map { ["error: \($0.problem)"] + $0.hints } ?? [])
+        + nodes.filter { $0.refusedLogin == nil }.flatMap(\.errorLines)
     case .differentFiles(let files):
       files.flatMap { file in
         ["the file of \(escaped(file.label)) differs from this node's:"]
           + LineDifference(from: file.own, to: file.bytes).lines
       }
-    case .objected(let objections): objections.flatMap(\.lines)
+    case .objected(let objections): objections.lines
     default: []
     }
   }
@@ -179,5 +176,12 @@ extension SafeEditError {
       "  on a node without corosync-edit, the first line is: cat >\(LocalDaemonProcess.defaultFile) <<'END'",
     ]
       + ["corosync-edit apply --here --no-reload --yes - <<'END'\n\(text)END"]
+  }
+}
+
+extension UnreachableNode {
+  fileprivate var errorLines: [String] {
+    if isReached { return ["error: \(escaped(label)): \(escaped(reason))"] }
+    return ["error: \(escaped(label)): \(failure)", hintLine(solution)]
   }
 }

@@ -19,11 +19,16 @@ struct RefusedLoginText {
     self.sudoUser = sudoUser
   }
 
-  var lines: [String] {
-    let names = list(nodes.map { escaped($0.label) })
-    return ["error: ssh login to \(names) failed: permission denied; nothing was written"]
-      + [installingKey, asOtherUser].map(hintLine)
-  }
+  /// The names of the nodes, as a list in words.
+  var names: String { list(nodes.map { escaped($0.label) }) }
+
+  /// The failure as one clause.
+  var problem: String { "ssh login to \(names) failed: permission denied" }
+
+  var hints: [String] { [installingKey, asOtherUser].map(hintLine) }
+
+  /// The error of a change that has no other problem.
+  var lines: [String] { ["error: \(problem); nothing was written"] + hints }
 
   private var shown: ArraySlice<UnreachableNode> { nodes.prefix(Self.limit) }
   private var others: String { nodes.count > Self.limit ? ", likewise for the other nodes" : "" }
@@ -48,5 +53,25 @@ struct RefusedLoginText {
     }
     return "or, with passwordless sudo there, use your own ssh agent\(others): "
       + "sudo --preserve-env=SSH_AUTH_SOCK corosync-edit ... \(added)"
+  }
+}
+
+extension [UnreachableNode] {
+  /// The text for the nodes that have refused the login; nil if none has.
+  var refusedLogins: RefusedLoginText? { RefusedLoginText(filter { $0.refusedLogin != nil }) }
+
+  /// The lines that say that a command went on without these nodes.
+  var notCheckedLines: [String] {
+    var lines: [String] = []
+    if let login = refusedLogins {
+      lines = ["note: \(login.names) could not be checked: ssh login failed: permission denied"]
+      lines += login.hints
+    }
+    for node in self where node.refusedLogin == nil {
+      let reason = node.isReached ? escaped(node.reason) : node.failure
+      lines.append("note: \(escaped(node.label)) could not be checked: \(reason)")
+      if !node.isReached { lines.append(hintLine(node.solution)) }
+    }
+    return lines
   }
 }

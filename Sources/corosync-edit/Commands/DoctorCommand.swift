@@ -8,8 +8,9 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     commandName: "doctor",
     abstract: "Find out why corosync fails or a node is lost, and repair it.",
     discussion: """
-      The first line has the cause and the command to run. This works on any node, even if corosync \
-      is not running there, and asks the other nodes over ssh. Without --fix it changes nothing.
+      Prints the most likely cause first, with the command that fixes it. This works on any node, \
+      even if corosync is not running there, and checks the other nodes over ssh. Without --fix it \
+      changes nothing.
 
       --fix gives every node the cluster's corosync.conf and key, and starts or restarts corosync \
       where needed. It shows the plan first, and backs up everything that it replaces. It never \
@@ -29,7 +30,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Tell what went wrong since this time: \(LocalDateTime.forms).", valueName: "time"),
+      "List incidents since this time: \(LocalDateTime.forms).", valueName: "time"),
     transform: { text in
       guard let time = LocalDateTime(past: text) else {
         throw ValidationError("give a time in the past, such as \(LocalDateTime.forms)")
@@ -101,31 +102,8 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     try console.print(report, report.lines)
     let told = Set(report.causes.map(\.node))
     if console.format == .text {
-      console.note(report.notAsked.filter { !told.contains($0.label) }.map(\.note))
+      console.note(report.notAsked.filter { !told.contains($0.label) }.notCheckedLines)
     }
     if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }
-}
-
-extension DoctorReport {
-  fileprivate var lines: [String] {
-    var lines: [String] = []
-    if let history { lines += history.lines + [""] }
-    if causes.isEmpty {
-      let verdict = history == nil ? "nothing is wrong" : "nothing is wrong now"
-      lines.append("\(verdict) on \(counted(machineCount, "machine"))")
-    }
-    lines += causes.map(\.description)
-    lines += notes.map(\.description)
-    lines += plan?.lines(showsDifferences: false) ?? []
-    if !soundSubjects.isEmpty {
-      lines.append("no problem with: \(soundSubjects.joined(separator: ", "))")
-    }
-    return lines
-  }
-}
-
-extension UnreachableNode {
-  /// The line that says that a command went on without the node.
-  var note: String { "note: \(escaped(label)) was not asked: \(escaped(reason))" }
 }

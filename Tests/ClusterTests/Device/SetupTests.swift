@@ -78,7 +78,7 @@ extension DeviceTests {
         "\(closed)")
       try lab.ssh("stop", "qnetd")
       let silent = try setUp(status: 1)
-      #expect(silent.errors.contains("error: qnetd: it can't be reached with ssh: "), "\(silent)")
+      #expect(silent.errors.contains("error: qnetd: ssh failed: "), "\(silent)")
       try lab.ssh("start", "qnetd")
       try lab.stopDaemon("qnetd")
       let stopped = try setUp(status: 1)

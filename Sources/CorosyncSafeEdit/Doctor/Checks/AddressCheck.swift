@@ -33,11 +33,11 @@ enum AddressCheck: MachineCheck {
       guard let interface = machine.diagnostics?.interfaces.first(with: address) else {
         return cause
       }
-      let name = "\(escaped(interface.name)) with \(address), the address of link \(link),"
+      let name = "\(escaped(interface.name)) (\(address), link \(link))"
       if interface.isUp {
         return Cause(
-          kind: .cableOut, message: "\(name) has no cable",
-          advice: "plug it in, or check the switch port")
+          kind: .cableOut, message: "\(name) has no carrier",
+          advice: "check the cable and the switch port")
       }
       return Cause(
         kind: .interfaceDown, message: "\(name) is down",

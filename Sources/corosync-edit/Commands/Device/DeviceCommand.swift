@@ -124,7 +124,7 @@ extension ChangingCommand {
     let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
     if objections.isEmpty { return [] }
     try console.printIfJSON(JSONObject(failed: workspace.path, objections.map(\.message)))
-    console.complain(objections.flatMap(\.lines))
+    console.complain(objections.lines)
     throw CommandError(.refused, "the change is refused; nothing was written")
   }
 }
@@ -201,9 +201,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
     if failures.isEmpty, services.unreachable.isEmpty { return }
     console.complain(failures.map { "error: \($0)" })
-    for node in services.unreachable {
-      console.complain("error: \(escaped(node.label)) \(node.problem): \(escaped(node.reason))")
-    }
+    console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)
     console.complain("the same command tries these again")
     throw ExitStatus.refused.code
   }

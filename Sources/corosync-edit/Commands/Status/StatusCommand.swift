@@ -40,7 +40,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let status = try ClusterStatus(
       of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
-    console.note(status.joinCheck?.notAsked.map(\.note) ?? [])
+    console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
     let copies = UnfinishedEditCopy.all(in: workspace)
     guard console.format == .json else {
       return console.fitted({ status.lines($0, keptCopies: copies) }, text: \.text)

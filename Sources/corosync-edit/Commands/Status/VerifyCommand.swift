@@ -8,7 +8,7 @@ struct VerifyCommand: ReadOnlyCommand {
     abstract: "Check that all nodes run the file; also for Nagios and Prometheus.",
     discussion: """
       Checks that every member has the same file and runs its values, every link is connected, no \
-      node is away, and the cluster has quorum. The command fails if one of these checks does.
+      node is offline, and the cluster has quorum. The command fails if one of these checks does.
 
         corosync-edit verify --format nagios
       """)
@@ -47,7 +47,8 @@ struct VerifyCommand: ReadOnlyCommand {
     }
     switch format {
     case .json: try console.output(json: result)
-    case .text where result.isVerified: console.output("verified: \(result.summary)")
+    case .text where result.isVerified:
+      console.output(result.verdict(isLocal: nodes.reach(for: console) == nil))
     case .text: console.output(result.problems.map { "error: \($0)" } + result.steps)
     case .nagios:
       let report = NagiosReport(result)
@@ -62,10 +63,10 @@ struct VerifyCommand: ReadOnlyCommand {
     let workspace = try TargetFile(reading: input, console)
     do {
       let report = try workspace.dryRunEditor(reaching: nodes).verify()
-      console.note(report.notAsked.map(\.note))
+      console.note(report.notAsked.notCheckedLines)
       return report
     } catch let error as NoClusterError {
-      console.note(error.joinCheck?.notAsked.map(\.note) ?? [])
+      console.note(error.joinCheck?.notAsked.notCheckedLines ?? [])
       var reasons = [workspace.reasonForNoCluster ?? "no cluster"]
       if let check = error.joinCheck, format == .text {
         console.complain(check.lines)
@@ -88,12 +89,28 @@ extension VerifyReport {
     return steps
   }
 
-  var summary: String {
-    let names = list(notAsked.map { escaped($0.label) })
-    let files = notAsked.count == 1 ? "its file" : "their files"
+  /// The line for a report without problems; `isLocal` is true if ssh was not to be used.
+  fileprivate func verdict(isLocal: Bool) -> String {
+    if !notAsked.isEmpty {
+      return "partly verified: \(members); corosync.conf was not checked on \(unchecked)"
+    }
+    let hasOthers = running.state.joined.count > 1
+    return "verified: \(members)"
+      + (isLocal && hasOthers ? "; only the local file was checked" : "")
+  }
+
+  private var members: String {
     let members = counted(running.state.joined.count, "member runs", "members run")
-    var text = "\(members) config_version \(running.verification.version)"
-    if !notAsked.isEmpty { text += "; \(names) could not be asked for \(files)" }
+    return "\(members) config_version \(running.verification.version)"
+  }
+
+  private var unchecked: String { list(notAsked.map { escaped($0.label) }) }
+
+  /// The text of the Nagios line for a report without problems.
+  var summary: String {
+    let files = notAsked.count == 1 ? "its file" : "their files"
+    var text = members
+    if !notAsked.isEmpty { text += "; \(unchecked) could not be asked for \(files)" }
     return text
   }
 }

@@ -1,0 +1,39 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+extension DoctorReport {
+  /// The words for those checks whose names in JSON say too little.
+  private static let subjectWords = [
+    "changes": "pending changes", "file": "corosync.conf", "key file": "authkey",
+    "release": "version",
+  ]
+
+  /// The report as text.
+  var lines: [String] {
+    var lines: [String] = []
+    if let history { lines += history.lines + [""] }
+    if causes.isEmpty {
+      let verdict = history == nil ? "no problems found" : "no current problems found"
+      lines.append("\(verdict) on \(counted(machineCount, "node"))")
+    }
+    lines += causeLines
+    lines += notes.map(\.description)
+    lines += plan?.lines(showsDifferences: false) ?? []
+    if !soundSubjects.isEmpty {
+      let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
+      lines.append("checks passed: \(subjects.joined(separator: ", "))")
+    }
+    return lines
+  }
+
+  /// The causes; the nodes whose only known problem is a refused ssh login share one text.
+  private var causeLines: [String] {
+    let refused = notAsked.filter { node in
+      node.refusedLogin != nil && causes.contains { $0.isNotChecked && $0.node == node.label }
+    }
+    guard let login = RefusedLoginText(refused) else { return causes.map(\.description) }
+    let labels = Set<String?>(refused.map(\.label))
+    let others = causes.filter { !($0.isNotChecked && labels.contains($0.node)) }
+    return others.map(\.description) + ["warning: \(login.problem)"] + login.hints
+  }
+}
