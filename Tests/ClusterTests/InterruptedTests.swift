@@ -64,7 +64,7 @@ extension ClusterTests {
       try lab.killDaemon("uno")
       let result = try process.wait()
       #expect(result.status == 5, "\(result)")
-      #expect(!result.output.contains("joined, config_version 1"), "\(result)")
+      #expect(!result.output.contains("online, config_version 1"), "\(result)")
       #expect(try lab.edit("recover").status == 5)
       try lab.thaw("tres")
       try lab.startDaemon("uno")

@@ -123,8 +123,8 @@ extension ClusterTests {
         list.lines == [
           "nodeid  name  votes  state      addresses",
           "     1  uno       1  this node  0=10.10.0.1",
-          "     2  dos       1  joined     0=10.10.0.2",
-          "     4  tres      1  joined     0=10.10.0.3",
+          "     2  dos       1  online     0=10.10.0.2",
+          "     4  tres      1  online     0=10.10.0.3",
         ])
       #expect(try joinCounts(of: rest) == counts, "neither of the others left")
       #expect(try lab.edit("verify", on: "tres").status == 0)

@@ -38,6 +38,9 @@ extension MovingClusterTests {
       defer { lab.takeDown() }
       let live = try lab.configuration(of: "uno")
       let before = try CommandFile.text(live)
+      let unconfirmed = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24")
+      #expect(unconfirmed.errors.contains("not confirmed"), "\(unconfirmed)")
+      #expect(!unconfirmed.errors.contains("which a reload refuses"), "\(unconfirmed)")
       let moved = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--yes")
       let done = "done: link 0 now uses 10.10.1.0/24 on all 3 nodes, config_version 5"
       #expect(moved.status == 0 && moved.lines == [done], "\(moved)")

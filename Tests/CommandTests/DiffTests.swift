@@ -30,7 +30,7 @@ import Testing
     #expect(result.status == 1)
     #expect(
       result.lines == [
-        "config_version: 7 -> 8", "totem.token: 3000 -> 5000 (live)",
+        "config_version: 7 -> 8", "totem.token: 3000 -> 5000 (applies on reload)",
         "in effect: token 3000 ms -> 5000 ms",
       ])
   }
@@ -79,7 +79,8 @@ import Testing
     let moved = Bench.content("10.0.0.2", "10.0.0.9")
     #expect(!(try run(moved).lines.contains(none)))
     let both = try run(moved.replacing("token: 3000", with: "token: 5000"))
-    let live = try #require(both.lines.firstIndex(of: "totem.token: 3000 -> 5000 (live)"))
+    let live = try #require(
+      both.lines.firstIndex(of: "totem.token: 3000 -> 5000 (applies on reload)"))
     let end = try #require(both.lines.firstIndex(of: none), "\(both)")
     #expect(live < end)
     #expect(both.lines.contains { $0.hasPrefix("possible in 4 steps") })

@@ -47,6 +47,7 @@ import Testing
   @Test(arguments: [
     ("check", "corosync-edit lint FILE"), ("validate x.conf", "corosync-edit lint FILE"),
     ("init", "corosync-edit create "), ("undo", "corosync-edit restore last"),
+    ("cluster status", "corosync-edit status"), ("config", "corosync-edit show"),
     ("plan", "--dry-run"), ("--json", "status --format json"), ("--check", "lint FILE"),
     ("status --json", "use --format json"), ("node list --json", "use --format json"),
     ("lint --json", "use --format json"), ("set totem.token 1 --check", "use --dry-run"),

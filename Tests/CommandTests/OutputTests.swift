@@ -150,7 +150,7 @@ import Testing
   @Test func showsAChangeOnceUnlessItsLinesAreAskedFor() throws {
     let bench = try Bench()
     let result = try bench.run("set", "totem.token", "5000", "-y")
-    #expect(result.lines.first == "totem.token: 3000 -> 5000 (live)", "\(result)")
+    #expect(result.lines.first == "totem.token: 3000 -> 5000 (applies on reload)", "\(result)")
     let verbose = try bench.run("set", "totem.token", "6000", "-y", "--verbose")
     #expect(verbose.lines.contains("+ 7:     token: 6000"), "\(verbose)")
   }
@@ -165,7 +165,7 @@ import Testing
     #expect(
       result.lines == [
         "- 6:     config_version: 7", "- 7:     token: 3000", "+ 6:     config_version: 8",
-        "+ 7:     token: 5000", "totem.token: 3000 -> 5000 (live)",
+        "+ 7:     token: 5000", "totem.token: 3000 -> 5000 (applies on reload)",
         "in effect: token 3000 ms -> 5000 ms", "dry run: nothing was written",
       ])
     #expect(try bench.identity() == before)
@@ -177,7 +177,7 @@ import Testing
     #expect(result.status == 0)
     #expect(
       result.lines.dropLast().suffix(3) == [
-        "totem.netmtu: none -> 1400 (needs a restart of corosync)",
+        "totem.netmtu: unset -> 1400 (needs a restart of corosync)",
         "rolling restart of corosync: uno and dos; quorum is lost while uno or dos",
         "  restarts",
       ], "\(result)")

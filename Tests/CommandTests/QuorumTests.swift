@@ -40,7 +40,7 @@ import Testing
           3 + 1                           quorate: the 3
           2 + 2                           quorate: the half with uno
 
-        quorum is lost by: uno and 1 of the others
+        quorum is lost on failure of uno and 1 of the others
         sequential failures: any 1 node of 4 can fail
         cold start: quorate when all nodes have started and see each other
 
@@ -322,8 +322,8 @@ import Testing
         "  node {\n    name: uno\n    nodeid: 1\n    ring0_addr: 10.0.0.1\n  }\n", with: ""))
     let result = try bench.quorum(["simulate", bench.live])
     #expect(result.status == 0, "\(result)")
-    let lost = try #require(result.lines.first { $0.hasPrefix("quorum is lost by: ") })
-    #expect(lost.hasPrefix("quorum is lost by: more than "), "\(result)")
+    let lost = try #require(result.lines.first { $0.hasPrefix("quorum is lost on failure of ") })
+    #expect(lost.hasPrefix("quorum is lost on failure of more than "), "\(result)")
     #expect(lost.hasSuffix("; the exact number was not determined"), "\(result)")
     #expect(result.lines.contains { $0.hasPrefix("sequential failures: at least any ") })
     #expect(result.lines.contains("cold start: not determined"), "\(result)")
@@ -381,7 +381,7 @@ import Testing
     let result = try bench.run("quorum", "set", "--votes", "dos=2", "--votes", "3=1", "--yes")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("ring0_addr: 10.0.0.2\n    quorum_votes: 2\n"))
-    #expect(result.output.contains("quorum_votes: none -> 2 (live)"), "\(result)")
+    #expect(result.output.contains("quorum_votes: unset -> 2 (applies on reload)"), "\(result)")
   }
 
   @Test func aKeyGoesByItsDefault() throws {

@@ -54,7 +54,7 @@ import Testing
       Bench.content("token: 3000", "token: 5000\n    token_coeficient: 1")
         .replacing("config_version: 7", with: "config_version: 8"))
     let page = try report(bench, "--candidate", candidate, "--html", "-")
-    #expect(page.output.contains("totem.token: 3000 -&gt; 5000 (live)"), "\(page)")
+    #expect(page.output.contains("totem.token: 3000 -&gt; 5000 (applies on reload)"), "\(page)")
     #expect(page.output.contains("config_version: 7 -&gt; 8"))
     #expect(page.output.contains("<mark>token_coeficient</mark>"))
     #expect(!(try report(bench, "--html", "-").output.contains("id=\"change\"")))

@@ -47,7 +47,7 @@ import Testing
     #expect(try bench.run("get", "totem.token").output == "4000\n")
   }
 
-  @Test(arguments: ["totem.tokn", "quorum.two_node", "nodelist.node[name=tres]"])
+  @Test(arguments: ["totem.tokn", "quorum.device.timeout", "nodelist.node[name=tres]"])
   func endsWithOneWhereTheKeyIsMissing(path: String) throws {
     let result = try Bench().run("get", path)
     #expect(result.status == 1)
@@ -70,7 +70,7 @@ import Testing
   func namesTheValueInEffectOfAnUnsetKey(path: String, value: String?) throws {
     let result = try Bench().run("get", path)
     #expect(result.status == 1 && result.output.isEmpty, "\(result)")
-    let named = result.errors.firstMatch(of: /the value in effect is (.*)/).map { String($0.1) }
+    let named = result.errors.firstMatch(of: /is not set; in effect: (.*)/).map { String($0.1) }
     #expect(named == value, "\(result)")
   }
 

@@ -83,14 +83,14 @@ extension PlanText {
   static func word(for effect: ChangeEffect) -> String {
     switch effect {
     case .refused: "reload fails"
-    case .harmful: "live, but harmful"
-    case .halfApplied: "only partly live"
+    case .harmful: "applies on reload, but is harmful"
+    case .halfApplied: "applies only partly on reload"
     case .restart, .restartShownAsNew: "needs a restart of corosync"
-    case .liveAndQdeviceRestart: "live for votequorum, needs a restart of corosync-qdevice"
+    case .liveAndQdeviceRestart: "applies on reload, and needs a restart of corosync-qdevice"
     case .qdeviceRestart: "needs a restart of corosync-qdevice"
-    case .live: "live"
+    case .live: "applies on reload"
     case .alreadyInEffect: "already in effect"
-    case .none: "never read"
+    case .none: "ignored by corosync"
     }
   }
 
@@ -100,7 +100,7 @@ extension PlanText {
       return "\(name(of: node)) added: \(addresses(of: node))\(otherKeys(item))"
     case .nodeRemoved(let node): return "\(name(of: node)) removed"
     case .nodeRenumbered(let former, let node):
-      let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "none" }
+      let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "unset" }
       return "node '\(escaped(node.label))': nodeid \(ids[0]) -> \(ids[1])"
     case .linkAdded(let link, let nodes):
       let places = nodes.compactMap { node in
@@ -142,7 +142,7 @@ extension PlanText {
     return rest > 0 ? "\(shown) and \(rest) more" : shown
   }
 
-  /// Returns a changed key in words: `totem.token: none -> 5000`.
+  /// Returns a changed key in words: `totem.token: unset -> 5000`.
   static func text(of change: ConfigurationDifference.Change) -> String {
     "\(change.label): \(text(of: change.old, of: change)) -> \(text(of: change.new, of: change))"
   }
@@ -150,7 +150,7 @@ extension PlanText {
   private static func text(of value: CmapValue?, of change: ConfigurationDifference.Change)
     -> String
   {
-    guard let value else { return "none" }
+    guard let value else { return "unset" }
     if change.hides(value) { return Secrets.replacement }
     if let bytes = value.stringBytes { return "\"\(escaped(bytes))\"" }
     return value.description

@@ -126,15 +126,17 @@ struct SurvivedFailuresTable {
       + [Row(what: "… \(rest.count) other cases", result: .other(summary(rest)), key: first.key)]
   }
 
-  /// The smallest failure that loses quorum, in words.
+  /// The smallest failure that loses quorum, as a sentence.
   var smallestLoss: String {
     let losses = Dictionary(grouping: survey.smallestLosses, by: \.isDeviceLost)
     let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
-    if !texts.isEmpty { return texts.joined(separator: "; or ") }
+    let start = "quorum is lost on failure of"
+    if !texts.isEmpty { return "\(start) \(texts.joined(separator: "; or "))" }
     if survey.lookedAt + 1 < survey.settings.members.count {
-      return "more than \(counted(survey.lookedAt, "node")); the exact number was not determined"
+      return "\(start) more than \(counted(survey.lookedAt, "node")); the exact number was not "
+        + "determined"
     }
-    return "only the failure of all nodes"
+    return "quorum is lost only if all nodes fail"
   }
 
   /// Describes failures of the same number of nodes; the device fails in all of them or in none.
@@ -227,7 +229,7 @@ struct SurvivedFailuresTable {
 
 extension SurvivedFailuresTable {
   /// The conclusions from the table, a sentence each.
-  var sums: [String] { ["quorum is lost by: \(smallestLoss)", inARow, start] + limits }
+  var sums: [String] { [smallestLoss, inARow, start] + limits }
 
   private var inARow: String {
     let count = survey.settings.members.count

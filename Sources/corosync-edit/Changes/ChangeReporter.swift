@@ -124,17 +124,20 @@ struct ChangeReporter: EditObserver {
 
   func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool {
     console.note(connectionAdvice(edit))
-    return ask(edit, "Write this to \(list(nodes.map { escaped($0) })), and load it?")
+    let restarts = edit.delivery == .whileStopped || !edit.restartNotes.isEmpty
+    let action = restarts ? "restart" : "reload"
+    return ask(edit, "Write this to \(list(nodes.map { escaped($0) })), and \(action) corosync?")
   }
 
   func report(_ event: EditEvent) {
     switch event {
     case .reached(let nodes, let version, let haveOneFile):
-      let others = nodes.dropFirst().map { escaped($0) }.joined(separator: ", ")
-      let sameFile = "the same file on all, config_version \(versionText(version))"
-      let files = haveOneFile ? sameFile : "their files differ"
-      let line = "\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)"
-      haveOneFile ? progress.stage(line) : console.note(line)
+      let names = list(nodes.map { escaped($0) })
+      if haveOneFile {
+        progress.stage("\(names) have the same file, config_version \(versionText(version))")
+      } else {
+        console.note("corosync.conf differs between the nodes")
+      }
     case .waitingForOther(let entry):
       console.note(
         "waiting for process \(entry.process.id) to finish change \(entry.id)")

@@ -95,7 +95,7 @@ struct OutcomeText {
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
       let label = name ?? "nodeid \(member.id)"
-      let membership = member.isJoined ? "joined" : "offline"
+      let membership = member.isJoined ? "online" : "offline"
       return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
     } + advice
   }

@@ -3,7 +3,7 @@ import CorosyncConf
 
 struct CmapCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
+    commandName: "cmap", abstract: "Print the cmap keys that a file produces.",
     discussion: """
       The format is that of corosync-cmapctl. The files in the directory uidgid.d next to the file are \
       read too. Keys that corosync adds when it starts are left out.

@@ -6,7 +6,7 @@ struct GetCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
-      If the key is not set, the command fails, and the error names the value in effect.
+      If the key is not set, the command names the value in effect, and exits with 1.
 
         corosync-edit get totem.token
       """)
@@ -55,12 +55,14 @@ struct GetCommand: CommandWithOutputOptions {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
       if document.bytes.isEmpty { throw CommandError(.refused, "\"\(escaped(file))\" is empty") }
-      let missing = "\"\(escaped(file))\" has no \"\(path.label)\""
       if cause == nil, let value = Configuration(document).valueInEffect(ofUnsetKey: path) {
-        throw CommandError(
-          .refused, "\(missing); the value in effect is \(value)",
-          hints: ["for its default: \(command: "corosync-edit explain \(path.names)")"])
+        console.complain([
+          "\(path.label) is not set; in effect: \(value)",
+          hintLine("for its default: \(command: "corosync-edit explain \(path.names)")"),
+        ])
+        throw ExitStatus.refused.code
       }
+      let missing = "\"\(escaped(file))\" has no \"\(path.label)\""
       throw CommandError(.refused, missing + (cause ?? path.didYouMean))
     }
     let isOne = values.count == 1 && values[0].path == path

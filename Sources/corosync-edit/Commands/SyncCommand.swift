@@ -8,8 +8,8 @@ struct SyncCommand: ChangingCommand {
     commandName: "sync",
     abstract: "Copy the file of one node to all nodes.",
     discussion: """
-      If corosync runs on this node, all members get the file, and load it. Otherwise only this node \
-      gets it, for the next start of corosync. To repair a cluster, use "doctor --fix".
+      Copies that node's corosync.conf to all members, and reloads corosync. If corosync is not \
+      running on this node, only the local file is replaced. To repair a cluster, use "doctor --fix".
 
         corosync-edit sync --from uno
       """)
@@ -21,9 +21,10 @@ struct SyncCommand: ChangingCommand {
   var from: String
 
   @Flag(
-    help:
-      "If corosync does not run here, also copy the key file, with mode 0400. Another key is never replaced."
-  )
+    help: """
+      If corosync is not running here, also copy the authkey, with mode 0400. An existing, \
+      different authkey is not overwritten.
+      """)
   var withKey = false
 
   @OptionGroup var options: AllChangeOptions

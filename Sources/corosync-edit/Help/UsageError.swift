@@ -24,6 +24,14 @@ struct UsageError {
     (["plan", "preview"], plan),
     (["init", "new"], ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]),
     (["undo", "revert"], ["to undo the last change: corosync-edit restore last"]),
+    (
+      ["cluster"],
+      [
+        "to show the state of the cluster: corosync-edit status",
+        "to list the commands: corosync-edit --help",
+      ]
+    ),
+    (["config"], ["to show the configuration: corosync-edit show"]),
     (["log"], ["to list the changes: corosync-edit history"]),
     (["version"], ["to print the version: corosync-edit --version"]),
   ]

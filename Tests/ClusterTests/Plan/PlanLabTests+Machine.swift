@@ -89,7 +89,7 @@ extension PlanLabTests {
     @Test func membersAndThisNodeAreKept() throws {
       expectRefusal(
         try refusal(of: try file().withoutNode("tres")), "member-removed",
-        "node 'tres' is removed while corosync is running on it")
+        "corosync is still running on 'tres'")
       try expectAccepted(of: try file().withoutNode("tres"), forcing: "member-removed")
       expectRefusal(
         try refusal(of: try file().withoutNode("uno")), "local-node-removed",
@@ -189,7 +189,8 @@ extension PlanLabTests {
       let other = try lab.edit("diff", "running", path)
       #expect(other.status == 1)
       #expect(other.output.contains("[member-removed]"), "\(other)")
-      #expect(other.lines.contains("node 'tres' (nodeid 3) removed (live)"), "\(other)")
+      #expect(
+        other.lines.contains("node 'tres' (nodeid 3) removed (applies on reload)"), "\(other)")
     }
   }
 }

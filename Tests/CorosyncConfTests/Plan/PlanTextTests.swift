@@ -21,9 +21,10 @@ struct PlanTextTests {
     #expect(
       text.changes == [
         "nodelist.node[nodeid=3].ring0_addr: \"10.0.0.3\" -> \"10.0.0.9\" (reload fails)",
-        "totem.interface.0.mcastport: none -> 5500 (only partly live)",
-        "totem.netmtu: none -> 1400 (needs a restart of corosync)",
-        "totem.token: none -> 5000 (live)", "totem.nobody: none -> \"1\" (never read)",
+        "totem.interface.0.mcastport: unset -> 5500 (applies only partly on reload)",
+        "totem.netmtu: unset -> 1400 (needs a restart of corosync)",
+        "totem.token: unset -> 5000 (applies on reload)",
+        "totem.nobody: unset -> \"1\" (ignored by corosync)",
         "in effect: token 3650 ms -> 5650 ms (token_coefficient adds 650 ms)",
         "rolling restart of corosync: n1, n2 and n3; quorum is kept",
       ])
@@ -37,7 +38,7 @@ struct PlanTextTests {
     let text = text { $0.rest = $0.rest.replacing("\n}", with: "\ndevice {\nmodel: net\n}\n}") }
     #expect(
       text.changes.prefix(2) == [
-        "quorum.device.model: none -> \"net\" (live for votequorum, needs a restart of",
+        "quorum.device.model: unset -> \"net\" (applies on reload, and needs a restart of",
         "  corosync-qdevice)",
       ], "\(text.changes)")
   }
@@ -49,8 +50,8 @@ struct PlanTextTests {
     }
     #expect(
       text.changes == [
-        "node 'n2' (nodeid 2) removed (live)",
-        "node 'n4' (nodeid 4) added: 10.0.0.4; quorum_votes 3 (live)",
+        "node 'n2' (nodeid 2) removed (applies on reload)",
+        "node 'n4' (nodeid 4) added: 10.0.0.4; quorum_votes 3 (applies on reload)",
         "quorum 2 of 3 votes, 1 node can fail -> 3 of 5 votes, only some nodes can fail",
       ])
   }
@@ -62,7 +63,8 @@ struct PlanTextTests {
     }
     #expect(
       text.changes == [
-        "link 1 added: n1 10.1.0.1, n2 10.1.0.2, n3 10.1.0.3; knet_link_priority 5 (live)"
+        "link 1 added: n1 10.1.0.1, n2 10.1.0.2, n3 10.1.0.3; knet_link_priority 5",
+        "  (applies on reload)",
       ])
   }
 
@@ -88,7 +90,7 @@ struct PlanTextTests {
     let text = text { file in for number in 1...40 { file.rest += "\nother {\nkey\(number): 1\n}" }
     }
     #expect(text.changes.count == 13)
-    #expect(text.changes.last == "and 28 more (never read)")
+    #expect(text.changes.last == "and 28 more (ignored by corosync)")
   }
 
   @Test func secretsAndHostileValuesAreNotPrinted() {

@@ -100,12 +100,12 @@ public struct AddNode: EditOperation {
     guard !links.isEmpty else {
       throw .refused("no node has an address", instead: "add a link first")
     }
-    if let missing = links.first(where: { addresses[$0] == nil }) {
+    let missing = links.filter { addresses[$0] == nil }
+    guard missing.isEmpty else {
       throw .refused(
-        "node \(name) would have no address on link \(missing), and corosync requires the same "
+        "node \(name) would have no address on \(missing.phrase), and corosync requires the same "
           + "links on all nodes",
-        instead: "specify one for each of the links "
-          + "\(links.map { "\($0)" }.joined(separator: ", "))")
+        instead: "add " + missing.map { "--addr \($0)=ADDRESS" }.joined(separator: " "))
     }
     if let other = addresses.keys.sorted().first(where: { !links.contains($0) }) {
       throw .refused(

@@ -49,7 +49,7 @@ package struct MisnamedKey: Sendable {
     if meant.isEmpty { return nil }
     names = key.fullPath
     range = key.nameRange
-    message = "the key \"\(secrets.redacted(key.name))\" is never read \(key.place(secrets))"
+    message = "corosync ignores the key \"\(secrets.redacted(key.name))\" \(key.place(secrets))"
   }
 
   private static func meant(by key: KeyInSection) -> [String] {

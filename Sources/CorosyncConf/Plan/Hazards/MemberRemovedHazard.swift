@@ -16,7 +16,7 @@ enum MemberRemovedHazard: HazardRule {
       var advice = "stop corosync on '\(escaped(node.label))' first, then remove it"
       if subject.options.profile != .proxmox { advice += "; \"node remove --stop\" does both" }
       return hazard(
-        "node '\(escaped(node.label))' is removed while corosync is running on it, and would form "
+        "corosync is still running on '\(escaped(node.label))'; once removed, the node would form "
           + "a separate cluster",
         advice: advice)
     }

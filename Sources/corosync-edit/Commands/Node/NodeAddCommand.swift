@@ -6,9 +6,9 @@ struct NodeAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a node.",
     discussion: """
-      The node needs an address on every link. With --start, the machine is a member when the \
-      command ends; if it does not join, everything is rolled back. Without it, the machine only \
-      gets the file, and the output says what is left to do.
+      The node needs an address on every link. With --start, the command waits until the node has \
+      joined, and rolls everything back if it does not. Without --start, the machine only gets the \
+      file, and the output says what is left to do.
 
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node add cuatro --addr 0=10.10.0.4 --addr 1=10.20.20.4 \\
@@ -34,8 +34,10 @@ struct NodeAddCommand: ChangingCommand {
   var votes: UInt32?
 
   @Flag(
-    help:
-      "Also copy the key file to the new machine, with mode 0400. Another key is never replaced.")
+    help: """
+      Also copy the authkey to the new machine, with mode 0400. An existing, different authkey is \
+      not overwritten.
+      """)
   var withKey = false
 
   @Flag(

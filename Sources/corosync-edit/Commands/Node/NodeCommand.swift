@@ -219,7 +219,7 @@ private struct NodeListReport {
   private func state(of node: Node) -> String {
     guard let local = view.state?.localNode else { return "" }
     guard let id = node.id?.value, members[id]?.isJoined == true else { return "offline" }
-    return id == local ? "this node" : "joined"
+    return id == local ? "this node" : "online"
   }
 
   private func row(of node: Node) -> [String] {
