@@ -128,10 +128,9 @@ extension JobTests {
       let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
       #expect(
         forced.errors.contains(
-          "tres has the old file, with which its corosync can't join; run there: corosync-edit sync "
-            + "--from uno && systemctl start corosync"), "\(forced)")
-      _ = try edit("sync", "--from", "uno", "--yes", on: "tres")
-      _ = try lab.run(["systemctl", "start", "corosync"], on: "tres")
+          "tres has the old file, with which its corosync can't join; run: "
+            + "corosync-edit doctor --fix"), "\(forced)")
+      _ = try edit("doctor", "--fix", "--yes")
       try lab.waitForMembership()
       #expect(try lab.commonFile().contains("token: 5300\n"))
       let all = try edit("status", "--all").output

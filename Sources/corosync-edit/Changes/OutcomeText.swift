@@ -52,7 +52,7 @@ struct OutcomeText {
     for awayNodes: [Node], _ answers: [Result<MachineState, UnreachableNode>]
   ) -> [String] {
     let candidate = outcome.edit.candidate
-    guard let own = candidate.node(outcome.state?.localNode) else { return [] }
+    guard candidate.node(outcome.state?.localNode) != nil else { return [] }
     return zip(awayNodes, answers).compactMap { node, answer in
       let label = escaped(node.label)
       let doctor = "\(here: "corosync-edit doctor \(node.label)")"
@@ -68,8 +68,8 @@ struct OutcomeText {
       if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {
         return "the machine that answers as \(label) has the file of another cluster"
       }
-      return "\(label) has the old file, with which its corosync can't join; run there: "
-        + "\(report.line("corosync-edit sync --from \(own.label) && \(report.systemctl(.start))"))"
+      return "\(label) has the old file, with which its corosync can't join; run: "
+        + "\(here: "corosync-edit doctor --fix")"
     }
   }
 

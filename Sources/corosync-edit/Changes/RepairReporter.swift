@@ -19,7 +19,7 @@ extension JobReporter {
     let outcome = try refusing(repair.run())
     try console.printIfJSON(outcome)
     if console.format == .text { console.output(outcome.lines) }
-    console.complain(outcome.reasons.flatMap(\.lines))
+    console.complain(outcome.reasons.lines)
     try outcome.exitStatus.throwUnlessDone()
   }
 }

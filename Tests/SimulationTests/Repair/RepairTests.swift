@@ -47,6 +47,8 @@ import Testing
     1_000_004_501,  // Pacemaker on nodes that all run the example
     1_000_008_128,  // a node that shares addresses only with the edited file of another
     1_000_009_881,  // an unreachable node that has quorum with an older version
+    1_500_002_030,  // links that don't connect all nodes, without quorum
+    1_500_005_667,  // an outdated shared file, and quorum only with unreachable nodes
   ]
 
   @Test(arguments: formerFailures)

@@ -107,7 +107,11 @@ struct RepairPlanner {
   }
 
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
-    let ids = Set(machines.compactMap { $0.node(in: target.file)?.id?.value })
+    var ids = Set(machines.compactMap { $0.node(in: target.file)?.id?.value })
+    // A node that starts may find quorum with nodes that ssh does not reach.
+    if plan.machines.contains(where: \.startsCorosync) {
+      ids.formUnion(survey.absentNodes(of: target.file).compactMap(\.id?.value))
+    }
     guard target.working != nil || QuorumSettings(target.file).canBeQuorate(ids, withDevice: true)
     else { return }
     let mounted = machines.filter { $0.sharedFile != nil }

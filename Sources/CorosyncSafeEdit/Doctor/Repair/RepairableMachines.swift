@@ -26,10 +26,10 @@ struct RepairableMachines {
     {
       possibleCluster = absent.map { escaped($0.label) }
     }
-    for machine in survey.machines {
-      if let cause = exclusion(of: machine) ?? obstacle(on: machine) ?? gap(on: machine)
-        ?? doubt(about: machine)
-      {
+    let obstacles = survey.machines.map { exclusion(of: $0) ?? obstacle(on: $0) }
+    let core = mostConnected(among: zip(survey.machines, obstacles).filter { $1 == nil }.map(\.0))
+    for (machine, obstacle) in zip(survey.machines, obstacles) {
+      if let cause = obstacle ?? gap(between: machine, and: core) ?? doubt(about: machine) {
         causes.append(DoctorReport.Finding(node: machine.label, cause: cause))
       } else {
         machines.append(machine)
@@ -154,15 +154,24 @@ struct RepairableMachines {
       advice: "correct that, then try again")
   }
 
-  /// Returns the broken link with which the machine would reach only some of the members.
+  /// Returns the working members, with the most other machines that one link connects to all of them.
+  private func mostConnected(among machines: [SurveyedMachine]) -> [SurveyedMachine] {
+    let members = target.working?.machines ?? []
+    let others = machines.filter { !target.hasMember($0) }
+    let groups = file.links
+      .filter { link in members.allSatisfy { $0.workingLinks(in: file).contains(link) } }
+      .map { link in others.filter { $0.workingLinks(in: file).contains(link) } }
+    return members + (groups.max { $0.count < $1.count } ?? [])
+  }
+
+  /// Returns the broken link with which a machine would reach some of the others, but not all.
   ///
   /// All members must reach each other, so such a node would push others out when it joins.
-  private func gap(on machine: SurveyedMachine) -> Cause? {
-    guard let members = target.working?.machines, !target.hasMember(machine) else { return nil }
+  private func gap(between machine: SurveyedMachine, and others: [SurveyedMachine]) -> Cause? {
+    if target.hasMember(machine) { return nil }
     let links = machine.workingLinks(in: file)
-    let reached = members.count { !$0.workingLinks(in: file).isDisjoint(with: links) }
-    return (1..<max(members.count, 1)).contains(reached)
-      ? machine.linkFaults(with: file).first : nil
+    let reached = others.count { !$0.workingLinks(in: file).isDisjoint(with: links) }
+    return reached == 0 || reached == others.count ? nil : machine.linkFaults(with: file).first
   }
 
   /// Returns the reason not to give the machine other votes, addresses or another key.

@@ -56,8 +56,7 @@ extension Survey {
     let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"
     let cause = Cause(
       kind: .machineAway,
-      message: "only this member can tell \(needed), and it \(member.problem): "
-        + escaped(member.reason), advice: member.solution)
+      message: "only this member can tell \(needed): \(member.failure)", advice: member.solution)
     return Finding(node: member.label, cause: cause)
   }
 
@@ -128,10 +127,9 @@ extension Survey {
   }
 
   private func finding(for node: UnreachableNode, isMember: Bool) -> Finding {
-    let problem = "it \(node.problem): \(escaped(node.reason))"
     let cause = Cause(
       kind: isMember ? .notAsked : .machineAway,
-      message: isMember ? "its files were not checked, because \(problem)" : problem,
+      message: isMember ? "its files were not checked: \(node.failure)" : node.failure,
       advice: node.solution)
     return Finding(node: node.label, cause: cause)
   }

@@ -31,6 +31,14 @@ extension RepairExecution {
         .repair(.replaceFile(bytes, path: path, copies: copies, command: runner.command)),
         on: labels.filter { survey[$0]?.state.path == path })
     }
+    // pmxcfs overwrites a node's file as soon as another node joins.
+    for steps in plan.machines where failed.contains(steps.label) {
+      guard steps.replacedFile?.isEmpty == false, survey[steps.label]?.sharedFile != nil else {
+        continue
+      }
+      throw Objection(
+        node: steps.label, message: "the repair was stopped, because its file may have no backup")
+    }
   }
 
   /// Stores the unloaded edits with the new `config_version`, without which `apply` would take them
