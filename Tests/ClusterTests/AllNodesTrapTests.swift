@@ -75,7 +75,7 @@ extension JobTests {
       for command in ["reload", "verify"] {
         let result = try edit(command, status: 1)
         #expect(
-          (result.output + result.errors).contains(/dos has (another|a different) file/),
+          (result.output + result.errors).contains("dos has a different corosync.conf"),
           "\(result)")
       }
       _ = try edit("sync", "--from", "uno", "--yes")
@@ -123,7 +123,7 @@ extension JobTests {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let status = try edit("status").output
-      #expect(status.contains("10.10.0.3 DOWN"), "\(status)")
+      #expect(status.contains(/tres +OFFLINE/), "\(status)")
       _ = try edit("set", "totem.token", "5300", "--yes", status: 1)
       let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
       #expect(

@@ -89,6 +89,7 @@ import Testing
 
     // With that name a node still joins, and keeps the name until it restarts.
     try lab.require("\(typo) && systemctl restart corosync", on: "tres")
+    try lab.waitForMembership()
     try lab.require("corosync-edit doctor --fix --yes", prints: "restart --if-needed")
     try lab.require("corosync-edit restart --if-needed --yes", on: "tres")
     try lab.expectOneCluster(ClusterTests.nodes, "after the restart")
