@@ -49,6 +49,7 @@ import Testing
     1_000_009_881,  // an unreachable node that has quorum with an older version
     1_500_002_030,  // links that don't connect all nodes, without quorum
     1_500_005_667,  // an outdated shared file, and quorum only with unreachable nodes
+    1_500_003_651,  // a node that drops out of the plan after the question
   ]
 
   @Test(arguments: formerFailures)

@@ -31,8 +31,7 @@ struct KeyChoice {
         .map { ($0.state.cluster?.members.count ?? 1) - 1 }
       return [
         isProven(machine) ? 1 : 0, alike.count(where: target.hasMember), peers.max() ?? 0,
-        alike.count,
-        machine.label == target.source ? 1 : 0,
+        alike.count, machine.label == target.source ? 1 : 0,
       ]
     }
     guard let best = holders.max(by: { weight($0).lexicographicallyPrecedes(weight($1)) }),

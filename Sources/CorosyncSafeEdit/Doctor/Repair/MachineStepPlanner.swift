@@ -29,7 +29,7 @@ struct MachineStepPlanner {
     // Unless nodes join, the reason for which Pacemaker was held back may still apply.
     if all.allSatisfy({ $0.daemon == nil }) {
       for index in all.indices where isStillHeldBack(on: machines[index]) {
-        all[index].startedServices.removeAll { $0 == .pacemaker }
+        all[index].startedServices.removeAll { $0 != .device }
       }
     }
     for index in all.indices { all[index].cause = cause(of: all[index], on: machines[index]) }

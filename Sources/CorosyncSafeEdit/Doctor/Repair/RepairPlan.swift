@@ -93,6 +93,7 @@ package struct RepairPlan: Sendable {
     }
     let agreed = other.machines.map(withoutCause)
     return target?.file.document.bytes == other.target?.file.document.bytes
+      && expectedMembers == other.expectedMembers
       && machines.map(withoutCause).allSatisfy(agreed.contains)
       && (sharedFile == nil || sharedFile?.bytes == other.sharedFile?.bytes)
       && (other.interruptsQuorum || !interruptsQuorum)

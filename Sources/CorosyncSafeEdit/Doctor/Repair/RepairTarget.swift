@@ -159,7 +159,8 @@ struct RepairTargetChooser {
     best.prefer { contents.hasRun($0.file) }
     // A node that has lost its addresses may still have quorum.
     best.prefer { survey.isRunWithQuorum($0.file) }
-    best.prefer { content in content.holders.contains { survey[$0]?.node(in: content.file) != nil }
+    best.prefer { content in
+      content.holders.contains { survey[$0]?.node(in: content.file) != nil }
     }
     // Files that differ only in comments or layout are one answer.
     best = best.reduce(into: []) { kept, content in
