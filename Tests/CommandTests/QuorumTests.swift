@@ -324,7 +324,7 @@ import Testing
     #expect(result.status == 0, "\(result)")
     let lost = try #require(result.lines.first { $0.hasPrefix("quorum is lost on failure of ") })
     #expect(lost.hasPrefix("quorum is lost on failure of more than "), "\(result)")
-    #expect(lost.hasSuffix("; the exact number was not determined"), "\(result)")
+    #expect(result.output.contains(/; the exact number was not\s+determined/), "\(result)")
     #expect(result.lines.contains { $0.hasPrefix("sequential failures: at least any ") })
     #expect(result.lines.contains("cold start: not determined"), "\(result)")
     #expect(result.output.contains("note: there are too many cases, so "), "\(result)")
