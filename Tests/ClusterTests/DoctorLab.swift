@@ -53,14 +53,14 @@ struct DoctorLab {
     let causes: [Cause]
   }
 
-  /// Returns the first line of the machine itself, and the answer of another node.
+  /// Returns the first finding of the machine itself, and the answer of another node.
   private func ask() throws -> (line: String, answer: Answer) {
     let command = try LabCluster.program + ["doctor"]
     let own = try lab.start(command, on: "tres")
     let other = try lab.start(command + ["tres", "--format", "json"], on: "uno").wait()
     let answer = try decode(Answer.self, other)
     #expect(other.status == (answer.healthy ? 0 : 1))
-    return (try own.wait().lines.first ?? "", answer)
+    return (try own.wait().firstFinding, answer)
   }
 
   /// Causes a problem, checks both reports, and runs the printed commands.
@@ -109,5 +109,13 @@ struct DoctorLab {
     }
     #expect(
       isWell == true, "\(kind): \(String(describing: last))", sourceLocation: sourceLocation)
+  }
+}
+
+extension CommandResult {
+  /// The first line that `doctor` has printed, with the indented remedy below it.
+  var firstFinding: String {
+    let remedy = lines.dropFirst().prefix { $0.hasPrefix("  ") }
+    return (lines.prefix(1) + remedy).joined(separator: "\n")
   }
 }

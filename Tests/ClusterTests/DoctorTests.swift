@@ -21,7 +21,7 @@ extension JobTests {
       Fault(
         cause: "key-differs", words: "differs from that of", make: "head -c 256 /dev/zero >$k"),
       Fault(
-        cause: "node-unknown", words: "has the name \"vier\" or an address of the machine",
+        cause: "node-unknown", words: "matches the host name \"vier\" or a local address",
         make: "hostname vier; ip addr del 10.10.0.3/24 dev net0",
         mend: "ip addr add 10.10.0.3/24 dev net0"),
       Fault(
@@ -30,7 +30,7 @@ extension JobTests {
       Fault(
         cause: "interface-down", words: "net0 (10.10.0.3, link 0)", make: "ip link set net0 down"),
       Fault(
-        cause: "port-taken", words: "has UDP port 5405",
+        cause: "port-taken", words: "UDP port 5405 is already in use",
         make: """
           setsid python3 -c 'import socket, time
           s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -47,7 +47,7 @@ extension JobTests {
         cause: "folder-read-only", words: "/var/lib/corosync is read-only",
         make: "mount -t tmpfs -o ro tmpfs /var/lib/corosync", mend: "umount -l /var/lib/corosync"),
       Fault(
-        cause: "disk-full", words: "the disk of /var/lib/corosync is full",
+        cause: "disk-full", words: "no space is left in /var/lib/corosync",
         make: "mount -t tmpfs -o size=4k tmpfs /var/lib/corosync; echo >/var/lib/corosync/x",
         mend: "umount /var/lib/corosync", isFollowed: false),
       Fault(
@@ -58,11 +58,11 @@ extension JobTests {
         cause: "service-masked", words: "is masked",
         make: "echo LoadState=masked >/run/units/corosync"),
       Fault(
-        cause: "service-skipped", words: "a condition of its unit",
+        cause: "service-skipped", words: "a start condition failed",
         make: "printf 'ConditionResult=no\\nConditionTimestamp=now\\n' >/run/units/corosync",
         mend: "rm /run/units/corosync", isFollowed: false),
       Fault(
-        cause: "start-limit", words: "failed so often",
+        cause: "start-limit", words: "hit systemd's start limit",
         make: "echo Result=start-limit-hit >/run/units/corosync"),
       Fault(
         cause: "file-refused", words: "line 2 of uidgid.d/x",
@@ -74,13 +74,13 @@ extension JobTests {
 
     /// Problems while corosync runs on the node.
     private static let running = [
-      Fault(cause: "key-exposed", words: "others than root can read", make: "chmod 644 $k"),
+      Fault(cause: "key-exposed", words: "readable by users other than root", make: "chmod 644 $k"),
       Fault(cause: "mtu-differs", words: "net0 has MTU 1400", make: "ip link set net0 mtu 1400"),
       Fault(
-        cause: "not-at-boot", words: "does not start at boot",
+        cause: "not-at-boot", words: "is not enabled at boot",
         make: "systemctl disable corosync"),
       Fault(
-        cause: "pacemaker-stopped", words: "Pacemaker does not",
+        cause: "pacemaker-stopped", words: "but Pacemaker is not",
         make: "printf 'LoadState=loaded\\nUnitFileState=enabled\\n' >/run/units/pacemaker",
         mend: "rm /run/units/pacemaker", isFollowed: false),
       Fault(
@@ -88,7 +88,7 @@ extension JobTests {
         make: "touch /var/lib/pve-cluster/config.db",
         mend: "rm /var/lib/pve-cluster/config.db", isFollowed: false),
       Fault(
-        cause: "corosync-stopped", words: "a signal has stopped corosync",
+        cause: "corosync-stopped", words: "is suspended by a signal",
         make: "kill -STOP $(cat /run/corosync.pid)"),
       Fault(
         cause: "port-filtered", words: "UDP port 5405 is blocked",
@@ -204,7 +204,7 @@ extension JobTests {
       try bench.shell("h=$(cat /etc/hosts); umount /etc/hosts; echo \"$h\" >/etc/hosts")
       try bench.show(
         Fault(
-          cause: "name-unknown", words: "no address is known for the host name \"uno-1\"",
+          cause: "name-unknown", words: "the host name \"uno-1\" does not resolve",
           make: "sed -i /uno-1/d /etc/hosts"))
       try bench.shell("systemctl stop corosync")
       try bench.show(
@@ -217,18 +217,18 @@ extension JobTests {
     private func showFaultsOfDevice() throws {
       try bench.show(
         Fault(
-          cause: "device-stopped", words: "corosync-qdevice does not run",
+          cause: "device-stopped", words: "corosync-qdevice is not running",
           make: "systemctl stop corosync-qdevice"))
       try lab.stopDaemon("qnetd")
       try bench.show(
         Fault(
-          cause: "device-host-away", words: "corosync-qnetd does not run on 10.10.0.100",
+          cause: "device-host-away", words: "corosync-qnetd is not running on 10.10.0.100",
           make: "true", isFollowed: false))
       try lab.cut("qnetd", network: 0)
       try bench.show(
         Fault(
           cause: "device-host-away",
-          words: "10.10.0.100, the host of the quorum device, does not answer",
+          words: "the qnetd host 10.10.0.100 does not respond",
           make: "true", isFollowed: false))
       try lab.mend("qnetd", network: 0)
       try lab.startDaemon("qnetd")
@@ -245,31 +245,32 @@ extension JobTests {
       try lab.unsplit(0)
       try bench.expectHealth("a network that is whole again")
       for node in ["dos", "tres"] { try bench.shell("systemctl stop corosync", on: node) }
-      try expect("dos: corosync is not running; run: corosync-edit doctor --fix")
+      try expect("dos: corosync is not running\n  run: corosync-edit doctor --fix")
       try expect("the cluster has 1 vote of 3, and needs 2", of: ["uno"])
       try bench.shell("systemctl start corosync", on: "dos")
       try lab.ssh("stop", "tres")
       try expect("tres: it can't be asked: ")
       for network in [0, 1] { try lab.cut("tres", network: network) }
-      try expect("tres: nothing answers at 10.10.0.3: the machine is off, or cut off")
+      try expect("tres: no response from 10.10.0.3: the machine is down or unreachable")
       for network in [0, 1] { try lab.mend("tres", network: network) }
       try lab.ssh("start", "tres")
       _ = try lab.edit("node", "remove", "tres", "--yes")
       try bench.show(
-        Fault(cause: "node-removed", words: "has no node \"tres\" any more", make: "true"))
+        Fault(
+          cause: "node-removed", words: "node \"tres\" is no longer in the nodelist", make: "true"))
       _ = try lab.edit("node", "add", "tres", "--addr", "10.10.0.3", "--with-key", "--yes")
       try bench.shell("systemctl start corosync")
       try bench.expectHealth("a node that was added again")
     }
 
-    /// Checks the first line that uno prints.
+    /// Checks the first finding that uno prints.
     private func expect(
       _ words: String, of node: [String] = [], sourceLocation: SourceLocation = #_sourceLocation
     ) throws {
       var last: CommandResult?
       let isSaid = try poll(within: .seconds(30)) {
         last = try lab.edit(["doctor"] + node)
-        return last?.lines.first?.contains(words) ?? false ? true : nil
+        return last?.firstFinding.contains(words) ?? false ? true : nil
       }
       #expect(isSaid == true, "\(String(describing: last))", sourceLocation: sourceLocation)
     }

@@ -35,7 +35,7 @@ extension PlainClusterTests {
       for node in ["uno", "dos"] {
         let result = try lab.edit("doctor", on: node)
         #expect(result.lines.first?.contains("was left unfinished") == true, "\(result)")
-        #expect(result.lines.first?.hasSuffix("corosync-edit recover") == true, "\(result)")
+        #expect(result.firstFinding.hasSuffix("corosync-edit recover"), "\(result)")
         #expect(!result.output.contains("sync --from"), "\(result)")
       }
       let recovered = try lab.edit("recover", on: "dos")
@@ -50,7 +50,7 @@ extension PlainClusterTests {
       let removed = try lab.edit("node", "remove", "tres", "--with-files", "--yes")
       try #require(removed.status == 0, "\(removed)")
       let result = try lab.edit("doctor", on: "tres")
-      #expect(result.lines.count == 1 && result.output.contains("is in no cluster"), "\(result)")
+      #expect(result.lines.count == 2 && result.output.contains("is not in a cluster"), "\(result)")
     }
   }
 }

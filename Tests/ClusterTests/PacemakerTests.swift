@@ -33,7 +33,7 @@ extension MovingClusterTests {
       try lab.leavePacemakerConfiguration(of: "debian", on: "tres")
       try lab.withPacemaker(on: "uno") {
         let advice = try lab.edit("doctor", on: "tres").lines.first ?? ""
-        #expect(advice.contains("the configuration of cluster \"debian\""), "\(advice)")
+        #expect(advice.contains("the CIB of cluster \"debian\""), "\(advice)")
       }
       // A node that only missed changes keeps what it has.
       let path = try lab.configuration(of: "tres")

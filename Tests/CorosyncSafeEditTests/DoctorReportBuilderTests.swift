@@ -165,7 +165,7 @@ struct DoctorReportBuilderTests {
     },
     Case("corosync messages are being lost") { $0.states[1]?.watch?.retransmits = 3000 },
     Case("warning: tres: ssh failed: timed out") { $0.states[3] = nil },
-    Case("tres: its corosync is a member, but pmxcfs does not run there") {
+    Case("tres: its corosync is a member, but pmxcfs is not running there") {
       $0.states[3] = nil
       $0.states[1]?.proxmox = PmxcfsState(
         isMounted: true, localProcess: nil, offlineNodes: ["tres"])

@@ -61,7 +61,7 @@ struct DoctorTests {
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
     #expect(cause?.message == "this machine's partition has 1 vote of 3, and needs 2")
-    #expect(cause?.advice == "make it join uno and dos, where there is quorum")
+    #expect(cause?.advice == "get it to rejoin the quorate partition (uno and dos)")
     // The others have quorum, but in another cluster.
     machine.report = Self.state(3, cluster: "other").report
     let stranger = Self.causes(machine).first { $0.kind == .notQuorate }

@@ -59,7 +59,7 @@ struct JoinFailureReasonsTests {
       commands: [repair]),
     Case(
       machine: tres(hostName: "vier", addresses: ["10.9.0.3"]),
-      problem: "no node in this machine's file has the name \"vier\" or an address of the machine",
+      problem: "no node in this machine's file matches the host name \"vier\" or a local address",
       commands: []),
     Case(
       machine: tres(addresses: ["10.9.0.3"]),
@@ -69,14 +69,14 @@ struct JoinFailureReasonsTests {
         unplugged: ["10.0.0.3"], isRunning: true,
         cluster: MachineState.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
       ),
-      problem: "the interface with 10.0.0.3, the address of link 0, is down or has no cable",
+      problem: "the interface with 10.0.0.3, the address of link 0, is down or has no carrier",
       commands: []),
     Case(
       machine: tres(
         isRunning: true,
         cluster: MachineState.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
       ),
-      problem: "corosync runs, and reaches no other node", commands: []),
+      problem: "corosync is running, but reaches no other node", commands: []),
   ]
 
   @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) {

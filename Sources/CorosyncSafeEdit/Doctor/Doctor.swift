@@ -19,7 +19,7 @@ public struct Doctor: Sendable {
     /// The failure as one clause.
     public var description: String {
       switch self {
-      case .notRoot: "only root may look at keys, logs and ports"
+      case .notRoot: "only root can check keys, logs and ports"
       case .fileTooLarge(let path):
         "\"\(escaped(path))\" has \(FileSizeLimit.excess), which is too much for a configuration"
       case .invalidNode(let name): "\"\(escaped(name))\" is not a valid name or address of a node"

@@ -49,7 +49,7 @@ struct DoctorMachineAnswers {
       else { continue }
       machines[index].state = nil
       machines[index].failure = UnreachableNode(
-        label: answers[index].label, reason: "\(other.label) answers in its place", advice: nil)
+        label: answers[index].label, reason: "its address leads to \(other.label)", advice: nil)
     }
   }
 

@@ -127,7 +127,7 @@ struct DoctorReportBuilder {
       return [
         Cause(
           kind: .pmxcfsStopped,
-          message: "its corosync is a member, but pmxcfs does not run there, so ssh can't log in",
+          message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in",
           commands: ["systemctl start pve-cluster"])
       ]
     }
@@ -140,14 +140,14 @@ struct DoctorReportBuilder {
       return Cause(
         kind: .machineAway,
         message:
-          "nothing answers at \(list(machine.addresses.map(\.description), "or")): the machine is off, or cut off",
+          "no response from \(list(machine.addresses.map(\.description), "or")): the machine is down or unreachable",
         advice: "check its console, power, NIC, cable and switch port")
     }
     let log = "read its log there: journalctl -b -u corosync"
     return Cause(
       kind: .machineAway,
       message: machine.failure?.failure
-        ?? "no node hears its corosync: that does not run, or a firewall blocks its port",
+        ?? "no node receives packets from its corosync, which is stopped or firewalled",
       advice: machine.failure.map { "\($0.solution), or \(log)" }
         ?? log)
   }

@@ -36,7 +36,7 @@ package struct JoinFailureReasons: Sendable {
     guard problems.isEmpty else { return }
     let reached = (machine.cluster?.members.count ?? 0) - 1
     let nodes = reached > 0 ? "only \(counted(reached, "other node"))" : "no other node"
-    problems = ["corosync runs, and reaches \(nodes)"]
+    problems = ["corosync is running, but reaches \(nodes)"]
   }
 
   /// Looks for the problems of another machine; `own` is the report of this one.

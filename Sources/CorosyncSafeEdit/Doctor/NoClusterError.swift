@@ -5,7 +5,7 @@ public struct NoClusterError: Error, CustomStringConvertible {
 
   /// The error in one line, with the known reasons.
   public var description: String {
-    (["no running corosync that can be asked uses the file"] + (joinCheck?.problems ?? []))
+    (["no running corosync uses the file, or it can't be queried"] + (joinCheck?.problems ?? []))
       .joined(separator: "; ")
   }
 }

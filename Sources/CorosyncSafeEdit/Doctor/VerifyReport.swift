@@ -117,7 +117,7 @@ extension SafeEditor {
       }
       if other.file != file { add(.otherFile, " has a different corosync.conf from this node") }
       // The problems that only the other node sees.
-      for text in other.sight?.messages ?? ["it gives no answer"] where !own.contains(text) {
+      for text in other.sight?.messages ?? ["it does not respond"] where !own.contains(text) {
         add(.runningState, ": \(text)")
       }
     }

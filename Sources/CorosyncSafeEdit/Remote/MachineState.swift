@@ -223,7 +223,7 @@ extension MachineState {
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.
   package var clusterText: String {
-    guard let cluster else { return "a corosync that gives no answer" }
+    guard let cluster else { return "an unresponsive corosync" }
     let name = cluster.name.map { "cluster \"\(redacted($0))\"" } ?? "a cluster without a name"
     return "\(name) with \(counted(cluster.members.count, "member"))"
   }

@@ -17,7 +17,7 @@ extension DoctorReport {
       lines.append("\(verdict) on \(counted(machineCount, "node"))")
     }
     lines += causeLines
-    lines += notes.map(\.description)
+    lines += notes.flatMap(\.lines)
     lines += plan?.lines(showsDifferences: false) ?? []
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
@@ -31,9 +31,9 @@ extension DoctorReport {
     let refused = notAsked.filter { node in
       node.refusedLogin != nil && causes.contains { $0.isNotChecked && $0.node == node.label }
     }
-    guard let login = RefusedLoginText(refused) else { return causes.map(\.description) }
+    guard let login = RefusedLoginText(refused) else { return causes.flatMap(\.lines) }
     let labels = Set<String?>(refused.map(\.label))
     let others = causes.filter { !($0.isNotChecked && labels.contains($0.node)) }
-    return others.map(\.description) + ["warning: \(login.problem)"] + login.hints
+    return others.flatMap(\.lines) + ["warning: \(login.problem)"] + login.hints
   }
 }

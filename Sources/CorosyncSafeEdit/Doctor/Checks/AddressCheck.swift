@@ -18,10 +18,10 @@ enum AddressCheck: MachineCheck {
         if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
           return Cause(
             kind: .addressTaken,
-            message: "\(escaped(other.label)) has \(address), the address of link \(link)",
+            message: "the link \(link) address \(address) is in use on \(escaped(other.label))",
             advice: "give each node its own address, in corosync.conf and on its interface")
         }
-        var advice = "add the address to an interface in the machine's network settings"
+        var advice = "assign the address to an interface in the network configuration"
         if machine.others.isEmpty {
           advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
         }
@@ -56,7 +56,7 @@ enum AddressCheck: MachineCheck {
     }
     guard machine.unplugged.contains(where: { IPAddress($0) == address }) else { return nil }
     return Cause(
-      kind: .interfaceDown, message: "the interface with \(name), is down or has no cable")
+      kind: .interfaceDown, message: "the interface with \(name), is down or has no carrier")
   }
 
   /// Returns the command that gives an interface the address; empty if the interface is not clear.

@@ -18,9 +18,9 @@ enum ClockCheck: MachineCheck {
     let direction = difference > 0 ? "ahead of" : "behind"
     return .problem(
       .clockWrong,
-      "the clock is \(seconds) s \(direction) those of other nodes",
+      "the clock is \(seconds) s \(direction) the other nodes",
       commands: own.manager == .systemd ? ["timedatectl set-ntp true"] : [],
-      advice: "set it, and have a service such as chrony keep it right")
+      advice: "synchronize the clock with NTP, for example with chrony")
   }
 }
 

@@ -13,19 +13,19 @@ enum ConfigurationFileCheck: MachineCheck {
     if machine.configuration == nil, machine.state.file != nil {
       return .problem(
         .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
-        advice: "replace it with the file of another node")
+        advice: "replace it with a copy from another node")
     }
     guard let file = machine.configuration else {
       let message = "\(escaped(machine.state.path)) is missing"
       if machine.member != nil { return .found([machine.repairable(.fileMissing, message)]) }
       return .problem(
         .fileMissing, message,
-        advice: "if it is a node of a cluster: \(here: "corosync-edit doctor --fix --from NODE")")
+        advice: "if it belongs to a cluster: \(here: "corosync-edit doctor --fix --from NODE")")
     }
     if let cause = difference(file, machine) { return .found([cause]) }
     if machine.state.runsExample, machine.member == nil {
       return .problem(
-        .exampleRuns, "corosync runs the example of its package, and is in no cluster",
+        .exampleRuns, "corosync is running standalone, with the package's example configuration",
         advice:
           "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS")
     }
@@ -74,10 +74,9 @@ enum ConfigurationFileCheck: MachineCheck {
     return Cause(
       kind: .nodeUnknown,
       message:
-        "no node in \(machine.own) file has the name \"\(escaped(machine.state.hostName))\" or an "
-        + "address of the machine",
+        "no node in \(machine.own) file matches the host name \"\(escaped(machine.state.hostName))\" or a local address",
       commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
-      advice: "give the machine the name of its node: hostname NAME && hostname >/etc/hostname")
+      advice: "set the host name to the node name: hostname NAME && hostname >/etc/hostname")
   }
 
   /// Returns the difference from the members' file; nil if there is none.
@@ -89,7 +88,7 @@ enum ConfigurationFileCheck: MachineCheck {
     let label = escaped(member.label)
     if machine.state.runsExample {
       return machine.repairable(
-        .exampleRuns, "corosync runs the example of its package, not \(label)'s file")
+        .exampleRuns, "corosync runs the package's example configuration, not \(label)'s")
     }
     if let cause = removal(machine) { return cause }
     let version = file.configVersion
@@ -118,8 +117,7 @@ enum ConfigurationFileCheck: MachineCheck {
       return .sound
     }
     let message =
-      "corosync runs config_version \(versionText(machine.state.cluster?.version)), and "
-      + "\(machine.own) file has \(versionText(file.configVersion))"
+      "corosync runs config_version \(versionText(machine.state.cluster?.version)), but \(machine.own) file has \(versionText(file.configVersion))"
     return .found([machine.repairable(.versionNotLoaded, message)])
   }
 
@@ -141,8 +139,8 @@ enum ConfigurationFileCheck: MachineCheck {
     if machine.configuration?.keyPath != nil { options.append("--with-key") }
     return Cause(
       kind: .nodeRemoved,
-      message: "the cluster of \(escaped(member.label)) has no node \"\(escaped(name))\" any more",
-      advice: "if it is to be a node again, run on \(escaped(member.label)): "
+      message: "node \"\(escaped(name))\" is no longer in the nodelist on \(escaped(member.label))",
+      advice: "to add it again, run on \(escaped(member.label)): "
         + "\(command: "corosync-edit node add \(name) \(options)")")
   }
 }

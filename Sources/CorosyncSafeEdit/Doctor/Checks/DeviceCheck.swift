@@ -14,18 +14,18 @@ enum DeviceCheck: MachineCheck {
     if vote == "cast" {
       guard isDisabled, diagnostics.services?["corosync"]?.file == "enabled" else { return .sound }
       return .problem(
-        .notAtBoot, "\(service) does not start at boot, but corosync does",
+        .notAtBoot, "\(service) is not enabled at boot, although corosync is",
         commands: ["systemctl enable \(service)"])
     }
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
       if !diagnostics.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
         return .problem(
-          .deviceStopped, "corosync-qdevice has no certificates, and the device has no vote",
+          .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
           commands: ["corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"])
       }
       return .problem(
-        .deviceStopped, "corosync-qdevice does not run, and the device has no vote",
+        .deviceStopped, "corosync-qdevice is not running, so the device is not voting",
         commands: [
           isDisabled ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
         ])
@@ -34,20 +34,20 @@ enum DeviceCheck: MachineCheck {
     switch diagnostics.deviceHost {
     case .refused:
       return .problem(
-        .deviceHostAway, "corosync-qnetd does not run on \(redacted(host))",
+        .deviceHostAway, "corosync-qnetd is not running on \(redacted(host))",
         commands: [diagnostics.manager.start("corosync-qnetd")], place: host)
     case .accepted:
       let logged = diagnostics.lastKnownError(of: service)
       return .problem(
         .deviceSilent,
-        "the quorum device gives this node no vote"
+        "the quorum device is not voting for this node"
           + (logged.map { ": \(escaped($0.line))" } ?? ""),
         advice: logged?.advice
-          ?? "\"corosync-edit qdevice show\" on the node tells what it waits for")
+          ?? "for details, run on that node: corosync-edit qdevice show")
     default:
       return .problem(
-        .deviceHostAway, "\(redacted(host)), the host of the quorum device, does not answer",
-        advice: "check that it runs, and that TCP port "
+        .deviceHostAway, "the qnetd host \(redacted(host)) does not respond",
+        advice: "check that it is up, and that TCP port "
           + "\(redacted(device.net.effectivePort)) is open from this node")
     }
   }

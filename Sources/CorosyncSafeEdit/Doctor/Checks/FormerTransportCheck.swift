@@ -12,7 +12,7 @@ enum FormerTransportCheck {
     let names = list(outdated.map { escaped($0.label) })
     return Cause(
       kind: .addressOutdated,
-      message: "corosync on \(names) still uses the former port or transport",
+      message: "corosync on \(names) still uses the old port or transport",
       commands: [first.input.state.line("corosync-edit restart --all --force members")],
       place: first.input.isHere ? nil : first.label)
   }

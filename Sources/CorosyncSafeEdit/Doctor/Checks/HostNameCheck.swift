@@ -21,9 +21,9 @@ enum HostNameCheck: MachineCheck {
         .first { !$0.isLoopback }
       guard let address = known.address(of: name) else {
         return Cause(
-          kind: .nameUnknown, message: "no address is known for the host name \(quoted)",
+          kind: .nameUnknown, message: "the host name \(quoted) does not resolve",
           commands: elsewhere.map { ["echo \($0) \(name) >>/etc/hosts"] } ?? [],
-          advice: "give it one in /etc/hosts", needsRestart: true)
+          advice: "add it to /etc/hosts", needsRestart: true)
       }
       guard isOwn, address.isLoopback, machine.others.count + file.nodes.count > 1 else {
         return difference(of: name, known[name] ?? [], machine)
@@ -37,9 +37,9 @@ enum HostNameCheck: MachineCheck {
       }
       return Cause(
         kind: .nameIsLoopback,
-        message: "the host name \(quoted) stands for \(address), which no other node can reach",
+        message: "the host name \(quoted) resolves to the loopback address \(address)",
         commands: commands,
-        advice: "give it the machine's own address in /etc/hosts", needsRestart: true)
+        advice: "map it to the node's real address in /etc/hosts", needsRestart: true)
     }
     return .found(causes)
   }
@@ -66,12 +66,11 @@ enum HostNameCheck: MachineCheck {
     guard !isOwner || isOwnerDisputed,
       let right = byOwner ?? (isOutvoted ? differing.first : nil), let wrong = own.first
     else { return nil }
-    let place = machine.isHere ? "this machine" : "it"
+    let place = machine.isHere ? "this machine" : "that node"
     return Cause(
       kind: .nameDiffers,
-      message: "the host name \"\(redacted(name))\" stands for \(escaped(wrong)) on "
-        + "\(place), and for \(escaped(right.address)) on "
-        + escaped(right.other.label),
-      advice: "give it one address in /etc/hosts or DNS, then restart corosync where it was wrong")
+      message: "the host name \"\(redacted(name))\" resolves to \(escaped(wrong)) on \(place), "
+        + "but to \(escaped(right.address)) on \(escaped(right.other.label))",
+      advice: "correct /etc/hosts or DNS, then restart corosync on the affected node")
   }
 }

@@ -11,8 +11,8 @@ enum HungDaemonCheck: MachineCheck {
     let place = machine.state.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
     return Cause(
       kind: .corosyncNotAsked,
-      message: "corosync runs\(place ?? ""), and this build of the program can't ask it",
-      advice: "use the program of the package or of \"make install\"")
+      message: "corosync is running\(place ?? ""), but this build of corosync-edit can't query it",
+      advice: "use the full build, from the package or \"make install\"")
   }
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
@@ -21,7 +21,7 @@ enum HungDaemonCheck: MachineCheck {
       let process = diagnostics.process
     {
       return .problem(
-        .corosyncStopped, "a signal has stopped corosync, process \(process)",
+        .corosyncStopped, "corosync (PID \(process)) is suspended by a signal",
         commands: ["kill -CONT \(process)"])
     }
     if machine.state.cluster != nil { return .sound }
@@ -30,7 +30,7 @@ enum HungDaemonCheck: MachineCheck {
       return .skipped
     }
     return .problem(
-      .corosyncSilent, "corosync gives no answer",
+      .corosyncSilent, "corosync does not respond",
       commands: [machine.diagnostics.flatMap { $0.manager.restart("corosync", $0.process) }]
         .compactMap(\.self))
   }

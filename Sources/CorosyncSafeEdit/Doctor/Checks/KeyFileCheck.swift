@@ -15,7 +15,8 @@ enum KeyFileCheck: MachineCheck {
     guard let key = machine.state.keyFile, key.permissions & 0o077 != 0 else { return .sound }
     return .found([
       Cause(
-        kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
+        kind: .keyExposed,
+        message: "the key file \(redacted(key.path)) is readable by users other than root",
         // pvecm gives the key file of every new cluster this mode.
         commands: ["chmod 0400 \(key.path)"], isNote: machine.diagnostics?.proxmox != nil)
     ])

@@ -22,8 +22,10 @@ enum LeftClusterCheck {
     let removal: ShellCommand =
       isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)"
     return Cause(
-      kind: .nodeSeparated, message: "\(sign), and \(escaped(member.label)) still has it as a node",
-      advice: "if it has left on purpose, run on \(escaped(member.label)): \(command: removal)")
+      kind: .nodeSeparated,
+      message: "\(sign), but is still in the nodelist on \(escaped(member.label))",
+      advice: "if it was separated on purpose, run on \(escaped(member.label)): \(command: removal)"
+    )
   }
 
   private static func sign(_ machine: MachineCheckInput) -> String? {
@@ -32,10 +34,10 @@ enum LeftClusterCheck {
       if let proxmox = machine.diagnostics?.proxmox, proxmox.isMounted, proxmox.isDead != true,
         proxmox.file == nil
       {
-        return "\(subject) is in no cluster: /etc/pve has no corosync.conf"
+        return "\(subject) is not in a cluster (/etc/pve has no corosync.conf)"
       }
       guard machine.diagnostics?.hasRemovedFile == true else { return nil }
-      return "\(subject) is in no cluster: corosync.conf was put aside"
+      return "\(subject) is not in a cluster (corosync.conf was renamed to *.removed)"
     }
     // An empty or damaged file has no nodes, and the example of the package has its own cause.
     guard let other = machine.member?.state.configuration, !machine.isMember,

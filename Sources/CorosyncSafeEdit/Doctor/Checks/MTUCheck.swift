@@ -27,7 +27,7 @@ enum MTUCheck: MachineCheck {
       return Cause(
         kind: .mtuDiffers,
         message:
-          "\(escaped(own.name)) has MTU \(own.mtu), and other nodes have \(usual.key) on "
+          "\(escaped(own.name)) has MTU \(own.mtu), but the other nodes have \(usual.key) on "
           + "link \(link)",
         commands: ["ip link set \(own.name) mtu \(usual.key)"])
     }

@@ -13,7 +13,7 @@ enum PacemakerCheck: MachineCheck {
     // Pacemaker was started and has not answered, so nothing is known about it.
     if service.active == "active" || service.active == "activating" { return .skipped }
     return .problem(
-      .pacemakerStopped, "corosync runs, and Pacemaker does not",
+      .pacemakerStopped, "corosync is running, but Pacemaker is not",
       commands: ["systemctl start pacemaker"])
   }
 
@@ -33,9 +33,9 @@ enum PacemakerCheck: MachineCheck {
   private static func causes(in status: PacemakerStatus) -> [Cause] {
     let advice =
       if status.controller == nil {
-        "if that lasts more than a minute, look for the reason in Pacemaker's log"
+        "if this persists for more than a minute, check Pacemaker's log"
       } else {
-        "its resources stay down until it is fenced, or comes back"
+        "its resources stay down until it is fenced or rejoins"
       }
     let unsettled = status.problems.prefix(1).map {
       Cause(kind: .pacemakerUnsettled, message: $0, advice: advice)
@@ -43,8 +43,9 @@ enum PacemakerCheck: MachineCheck {
     guard status.isInMaintenance else { return unsettled }
     let maintenance = Cause(
       kind: .pacemakerInMaintenance,
-      message: "Pacemaker is in maintenance mode, and does not watch its resources",
-      advice: "when the work is done: \(PacemakerTool.setMaintenance(false).command)", isNote: true)
+      message: "Pacemaker is in maintenance mode, and does not monitor its resources",
+      advice: "to leave maintenance mode: \(PacemakerTool.setMaintenance(false).command)",
+      isNote: true)
     return unsettled + [maintenance]
   }
 
@@ -58,8 +59,8 @@ enum PacemakerCheck: MachineCheck {
     else { return nil }
     return Cause(
       kind: .pacemakerOfOtherCluster,
-      message: "\(machine.own) Pacemaker has the configuration of cluster \"\(escaped(name))\", "
-        + "which could replace that of the members",
+      message: "\(machine.own) Pacemaker has the CIB of cluster \"\(escaped(name))\", "
+        + "which could overwrite the members' CIB",
       commands: [PacemakerFacts.commandToPutAside])
   }
 }

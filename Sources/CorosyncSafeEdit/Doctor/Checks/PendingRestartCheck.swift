@@ -10,7 +10,7 @@ enum PendingRestartCheck: MachineCheck {
     else { return .skipped }
     return .problem(
       .restartNeeded,
-      "corosync uses \(list(keys.map { file.secrets.redacted($0) })) only after a restart",
+      "corosync needs a restart to apply \(list(keys.map { file.secrets.redacted($0) }))",
       commands: ["corosync-edit restart --if-needed"])
   }
 }

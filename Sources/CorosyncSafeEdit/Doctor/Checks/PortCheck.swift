@@ -11,9 +11,9 @@ enum PortCheck: MachineCheck {
       let process = holder.process.map { " (process \($0))" } ?? ""
       return Cause(
         kind: .portTaken,
-        message: "\(program)\(process) has UDP port \(holder.port), which corosync needs",
+        message: "UDP port \(holder.port) is already in use by \(program)\(process)",
         commands: holder.process.map { ["kill \($0)"] } ?? [],
-        advice: "\"ss -ulpn\", run by root, names it: stop it", needsRestart: true)
+        advice: "find it with \"ss -ulpn\" as root, and stop it", needsRestart: true)
     }
     return .found(causes)
   }

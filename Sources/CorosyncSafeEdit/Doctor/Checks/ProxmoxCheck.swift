@@ -19,15 +19,15 @@ enum ProxmoxCheck: MachineCheck {
           "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
         }
       return .problem(
-        .pmxcfsDead, "pmxcfs gives no answer, and nothing can use /etc/pve", commands: [restart])
+        .pmxcfsDead, "pmxcfs does not respond, so /etc/pve is inaccessible", commands: [restart])
     }
     if !proxmox.isMounted {
       return .problem(
-        .pmxcfsStopped, "pmxcfs does not run, and /etc/pve is empty", commands: [start])
+        .pmxcfsStopped, "pmxcfs is not running, so /etc/pve is empty", commands: [start])
     }
     if let process = proxmox.localProcess {
       return .problem(
-        .pmxcfsLocal, "pmxcfs runs for this node alone, as \"pmxcfs -l\" starts it for a repair",
+        .pmxcfsLocal, "pmxcfs is running in local mode (pmxcfs -l)",
         commands: [InitSystem.ending(process), start])
     }
     return .found(identityFaults(machine, proxmox) + fileFaults(machine, proxmox))
@@ -45,7 +45,7 @@ enum ProxmoxCheck: MachineCheck {
     guard machine.isMember, machine.state.fileFault == nil, file != machine.state.file else {
       return unreadable
     }
-    let message = "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve"
+    let message = "\(machine.own) /etc/corosync/corosync.conf differs from /etc/pve/corosync.conf"
     return unreadable + [machine.repairable(.copyOutdated, message)]
   }
 

@@ -9,14 +9,17 @@ enum QuorumCheck: MachineCheck {
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
     if quorum.isQuorate { return .sound }
     // Nodes that answer may have quorum themselves, and can be brought back.
-    let reunion = machine.isAnsweredByAbsentNode ? "bring the other nodes back: they answer" : nil
+    let reunion =
+      machine.isAnsweredByAbsentNode
+      ? "the other nodes are reachable, so get them to rejoin instead of forcing quorum" : nil
     let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return .problem(
         .waitsForAll,
-        "there is no quorum until all nodes have been seen once (wait_for_all)\(ending)",
+        "not quorate until all nodes have joined (wait_for_all)\(ending)",
         advice: reunion
-          ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
+          ?? "start the other nodes, or if they are powered off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+      )
     }
     let working = machine.others.filter { other in
       other.state.cluster?.isQuorate == true && !other.state.runsExample
@@ -26,21 +29,23 @@ enum QuorumCheck: MachineCheck {
     if !working.isEmpty {
       return .problem(
         .notQuorate, "\(machine.own) partition has \(votes)\(ending)",
-        advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
+        advice:
+          "get it to rejoin the quorate partition (\(list(working.map { escaped($0.label) })))")
     }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
     let rescue = WayToRegainQuorum(
       votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
     let preparation =
       if rescue.isBlockedByDevice(isWaiting: false) {
-        "on each node that is left: \(WayToRegainQuorum.silencingDevice); then: "
+        "on each surviving node: \(WayToRegainQuorum.silencingDevice); then: "
       } else {
         ""
       }
     return .problem(
       .notQuorate, "the cluster has \(votes)\(ending)",
       advice: reunion
-        ?? "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)")
+        ?? "bring the other nodes back online, or if they are permanently lost: \(preparation)\(rescue.command)"
+    )
   }
 
   private static func missingProvider(_ machine: MachineCheckInput) -> Cause {

@@ -13,27 +13,27 @@ enum ServiceCheck: MachineCheck {
     if service.load == "masked" || service.file.hasPrefix("masked") {
       return .problem(
         isRunning ? .notAtBoot : .serviceMasked,
-        "the service of corosync is masked, and systemd does not start it",
+        "corosync.service is masked",
         commands: ["systemctl unmask corosync"])
     }
     if !isRunning, service.isSkipped, machine.configuration != nil {
       return .problem(
-        .serviceSkipped, "systemd skips corosync, since a condition of its unit is not met",
-        advice: "\"systemctl status corosync\" names it, mostly \"nocluster\" among the kernel's "
-          + "parameters")
+        .serviceSkipped, "systemd skipped corosync because a start condition failed",
+        advice:
+          "look for \"nocluster\" on the kernel command line, or see: systemctl status corosync")
     }
     if !isRunning, service.result == "start-limit-hit" {
       return .problem(
-        .startLimit, "corosync failed so often that systemd no longer starts it",
+        .startLimit, "corosync failed repeatedly, and hit systemd's start limit",
         commands: ["systemctl reset-failed corosync"])
     }
     if !isRunning, let cause = failure(of: service) { return .found([cause]) }
     if let process = machine.diagnostics?.process, ["inactive", "failed"].contains(service.active) {
       return .problem(
         .outsideService,
-        "corosync runs outside of systemd, as process \(process), so its service and "
-          + "those that need it can't start",
-        advice: "when the node may leave the cluster for a moment: "
+        "corosync (PID \(process)) was started outside of systemd, so corosync.service and "
+          + "its dependent units can't start",
+        advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
     let othersStart = machine.others.contains {
@@ -41,7 +41,7 @@ enum ServiceCheck: MachineCheck {
     }
     guard service.file == "disabled", othersStart else { return .sound }
     return .problem(
-      .notAtBoot, "corosync does not start at boot, but it does on other nodes",
+      .notAtBoot, "corosync is not enabled at boot, unlike on other nodes",
       commands: ["systemctl enable corosync"])
   }
 
@@ -54,7 +54,7 @@ enum ServiceCheck: MachineCheck {
       ending =
         signals[service.status].map { "crashed with \($0)" }
         ?? "was killed by signal \(service.status)"
-    case "oom-kill": ending = "was killed for lack of memory"
+    case "oom-kill": ending = "was killed by the OOM killer"
     case "exit-code": ending = "exited with status \(service.status)"
     case "timeout", "watchdog": ending = "hung, and systemd killed it"
     default: return nil
@@ -63,7 +63,7 @@ enum ServiceCheck: MachineCheck {
     return Cause(
       // The reason that corosync has logged says more than its status.
       kind: service.result == "exit-code" ? .startFailed : kind,
-      message: "corosync \(ending)\(service.hasFailedToStart ? " at its start" : "")",
+      message: "corosync \(ending)\(service.hasFailedToStart ? " during startup" : "")",
       advice: "to see why: journalctl -b -u corosync | corosync-edit explain -")
   }
 }

@@ -16,8 +16,8 @@ enum UnfinishedChangeCheck: MachineCheck {
     for open in machine.openChanges {
       guard let fault = open.diskFault else { continue }
       return .problem(
-        .changeUnfinished, "change \(open.id) can't end\(open.place): \(escaped(fault))",
-        advice: "repair that disk, and the nodes end the change by themselves")
+        .changeUnfinished, "change \(open.id) can't complete\(open.place): \(escaped(fault))",
+        advice: "repair that disk, and the nodes will finish the change automatically")
     }
     if let cause = job(machine) ?? series(machine) { return .found([cause]) }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
@@ -63,7 +63,7 @@ enum UnfinishedChangeCheck: MachineCheck {
       Cause(
         kind: .changeUnfinished, message: "change \(open.id) is in progress\(open.place)",
         advice:
-          "try again when it has finished; \"corosync-edit status\" there shows what it waits for")
+          "try again when it has finished, or check its progress there: corosync-edit status")
     }
   }
 }

@@ -11,16 +11,16 @@ enum WritableFolderCheck: MachineCheck {
       return switch fault.kind {
       case .missing:
         Cause(
-          kind: .folderMissing, message: "\(path) is missing, which corosync writes to",
+          kind: .folderMissing, message: "\(path) is missing, but corosync must write to it",
           commands: ["mkdir -p \(fault.path)"])
       case .readOnly:
         Cause(
-          kind: .folderReadOnly, message: "\(path) is read-only, and corosync writes to it",
+          kind: .folderReadOnly, message: "\(path) is read-only, but corosync must write to it",
           commands: [#"mount -o remount,rw "$(findmnt -no TARGET -T \#(fault.path))""#])
       case .full:
         Cause(
-          kind: .diskFull, message: "the disk of \(path) is full, and corosync writes to it",
-          advice: "free some space; \"\(command: "df -h \(fault.path)")\" shows the disk")
+          kind: .diskFull, message: "no space is left in \(path), but corosync must write to it",
+          advice: "free some space, and check with: \(command: "df -h \(fault.path)")")
       }
     }
     return .found(causes)

@@ -20,7 +20,7 @@ enum MovedNetworkCheck {
         return Cause(
           kind: .networkRenumbered,
           message:
-            "all nodes have other addresses now than the file has for link \(link): they are in "
+            "the link \(link) addresses in corosync.conf are outdated: all nodes are now in "
             + list(networks.map(\.description)),
           commands: networks.count == 1 ? [here.state.line("\(command) \(first)")] : [],
           advice: "choose one of these: \(here.state.line("\(command) NETWORK"))")

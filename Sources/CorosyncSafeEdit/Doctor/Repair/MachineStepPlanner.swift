@@ -133,9 +133,11 @@ struct MachineStepPlanner {
     let source = escaped(target.source)
     let (kind, message): (Cause.Kind, String)
     if machine.runsExample {
-      (kind, message) = (.exampleRuns, "corosync runs the example configuration of its package")
+      (kind, message) = (.exampleRuns, "corosync runs the package's example configuration")
     } else if machine.isQuorate, !target.hasMember(machine), target.working != nil {
-      (kind, message) = (.fileDiffers, "split brain: it has quorum apart from \(source)")
+      (kind, message) = (
+        .fileDiffers, "split brain: it is quorate in a partition without \(source)"
+      )
     } else if machine.state.file == nil {
       (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
     } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {

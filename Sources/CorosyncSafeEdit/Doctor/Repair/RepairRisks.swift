@@ -44,7 +44,7 @@ struct RepairRisks {
     }
     if plan.machines.contains(where: \.savesDatabase) {
       plan.warnings.append(
-        "--from does not decide for /etc/pve: pmxcfs keeps the database with more writes, and the "
+        "--from does not apply to /etc/pve: pmxcfs keeps the database with more writes, and the "
           + "changes of the other partition remain only in the backup of config.db")
     }
   }

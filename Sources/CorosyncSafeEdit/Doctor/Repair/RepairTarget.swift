@@ -72,7 +72,7 @@ struct RepairTargetChooser {
       return .target(target)
     }
     guard rivals.isEmpty else {
-      let reason = "the nodes with quorum would have none with the newer file of the others"
+      let reason = "the quorate partition would not be quorate under the other nodes' newer file"
       return .ambiguous(targets + rivals, reason: reason)
     }
     if let newest = targets.first, othersMissedReload(of: newest, targets, in: partition) {
@@ -83,7 +83,7 @@ struct RepairTargetChooser {
     }
     let files = contents.ofFiles.map { target(for: $0, reason: "chosen with --from") }
     if files.isEmpty { return .none }
-    return .ambiguous(files, reason: "no file is left of the configuration that the members run")
+    return .ambiguous(files, reason: "no node has a file that matches the running configuration")
   }
 
   /// Returns the newer files with which other nodes would have quorum, and the partition would not.
@@ -183,12 +183,12 @@ struct RepairTargetChooser {
             $0.file.version >= content.file.version && !$0.file.runsLike(content.file)
           }))
     }
-    let reason = "no partition has quorum, and it is the newest file that works"
+    let reason = "no partition is quorate, and it is the newest usable file"
     if answers.count == 1 { return .target(target(for: answers[0], reason: reason)) }
     return .ambiguous(
       answers.map { target(for: $0, reason: reason) },
       reason: diverged.isEmpty
-        ? "no partition has quorum, and different files have config_version \(highest)"
+        ? "no partition is quorate, and different files have config_version \(highest)"
         : "the configuration was changed in two partitions")
   }
 

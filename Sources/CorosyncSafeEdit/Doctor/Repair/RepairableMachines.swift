@@ -130,7 +130,7 @@ struct RepairableMachines {
     if state.isRunning, state.cluster == nil || machine.running == nil {
       return Cause(
         kind: .corosyncSilent,
-        message: "corosync is running, but does not answer", advice: "stop it, then try again")
+        message: "corosync is running, but does not respond", advice: "stop it, then try again")
     }
     if let fault = state.unreadableFile {
       return Cause(kind: .fileRefused, message: fault.message, advice: fault.advice)
@@ -145,7 +145,7 @@ struct RepairableMachines {
     }
     if file.keyPath != nil, key == nil {
       return Cause(
-        kind: .keyMissing, message: "no node that answers has the key file",
+        kind: .keyMissing, message: "no reachable node has the key file",
         advice: "restore it from a backup, or run corosync-keygen on one node, then try again")
     }
     guard let fault = state.diskFault, state.bytes != file.document.bytes else { return nil }

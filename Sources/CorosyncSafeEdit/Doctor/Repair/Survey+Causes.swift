@@ -15,8 +15,8 @@ extension Survey {
     machines.first(where: \.state.isUnasked).map { machine in
       let cause = Cause(
         kind: .corosyncNotAsked,
-        message: "corosync is running, and this build of the program can't ask it",
-        advice: "use the program from the package or from \"make install\"")
+        message: "corosync is running, but this build of corosync-edit can't query it",
+        advice: "use the full build, from the package or \"make install\"")
       return Finding(node: machine.label, cause: cause)
     }
   }
@@ -29,7 +29,8 @@ extension Survey {
       switch machine.facts.openChange {
       case .inProgress:
         cause = Cause(
-          kind: .changeUnfinished, message: "a change is in progress, or waits for confirmation",
+          kind: .changeUnfinished,
+          message: "a change is in progress, or is waiting for confirmation",
           advice: "try again when it has finished: see \(here: "corosync-edit status")")
       case .unconfirmed where machine.isQuorate:
         cause = Cause(
@@ -62,7 +63,7 @@ extension Survey {
 
   /// The causes if no machine has a file with which corosync starts.
   var causesWithoutFile: [Finding] {
-    let fromNode = "if it is a node of a cluster: \(here: "corosync-edit doctor --fix --from NODE")"
+    let fromNode = "if it belongs to a cluster: \(here: "corosync-edit doctor --fix --from NODE")"
     let own = machines.map { machine in
       let cause =
         if machine.kinship == .separated {
@@ -76,7 +77,7 @@ extension Survey {
             kind: .exampleRuns, message: "it has only the example configuration", advice: fromNode)
         } else {
           Cause(
-            kind: .fileRefused, message: "corosync refuses its file, and no node has a better one",
+            kind: .fileRefused, message: "corosync rejects its file, and no node has a valid one",
             advice: "correct it on one node, then repair again: "
               + "\(machine.state.line("corosync-edit edit --here"))")
         }
@@ -179,7 +180,7 @@ extension SurveyedMachine {
     if facts.proxmox?.isMounted == false {
       causes.append(
         Cause(
-          kind: .pmxcfsStopped, message: "pmxcfs is not running, or does not answer",
+          kind: .pmxcfsStopped, message: "pmxcfs is not running, or does not respond",
           commands: [state.line("systemctl restart pve-cluster")]))
     }
     return causes

@@ -210,7 +210,7 @@ final class Surveyor {
       let report = connection.report
       // This counts only if the machine turns out not to be the node.
       failures[label] = UnreachableNode(
-        label: label, reason: "\(report.hostName) answers in its place", advice: nil)
+        label: label, reason: "its address leads to \(report.hostName)", advice: nil)
       let isKnown = contacts.contains { contact in
         let known = contact.connection.report
         return known.hostName == report.hostName && known.addresses == report.addresses

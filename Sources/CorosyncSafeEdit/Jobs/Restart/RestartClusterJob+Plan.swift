@@ -73,7 +73,7 @@ private struct RestartPlanner {
     let needsAllStopped = pending.contains(where: \.restart.needsAllStopped)
     guard allAtOnce || onlyIfNeeded || !needsAllStopped else {
       throw StepFailure(
-        "a node that starts with the file would not work with those that run",
+        "a restarted node could not communicate with the nodes that are still running",
         advice: "stop all nodes together: \(here: "corosync-edit restart --all")")
     }
     // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
@@ -88,7 +88,7 @@ private struct RestartPlanner {
       allAtOnce || needsAllStopped ? [context.members] : oneByOne(chosen), file: live,
       formerFile: former, votesChange: (former.map { Configuration($0) } ?? live, live))
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
-    if !keys.isEmpty { plan.notes.insert("the restart brings \(list(keys)) into effect", at: 0) }
+    if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
     return plan
   }
 
