@@ -79,7 +79,7 @@ struct CorosyncEditCommand: ParsableCommand {
       return ExitStatus.done.rawValue
     } catch {
       if let failure = CommandError(error) {
-        console.complain(error: failure.message, hints: failure.hints)
+        console.complain(failure)
         if let error = error as? SafeEditError { console.complain(error.advice) }
         return code(failure.status.rawValue, "\(failure)", for: arguments, console)
       }

@@ -5,8 +5,6 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// The exit status of the program, the same for every command.
-///
-/// Wrong usage is ArgumentParser's 64.
 enum ExitStatus: Int32 {
   case done = 0
   /// There are findings, or a change was refused.
@@ -19,6 +17,8 @@ enum ExitStatus: Int32 {
   case rolledBack = 4
   /// The nodes have different contents, or it is not known what they have.
   case uncertain = 5
+  /// The command line is wrong; ArgumentParser uses the same code.
+  case usage = 64
 
   var code: ExitCode { ExitCode(rawValue) }
 
@@ -28,6 +28,10 @@ enum ExitStatus: Int32 {
 
 /// An error to print, with the exit status.
 struct CommandError: Error, CustomStringConvertible {
+  /// The command has to ask for confirmation, and has no terminal.
+  static let notConfirmed = CommandError(
+    .refused, "not confirmed", hints: ["to proceed without a prompt, add --yes"])
+
   let status: ExitStatus
 
   /// The error in one clause.

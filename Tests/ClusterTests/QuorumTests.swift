@@ -158,7 +158,7 @@ extension MovingClusterTests {
       let force = ["--force", "other-partition"]
       let words = try LabCluster.program + ["quorum", "expected", "1"] + force
       let unasked = try lab.run(words)
-      #expect(unasked.status == 1 && unasked.errors.contains("give --yes"), "\(unasked)")
+      #expect(unasked.status == 1 && unasked.errors.contains("add --yes"), "\(unasked)")
       #expect(!(try running(1, lab, on: "uno").quorate))
       let forced = try lab.run(words + ["--yes", "--format", "json"])
       #expect(forced.status == 0, "\(forced)")

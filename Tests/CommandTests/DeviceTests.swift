@@ -114,7 +114,7 @@ import Testing
         "as an ordinary character"
       ),
       (["set", "--tie-breaker", "2"], 1, "there is no quorum device"),
-      (["set"], 64, "say what to change"),
+      (["set"], 64, "no setting was given"),
       (["remove"], 1, "there is no quorum device"),
     ] as [([String], Int32, String)])
   func tellsWhatIsWrong(_ arguments: [String], _ status: Int32, _ reason: String) throws {

@@ -85,11 +85,11 @@ import Testing
     #expect(result.status == 2)
     #expect(
       result.errors
-        == "error: no editor was found (editor, nano, vim, vi); install one, or put "
-        + "VISUAL=PROGRAM before the command\n")
+        == "error: no editor was found (editor, nano, vim, vi)\n"
+        + "  hint: install one, or put VISUAL=PROGRAM before the command\n")
     let missing = try edit("no-such-editor -x")
     #expect(missing.status == 2)
-    #expect(missing.errors.contains("error: there is no editor \"no-such-editor -x\"; "))
+    #expect(missing.errors.contains("error: the editor \"no-such-editor -x\" was not found\n"))
     #expect(try copies().isEmpty)
   }
 

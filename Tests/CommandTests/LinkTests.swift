@@ -123,7 +123,7 @@ import Testing
       (["add", "1"], 64, "give addresses"), (["add", "1", "--host-part-of", "0"], 64, "--network"),
       (
         ["add", "1", "--network", "10.20.20.0/24", "--ping-timeout", "900"], 64,
-        "belong together"
+        "must be given together"
       ),
       (["add", "x", "--network", "10.20.20.0/24"], 64, "<link>"),
       (

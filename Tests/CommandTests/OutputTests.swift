@@ -54,7 +54,7 @@ import Testing
     #expect(both.status == 64 && both.output.isEmpty, "\(both)")
     #expect(
       both.errors
-        == "error: --output - prints the file, --format json does not; choose one of them\n")
+        == "error: --output - can't be combined with --format json\n")
   }
 
   /// Warnings are printed even if the result goes to another file.
@@ -88,7 +88,7 @@ import Testing
     let document = try decode(ChangeReport.self, result)
     #expect(document.result == "declined" && document.version == 7)
     #expect(document.changes.map(\.new) == ["5000"], "what was to be confirmed")
-    #expect(document.reasons == ["not confirmed; give --yes to write without being asked"])
+    #expect(document.reasons == ["not confirmed; to proceed without a prompt, add --yes"])
     #expect(try bench.identity() == before)
   }
 

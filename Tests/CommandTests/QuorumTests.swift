@@ -266,8 +266,8 @@ import Testing
   @Test(
     arguments: [
       (["--partition", "uno,dos/dos"], "a node can be in one group only"),
-      (["--device", "uno"], "--device and --cold-start belong to --fail or --partition"),
-      (["--before", "x", "--fail", "uno"], "it takes no --fail and no --partition"),
+      (["--device", "uno"], "--device and --cold-start need --fail or --partition"),
+      (["--before", "x", "--fail", "uno"], "can't be combined with --fail or --partition"),
     ] as [([String], String)])
   func aWrongQuestionIsRefused(_ question: [String], _ message: String) throws {
     let bench = try Bench(Self.content(4))

@@ -182,7 +182,8 @@ import Testing
     let refused = try bench.run("get", "totem.key")
     #expect(refused.status == 1 && refused.output.isEmpty)
     #expect(
-      refused.errors == "error: \"totem.key\" is a secret; --show-secrets prints it\n")
+      refused.errors
+        == "error: \"totem.key\" is a secret\n  hint: to print it, add --show-secrets\n")
     #expect(try bench.run("get", "totem.key", "--show-secrets").output == "\(Self.marker)\n")
     let section = try bench.run("get", "totem", "--show-secrets").output
     #expect(section.contains("totem.key: \(Self.marker)\n"))

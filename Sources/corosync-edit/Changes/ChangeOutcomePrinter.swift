@@ -75,7 +75,7 @@ struct ChangeOutcomePrinter: Sendable {
   /// Writes the new content to the file of `--output`.
   private func write(_ outcome: EditOutcome, to path: String) throws {
     try NewFileWriter.write(
-      outcome.edit.bytes, to: path, console, note: "; the live file is as it was",
+      outcome.edit.bytes, to: path, console, note: "; the live file is unchanged",
       permissions: .init(rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
     try console.printIfJSON(outcome)
     guard console.format == .text else { return }

@@ -74,7 +74,7 @@ struct ChangeReporter: EditObserver {
     }
     console.complain(lines + text.warnings)
     guard console.isInteractive else {
-      console.complain("error: not confirmed; give --yes to begin without being asked")
+      console.complain(.notConfirmed)
       return false
     }
     return console.agrees(to: "Begin?")
@@ -164,8 +164,8 @@ struct ChangeReporter: EditObserver {
       console.note("the record of change \(id) was incomplete and is removed; no file needs it")
     case .setAside(let damaged, let path):
       console.complain(
-        "warning: \(damaged.error); this record of a change in steps is moved to \"\(path)\", and "
-          + "its other steps are not made")
+        "warning: \(damaged.error); the record of this multi-step change was moved to \"\(path)\", and "
+          + "its remaining steps are cancelled")
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()

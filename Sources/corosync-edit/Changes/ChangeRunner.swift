@@ -101,7 +101,7 @@ struct ChangeRunner {
   private func refuseImpossibleOptions() throws {
     if options.output == "-", console.format == .json {
       throw ValidationError(
-        "--output - prints the file, --format json does not; choose one of them")
+        "--output - can't be combined with --format json")
     }
     if options.noReload, workspace.cluster != nil, workspace.store.backend.distributes {
       throw CommandError(
@@ -159,7 +159,7 @@ struct ChangeRunner {
     case .declined(let edit) where !console.isInteractive && !edit.takesLinkSteps:
       let text = text(edit, source)
       console.complain(text.difference + text.plan + text.warnings)
-      console.complain("error: \(Self.notConfirmed)")
+      console.complain(.notConfirmed)
       return
     case .declined:
       // The user answered "no", which is not shown as an error.
@@ -182,13 +182,12 @@ struct ChangeRunner {
     switch error {
     case .refused(let edit): return JSONObject("refused", edit)
     case .declined(let edit):
-      let reason = console.isInteractive ? error.description : Self.notConfirmed
+      let reason = console.isInteractive ? error.description : CommandError.notConfirmed.description
       return JSONObject("declined", edit, reasons: [reason])
     default: return JSONObject(failed: workspace.path, error.objections + [error.description])
     }
   }
 
-  private static let notConfirmed = "not confirmed; give --yes to write without being asked"
 }
 
 extension EditRequest.Content {

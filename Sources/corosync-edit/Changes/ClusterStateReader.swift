@@ -11,7 +11,7 @@ enum ClusterStateReader {
     do {
       return try cluster(using: path)?.state(within: LocalDaemonProcess.askLimit)
     } catch {
-      throw CommandError(.daemon, "\(error); \"--offline\" draws the file alone")
+      throw CommandError(.daemon, "\(error)", hints: ["to use only the file, add --offline"])
     }
   }
 
@@ -27,7 +27,7 @@ enum ClusterStateReader {
         of: "totem.transport", within: LocalDaemonProcess.askLimit)
       return transport == nil || transport == .text("knet")
     } catch {
-      throw CommandError(.daemon, "\(error); copy the file, and convert the copy")
+      throw CommandError(.daemon, "\(error)", hints: ["copy the file, and convert the copy"])
     }
     #else
     return false

@@ -21,18 +21,19 @@ enum HostNameLookup {
     guard let address = found.first else {
       throw CommandError(
         .refused,
-        "\"\(text)\" is neither an IP address nor a host name that resolves; give its address")
+        "\"\(text)\" is neither an IP address nor a host name that resolves",
+        hints: ["give an IP address"])
     }
     guard found.count == 1 else {
       throw CommandError(
         .refused,
-        "\"\(text)\" resolves to \(found.map { "\($0)" }.joined(separator: ", ")); give one of them"
-      )
+        "\"\(text)\" resolves to \(found.map { "\($0)" }.joined(separator: ", "))",
+        hints: ["give one of these addresses"])
     }
     return "\(address)"
     #else
     throw CommandError(
-      .refused, "\"\(text)\" can't be resolved by this static build; give its address")
+      .refused, "\"\(text)\" can't be resolved by this static build", hints: ["give an IP address"])
     #endif
   }
 }

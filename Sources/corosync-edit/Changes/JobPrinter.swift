@@ -41,9 +41,8 @@ struct JobPrinter {
     if console.isInteractive {
       throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
     }
-    let reason = "not confirmed; give --yes to begin without being asked"
-    try console.printIfJSON(JSONObject(failed: path, [reason]))
-    throw CommandError(.refused, reason)
+    try console.printIfJSON(JSONObject(failed: path, [CommandError.notConfirmed.description]))
+    throw CommandError.notConfirmed
   }
 
   /// Ends the command because the job is refused.
@@ -79,7 +78,9 @@ struct JobPrinter {
     if outcome.isRepair {
       return console.complain("to try again: \(here: "corosync-edit doctor --fix")")
     }
-    let ways = [("finish it", []), ("undo it", ["--back"]), ("leave all as it is", ["--keep"])]
+    let ways = [
+      ("finish it", []), ("roll it back", ["--back"]), ("keep the current state", ["--keep"]),
+    ]
     for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
       let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
       console.complain(

@@ -58,7 +58,7 @@ final class TargetFile: Sendable {
   /// Throws unless the command can reach all members of a running cluster, as a job must.
   func requireAllNodes(isHere: Bool = false) throws {
     if let reason = reasonForNoCluster {
-      throw CommandError(.daemon, "\(reason); run this on a member of the cluster")
+      throw CommandError(.daemon, reason, hints: ["run this on a member of the cluster"])
     }
     if isHere || NodeReach.isSwitchedOff, try configuration().nodes.count > 1 {
       throw CommandError(
@@ -118,14 +118,16 @@ extension TargetFile {
   private func warnOfOpenEntries() throws {
     for entry in try dryRunEditor().openEntries() {
       if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
-        console.complain(
-          "warning: change \(entry.id) is rolled back in \(seconds) s unless you run "
-            + "\"\(here: "corosync-edit confirm")\"; \"\(here: "corosync-edit rollback")\" rolls it back now"
-        )
+        console.complain([
+          "warning: change \(entry.id) is rolled back in \(seconds) s unless you confirm it",
+          hintLine("to keep it: \(here: "corosync-edit confirm")"),
+          hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
+        ])
       } else if try !store.journal.isHeldByLivingProcess(entry.id) {
-        console.complain(
-          "warning: change \(entry.id) was left unfinished by process \(entry.process.id); "
-            + "\"\(here: "corosync-edit recover")\" completes it or rolls it back")
+        console.complain([
+          "warning: change \(entry.id) was left unfinished by process \(entry.process.id)",
+          hintLine("to complete it or roll it back: \(here: "corosync-edit recover")"),
+        ])
       }
     }
   }

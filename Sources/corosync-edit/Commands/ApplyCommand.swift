@@ -10,9 +10,9 @@ struct ApplyCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply", abstract: "Replace the live file with a prepared one.",
     discussion: """
-      The prepared file, the candidate, is checked and loaded like every change, and gets the next \
-      config_version. It is refused if the live file was changed after the candidate was made from \
-      it. --merge keeps those changes of others; --owned drops them.
+      The prepared file (the candidate) gets the next config_version, and is validated and \
+      reloaded like any other change. It is refused if the live file has changed since you copied \
+      it. --merge keeps those changes, and --owned overwrites them.
 
         corosync-edit apply new.conf --dry-run
         corosync-edit apply new.conf --base old.conf --merge
@@ -23,17 +23,17 @@ struct ApplyCommand: ChangingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "The file that the candidate was made from, or the id of the change that replaced it.",
+      "The file that the candidate is based on, or the id of the change that replaced it.",
       valueName: "path"),
     completion: .file())
   var base: String?
 
-  @Flag(help: "Make the candidate's changes in the live file, and keep the changes of others.")
+  @Flag(help: "Merge the candidate's changes into the live file, keeping other changes.")
   var merge = false
 
   @Flag(
     help: """
-      A repository owns the content: replace all changes of others, and ignore the candidate's \
+      Treat the candidate as the source of truth: overwrite other changes, and ignore its \
       config_version.
       """)
   var owned = false
@@ -107,7 +107,8 @@ struct ApplyCommand: ChangingCommand {
   ) throws -> MergeChanges {
     guard let base else {
       throw CommandError(
-        .refused, "--merge needs the file that the candidate was made from; give it with --base")
+        .refused, "--merge needs the file that the candidate is based on",
+        hints: ["add --base FILE"])
     }
     let sides = mine.map { ($0, MergeChanges.Side.mine) } + theirs.map { ($0, .theirs) }
     return MergeChanges(
@@ -134,12 +135,11 @@ struct ApplyCommand: ChangingCommand {
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
     let owning =
-      "if a repository owns the content, and should always overwrite other changes: add --owned"
+      "if a repository is the source of truth: add --owned"
     if !hasBase {
       guard let change = changeAfter(base, candidate, workspace) else {
         return [
-          "to keep both changes: add --merge, and --base with the file that the candidate was made "
-            + "from",
+          "to keep both changes: add --merge, and --base with the file that the candidate is based on",
           owning,
         ]
       }
@@ -147,7 +147,7 @@ struct ApplyCommand: ChangingCommand {
     }
     var hints = [
       "to keep both changes: \(command: "corosync-edit \(Array(words))")",
-      "to drop what others changed, this once: --force base",
+      "to overwrite the other changes this time: --force base",
     ]
     if !hasBase { hints.append(owning) }
     return hints

@@ -8,9 +8,9 @@ struct ConvertCommand: CommandWithOutputOptions {
     commandName: "convert",
     abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
     discussion: """
-      Prints the new file, the reason for each change, and the steps to take on the cluster. A reload \
-      can't change the transport, so corosync must be stopped on all nodes. On a member, --in-place \
-      --restart does that, while the resources of Pacemaker keep running.
+      Prints the new file, the reason for each change, and the steps to take on the cluster. A \
+      reload can't change the transport, so corosync must be stopped on all nodes. On a member, \
+      --in-place --restart does that, while Pacemaker's resources keep running.
 
         corosync-edit convert corosync.conf --name 10.0.0.1=uno \\
           --name 10.0.0.2=dos -o new.conf
@@ -26,7 +26,7 @@ struct ConvertCommand: CommandWithOutputOptions {
   @Option(
     name: .customLong("node"),
     help: ArgumentHelp(
-      "For a file without a list of nodes: a node's name, and its address on every ring.",
+      "For a file without a nodelist: a node's name, and its address on every ring.",
       valueName: "name=address,..."))
   var nodes: [String] = []
 
@@ -43,11 +43,11 @@ struct ConvertCommand: CommandWithOutputOptions {
   func validate() throws {
     if inPlace, change.output != nil || input.files.file == "-" {
       throw ValidationError(
-        "--in-place writes the file itself; it can't be used with --output or the standard input")
+        "--in-place can't be combined with --output or the standard input")
     }
     if change.restart, !inPlace { throw ValidationError("--restart needs --in-place") }
     if console.format == .json, change.output == "-" {
-      throw ValidationError("--format json prints the file's text; give --output a path, not -")
+      throw ValidationError("--output - can't be combined with --format json")
     }
   }
 

@@ -7,11 +7,11 @@ import SystemPackage
 struct CreateCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "create",
-    abstract: "Write the file of a new cluster; --start also starts the cluster.",
+    abstract: "Generate corosync.conf for a new cluster; --start also starts it.",
     discussion: """
       The file uses knet with encryption. The first address of a node is for link 0, the second \
-      one for link 1, and so on. With --start, the cluster runs when the command ends; if a node \
-      does not join, everything is rolled back.
+      one for link 1, and so on. With --start, the command waits for all nodes to join, and rolls \
+      everything back if one does not.
 
         corosync-edit create demo --node uno=10.0.0.1 --node dos=10.0.0.2 --start
         corosync-edit create demo --node uno=10.0.0.1,10.1.0.1 \\
@@ -58,15 +58,15 @@ struct CreateCommand: CommandWithConsole {
 
   @Option(
     help: ArgumentHelp(
-      "Write the file even if this rule finds a mistake; can be repeated.",
+      "Write the file even if it violates this rule; can be repeated.",
       valueName: "rule"))
   var force: [String] = []
 
   @Option(
-    name: .customLong("for"), help: "Write the file as this tool or platform needs it.")
+    name: .customLong("for"), help: "Make the file compatible with this tool or platform.")
   var profile: Profile?
 
-  @Flag(help: "Start the cluster on all of its machines, with ssh.")
+  @Flag(help: "Start the cluster on all nodes, over ssh.")
   var start = false
 
   @Flag(name: .shortAndLong, help: "With --start, don't ask for confirmation.")
@@ -146,12 +146,12 @@ struct CreateCommand: CommandWithConsole {
   func validate() throws {
     if key == "-" { throw ValidationError("--key takes the path of a file") }
     if console.format == .json, output == "-" {
-      throw ValidationError("--format json prints the file's text; give --output a path, not -")
+      throw ValidationError("--output - can't be combined with --format json")
     }
     let checks = start ? NewcomerPreflight.forcible : []
     for rule in force where !checks.contains(rule) && RuleSet.rule(RuleID(rawValue: rule)) == nil {
       throw ValidationError(
-        "--force \(rule): there is no rule of this name; \"corosync-edit explain\" lists all")
+        "--force \(rule): unknown rule (\"corosync-edit explain\" lists them)")
     }
     if yes, !start { throw ValidationError("--yes needs --start") }
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }

@@ -6,7 +6,7 @@ import Glibc
 struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
-    abstract: "Find out why corosync fails or a node is lost, and repair it.",
+    abstract: "Diagnose why corosync fails or a node is offline; --fix repairs.",
     discussion: """
       Prints the most likely cause first, with the command that fixes it. This works on any node, \
       even if corosync is not running there, and checks the other nodes over ssh. Without --fix it \
@@ -50,7 +50,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @Flag(help: "With --fix: show the plan, and change nothing.")
   var dryRun = false
 
-  @Flag(name: .shortAndLong, help: "With --fix: don't ask before the first step.")
+  @Flag(name: .shortAndLong, help: "With --fix: don't ask for confirmation.")
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
@@ -60,7 +60,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   func validate() throws {
     if nodes.here, node != nil {
-      throw ValidationError("--here and the name of a node exclude each other")
+      throw ValidationError("--here can't be combined with a node name")
     }
     try overridden.check()
     if fix, node != nil || since != nil || nodes.here {

@@ -44,7 +44,7 @@ struct DrawCommand: ReadOnlyCommand {
       discussion: "Default: the width of the terminal, else 80.", valueName: "columns"))
   var width: Int?
 
-  @Flag(help: "Don't ask the running corosync.")
+  @Flag(help: "Don't query the running corosync.")
   var offline = false
 
   @OptionGroup var shown: ConsoleOptions

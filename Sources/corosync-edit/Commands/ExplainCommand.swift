@@ -5,10 +5,10 @@ import CorosyncReport
 struct ExplainCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "Explain a key, a log message of corosync, or a rule of lint.",
+    abstract: "Explain a key, a corosync log message, or a lint rule.",
     discussion: """
-      It also knows the messages of knet, the quorum device and Proxmox VE. You can leave the time \
-      and the host in a message. Without an argument it lists the rules.
+      It also knows the messages of knet, the quorum device and Proxmox VE. You can paste a log \
+      line with its timestamp and host name. Without an argument it lists the rules.
 
         corosync-edit explain totem.token
         journalctl -b | corosync-edit explain -
@@ -35,12 +35,12 @@ struct ExplainCommand: CommandWithOutputOptions {
       let nearest = Explanation.nearest(to: text).prefix(3).map { "\"\($0)\"" }
       let hint =
         if nearest.isEmpty {
-          "give the whole line of a log, or a path such as totem.token"
+          "give a complete log line, or a key such as totem.token"
         } else {
           "did you mean \(CorosyncConf.list(nearest, "or"))?"
         }
       throw CommandError(
-        .refused, "\"\(redacted(text))\" is not a known rule, key or message; \(hint)")
+        .refused, "\"\(redacted(text))\" is not a known rule, key or message", hints: [hint])
     }
     switch explanation {
     case .rule(let rule): try console.print(rule, Self.blocks([rule.lines]))
@@ -75,11 +75,11 @@ struct ExplainCommand: CommandWithOutputOptions {
 
 struct SchemaCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "schema", abstract: "Print the facts about every key and section, as JSON.",
+    commandName: "schema", abstract: "Print the schema of all keys and sections as JSON.",
     discussion: """
-      Prints types, limits, allowed words, defaults, units, releases, the effect of a reload, and \
-      references to the documentation. If the structure of the JSON changes, its member "format" \
-      gets a higher number.
+      Prints types, limits, allowed values, defaults, units, versions, the effect of a reload, and \
+      references to the documentation. If the structure of the JSON changes, its "format" field is \
+      incremented.
       """)
 
   func run() throws { try Console().output(json: Catalogue.schema) }

@@ -7,7 +7,8 @@ import SystemPackage
 
 struct FmtCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
-    commandName: "fmt", abstract: "Format files: only indentation, spaces and line ends change.",
+    commandName: "fmt",
+    abstract: "Format files: only indentation, spacing and line endings change.",
     discussion: """
       Keys, values and comments stay. The file of the running corosync is not written; for that file, \
       use "fmt - <FILE >NEW" and "apply NEW".
@@ -38,7 +39,7 @@ struct FmtCommand: CommandWithConsole {
         status = try format(path, for: release)
       } catch {
         guard let failure = CommandError(error) else { throw error }
-        console.complain(error: failure.message, hints: failure.hints)
+        console.complain(failure)
         status = failure.status
       }
       if status.rawValue > worst.rawValue { worst = status }

@@ -4,7 +4,7 @@ import CorosyncReport
 
 struct GetCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
+    commandName: "get", abstract: "Print the value of a key, or all keys in a section.",
     discussion: """
       If the key is not set, the command names the value in effect, and exits with 1.
 
@@ -67,7 +67,8 @@ struct GetCommand: CommandWithOutputOptions {
     }
     let isOne = values.count == 1 && values[0].path == path
     if isOne, isHidden(values[0]) {
-      throw CommandError(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
+      throw CommandError(
+        .refused, "\"\(path.label)\" is a secret", hints: ["to print it, add --show-secrets"])
     }
     guard console.format == .text else { return }
     for found in values {

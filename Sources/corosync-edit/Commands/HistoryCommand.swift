@@ -7,7 +7,7 @@ import SystemPackage
 
 struct HistoryCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "history", abstract: "List the changes of the file, or show one of them.")
+    commandName: "history", abstract: "List past changes, or show one of them.")
 
   @Argument(
     help: "The change to show as a diff: its number in the list, or its full id.",

@@ -8,7 +8,7 @@ import SystemPackage
 
 struct LanguageServerCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "lsp", abstract: "Show mistakes in an editor while you type.",
+    commandName: "lsp", abstract: "Run a language server, for diagnostics in your editor.",
     discussion: """
       Your editor starts this command, and talks to it with the Language Server Protocol. \
       Documentation/editors.md has the settings.

@@ -9,11 +9,12 @@ struct RecoverCommand: CommandWithOutputOptions {
     commandName: "recover", abstract: "Complete or roll back an interrupted change or job.",
     discussion: """
       If the new content of a change is in the file, it is loaded and verified; if that fails, the \
-      change is rolled back. A change in steps continues, and so does a job such as "key renew". \
+      change is rolled back. A multi-step change is resumed, and so is a job such as "key renew". \
       If corosync is not running, start it afterwards, and run "recover" again.
       """)
 
-  @Flag(help: "Roll back the completed steps of a job or a change in steps, instead of continuing.")
+  @Flag(
+    help: "Roll back the completed steps of a job or a multi-step change, instead of continuing.")
   var back = false
 
   @Flag(

@@ -84,7 +84,7 @@ struct ReloadCommand: CommandWithOutputOptions {
       }
       console.complain(error.details)
       if case .differentFiles = error {
-        throw CommandError(.refused, "\(error); " + error.advice.joined(separator: "; "))
+        throw CommandError(.refused, "\(error)", hints: error.advice)
       }
       throw error
     }

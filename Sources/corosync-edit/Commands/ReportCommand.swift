@@ -7,7 +7,7 @@ import CorosyncStore
 struct ReportCommand: ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
-    abstract: "Write an HTML page about links, fault tolerance and mistakes.",
+    abstract: "Write an HTML page about links, fault tolerance and lint findings.",
     discussion: """
       Writes one HTML file for a browser, a ticket or a printer. It needs no network and has no \
       secrets.
@@ -29,7 +29,7 @@ struct ReportCommand: ReadOnlyCommand {
     completion: .file())
   var candidate: String?
 
-  @Flag(help: "Don't ask the running corosync.")
+  @Flag(help: "Don't query the running corosync.")
   var offline = false
 
   @OptionGroup var shown: ConsoleOptions

@@ -6,17 +6,17 @@ struct RestartCommand: CommandWithOutputOptions {
     commandName: "restart",
     abstract: "Restart corosync on all nodes, while resources keep running.",
     discussion: """
-      Corosync reads some keys only when it starts. This restarts one node after the other, with \
-      Pacemaker in maintenance mode. It is refused if it could get a machine fenced.
+      corosync reads some keys only at startup. This command does a rolling restart, with \
+      Pacemaker in maintenance mode. It is refused if it could get a node fenced.
 
         corosync-edit restart --if-needed
         corosync-edit set quorum.wait_for_all 1 --restart
       """)
 
-  @Flag(help: "Stop all nodes before the first one starts, as another transport needs it.")
+  @Flag(help: "Stop all nodes before starting any, as a change of transport requires.")
   var all = false
 
-  @Flag(help: "Restart only if a value of the file waits for it, and in the way that it needs.")
+  @Flag(help: "Restart only if a change is pending: a rolling restart, or a full one if required.")
   var ifNeeded = false
 
   @OptionGroup var job: JobOptions

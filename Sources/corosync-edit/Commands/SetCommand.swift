@@ -6,10 +6,10 @@ struct SetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Set configuration keys, such as timeouts or logging.",
     discussion: """
-      A path names the sections and the key, separated by dots. A selector in brackets picks one of \
-      several sections with the same name. Timers accept a unit: 500ms, 10s, 2m. "corosync-edit \
-      explain PATH" describes a key. The output says when each value takes effect: "live" means at \
-      the reload, without a restart.
+      A path names the sections and the key, separated by dots. A selector in brackets picks one \
+      of several sections with the same name. Timers accept a unit: 500ms, 10s, 2m. "corosync-edit \
+      explain PATH" describes a key. The output says whether each value applies on reload or needs \
+      a restart.
 
         corosync-edit set totem.token 5000
         corosync-edit set totem.token=10s 'nodelist.node[name=uno].quorum_votes=2'
@@ -68,22 +68,25 @@ struct SetCommand: ChangingCommand {
     }
   }
 
+  private static let hintToQuote = "if the value contains spaces, quote it"
+
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
       try StrayFileArgumentCheck.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
-        throw ValidationError("the new value is missing; write it after \"\(redacted(first))\"")
+        throw CommandError(
+          .usage, "the new value is missing", hints: ["put it after \"\(redacted(first))\""])
       }
       if let other = arguments.dropFirst(Self.namesKey(first) ? 2 : 1).first(where: Self.namesKey) {
-        throw ValidationError(
-          "\"\(redacted(other))\" would be a part of the value of \"\(redacted(first))\"; to set "
-            + "several keys, write each as PATH=VALUE; to mean that value, put it in quotes")
+        throw CommandError(
+          .usage, "\"\(redacted(other))\" would become part of the value of \"\(redacted(first))\"",
+          hints: ["to set several keys, write each as PATH=VALUE", Self.hintToQuote])
       }
       // The word is not shown, because it may be a part of a secret.
       if arguments.dropFirst(2).contains(where: StrayFileArgumentCheck.mayBeFile) {
-        throw ValidationError(
-          "a word after the value looks like a file; to change that file, write --file before it; "
-            + "for a value of several words, put it in quotes")
+        throw CommandError(
+          .usage, "an argument after the value looks like a file",
+          hints: [StrayFileArgumentCheck.hint, Self.hintToQuote])
       }
       let value = arguments.dropFirst().joined(separator: " ")
       return [SetKey(try ConfigurationPath(parsing: first), to: value)]
@@ -150,9 +153,9 @@ struct UnsetCommand: ChangingCommand {
     where Catalogue.section(path.components[0].name) == nil
       && StrayFileArgumentCheck.mayBeFile("\(path)")
     {
-      throw ValidationError(
-        "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "
-          + "write --file before it")
+      throw CommandError(
+        .usage, "\"\(escaped(path.label))\" looks like a file, not a corosync key",
+        hints: [StrayFileArgumentCheck.hint])
     }
   }
 }

@@ -6,8 +6,8 @@ struct ShowCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the settings of a file, and the defaults in effect.",
     discussion: """
-      Prints every key with the value that corosync uses. The part "effective" lists the timers and \
-      other settings of totem in use, including defaults and values that corosync computes.
+      Prints every key with the value that corosync uses. The "effective" section lists the totem \
+      timers and other settings in use, including defaults and values that corosync computes.
       """)
 
   @OptionGroup var secrets: SecretOptions

@@ -6,7 +6,7 @@ import CorosyncStore
 struct SyncCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "sync",
-    abstract: "Copy the file of one node to all nodes.",
+    abstract: "Copy one node's corosync.conf to all nodes.",
     discussion: """
       Copies that node's corosync.conf to all members, and reloads corosync. If corosync is not \
       running on this node, only the local file is replaced. To repair a cluster, use "doctor --fix".
@@ -32,7 +32,7 @@ struct SyncCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     guard let reach = change.nodes.reach(for: console) else {
-      throw ValidationError("sync reads the file of another node, so --here makes no sense")
+      throw ValidationError("sync needs ssh, and can't be combined with --here")
     }
     let editor = workspace.editor()
     if !change.dryRun { try editor.refuseIfDaemonCannotBeAsked() }

@@ -118,6 +118,8 @@ struct Console {
     complain(["error: \(error)"] + hints.map(hintLine))
   }
 
+  func complain(_ error: CommandError) { complain(error: error.message, hints: error.hints) }
+
   /// Asks the user; returns the answer in lower case without extra blanks, or nil at the end of the
   /// input.
   func ask(_ question: String) -> String? {

@@ -36,7 +36,7 @@ struct ChangeOptions: ParsableArguments {
   @Flag(help: "Restart corosync too if the change requires it: a rolling restart where possible.")
   var restart = false
 
-  @Flag(help: "Ask before each step of a change in steps.")
+  @Flag(help: "Ask before each step of a multi-step change.")
   var oneStepAtATime = false
 
   @Option(
@@ -142,7 +142,7 @@ struct TimeoutOptions: ParsableArguments {
 
 /// The options for reaching the other nodes if each has its own file.
 struct HereOrSSHOptions: ParsableArguments {
-  @Flag(help: "Don't use ssh to other nodes; change or ask only this node.")
+  @Flag(help: "Don't use ssh to other nodes; change or query only this node.")
   var here = false
 
   @OptionGroup var ssh: SSHOptions

@@ -3,10 +3,10 @@ import CorosyncSafeEdit
 
 /// The options of all commands that run a job.
 struct JobOptions: ParsableArguments, JobOptionsProtocol {
-  @Flag(help: "Reach and check all machines, and show the steps; change nothing.")
+  @Flag(help: "Check all machines, and show the steps; change nothing.")
   var dryRun = false
 
-  @Flag(name: .shortAndLong, help: "Don't ask before the first step.")
+  @Flag(name: .shortAndLong, help: "Don't ask for confirmation.")
   var yes = false
 
   @OptionGroup var ssh: SSHOptions

@@ -8,6 +8,9 @@ import SystemPackage
 /// Commands that read take the file as an argument. If a command that writes took such a word for a
 /// value, it would change the live cluster in place of that file.
 enum StrayFileArgumentCheck {
+  /// The advice for a word that may be a file.
+  static let hint = "to change that file, put --file before it"
+
   /// Throws if a word is the path of a configuration file.
   static func refuseConfiguration(among words: [String]) throws {
     guard let path = words.first(where: isConfiguration) else { return }

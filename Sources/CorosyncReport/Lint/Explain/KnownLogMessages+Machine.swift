@@ -27,7 +27,7 @@ extension KnownLogMessages {
       do: pass corosync's preceding lines to "corosync-edit explain", or run "corosync-edit doctor"
         on this machine
     corosync.service: Start request repeated too quickly
-      error: corosync failed so often that systemd no longer starts it
+      error: corosync failed repeatedly, and hit systemd's start limit
       do: correct the first failure, then run "systemctl reset-failed corosync"
     Dependency failed for Corosync Cluster Engine | Dependency failed for corosync.service
     corosync.service: Job * failed with result 'dependency' | Job corosync.service/start failed

@@ -26,7 +26,7 @@ struct DeviceCommand: ParsableCommand {
 
 struct DeviceAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Add a quorum device, but only to the file.",
+    commandName: "add", abstract: "Add a quorum device to corosync.conf only; see also \"setup\".",
     discussion: """
       Follow this order: create the certificates on every node, run this command, and start \
       corosync-qdevice on every node. The algorithm ffsplit is for an even number of nodes, and \
@@ -38,7 +38,7 @@ struct DeviceAddCommand: ChangingCommand {
           --tie-breaker 2
       """)
 
-  @Argument(help: "The host with corosync-qnetd: its address or name. It must not be a node.")
+  @Argument(help: "The address or name of the qnetd host. It must not be a node.")
   var host: String
 
   @Option(help: "The algorithm of corosync-qnetd: ffsplit for an even number of nodes, else lms.")
@@ -76,7 +76,7 @@ struct DeviceSetCommand: ChangingCommand {
         corosync-edit qdevice set --algorithm ffsplit
       """)
 
-  @Option(help: "The host with corosync-qnetd: its address or name.")
+  @Option(help: "The address or name of the qnetd host.")
   var host: String?
 
   @Option(help: "The algorithm of corosync-qnetd: ffsplit for an even number of nodes, else lms.")
@@ -93,7 +93,9 @@ struct DeviceSetCommand: ChangingCommand {
   }
 
   func validate() throws {
-    if settings.isEmpty { throw ValidationError("say what to change: see \"qdevice set --help\"") }
+    if settings.isEmpty {
+      throw ValidationError("no setting was given: see \"qdevice set --help\"")
+    }
   }
 
   func run() throws {
@@ -156,7 +158,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     let command = "qdevice remove --with-service"
     try change.refuseForJob(command)
     if change.inSteps || change.oneStepAtATime {
-      throw ValidationError("\(command) takes no --in-steps and no --one-step-at-a-time")
+      throw ValidationError("\(command) can't be combined with --in-steps or --one-step-at-a-time")
     }
   }
 
@@ -186,7 +188,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     guard workspace.cluster != nil, let reach = change.nodes.reach(for: console) else {
       throw CommandError(
         .daemon,
-        workspace.reasonForNoCluster ?? "other nodes are out of reach: COROSYNC_EDIT_HERE is set")
+        workspace.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
     }
     return try DeviceServiceStopper(workspace.editor(), by: reach)
   }
@@ -202,7 +204,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     if failures.isEmpty, services.unreachable.isEmpty { return }
     console.complain(failures.map { "error: \($0)" })
     console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)
-    console.complain("the same command tries these again")
+    console.complain("to retry on these nodes, run the command again")
     throw ExitStatus.refused.code
   }
 }

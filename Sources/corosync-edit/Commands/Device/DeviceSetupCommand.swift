@@ -14,7 +14,7 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
         corosync-edit qdevice setup 10.0.0.254 --algorithm lms --yes
       """)
 
-  @Argument(help: "The host with corosync-qnetd: its address or name. It must not be a node.")
+  @Argument(help: "The address or name of the qnetd host. It must not be a node.")
   var host: String
 
   @Option(

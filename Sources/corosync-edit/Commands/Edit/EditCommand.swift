@@ -111,7 +111,8 @@ struct EditCommand: ChangingCommand {
   /// the copy.
   private func askWhatToDo(from base: [UInt8], to bytes: [UInt8]) throws {
     guard console.isInteractive else {
-      throw CommandError(.refused, "the copy has errors; correct them there, then put it in place")
+      throw CommandError(
+        .refused, "the copy has errors", hints: ["correct them, then apply the copy"])
     }
     while true {
       switch console.ask("Edit again, show the diff, or save the copy and quit? [e/d/q]") {

@@ -14,16 +14,19 @@ struct UserTextEditor {
     guard let command = chosen ?? Self.usual.first(where: isInstalled) else {
       throw CommandError(
         .files,
-        "no editor was found (\(Self.usual.joined(separator: ", "))); install one, or put "
-          + "VISUAL=PROGRAM before the command")
+        "no editor was found (\(Self.usual.joined(separator: ", ")))",
+        hints: ["install one, or put VISUAL=PROGRAM before the command"])
     }
     // Only the usual editors are known to need a terminal.
     let program = command.split(separator: " ").first.map(String.init) ?? ""
     if Self.usual.contains(program), isatty(STDIN_FILENO) == 0 || isatty(STDOUT_FILENO) == 0 {
       throw CommandError(
         .refused,
-        "there is no terminal for the editor \"\(command)\"; \"corosync-edit set\" changes single keys, "
-          + "and \"corosync-edit apply\" takes a file that was made elsewhere")
+        "there is no terminal for the editor \"\(command)\"",
+        hints: [
+          "to change a key: corosync-edit set PATH VALUE",
+          "to apply a prepared file: corosync-edit apply FILE",
+        ])
     }
     self.command = command
   }
@@ -51,8 +54,8 @@ struct UserTextEditor {
     if status == 127 {
       throw CommandError(
         .files,
-        "there is no editor \"\(command)\"; to use another one, put VISUAL=PROGRAM before the "
-          + "command")
+        "the editor \"\(command)\" was not found",
+        hints: ["to use another one, put VISUAL=PROGRAM before the command"])
     }
     guard status == 0 else {
       throw CommandError(.files, "the editor \"\(command)\" exited with status \(status)")

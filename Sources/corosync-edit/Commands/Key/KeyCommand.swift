@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 
 struct KeyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "key", abstract: "Renew the secret (authkey) that encrypts the cluster's traffic.",
+    commandName: "key", abstract: "Rotate the authkey, which encrypts cluster traffic.",
     discussion: """
       All nodes have the same key, in /etc/corosync/authkey unless totem.keyfile names another file.
 

@@ -66,7 +66,7 @@ struct LinkAddCommand: ChangingCommand {
     }
     if (settings.pingInterval == nil) != (settings.pingTimeout == nil) {
       throw ValidationError(
-        "--ping-interval and --ping-timeout belong together: corosync would compute the other from the token"
+        "--ping-interval and --ping-timeout must be given together: corosync would compute the other from the token"
       )
     }
   }
@@ -101,7 +101,7 @@ struct LinkRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove a link from all nodes, with its settings.")
 
-  @Argument(help: "The number of the link.")
+  @Argument(help: "The link number.")
   var link: LinkNumber
 
   @OptionGroup var ifNeeded: IfNeededOption
@@ -125,7 +125,7 @@ struct LinkSetCommand: ChangingCommand {
         corosync-edit link set 1 --ping-interval 500 --ping-timeout 2000
       """)
 
-  @Argument(help: "The number of the link.")
+  @Argument(help: "The link number.")
   var link: LinkNumber
 
   @OptionGroup var settings: LinkSettingsOptions
@@ -189,7 +189,7 @@ struct LinkMoveCommand: ChangingCommand {
         corosync-edit link move 0 --swap 1
       """)
 
-  @Argument(help: "The number of the link.")
+  @Argument(help: "The link number.")
   var link: LinkNumber
 
   @Option(help: ArgumentHelp("Swap addresses with this link.", valueName: "link"))

@@ -7,12 +7,12 @@ import Glibc
 
 struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
-    commandName: "lint", abstract: "Check files for mistakes; --fix repairs some.",
+    commandName: "lint", abstract: "Check files for errors; --fix corrects some.",
     discussion: """
       Without a path, lint checks the live file. In a directory, it checks the configurations and \
-      templates with "corosync" in their name. It fails if it finds a mistake. "man \
-      corosync-edit-lint" describes the settings file .corosync-edit, and comments that suppress \
-      a finding.
+      templates with "corosync" in their name. It exits with 1 if there are findings. "man \
+      corosync-edit-lint" describes the settings file .corosync-edit, and comments that suppress a \
+      finding.
 
         corosync-edit lint
         corosync-edit lint corosync.conf

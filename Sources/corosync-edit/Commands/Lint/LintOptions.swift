@@ -25,12 +25,12 @@ struct FindingFilterOptions: ParsableArguments {
       valueName: "severity"))
   var failOn: Diagnostic.Severity?
 
-  @Flag(help: "Show only mistakes for which corosync refuses the file.")
+  @Flag(help: "Show only errors that make corosync reject the file.")
   var daemonOnly = false
 
   @OptionGroup var target: ReleaseOptions
 
-  @Option(name: .customLong("for"), help: "Also check what this tool or platform needs of a file.")
+  @Option(name: .customLong("for"), help: "Also check compatibility with this tool or platform.")
   var profile: Profile?
 
   @Flag(help: "Resolve host names, as corosync does.")

@@ -122,7 +122,7 @@ struct LintReporter {
     let templates = result.files.count(where: \.isTemplate)
     var clauses: [String] = []
     if templates > 0 {
-      clauses.append("of \(counted(templates, "template")) only the fixed text was checked")
+      clauses.append("only the literal text of \(counted(templates, "template")) was checked")
     }
     if result.uncomparedCount > 0 {
       let files = counted(result.uncomparedCount, "file has", "files have")

@@ -139,8 +139,8 @@ struct NodeAddCommand: ChangingCommand {
       guard let address = addresses.first(where: node.addresses.texts.contains) else { continue }
       throw CommandError(
         .refused,
-        "\"\(escaped(address))\" is the address of node \(escaped(node.label)); give every node an "
-          + "address of its own")
+        "\"\(escaped(address))\" is the address of node \(escaped(node.label))",
+        hints: ["give each node its own address"])
     }
   }
 

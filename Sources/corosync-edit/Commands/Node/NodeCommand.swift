@@ -206,7 +206,7 @@ private struct NodeListReport {
 
   /// The report as text; `limit` shortens the list: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?) -> [String] {
-    if view.configuration.nodes.isEmpty { return ["the file has no node list"] }
+    if view.configuration.nodes.isEmpty { return ["the file has no nodelist"] }
     let state = view.reason == nil ? ["state"] : []
     let list = ShortenedList(view.configuration.nodes, limit: limit) { self.state(of: $0) }
     return TextTable(

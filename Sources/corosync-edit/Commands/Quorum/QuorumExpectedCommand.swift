@@ -11,7 +11,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       Use this to make a partition quorate although most nodes are offline. The number lasts until \
       the next reload or until a node starts. First make sure that the missing nodes are really \
       off: fence them, or cut their power. Nodes that are only unreachable may have quorum among \
-      themselves, and then both parts write to their shared data.
+      themselves, and the result is split brain, which can corrupt shared storage.
 
         corosync-edit quorum expected 1 --force other-partition
       """)
@@ -22,7 +22,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
   @Flag(help: "Check everything and show what would happen; change nothing.")
   var dryRun = false
 
-  @Flag(name: .shortAndLong, help: "Don't ask before the number is set.")
+  @Flag(name: .shortAndLong, help: "Don't ask for confirmation.")
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
@@ -81,7 +81,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     guard yes || isConfirmed(change.votes, risks) else {
       try console.printIfJSON(json("declined"))
       if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
-      throw CommandError(.refused, "not confirmed; give --yes to set it without being asked")
+      throw CommandError.notConfirmed
     }
     if yes, console.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
     switch try carryOut(change) {
@@ -90,8 +90,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     case .refused:
       throw CommandError(
         .refused,
-        "corosync refused \(counted(change.votes, "expected vote")); "
-          + "\"corosync-edit quorum show\" shows the current votes")
+        "corosync refused \(counted(change.votes, "expected vote"))",
+        hints: ["to see the current votes: \(here: "corosync-edit quorum show")"])
     case .uncertain(let after):
       let symptom = after == nil ? "still expects another one" : "has no quorum"
       let reason = "corosync accepted the number, but after 10 seconds this node \(symptom)"

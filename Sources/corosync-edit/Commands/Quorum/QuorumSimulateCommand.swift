@@ -48,10 +48,10 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   func validate() throws {
     let isQuestion = !fail.isEmpty || partition != nil
     if before != nil && isQuestion {
-      throw ValidationError("--before compares two files; it takes no --fail and no --partition")
+      throw ValidationError("--before can't be combined with --fail or --partition")
     }
     if (device != nil || coldStart) && !isQuestion {
-      throw ValidationError("--device and --cold-start belong to --fail or --partition")
+      throw ValidationError("--device and --cold-start need --fail or --partition")
     }
   }
 

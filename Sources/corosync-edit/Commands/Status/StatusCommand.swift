@@ -8,7 +8,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     commandName: "status",
     abstract: "Show quorum, fault tolerance, and the state of nodes and links.")
 
-  @Flag(help: "Also ask the other members what they see, with ssh.")
+  @Flag(help: "Also show each other member's view, over ssh.")
   var all = false
 
   @Flag(help: "Keep running, and update the output when something changes; Ctrl-C ends it.")

@@ -23,7 +23,7 @@ struct VerifyCommand: ReadOnlyCommand {
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var input: InputFileOptions
 
-  @Option(help: "Print the result as text for people or in the format of a program.")
+  @Option(help: "The output format.")
   var format = Format.text
 
   @OptionGroup var shown: ConsoleOptions
