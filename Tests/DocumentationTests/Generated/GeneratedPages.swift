@@ -17,8 +17,8 @@ enum RulesManual {
       and all commands that change a file check it against these rules.
       .Ql corosync-edit explain NAME
       explains one of them.
-      A new error refuses a change.
-      What the file had before is only shown, unless it keeps the running daemons from
+      A change that introduces an error is refused.
+      An existing error is only reported, unless it keeps the running daemons from
       loading the file.
       .Sh RULES
 
@@ -67,9 +67,9 @@ enum RulesManual {
 enum RulesPage {
   /// The groups, the most harmful first, each with its rules.
   static let groups: [(rules: [RuleDescription], title: String)] = [
-    (rules(of: ["parse"]), "corosync can't read the file"),
+    (rules(of: ["parse"]), "corosync can't parse the file"),
     (rules(of: ["reload", "test", "start"]), "corosync refuses to load the file or to start"),
-    (rules(of: [nil]), "corosync takes the file, and does not do what was meant"),
+    (rules(of: [nil]), "corosync accepts the file, but does not behave as intended"),
     (
       LintHazardDescription.all.compactMap { RuleDescription($0.id) },
       "lint --base finds a dangerous change"
@@ -87,8 +87,8 @@ enum RulesPage {
     let head = """
       # All rules
 
-      `corosync-edit lint` finds these mistakes. Commands that change a cluster check the new file against the same rules.
-      `corosync-edit explain NAME` also shows an example. This page is made of the program's own texts.
+      `corosync-edit lint` checks these rules. Commands that change a cluster check the new file against the same rules.
+      `corosync-edit explain NAME` also shows an example. This page is generated from the program.
 
       """
     return head
@@ -126,7 +126,7 @@ enum KeysPage {
       # All keys
 
       These are the keys of `corosync.conf` in corosync \(Release.newest). `corosync-edit explain KEY` shows more, also for other
-      releases with `--corosync`. This page is made of the program's own tables.
+      versions with `--corosync`. This page is generated from the program.
 
       """
     return head + Catalogue.sections.map(section).joined()
@@ -143,7 +143,7 @@ enum KeysPage {
       |-----|---------|--------|---------|----------|
       \(rows.joined())
       """
-    return "\n## \(section.name.isEmpty ? "Outside of all sections" : section.name)\n"
+    return "\n## \(section.name.isEmpty ? "Top-level keys" : section.name)\n"
       + "\n\(section.summary.markdown)\n"
       + (rows.isEmpty ? "" : table)
       + (old.isEmpty ? "" : "\nGone since corosync 3: \(old.joined(separator: ", ")).\n")
@@ -169,14 +169,14 @@ enum MessagesPage {
 
       **To diagnose or repair a cluster, start with [Troubleshooting and recovery](recovery.md).**
 
-      This page explains the log messages of corosync, its network library, the quorum device and Proxmox VE. Search this
-      page for a few words of the message; `*` stands for what varies. Or have the program read the log:
+      This page explains the log messages of corosync, knet, the quorum device and Proxmox VE. Search this
+      page for a few words of the message; `*` marks a variable part. Or have the program read the log:
 
       ```sh cluster
       journalctl -b | corosync-edit explain -
       ```
 
-      This page is made of the program's own tables.
+      This page is generated from the program.
 
       """
     return head + DaemonMessage.Severity.allCases.map(section).joined()
@@ -184,10 +184,10 @@ enum MessagesPage {
 
   private static func title(of severity: DaemonMessage.Severity) -> String {
     switch severity {
-    case .critical: "A node or the cluster stops, or does not start"
-    case .error: "A part does not work, or a change was refused"
-    case .warning: "All works, but something may come of it"
-    case .notice: "Normal"
+    case .critical: "Critical: a node or the cluster is down"
+    case .error: "Errors: a component failed, or a change was rejected"
+    case .warning: "Warnings"
+    case .notice: "Informational messages"
     }
   }
 

@@ -7,7 +7,7 @@ enum GeneratedText: String, CaseIterable {
   case commands = "commands.md"
   case keys = "keys.md"
   case rules = "rules.md"
-  case troubleshooting = "troubleshooting.md"
+  case logMessages = "log-messages.md"
   case rulesManual = "corosync-edit-rules.8"
 
   func text() throws -> String {
@@ -15,7 +15,7 @@ enum GeneratedText: String, CaseIterable {
     case .commands: try HelpTree.load().page
     case .keys: KeysPage.text
     case .rules: RulesPage.text
-    case .troubleshooting: MessagesPage.text
+    case .logMessages: MessagesPage.text
     case .rulesManual: RulesManual.text
     }
   }

@@ -16,7 +16,7 @@ struct ManualOptions {
       return head + ".Cm help Ar COMMAND\nlists the options that a command takes.\n"
         + list("Most commands", common.filter(ofReading.contains))
         + list(
-          "Commands that change a file or ask other nodes",
+          "Commands that change a file or query other nodes",
           common.filter { !ofReading.contains($0) })
     }
     let leaves = help.leaves.filter { page.commands.contains($0.words[0]) }
