@@ -4,7 +4,7 @@
 # These use the corosync-edit in PATH, or else download the release.
 - id: corosync-edit-lint
   name: lint corosync.conf
-  description: Finds mistakes in corosync.conf files, and dangerous changes of them.
+  description: Checks corosync.conf files for errors and unsafe changes.
   entry: Packaging/hook lint
   require_serial: true
   language: script
@@ -13,7 +13,7 @@
 
 - id: corosync-edit-fmt
   name: format corosync.conf
-  description: Corrects the indentation, spaces and line ends of corosync.conf files.
+  description: Corrects the indentation, spacing and line endings of corosync.conf files.
   entry: Packaging/hook fmt
   require_serial: true
   language: script
@@ -22,7 +22,7 @@
 # These use the wheel that you name in additional_dependencies.
 - id: corosync-edit-lint-wheel
   name: lint corosync.conf
-  description: Finds mistakes in corosync.conf files, and dangerous changes of them.
+  description: Checks corosync.conf files for errors and unsafe changes.
   entry: >-
     sh -c 'exec corosync-edit lint --quiet --discover
     --base "${PRE_COMMIT_FROM_REF:-HEAD}...${PRE_COMMIT_TO_REF:-HEAD}" "$@"' sh
@@ -33,7 +33,7 @@
 
 - id: corosync-edit-fmt-wheel
   name: format corosync.conf
-  description: Corrects the indentation, spaces and line ends of corosync.conf files.
+  description: Corrects the indentation, spacing and line endings of corosync.conf files.
   entry: corosync-edit fmt
   language: python
   files: (^|/)([^/]+\.)?corosync\.conf$

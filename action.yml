@@ -2,11 +2,11 @@
 # Examples/ci/github-workflow.yml shows how to use it.
 
 name: Lint corosync.conf
-description: Finds mistakes in corosync.conf files and dangerous changes of them, and shows them at their lines in the pull request.
+description: Checks corosync.conf files for errors and unsafe changes, and annotates the pull request.
 
 inputs:
   paths:
-    description: Files and folders, separated by spaces.
+    description: Files and directories, separated by spaces.
     default: .
   options:
     description: "Options of \"corosync-edit lint\", such as: --for proxmox --corosync 3.1.7"
@@ -15,7 +15,7 @@ inputs:
     description: The path of a corosync-edit. Without it, the first run downloads the release, or builds the program if there is none. Later runs take it from the cache.
     default: ""
   sha256:
-    description: The digest that the release's file SHA256SUMS must have. With it, nobody can replace the release unnoticed.
+    description: The expected digest of the release's SHA256SUMS, which guards against a replaced release.
     default: ""
 
 runs:

@@ -10,7 +10,7 @@
 Name: corosync-edit
 Version: %{release_number}
 Release: 1
-Summary: Safe changes of a live corosync cluster's configuration
+Summary: Safely change the configuration of a live corosync cluster
 License: Apache-2.0 AND Apache-2.0 WITH Swift-exception
 %{?repository:URL: %{repository}}
 Recommends: openssh-clients
@@ -19,8 +19,8 @@ Suggests: corosync
 %description
 Changes corosync.conf on all nodes of a running cluster with one command: one
 value, a link, a node, the quorum device, or the whole file in an editor.
-The new file is checked before it is written. If one node does not run it
-afterwards, all nodes go back to the old file.
+The new file is validated before it is written. If any node fails to load
+it, all nodes roll back.
 
 On machines without corosync, the program checks, compares, explains and draws
 such files.

@@ -8,7 +8,7 @@ struct CheckFile: ParsableCommand {
   @Argument(help: "The configurations.")
   var files: [String]
 
-  @Option(help: "The release of corosync that is to read them, such as 3.1.7.")
+  @Option(help: "The corosync version to check against, such as 3.1.7.")
   var corosync = Release.newest.description
 
   func run() throws {

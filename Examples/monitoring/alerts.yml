@@ -8,7 +8,7 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "corosync does not run on {{ $labels.instance }}"
+          summary: "corosync is not running on {{ $labels.instance }}"
           description: "On that node run: corosync-edit doctor"
 
       - alert: CorosyncNotQuorate
@@ -16,7 +16,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "the cluster of {{ $labels.instance }} has no quorum"
+          summary: "{{ $labels.instance }} is not quorate"
           description: "Its services have stopped or will stop soon. Run: corosync-edit status"
 
       - alert: CorosyncNodeAway
@@ -24,7 +24,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node }} is not in the cluster, as {{ $labels.instance }} sees it"
+          summary: "{{ $labels.node }} is offline, as seen from {{ $labels.instance }}"
           description: "Run: corosync-edit doctor {{ $labels.node }}"
 
       - alert: CorosyncQuorumDeviceSilent
@@ -32,7 +32,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "the quorum device does not vote for {{ $labels.instance }}"
+          summary: "the quorum device is not voting for {{ $labels.instance }}"
           description: "If one more node fails, the cluster can lose quorum. Run: corosync-edit qdevice show"
 
       - alert: CorosyncLinkDown
@@ -46,7 +46,7 @@ groups:
         expr: increase(corosync_link_down_total[30m]) > 2
         labels: { severity: warning }
         annotations:
-          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} goes down and up"
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} is flapping"
           description: "Run: corosync-edit doctor --since 1h"
 
       # Pings also get lost while the other node is off, which other rules report.
@@ -55,7 +55,7 @@ groups:
         for: 20m
         labels: { severity: warning }
         annotations:
-          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} loses packets"
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} has packet loss"
           description: "Run: corosync-edit doctor"
 
       # Proxmox VE asks for less than 5 ms. Raise the limit if your nodes are far apart on purpose.
@@ -64,7 +64,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} is slow"
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} has high latency"
           description: "Run: corosync-edit doctor"
 
       - alert: CorosyncLinkMTUShrank
@@ -72,7 +72,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} takes smaller packets than before"
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} has a lower MTU than before"
           description: "Run: corosync-edit doctor"
 
       - alert: CorosyncOtherFile
@@ -80,7 +80,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "the cluster of {{ $labels.instance }} does not run what its file says"
+          summary: "the cluster differs from corosync.conf on {{ $labels.instance }}"
           description: "Run: corosync-edit verify"
 
       # If nothing writes the metrics any more, their values stay the same. So this rule checks the

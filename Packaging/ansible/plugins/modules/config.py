@@ -14,11 +14,11 @@ DOCUMENTATION = r"""
 module: config
 short_description: Change the configuration of a running corosync cluster
 description:
-  - Run this module on one node of each cluster. It calls corosync-edit there, which changes the
-    file of all nodes and checks that they run it. If they don't, the old file is restored.
-  - If the play has several nodes of a cluster, give the task C(run_once) or a C(throttle) of 1.
+  - Run this module on one node of each cluster. It calls corosync-edit there, which applies and
+    verifies the change on all nodes, and rolls it back if any node fails.
+  - If the play targets several nodes of a cluster, set C(run_once) or a C(throttle) of 1.
     With I(in_steps) or I(restart) that is optional, because the nodes take turns.
-  - The nodes need ssh access to each other, as root and without a password. Ansible's own
+  - The nodes need passwordless root ssh access to each other. Ansible's own
     connection settings don't apply to that; see I(ssh).
   - The module does not create clusters or start nodes. A node that I(content) adds is returned in
     C(not_joined), and a warning names the command that starts it.
@@ -28,20 +28,20 @@ requirements: [corosync-edit, python >= 3.7]
 options:
   content:
     description:
-      - The whole corosync.conf. It replaces all changes that were made in another way.
-      - Leave config_version out; one that is there is ignored.
+      - The complete corosync.conf. Changes made by other means are overwritten.
+      - Omit config_version, which is ignored if present.
     type: str
   settings:
     description:
-      - Values by the paths of their keys, such as C(totem.token). All other keys stay.
-      - YAML's C(on), C(off), C(yes) and C(no) are written in the words that the key takes.
+      - A mapping of key paths, such as C(totem.token), to values. Other keys are left alone.
+      - YAML's C(on), C(off), C(yes) and C(no) are converted to the spelling that the key expects.
       - A key with the value C(null) is removed, in a second change.
-      - Give the task C(no_log) if a value is secret.
+      - Set C(no_log) on the task if a value is secret.
     type: dict
   restart:
     description:
-      - Restart corosync, one node after the other, if a value takes effect only at a start.
-      - This includes values from earlier runs.
+      - Do a rolling restart of corosync if a value takes effect only at startup.
+      - This includes restarts that are pending from earlier runs.
       - All nodes are stopped together if nodes with the old and the new value can't form a cluster.
     type: bool
     default: false
@@ -62,7 +62,7 @@ options:
     type: dict
     default: {}
   timeout:
-    description: The seconds within which the cluster must load a file; by default 30.
+    description: How long to wait for the cluster to load a file, in seconds. Defaults to 30.
     type: int
   executable:
     description: The name or path of the program on the node.
@@ -75,7 +75,7 @@ EXAMPLES = r"""
   corosync_edit.cluster.config:
     content: "{{ lookup('ansible.builtin.template', 'corosync.conf.j2') }}"
 
-- name: Set single keys, and restart corosync if one of them needs that
+- name: Set individual keys, and restart corosync if required
   corosync_edit.cluster.config:
     settings:
       totem.token: 5000
@@ -90,10 +90,10 @@ EXAMPLES = r"""
 RETURN = r"""
 restart_needed:
   description:
-    - The nodes on which a value waits for a restart of corosync. Every run returns them until
-      they are restarted.
+    - The nodes with a pending restart of corosync. Every run returns them until they are
+      restarted.
     - In check mode, the nodes that would be left after a real run.
-    - It is C(null) if the cluster can't be asked.
+    - It is C(null) if the cluster can't be queried.
   returned: success
   type: list
   elements: str
@@ -101,7 +101,7 @@ not_joined:
   description:
     - The nodes in corosync.conf that are not members. Further changes are refused until they join.
     - In check mode, the nodes that would be left after a real run.
-    - It is C(null) if the cluster can't be asked.
+    - It is C(null) if the cluster can't be queried.
   returned: success
   type: list
   elements: str
@@ -184,10 +184,10 @@ class Program:
         """The nodes that wait for a restart, or would after the changes of check mode."""
         waiting = verified.report.get("restartNeeded")
         if waiting is None:
-            self.module.warn(f"corosync can't be asked what it runs: {verified.errors}")
+            self.module.warn(f"cannot query the running configuration: {verified.errors}")
             return None
         for node in verified.report["notAsked"]:
-            self.module.warn(f"{node} can't be asked for its file and if it needs a restart")
+            self.module.warn(f"{node} was not checked for a different file or a pending restart")
         for report in self.dry_runs:
             planned = report.get("plan", {}).get("restart") or {"nodes": []}
             waiting += [label(node) for node in planned["nodes"]]
