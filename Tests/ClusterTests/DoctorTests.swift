@@ -249,7 +249,7 @@ extension JobTests {
       try expect("the cluster has 1 vote of 3, and needs 2", of: ["uno"])
       try bench.shell("systemctl start corosync", on: "dos")
       try lab.ssh("stop", "tres")
-      try expect("tres: it can't be asked: ")
+      try expect("tres: ssh failed: ")
       for network in [0, 1] { try lab.cut("tres", network: network) }
       try expect("tres: no response from 10.10.0.3: the machine is down or unreachable")
       for network in [0, 1] { try lab.mend("tres", network: network) }

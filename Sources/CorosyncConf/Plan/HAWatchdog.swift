@@ -2,7 +2,7 @@
 package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible {
   /// The program that keeps the watchdog from firing.
   package enum Owner: String, Sendable, Codable {
-    /// SBD without a disk; with a disk, a node lives on without quorum.
+    /// Diskless SBD; with a disk, a node lives on without quorum.
     case sbd
     /// The HA manager of Proxmox VE, while it is armed.
     case proxmoxHA

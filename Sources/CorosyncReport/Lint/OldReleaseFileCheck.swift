@@ -11,7 +11,7 @@ enum OldReleaseFileCheck {
     "retired-key", "retired-section", "member-section", "key-of-other-transport",
   ]
 
-  /// All rules whose faults a conversion mends; some of these faults alone don't show that a file
+  /// All rules whose faults a conversion fixes; some of these faults alone don't show that a file
   /// is old.
   private static let followers: Set<RuleID> = leftovers.union([
     "node-list-missing", "node-name-missing", "too-many-links", "interface-repeated",
@@ -23,7 +23,7 @@ enum OldReleaseFileCheck {
 
   /// Returns the findings about a file.
   ///
-  /// If the file is for an old release, a single finding replaces all those that `convert` mends.
+  /// If the file is for an old release, a single finding replaces all those that `convert` fixes.
   static func joined(_ findings: [Diagnostic], in configuration: Configuration) -> [Diagnostic] {
     guard findings.contains(where: { leftovers.contains($0.rule) }) else { return findings }
     let own = findings.filter { followers.contains($0.rule) }

@@ -1,6 +1,6 @@
 /// A long list, shortened for a screen: some elements of each kind, and the number of the others.
 ///
-/// Elements of a rare kind stay, so that many healthy nodes can't hide one that is away.
+/// Elements of a rare kind stay, so that many healthy nodes can't hide one that is offline.
 package struct ShortenedList<Element> {
   /// The elements that are shown, in their order.
   package let shown: [Element]

@@ -36,12 +36,12 @@ package final class NodeAgent {
 
   /// The time without quorum and without a request after which the guard takes over.
   ///
-  /// It leaves the guard enough time to go back before a watchdog of 60 seconds resets the machine.
+  /// It leaves the guard enough time to roll back before a watchdog of 60 seconds resets the machine.
   private static let patienceWithoutQuorum = Duration.seconds(12)
 
   let live: StoreAndDaemon
 
-  /// The file that this node's daemon reads; on Proxmox VE its own copy.
+  /// The file that this node's daemon reads; on Proxmox VE its local copy.
   let store: ConfigurationStore
   let cluster: any ClusterRuntime
   let channel: JSONLineChannel

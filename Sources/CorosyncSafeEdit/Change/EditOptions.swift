@@ -63,7 +63,7 @@ public struct EditOptions: Sendable {
   /// The reader of the copies that other nodes have of a shared file.
   var copyReader = ProxmoxCopyReader.ssh
 
-  /// True if changes on Proxmox VE are made in the nodes' own copies first: see
+  /// True if changes on Proxmox VE are made in the nodes' local copies first: see
   /// ``ProxmoxFileChoice``.
   package var changesOwnCopies = true
 

@@ -19,7 +19,7 @@ struct PerChangeOptions: Sendable {
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
 
-  /// True if a series on Proxmox VE has begun through the own copies, and must not leave that way.
+  /// True if a series on Proxmox VE has begun through the local copies, and must not leave that way.
   var needsOwnCopies = false
 
   /// The highest `config_version` of the copies that other nodes keep in place of the shared file;

@@ -1,6 +1,6 @@
 /// The links and the daemon of one node, as they were during a few seconds.
 struct LinkMeasurement: Codable, Sendable, Hashable {
-  /// A time in which corosync did not get the processor.
+  /// A time in which corosync was not scheduled.
   struct SchedulingPause: Codable, Sendable, Hashable {
     /// The seconds since its end.
     let age: Double

@@ -143,7 +143,7 @@ extension Configuration {
   /// nodeid.
   package func nodes(awayFrom state: ClusterState) -> [Node] { nodes(notIn: state.joinedIDs) }
 
-  /// Returns the command that tells why nodes are away, or links of the file are down; nil if
+  /// Returns the command that tells why nodes are offline, or links of the file are down; nil if
   /// neither is the case.
   package func doctorCommand(for state: ClusterState) -> ShellCommand? {
     let away = nodes(awayFrom: state).compactMap(\.id?.value)
@@ -154,7 +154,7 @@ extension Configuration {
 }
 
 extension [Node] {
-  /// The command that tells why these nodes are away, or why links to them are down.
+  /// The command that tells why these nodes are offline, or why links to them are down.
   ///
   /// For one node the command names that node; for several it checks all nodes.
   package var doctorCommand: ShellCommand {

@@ -75,7 +75,7 @@ extension ClusterStatus {
     /// The nodes that corosync reports, and the others in the file.
     package let members: [MemberJSON]
 
-    /// The links that corosync reports, and those to nodes that are away.
+    /// The links that corosync reports, and those to nodes that are offline.
     package let links: [Link]
 
     /// The vote of the file's quorum device for this node; nil if there is no device.

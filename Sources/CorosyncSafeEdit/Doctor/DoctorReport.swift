@@ -83,7 +83,7 @@ public struct DoctorReport: Sendable, Encodable {
   /// The things that are worth knowing, and are no problems.
   package let notes: [Finding]
 
-  /// The machines that could not be asked, except those that are away.
+  /// The machines that could not be asked, except those that are offline.
   public let notAsked: [UnreachableNode]
 
   /// The subjects of the checks that were made on all machines, and found no problem.

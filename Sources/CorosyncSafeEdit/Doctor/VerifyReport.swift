@@ -31,7 +31,7 @@ public struct VerifyReport: Sendable, Encodable {
     /// The problem as one clause.
     public let description: String
 
-    /// The reasons why the node is away; nil for other problems, and if its machine was not asked.
+    /// The reasons why the node is offline; nil for other problems, and if its machine was not asked.
     package var joinCheck: JoinFailureReasons?
   }
 
@@ -62,7 +62,7 @@ public struct VerifyReport: Sendable, Encodable {
     return [own ?? "nodeid \(running.state.localNode)"] + labels
   }
 
-  /// True if the cluster has no quorum or a node is away.
+  /// True if the cluster has no quorum or a node is offline.
   package var isCritical: Bool { running.state.quorum?.isQuorate == false || !running.away.isEmpty }
 
   /// True if the ``Doctor`` may find the cause of a problem.
@@ -135,7 +135,7 @@ extension SafeEditor {
     }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
   }
 
-  /// Returns a problem for each node that is away, with the reasons if its machine can be asked.
+  /// Returns a problem for each node that is offline, with the reasons if its machine can be asked.
   private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
     let nodes = running.configuration.nodes(awayFrom: running.state)
     let answers = reports(of: nodes)

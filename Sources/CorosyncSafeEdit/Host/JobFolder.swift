@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
-/// The folder `job` in the state folder, with this machine's part of an unfinished job.
+/// The folder `job` in the state directory, with this machine's part of an unfinished job.
 ///
 /// It has the `record`, the files that the job has `replaced`, and the lock of the `runner`.
 struct JobFolder: Sendable {

@@ -52,7 +52,7 @@ struct NodeAbsentAtKeyRenewal {
       + escaped(obstacle)
   }
 
-  /// Copies the key and the file to the node, if the user was told so; returns what keeps it away.
+  /// Copies the key and the file to the node, if the user was told so; returns what keeps it offline.
   func give(
     keyAt path: String, with live: Configuration, if isAnnounced: Bool, _ context: JobContext
   ) -> Objection? {

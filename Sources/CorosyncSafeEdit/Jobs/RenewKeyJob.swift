@@ -38,7 +38,7 @@ struct RenewKeyJob: Job {
   /// The checksums of the former key files; only a node that has one of them gets the new key.
   let formerKeys: Set<String>
 
-  /// The names of the nodes that are away and get the new key.
+  /// The names of the nodes that are offline and get the new key.
   let recipients: Set<String>
 
   var steps: [any JobStep] {
@@ -94,7 +94,7 @@ extension RenewKeyJob {
       begun
       ?? TemporaryKeyFilePath(
         for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: number | 1 << 28)
-    // During a renewal, nodes that are away still have the key at its final path.
+    // During a renewal, nodes that are offline still have the key at its final path.
     let paths = [live.keyPath, key.place].compactMap(\.self)
     let states = try context.states(of: context.members, keys: paths)
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
@@ -223,7 +223,7 @@ private struct ReplaceOldKey: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let states = try context.states(of: context.members, keys: [job.path])
-    // A member that may still go back to the old key must keep it.
+    // A member that may still roll back to the old key must keep it.
     for (machine, state) in states
     where state.mayHaveOpenChange || state.configuration?.keyPath != job.path {
       throw StepFailure("it does not use the new key", on: machine.name)

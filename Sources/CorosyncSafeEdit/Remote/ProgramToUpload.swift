@@ -46,7 +46,7 @@ struct ProgramToUpload: Sendable {
     }
   }()
 
-  /// The processor of this machine, as `uname -m` prints it.
+  /// The CPU architecture of this machine, as `uname -m` prints it.
   static let processor: String = {
     var system = utsname()
     uname(&system)

@@ -90,7 +90,7 @@ public struct ConfigurationStore: Sendable {
     return store
   }
 
-  /// Returns the store of the file that this node's daemon reads; on Proxmox VE that is its own copy.
+  /// Returns the store of the file that this node's daemon reads; on Proxmox VE that is its local copy.
   ///
   /// This store needs no quorum, and does not touch pmxcfs.
   package func ownCopy() throws(StoreError) -> ConfigurationStore {
@@ -102,7 +102,7 @@ public struct ConfigurationStore: Sendable {
     return store
   }
 
-  /// True if an entry records a change of this file, or of this node's own copy of it.
+  /// True if an entry records a change of this file, or of this node's local copy of it.
   package func isAbout(_ entry: JournalEntry) -> Bool {
     entry.file == file.realPath || entry.file == backend.pmxcfs?.nodeCopy
   }

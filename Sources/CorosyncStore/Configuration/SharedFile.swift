@@ -1,6 +1,6 @@
 import SystemPackage
 
-/// The file that all nodes of Proxmox VE share, as a change of their own copies uses it.
+/// The file that all nodes of Proxmox VE share, as a change of their local copies uses it.
 ///
 /// Such a change is on record for the copies, so nothing here is recorded in the journal.
 package struct SharedFile: Sendable {
@@ -10,7 +10,7 @@ package struct SharedFile: Sendable {
   private var fileSystem: any FileSystem { store.file.fileSystem }
   private var process: ProcessFacts { store.journal.process }
 
-  /// Opens the shared file, from its store or from that of a node's own copy; nil for other stores.
+  /// Opens the shared file, from its store or from that of a node's local copy; nil for other stores.
   ///
   /// Throws if pmxcfs does not run.
   package init?(of store: ConfigurationStore) throws(StoreError) {

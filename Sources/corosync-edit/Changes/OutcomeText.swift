@@ -38,14 +38,14 @@ struct OutcomeText {
     return ["the change takes effect after a restart: \(here: "corosync-edit restart --if-needed")"]
   }
 
-  /// The nodes that were away during the change, and may still have the former file.
+  /// The nodes that were offline during the change, and may still have the former file.
   var awayNodes: [Node] {
     guard let state = outcome.state, outcome.result == .verified else { return [] }
     // The steps for new nodes are printed elsewhere.
     return outcome.edit.candidate.nodes(in: outcome.edit.live.nodeIDs.subtracting(state.joinedIDs))
   }
 
-  /// Advice for nodes that were away and don't get the new file in another way.
+  /// Advice for nodes that were offline and don't get the new file in another way.
   ///
   /// `answers` are the reports of their machines, in the same order.
   func advice(
@@ -91,7 +91,7 @@ struct OutcomeText {
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
-      // A removed node is expected to be away, so it is not listed.
+      // A removed node is expected to be offline, so it is not listed.
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
       let label = name ?? "nodeid \(member.id)"

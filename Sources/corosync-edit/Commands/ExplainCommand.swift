@@ -22,7 +22,7 @@ struct ExplainCommand: CommandWithOutputOptions {
 
   @Option(
     help: ArgumentHelp(
-      "The corosync version to describe. Default: the newest.", valueName: "release"))
+      "The corosync version to describe. Default: the newest.", valueName: "version"))
   var corosync: Release?
 
   @OptionGroup var output: OutputOptions

@@ -12,7 +12,7 @@ struct CompletionValues {
   /// The positional arguments before the one that is completed.
   let before: [String]
 
-  /// The file that the command line names; `state` is the state folder.
+  /// The file that the command line names; `state` is the state directory.
   let file: String?
   let state: String?
 

@@ -42,7 +42,7 @@ struct ChangeOptions: ParsableArguments {
   @Option(
     name: .shortAndLong,
     help: ArgumentHelp(
-      "Write the new content to this new file, or print it for -, and change nothing.",
+      "Write the result to a new file (- for the standard output), and change nothing.",
       valueName: "path"),
     completion: .file())
   var output: String?

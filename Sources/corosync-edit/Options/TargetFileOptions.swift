@@ -99,7 +99,7 @@ struct ReleaseOptions: ParsableArguments {
     help: ArgumentHelp(
       "Use the rules of this corosync version, such as 3.1.7 or next.",
       discussion: "Default: the running or installed one, else the newest.",
-      valueName: "release"))
+      valueName: "version"))
   var corosync: Release?
 
   /// The corosync release whose rules apply.

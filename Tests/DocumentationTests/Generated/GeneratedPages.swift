@@ -139,14 +139,14 @@ enum KeysPage {
     if keys.isEmpty { return "" }
     let table = """
 
-      | key | meaning | values | default | a change |
+      | key | meaning | values | default | when changed |
       |-----|---------|--------|---------|----------|
       \(rows.joined())
       """
     return "\n## \(section.name.isEmpty ? "Top-level keys" : section.name)\n"
       + "\n\(section.summary.markdown)\n"
       + (rows.isEmpty ? "" : table)
-      + (old.isEmpty ? "" : "\nGone since corosync 3: \(old.joined(separator: ", ")).\n")
+      + (old.isEmpty ? "" : "\nNot read by corosync 3: \(old.joined(separator: ", ")).\n")
   }
 
   private static func row(_ key: CatalogueKey) -> String {

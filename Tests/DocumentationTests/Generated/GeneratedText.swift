@@ -72,7 +72,7 @@ extension HelpTree {
     }
     let head = [
       "# Commands",
-      "This page is made of what `corosync-edit help COMMAND` prints. The manual has more: "
+      "This page is generated from `corosync-edit help COMMAND`. The manual has more: "
         + "`man corosync-edit`.",
       (["| command | what it does |", "|---------|--------------|"] + rows).joined(separator: "\n"),
     ]

@@ -1,6 +1,6 @@
 /// A change of the encryption, the authentication or the encryption key.
 ///
-/// The daemons apply it at the reload, but a node that is away, refuses the reload or lacks the key
+/// The daemons apply it at the reload, but a node that is offline, refuses the reload or lacks the key
 /// is cut off. Source: the daemon's `totemknet_crypto_set` and its reconfiguration phases.
 enum CryptoChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["crypto-changed"]

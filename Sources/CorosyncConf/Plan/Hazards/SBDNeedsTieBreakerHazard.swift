@@ -1,4 +1,4 @@
-/// Votes with which SBD without a disk resets both halves of a cluster.
+/// Votes with which diskless SBD resets both halves of a cluster.
 ///
 /// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
 /// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the checks of pcs.

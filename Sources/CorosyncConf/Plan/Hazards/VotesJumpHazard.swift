@@ -14,7 +14,7 @@ enum VotesJumpHazard: HazardRule {
       let part = votes.jump
     else { return [] }
     let change = NewQuorumDangerFinder(subject)
-    // Settings that are dangerous in themselves are refused by other rules, and must be mendable.
+    // Settings that are dangerous in themselves are refused by other rules, and must be fixable.
     guard [subject.old, subject.new].allSatisfy({ QuorumSettings($0).danger == nil })
     else { return [] }
     let message =

@@ -4,7 +4,7 @@ import FoundationEssentials
 
 /// The files of all members, each of which the ``NodeAgent`` of its node replaces.
 ///
-/// On Proxmox VE these are the nodes' own copies.
+/// On Proxmox VE these are the nodes' local copies.
 final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   let context: EditContext
   private let mode: PerChangeOptions

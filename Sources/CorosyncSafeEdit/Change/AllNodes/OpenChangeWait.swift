@@ -23,7 +23,7 @@ struct OpenChangeWait: ReadsLocalNode {
     if try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes) { try runOnAllMembers() }
   }
 
-  /// Waits on Proxmox VE until an interrupted change of the own copies has reached the shared file.
+  /// Waits on Proxmox VE until an interrupted change of the local copies has reached the shared file.
   func awaitSharedFile() throws(SafeEditError) { if store.backend.distributes { try run() } }
 
   /// Waits for interrupted changes of all nodes, of which this node may have no record.

@@ -32,7 +32,7 @@ struct OtherMemberReader: ReadsLocalNode {
   /// True if the program that the nodes must run is not installed.
   let lacksProgram: Bool
 
-  /// True if changes are made on all members, each of which has its own file or its own copy.
+  /// True if changes are made on all members, each of which has its own file or its local copy.
   func changesAllNodes(_ state: ClusterState?) -> Bool {
     guard reach != nil, cluster != nil, changesOwnFiles, let state else { return false }
     return state.joined.count > 1

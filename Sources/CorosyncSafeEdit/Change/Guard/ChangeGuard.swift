@@ -144,7 +144,7 @@ package struct ChangeGuard: ReadsLocalNode {
           return .failed(reasons: ["not all nodes of the change are members and run this file"])
         }
         idleSince = nil
-        // A node may be away for days, and the others need the shared file meanwhile.
+        // A node may be offline for days, and the others need the shared file meanwhile.
         if isQuorate, rule.waitsOnlyForOfflineNodes { _ = share(content) }
         checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
         // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the

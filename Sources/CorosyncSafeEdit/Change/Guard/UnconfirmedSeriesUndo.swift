@@ -8,7 +8,7 @@ struct UnconfirmedSeriesUndo {
   /// The time without progress after which a node takes over from the node whose turn came before.
   private static let patience = Duration.seconds(60)
 
-  /// The time after which the steps are left to the user, for example while nodes are away.
+  /// The time after which the steps are left to the user, for example while nodes are offline.
   private static let limit = Duration.seconds(1800)
 
   private let editor: SafeEditor

@@ -3,8 +3,8 @@ import CorosyncStore
 
 /// The choice of the files through which a change reaches the nodes of Proxmox VE.
 ///
-/// Usually these are their own copies, as ``FilesOfAllNodes``: no node gets its file late, and each
-/// can go back without quorum. ``SharedFileUpdate`` follows. If that is not possible, the shared
+/// Usually these are their local copies, as ``FilesOfAllNodes``: no node gets its file late, and each
+/// can roll back without quorum. ``SharedFileUpdate`` follows. If that is not possible, the shared
 /// file is replaced as ``OneFile``, and pmxcfs copies it.
 struct ProxmoxFileChoice: ReadsLocalNode {
   let localNode: LocalNode

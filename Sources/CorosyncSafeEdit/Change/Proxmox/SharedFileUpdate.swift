@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Gives the shared file of Proxmox VE the content that the nodes run from their own copies.
+/// Gives the shared file of Proxmox VE the content that the nodes run from their local copies.
 ///
 /// pmxcfs leaves a copy alone that has the same bytes or a higher `config_version`. So the update
 /// causes no reload, and any node may make it at any time, even twice.

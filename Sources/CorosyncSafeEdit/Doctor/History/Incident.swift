@@ -47,7 +47,7 @@ struct Incident: Sendable {
     results = reader.results.filter { $0.text != first.message }
   }
 
-  /// True if nothing on a node explains the incident, or if a card does.
+  /// True if nothing on a node explains the incident, or if a NIC does.
   var isOfNetwork: Bool { [.card, .linkDown, .overload, .bigFrames, .unknown].contains(origin) }
 
   /// True if somebody wanted it to happen.

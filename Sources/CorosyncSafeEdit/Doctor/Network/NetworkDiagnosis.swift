@@ -43,7 +43,7 @@ struct NetworkDiagnosis {
   /// Returns the cause if another device has an address of a node.
   private static func takenAddress(of node: Node, in picture: NetworkMeasurements) -> Cause? {
     let own = Set(node.interfaces.compactMap(\.hardwareAddress))
-    // A machine with two cards in one network answers with both, so a working path proves nothing.
+    // A machine with two NICs in one network answers with both, so a working path proves nothing.
     let seenByOthers = picture.paths.filter { $0.peer == node.id && !$0.works }
       .filter { $0.remoteDevices.count > 1 && own.isEmpty }
       .map { (path: $0, address: $0.remoteAddress, devices: $0.remoteDevices) }

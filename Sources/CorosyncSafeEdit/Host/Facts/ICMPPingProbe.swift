@@ -40,7 +40,7 @@ final class ICMPPingProbe {
     // Fragments would hide that big frames get lost.
     set(level, isIPv6 ? IPV6_MTU_DISCOVER : IP_MTU_DISCOVER, to: IP_PMTUDISC_DO)
     set(SOL_SOCKET, SO_RCVBUFFORCE, to: 1 << 21)
-    // The first request makes the kernel note the times, which a busy processor does not distort.
+    // The first request makes the kernel note the times, which a busy CPU does not distort.
     _ = timeOfLastPacket()
   }
 

@@ -36,7 +36,7 @@ struct LogEvent: Codable, Sendable, Hashable {
   /// The seconds of a pause, or the number of lines that the event stands for.
   var amount = 1.0
 
-  /// The name of the card, process, signal, node or command that the event is about, not escaped.
+  /// The name of the NIC, process, signal, node or command that the event is about, not escaped.
   var name: String?
 }
 

@@ -310,7 +310,7 @@ private struct WaitForRestartedNodes: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    // An earlier program may have died on its way back, and then this one goes back too.
+    // An earlier program may have died during a rollback, which this one then continues.
     try context.refuse(job.otherFiles(context))
     try job.start(context)
   }

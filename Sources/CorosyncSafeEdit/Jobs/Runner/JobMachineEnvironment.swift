@@ -10,7 +10,7 @@ protocol JobMachineEnvironment: MachineEnvironment {
   /// The name of the machine, and the id of this process on it.
   var identity: (host: String, process: Int32) { get }
 
-  /// Returns the state folder at a path; nil is the default one.
+  /// Returns the state directory at a path; nil is the default one.
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory
 
   /// Finds a file, by default that of the running corosync, with the daemon that uses it.

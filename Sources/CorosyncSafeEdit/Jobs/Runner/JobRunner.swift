@@ -28,7 +28,7 @@ public struct JobRunner: Sendable {
   ///   - options: The options of all jobs. Other machines are reached with ssh, as
   ///     ``EditOptions/reach`` says if you set it.
   ///   - observer: The receiver of events; it can interrupt a job, and is asked no questions.
-  /// - Throws: `StoreError` if this user has no state folder.
+  /// - Throws: `StoreError` if this user has no state directory.
   public init(
     command: String, options: EditOptions = EditOptions(),
     observer: any EditObserver = SilentObserver()

@@ -12,7 +12,7 @@ struct WorkingCopy {
   private let folder: FilePath
   private let workspace: TargetFile
 
-  /// Makes the copy in a new folder below the state folder, which only its owner can read.
+  /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
   init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: TargetFile) throws {

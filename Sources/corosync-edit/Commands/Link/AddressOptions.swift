@@ -14,14 +14,14 @@ struct AddressOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The network for all nodes without --addr. Their host parts come from another link.",
+      "The network in which to find the addresses of all nodes without --addr.",
       valueName: "address/bits"),
     transform: network(of:))
   var network: IPNetwork?
 
   @Option(
     help: ArgumentHelp(
-      "The link that the host parts come from. Default: the lowest one that is one network of this size.",
+      "The link to take host parts from. Default: the lowest one in a single network of this size.",
       valueName: "link"))
   var hostPartOf: LinkNumber?
 

@@ -41,8 +41,8 @@ struct LinkAddCommand: ChangingCommand {
     commandName: "add", abstract: "Add a link.",
     discussion: """
       Every node gets an address on the link. Give the addresses with --addr, or give the network \
-      with --network; then each node keeps the host part of its address on another link. Each \
-      reachable node is checked for an interface with its address.
+      with --network; each node is then asked for its address in that network. A node that can't \
+      be asked keeps the host part of its address on another link.
 
         corosync-edit link add --network 10.20.20.0/24
         corosync-edit link add 1 --network fd00:20::/64 --host-part-of 2

@@ -119,7 +119,7 @@ struct NodeRemoveCommand: ChangingCommand {
 
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.
   ///
-  /// Nil if no other node is away.
+  /// Nil if no other node is offline.
   private func advice(_ workspace: TargetFile, besides labels: [String]) throws -> String? {
     guard let state = try workspace.clusterState() else { return nil }
     let away = try workspace.configuration().nodes(awayFrom: state)
