@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Restarts corosync in a rolling restart of the members, this node last.
+  /// Does a rolling restart of corosync on the members, this node last.
   ///
   /// Each node is back with its links before the next one stops. Pacemaker is in maintenance mode
   /// meanwhile, so that its resources keep running. If a node does not start with the file, all nodes
