@@ -62,8 +62,8 @@ extension JobTests {
       let closedPort = #"--extra-vars={"ssh": {"tres": "10.10.0.3:2"}}"#
       for mode in ["--check", "--diff"] {
         let refusal = try play(playbook, mode, closedPort, changes: false, status: 2)
-        #expect(
-          refusal.contains("tres can't be reached") && !refusal.contains("totem {"), "\(refusal)")
+        #expect(refusal.contains("tres: ssh failed") && !refusal.contains("totem {"), "\(refusal)")
+        #expect(refusal.contains("ssh: {tres: 'HOST'}") && !refusal.contains("--ssh"), "\(refusal)")
       }
       let file = "/etc/corosync/corosync.conf"
       _ = try cluster.run(["sed", "-i", "1i # by hand", file], on: "tres")

@@ -122,8 +122,10 @@ OPTIONS_IN_ADVICE = [
     (r"--in-steps", "in_steps: true"),
     (r"--restart", "restart: true"),
     (r"--force ([a-z][\w-]*)", r"force: [\2]"),
-    (r"--ssh '?([^\s=']+)=([^\s';]+)'?", r"ssh: {\2: '\3'}"),
 ]
+
+# One --ssh option; the groups are the node and its address.
+SSH_OPTION = r" --ssh '?([^\s=']+)=([^\s';]+)'?"
 
 
 class Answer(NamedTuple):
@@ -239,8 +241,14 @@ def in_module_terms(text: str) -> str:
     text = re.sub(r"(?ms)^without ssh:.*", SSH_HINT, text)
     text = re.sub(r"(?m)^  hint: .* without ssh, add --verbose$", SSH_HINT, text)
     for pattern, option in OPTIONS_IN_ADVICE:
-        text = re.sub(rf"(add|give|override:|ssh:) {pattern}", rf'\1 "{option}"', text)
-    return text
+        text = re.sub(rf"(add|override:) {pattern}", rf'\1 "{option}"', text)
+    return re.sub(rf"(add|address:)(?:{SSH_OPTION})+", as_ssh_mapping, text)
+
+
+def as_ssh_mapping(advice: re.Match[str]) -> str:
+    """Replaces a run of --ssh options with the module's single option."""
+    targets = [f"{node}: '{target}'" for node, target in re.findall(SSH_OPTION, advice[0])]
+    return f'{advice[1]} "ssh: {{{", ".join(targets)}}}"'
 
 
 def label(node: dict[str, Any]) -> str:
