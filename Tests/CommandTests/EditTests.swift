@@ -76,7 +76,7 @@ import Testing
     let before = try bench.identity()
     let result = try bench.run("edit", "-y", environment: environment)
     #expect(result.status == 1, "\(folder.path): \(result)")
-    #expect(result.errors.hasPrefix("error: there is no terminal for the editor \"nano\"; "))
+    #expect(result.errors.hasPrefix("error: there is no terminal for the editor \"nano\"\n"))
     #expect(try bench.identity() == before)
   }
 

@@ -40,7 +40,7 @@ struct ManPageTests {
 
   @Test func `exit codes are those of the program, of ArgumentParser and of ssh`() throws {
     let source = try Repository.text("Sources/corosync-edit/ExitStatus.swift")
-    let codes = source.matches(of: /case \w+ = (\d+)/).map(\.1) + ["64", "255"]
+    let codes = source.matches(of: /case \w+ = (\d+)/).map(\.1) + ["255"]
     let items = try ManPage("corosync-edit.8").section("EXIT STATUS").compactMap { line in
       line.wholeMatch(of: /\.It (\d+)/)?.1
     }

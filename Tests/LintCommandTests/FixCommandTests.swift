@@ -117,6 +117,8 @@ struct FixCommandTests {
     for name in ["other.conf.j2", "corosync.conf.orig"] { try bench.write(name, "x") }
     let result = try bench.lint(".")
     #expect(result.status == 1)
-    #expect(result.errors.contains("0 errors, 6 warnings in 6 of 6 files; of 6 templates only"))
+    #expect(
+      result.errors.contains(
+        "0 errors, 6 warnings in 6 of 6 files; only the literal text of 6 templates"))
   }
 }
