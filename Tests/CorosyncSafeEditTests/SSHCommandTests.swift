@@ -31,6 +31,11 @@ struct SSHCommandTests {
     result.lines.map { $0.hasPrefix("send ") ? "send" : $0 }
   }
 
+  /// The script's own error; if this machine has the program installed, that complains first.
+  private func lastError(of result: CommandResult) -> String? {
+    result.errors.split(separator: "\n").last.map(String.init)
+  }
+
   /// Root's login shell may not understand `s='…'`, or text with several lines.
   @Test(arguments: ["/bin/sh", "/bin/bash", "/usr/bin/fish", "/usr/bin/tcsh"])
   func anyLoginShellStartsTheProgram(_ shell: String) throws {
@@ -114,9 +119,9 @@ struct SSHCommandTests {
     let result = try run("/bin/sh", in: [folder["program"]], bin: folder.path)
     #expect(result.lines == [SSHCommand.startMark], "\(result)")
     #expect(
-      result.errors
+      lastError(of: result)
         == "its architecture is s390x, but this build is for \(ProgramToUpload.processor); "
-        + "install corosync-edit 1.2 (commit ab) there\n")
+        + "install corosync-edit 1.2 (commit ab) there")
   }
 
   @Test func aCopyThatNeedsANewerGlibcIsRemoved() throws {
@@ -125,8 +130,8 @@ struct SSHCommandTests {
     let program = Array("#!/bin/sh\necho \"$0: \(missing) (required by $0)\" >&2\nexit 1\n".utf8)
     let result = try run("/bin/sh", in: [folder["program"]], sending: program, checksumOf: program)
     #expect(
-      result.errors == "this program does not start there: \(missing); "
-        + "install corosync-edit 1.2 (commit ab) there, built on that system\n")
+      lastError(of: result) == "this program does not start there: \(missing); "
+        + "install corosync-edit 1.2 (commit ab) there, built on that system")
     #expect(try CommandFile.names(in: folder["program"]).isEmpty)
   }
 }
