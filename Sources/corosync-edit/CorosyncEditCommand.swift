@@ -66,8 +66,8 @@ struct CorosyncEditCommand: ParsableCommand {
           }
           if (command as? any ReadOnlyCommand)?.isReadOnly == true { ProgressLine.showIfSilent() }
         }
+        console.complain(command.argumentWarnings)
       }
-      if let command = command as? any CommandWithSSH { console.complain(command.sshWarning) }
       do {
         try command.run()
       } catch let error as ValidationError {

@@ -6,7 +6,7 @@ import Glibc
 /// A command that takes `--ssh`, and knows the machines that the option can name.
 ///
 /// `recover` is none, because an interrupted job can involve machines that no file lists.
-protocol CommandWithSSH {
+protocol CommandWithSSH: CommandWithConsole {
   var ssh: SSHOptions { get }
 
   /// Nil if the machines are not known before the command runs.
@@ -17,7 +17,7 @@ extension CommandWithSSH {
   /// The warning about each `--ssh` that names no known machine.
   ///
   /// It is no error, because a script may pass one list of machines to all of its commands.
-  var sshWarning: [String] {
+  var argumentWarnings: [String] {
     guard !ssh.targets.isEmpty, let known = knownMachines else { return [] }
     let unknown = ssh.names.filter { !known.contains($0) }
     if unknown.isEmpty { return [] }

@@ -48,6 +48,13 @@ struct ConsoleOptions: ParsableArguments {
 
 protocol CommandWithConsole: ParsableCommand {
   var console: Console { get }
+
+  /// The lines about suspicious arguments, printed before the command runs; by default none.
+  var argumentWarnings: [String] { get }
+}
+
+extension CommandWithConsole {
+  var argumentWarnings: [String] { [] }
 }
 
 /// A command that changes nothing and asks no questions.
