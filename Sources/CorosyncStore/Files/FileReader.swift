@@ -14,15 +14,24 @@ package enum FileReader {
   package static func read(
     _ file: FileDescriptor, limit: Int = ConfigurationFile.sizeLimit
   ) throws -> [UInt8] {
-    let part = 1 << 14
-    var bytes: [UInt8] = []
+    // The size is only a hint: pipes and the files in /proc report none, and a file can grow.
+    let size = Int(clamping: try file.stat().size)
+    var bytes = try file.read(upTo: min(size, limit))
     while true {
-      let next = try [UInt8](unsafeUninitializedCapacity: part) { buffer, count in
-        count = try file.read(into: UnsafeMutableRawBufferPointer(buffer))
-      }
+      let next = try file.read(upTo: 1 << 14)
       if next.isEmpty { return bytes }
       bytes += next
       guard bytes.count <= limit else { throw Errno.fileTooLarge }
+    }
+  }
+}
+
+extension FileDescriptor {
+  /// Returns the bytes of one read(2); empty at the end of the file.
+  fileprivate func read(upTo limit: Int) throws -> [UInt8] {
+    guard limit > 0 else { return [] }
+    return try [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
+      count = try read(into: UnsafeMutableRawBufferPointer(start: buffer.baseAddress, count: limit))
     }
   }
 }
