@@ -75,7 +75,7 @@ extension JobTests {
       for command in ["reload", "verify"] {
         let result = try edit(command, status: 1)
         #expect(
-          (result.output + result.errors).contains("dos has a different corosync.conf"),
+          (result.output + result.errors).contains(/dos has a different (file|corosync.conf) from/),
           "\(result)")
       }
       _ = try edit("sync", "--from", "uno", "--yes")

@@ -175,8 +175,11 @@ extension MovingClusterTests {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let result = try lab.edit("set", "totem.token", "4300", "--yes", "--force", "members")
-      let advice = try #require(result.errors.firstMatch(of: /run there: (.*)/), "\(result)").1
-      try shell(advice.replacing(" sync ", with: " sync --yes ").description, on: "tres")
+      let advice = try #require(
+        result.errors.firstMatch(of: /run: corosync-edit (.*)/), "\(result)"
+      ).1
+      let repair = try lab.edit(advice.split(separator: " ").map(String.init) + ["--yes"])
+      #expect(repair.status == 0, "\(repair)")
       try lab.waitForMembership()
       try lab.commonFile()
     }

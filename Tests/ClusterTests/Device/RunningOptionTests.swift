@@ -17,7 +17,7 @@ extension DeviceTests {
       #expect(unset.status == 0, "\(unset)")
       let kept = try lab.add("ffsplit")
       #expect(kept.status == 1, "\(kept)")
-      #expect(kept.errors.contains("runs with last_man_standing"), "\(kept)")
+      #expect(kept.errors.contains("last_man_standing is incompatible"), "\(kept)")
       try lab.cluster.stopDaemon("uno")
       try lab.cluster.startDaemon("uno")
       // The node would have one of two votes until the device casts its own.

@@ -13,6 +13,6 @@ import Testing
     let result = try lab.edit(["link", "move", "0", "--yes"] + names, on: "dos")
     #expect(result.errors.contains("uno: \"\(name)\" resolves to \(address)"), "\(result)")
     #expect(try lab.files(of: ["uno", "dos"]) == before)
-    #expect(try lab.edit("recover", on: "dos").output.contains("nothing was left"))
+    #expect(try lab.edit("recover", on: "dos").output.contains("no interrupted change found"))
   }
 }
