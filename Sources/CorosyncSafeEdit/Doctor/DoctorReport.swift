@@ -61,7 +61,10 @@ public struct DoctorReport: Sendable, Encodable {
     public var description: String { headline + (remedy.map { "; \($0)" } ?? "") }
 
     /// The problem, and below it what to do.
-    package var lines: [String] { [headline] + [remedy].compactMap { $0.map { "  \($0)" } } }
+    package var lines: [String] {
+      guard let remedy else { return [headline] }
+      return [headline, commands.isEmpty ? "  hint: \(remedy)" : "  \(remedy)"]
+    }
 
     /// Encodes the finding as an element of `causes`.
     public func encode(to encoder: any Encoder) throws {

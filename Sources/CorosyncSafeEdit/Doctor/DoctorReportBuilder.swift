@@ -140,7 +140,8 @@ struct DoctorReportBuilder {
       return Cause(
         kind: .machineAway,
         message:
-          "no response from \(list(machine.addresses.map(\.description), "or")): the machine is down or unreachable",
+          "no response from \(list(machine.addresses.map(\.description), "or")): "
+          + "the machine is down or unreachable",
         advice: "check its console, power, NIC, cable and switch port")
     }
     let log = "read its log there: journalctl -b -u corosync"

@@ -74,7 +74,7 @@ import Testing
 
     for command in ["doctor", "doctor --fix --yes"] {
       let output = try lab.require("corosync-edit \(command)", status: 1)
-      #expect(output.contains(/dos: tres has [a-z ]*10\.10\.0\.2/), "\(output)")
+      #expect(output.contains(/dos: .* address 10\.10\.0\.2 is in use on tres/), "\(output)")
     }
   }
 

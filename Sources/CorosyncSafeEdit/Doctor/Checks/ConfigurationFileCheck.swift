@@ -74,7 +74,8 @@ enum ConfigurationFileCheck: MachineCheck {
     return Cause(
       kind: .nodeUnknown,
       message:
-        "no node in \(machine.own) file matches the host name \"\(escaped(machine.state.hostName))\" or a local address",
+        "no node in \(machine.own) file matches the host name "
+        + "\"\(escaped(machine.state.hostName))\" or a local address",
       commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
       advice: "set the host name to the node name: hostname NAME && hostname >/etc/hostname")
   }
@@ -117,7 +118,8 @@ enum ConfigurationFileCheck: MachineCheck {
       return .sound
     }
     let message =
-      "corosync runs config_version \(versionText(machine.state.cluster?.version)), but \(machine.own) file has \(versionText(file.configVersion))"
+      "corosync runs config_version \(versionText(machine.state.cluster?.version)), but "
+      + "\(machine.own) file has \(versionText(file.configVersion))"
     return .found([machine.repairable(.versionNotLoaded, message)])
   }
 

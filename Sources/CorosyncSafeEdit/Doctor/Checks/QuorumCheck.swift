@@ -18,7 +18,8 @@ enum QuorumCheck: MachineCheck {
         .waitsForAll,
         "not quorate until all nodes have joined (wait_for_all)\(ending)",
         advice: reunion
-          ?? "start the other nodes, or if they are powered off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+          ?? "start the other nodes, or if they are powered off: "
+          + "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
       )
     }
     let working = machine.others.filter { other in
@@ -44,7 +45,8 @@ enum QuorumCheck: MachineCheck {
     return .problem(
       .notQuorate, "the cluster has \(votes)\(ending)",
       advice: reunion
-        ?? "bring the other nodes back online, or if they are permanently lost: \(preparation)\(rescue.command)"
+        ?? "bring the other nodes back online, or if they are permanently lost: "
+        + "\(preparation)\(rescue.command)"
     )
   }
 

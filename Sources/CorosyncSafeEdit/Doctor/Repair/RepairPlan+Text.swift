@@ -120,7 +120,7 @@ extension RepairPlan {
       titles.append(bytes.isEmpty ? "create corosync.conf" : Self.replaceTitle)
     }
     if steps.daemon == .reload {
-      titles.append("reload corosync, so that it uses this file and key")
+      titles.append("reload corosync, to make sure that it uses this file and key")
     }
     let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
     if !started.isEmpty { titles.append("start \(names(started))") }

@@ -111,7 +111,7 @@ struct RepairableMachines {
     }
     if let other = all.first(where: { $0.state.ipAddresses.contains(where: addresses.contains) }) {
       return Cause(
-        kind: .addressTaken, message: "\(escaped(other.label)) has its address \(names)",
+        kind: .addressTaken, message: "its address \(names) is in use on \(escaped(other.label))",
         advice: "give each machine its own address back")
     }
     return Cause(
