@@ -29,6 +29,12 @@ import Testing
     #expect(lines[2].hasSuffix("--ssh dos=ana@dos --ssh tres=ana@tres"))
   }
 
+  @Test(arguments: [nil, "ana"]) func `the first hint fits a terminal`(sudoUser: String?) throws {
+    let hint = try #require(RefusedLoginText(nodes, sudoUser: sudoUser)?.hints.first)
+    let lines = WrappedLine(hint, width: 80).lines
+    #expect(lines.count <= 2 && lines.allSatisfy { $0.count <= 80 }, "\(lines)")
+  }
+
   @Test func `a job says the same as a change`() {
     let error = SafeEditError.objected(nodes.map { Objection(unreachable: $0) })
     #expect(error.lines(for: "corosync.conf") == RefusedLoginText(nodes)?.lines)

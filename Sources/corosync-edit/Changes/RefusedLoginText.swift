@@ -38,7 +38,7 @@ struct RefusedLoginText {
     guard sudoUser != nil else {
       return "install your key (ssh-keygen creates one)\(others): \(commands)"
     }
-    return "sudo uses root's key; install it (sudo ssh-keygen creates one)\(others): \(commands)"
+    return "install root's key (sudo ssh-keygen creates one)\(others): \(commands)"
   }
 
   private var asOtherUser: String {
