@@ -362,12 +362,22 @@ extension PlainClusterTests {
       let confirmed = try lab.edit("confirm", on: "dos")
       #expect(confirmed.status == 0, "\(confirmed)")
       #expect(confirmed.output.contains("is confirmed on all nodes"), "\(confirmed)")
-      _ = try change("set", "totem.token", "4600", "--confirm-within", "60s")
+      let quiet = try lab.edit("set", "totem.token", "4600", "--confirm-within", "60s", "-y", "-q")
+      #expect(quiet.status == 0 && quiet.lines.count == 1 && quiet.errors.isEmpty, "\(quiet)")
       #expect(try lab.commonFile().contains("token: 4600"))
-      #expect(try lab.edit("rollback", on: "tres").status == 0)
-      try waitForFile { $0.contains("token: 4500") }
+      let status = try lab.run(["sh", "-c", #""$@" status 2>&1"#, "sh"] + LabCluster.program)
+      #expect(status.lines.first?.contains(": quorate, ") == true, "\(status)")
+      #expect(status.lines.last?.hasSuffix("corosync-edit rollback") == true, "\(status)")
+      let rollback = try lab.edit("rollback", on: "tres")
+      #expect(rollback.status == 0 && rollback.output.hasPrefix("done: rolled back"), "\(rollback)")
+      #expect(try lab.edit("verify").status == 0)
       #expect(try lab.commonFile().contains("token: 4500"))
       #expect(try lab.edit("confirm").errors.contains("no change is waiting for confirmation"))
+      // The next change closes the record, whose last version is that of the rollback file.
+      let version = try #require(try lab.value("totem.config_version", on: "uno"))
+      _ = try change("set", "totem.token", "4400")
+      let history = try lab.edit("history").output
+      #expect(history.firstMatch(of: /(\d+) +rolled-back/)?.1 == version[...], "\(history)")
     }
 
     @Test func namesAreNeverReadByAShell() throws {

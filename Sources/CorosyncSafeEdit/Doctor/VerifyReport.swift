@@ -1,5 +1,5 @@
 import CorosyncConf
-import CorosyncStore
+package import CorosyncStore
 import SystemPackage
 
 /// A comparison of all members with the file; encodes as the JSON of `corosync-edit verify`.
@@ -125,6 +125,23 @@ extension SafeEditor {
       problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
       file: file, running: running, others: others,
       linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
+  }
+
+  /// Waits until ``verify()`` passes with the rollback file of a change, which the guards load.
+  ///
+  /// Returns nil if that takes more than 15 seconds. Also returns nil for the last step of a series,
+  /// because another program rolls the earlier steps back afterwards.
+  package func awaitRollback(of entry: JournalEntry) -> RunningProof? {
+    guard entry.change.seriesStep == nil else { return nil }
+    let version = entry.change.wayBackVersion.flatMap { UInt64($0) }
+    // A failed read is repeated, like a failed check.
+    return clock.poll(every: .milliseconds(500), within: .seconds(15)) { () -> RunningProof? in
+      // The local check comes first, because it needs no ssh.
+      guard let local = try? runningProof(), local.verification.version == version,
+        local.messages.isEmpty, let report = try? verify(), report.isVerified
+      else { return nil }
+      return report.running
+    }
   }
 
   /// Returns the problems of this machine's interfaces with the addresses of its node.

@@ -81,10 +81,11 @@ struct OutcomeText {
     var advice: [String] = []
     switch outcome.result {
     case .unchanged, .dryRun, .written: return []
-    case .verified where !outcome.nodes.isEmpty: return []
+    // The summary names the nodes.
+    case .verified where !outcome.nodes.isEmpty, .unconfirmed: return []
     case .verified where !evenIfHealthy && outcome.edit.candidate.nodes(awayFrom: state).isEmpty:
       return []
-    case .verified, .unconfirmed: break
+    case .verified: break
     case .rolledBack, .uncertain:
       advice =
         outcome.edit.live.doctorCommand(for: state).map { ["hint: to find the cause: \($0)"] } ?? []

@@ -100,13 +100,19 @@ extension TargetFile {
   /// to run.
   convenience init(reading input: InputFileOptions, _ console: Console) throws {
     try self.init(input.filesForReading, console)
-    if let job = try dryRunEditor().unfinishedJob() {
-      console.complain(["warning: \(job)", "  \(job.objection.advice)"])
-    } else {
-      try warnOfOpenEntries()
-    }
-    if let objection = store.objection { console.complain("warning: \(objection)") }
-    try warnOfOpenSeries()
+    console.complain(try warnings())
+  }
+
+  /// The lines about unfinished work, and about a file that can't be changed.
+  func warnings() throws -> [String] {
+    var lines =
+      if let job = try dryRunEditor().unfinishedJob() {
+        ["warning: \(job)", "  \(job.objection.advice)"]
+      } else {
+        try dryRunEditor().openEntries().flatMap(warning(about:))
+      }
+    if let objection = store.objection { lines.append("warning: \(objection)") }
+    return try lines + warningAboutOpenSeries()
   }
 
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
@@ -115,31 +121,30 @@ extension TargetFile {
     editor(EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10), isDryRun: true))
   }
 
-  private func warnOfOpenEntries() throws {
-    for entry in try dryRunEditor().openEntries() {
-      if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
-        console.complain([
-          "warning: change \(entry.id) is rolled back in \(seconds) s unless you confirm it",
-          hintLine("to keep it: \(here: "corosync-edit confirm")"),
-          hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
-        ])
-      } else if try !store.journal.isHeldByLivingProcess(entry.id) {
-        console.complain([
-          "warning: change \(entry.id) was left unfinished by process \(entry.process.id)",
-          hintLine("to complete it or roll it back: \(here: "corosync-edit recover")"),
-        ])
-      }
+  private func warning(about entry: JournalEntry) throws -> [String] {
+    if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
+      return [
+        "warning: change \(entry.id) will be rolled back in \(seconds) s",
+        hintLine("to keep it: \(here: "corosync-edit confirm")"),
+        hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
+      ]
     }
+    if try store.journal.isHeldByLivingProcess(entry.id) { return [] }
+    return [
+      "warning: change \(entry.id) was left unfinished by process \(entry.process.id)",
+      hintLine("to complete it or roll it back: \(here: "corosync-edit recover")"),
+    ]
   }
 
-  private func warnOfOpenSeries() throws {
+  private func warningAboutOpenSeries() throws -> [String] {
     do {
       try dryRunEditor().refuseDuringSeries()
+      return []
     } catch {
       switch error {
       case .unfinishedSeries, .seriesElsewhere:
-        console.complain(["warning: \(error.seriesProgress)"] + error.advice)
-      case .seriesBusy: break  // No warning: the program that runs the series reports on it.
+        return ["warning: \(error.seriesProgress)"] + error.advice
+      case .seriesBusy: return []  // The program that runs the series reports on it.
       default: throw error
       }
     }

@@ -25,7 +25,8 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let entry = try decide(more.map { UserDecision.wait(seconds: $0) } ?? .confirmed)
+    let decision = more.map { UserDecision.wait(seconds: $0) } ?? .confirmed
+    let entry = try decide(decision, with: editor()).id
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
@@ -45,12 +46,19 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let entry = try decide(.back)
-    let json: JSONObject = ["result": "rolling-back", "entry": "\(entry)"]
-    let line =
-      "change \(entry) is being rolled back on all nodes; to check the result: "
-      + "\(here: "corosync-edit verify")"
-    try console.print(json, [line])
+    let editor = try editor()
+    let entry = try decide(.back, with: editor)
+    guard console.format == .text else {
+      return try console.output(json: ["result": "rolling-back", "entry": "\(entry.id)"])
+    }
+    console.progress("rolling back")
+    if let running = editor.awaitRollback(of: entry) {
+      let members = counted(running.state.joined.count, "member runs", "members run")
+      return console.output(
+        "done: rolled back, \(members) config_version \(running.verification.version)")
+    }
+    console.output("the rollback of change \(entry.id) has started, but is not verified yet")
+    console.note(hintLine("to check the result later: \(here: "corosync-edit verify")"))
   }
 }
 
@@ -61,14 +69,17 @@ protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH {
 }
 
 extension ConfirmOrRollbackCommand {
-  /// Sends the decision to all nodes; returns the id of the change.
-  fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
-    let options = EditOptions(reach: nodes.reach(for: console))
+  fileprivate func editor() throws -> SafeEditor {
     let workspace = try TargetFile(files, console)
     try workspace.requireReadableJournal()
-    let editor = workspace.editor(options)
+    return workspace.editor(EditOptions(reach: nodes.reach(for: console)))
+  }
+
+  /// Sends the decision to all nodes; returns the change.
+  fileprivate func decide(_ decision: UserDecision, with editor: SafeEditor) throws -> JournalEntry
+  {
     do {
-      if let entry = try console.showingObjections(of: editor.decide(decision)) { return entry.id }
+      if let entry = try console.showingObjections(of: editor.decide(decision)) { return entry }
     } catch SafeEditError.nodeRefused(let node, let reason) {
       throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
     }

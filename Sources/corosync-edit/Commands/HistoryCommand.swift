@@ -7,7 +7,11 @@ import SystemPackage
 
 struct HistoryCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "history", abstract: "List past changes, or show one of them.")
+    commandName: "history", abstract: "List past changes, or show one of them.",
+    discussion: """
+      Each command has one line. The numbers have gaps, because each step of a multi-step change \
+      takes one.
+      """)
 
   @Argument(
     help: "The change to show as a diff: its number in the list, or its full id.",

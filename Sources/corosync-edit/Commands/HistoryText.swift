@@ -35,7 +35,9 @@ struct HistoryText {
 
   private func cutOff(_ line: String) -> String {
     guard let width, line.count > width, width > 3 else { return line }
-    return line.prefix(width - 3) + "..."
+    // Half an address or number would look like a whole one.
+    let start = line.prefix(width - 3)
+    return (start.lastIndex(of: " ").map { start[...$0] } ?? start) + "..."
   }
 
   /// The command without the name of this program, and without options that don't affect the change.
@@ -78,9 +80,11 @@ extension ChangesOfOneCommand {
     LocalDateTime(seconds: Double(first.id.time.secondsSince1970))
   }
 
-  /// The `config_version` before the first entry and after the last one.
+  /// The `config_version` before the first entry and after the last one, or its rollback.
   fileprivate var versions: String {
-    [first.change.oldVersion, (entries.last ?? first).change.newVersion]
+    let end = entries.last ?? first
+    let rollback = end.stage == .rolledBack ? end.change.wayBackVersion : nil
+    return [first.change.oldVersion, rollback ?? end.change.newVersion]
       .map { versionText($0.flatMap { UInt64($0) }) }.joined(separator: " -> ")
   }
 

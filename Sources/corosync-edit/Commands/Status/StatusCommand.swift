@@ -18,16 +18,26 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
+  /// What one look at the cluster prints; the warnings come last, so that the verdict is first.
+  private struct Screen: Equatable {
+    let report: [ColoredLine]
+    let warnings: [String]
+  }
+
   func run() throws {
-    var shown: [ColoredLine] = []
+    var shown: Screen?
     while true {
-      let lines = try lines()
-      if lines != shown {
+      let screen = try screen()
+      if screen != shown {
         if watch, ColorChoice.canSteer(STDOUT_FILENO) {
           console.output(bytes: Array("\u{1B}[H\u{1B}[2J".utf8))
         }
-        console.output(colored: lines)
-        shown = lines
+        // A script that watches gets a value only if it has changed.
+        if console.isTerminal || screen.report != shown?.report {
+          console.output(colored: screen.report)
+        }
+        console.complain(screen.warnings)
+        shown = screen
       }
       guard watch else { return }
       try StandardOutput.check()
@@ -35,8 +45,18 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     }
   }
 
-  private func lines() throws -> [ColoredLine] {
-    let workspace = try TargetFile(reading: input, console)
+  private func screen() throws -> Screen {
+    let workspace = try TargetFile(input.filesForReading, console)
+    let warnings = try workspace.warnings()
+    do {
+      return Screen(report: try report(on: workspace), warnings: warnings)
+    } catch {
+      console.complain(warnings)
+      throw error
+    }
+  }
+
+  private func report(on workspace: TargetFile) throws -> [ColoredLine] {
     let status = try ClusterStatus(
       of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
