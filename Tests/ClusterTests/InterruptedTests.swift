@@ -135,7 +135,7 @@ extension ClusterTests {
         if step == 1 { try move.type("y") }
       }
       move.interrupt()
-      try move.expect("stopped: the cluster runs step 1 of 4")
+      try move.expect("stopped: 1 of 4 steps applied")
       try move.expect("to roll back: corosync-edit recover --back")
       #expect(try move.end() == 1)
       let back = try lab.edit("recover", "--back")

@@ -34,7 +34,7 @@ extension ClusterTests {
         #expect(removed.status == 0, "\(removed)")
         #expect(try isQuorate(lab))
         guard node == "tres" else { continue }
-        #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
+        #expect(removed.errors.contains("note: two_node will be enabled"), "\(removed)")
         #expect(try lab.value("quorum.two_node", on: "uno") == "1")
       }
     }

@@ -146,7 +146,7 @@ extension JobTests {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let removed = try edit("node", "remove", "tres", "--yes")
-      #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
+      #expect(removed.errors.contains("note: two_node will be enabled"), "\(removed)")
       try makeAnew("tres")
       let before = unversioned(try lab.commonFile(of: ["uno", "dos"]))
       let adding = [

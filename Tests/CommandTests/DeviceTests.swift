@@ -34,6 +34,14 @@ import Testing
     let qdeviceReason: String?
   }
 
+  @Test func saysBeforehandThatCertificatesAreDeleted() throws {
+    let bench = try Bench(Self.plain)
+    let whole = try bench.run("qdevice", "remove", "--with-service", "--dry-run")
+    #expect(whole.errors.contains("its certificates deleted"), "\(whole)")
+    let plain = try bench.run("qdevice", "remove", "--dry-run")
+    #expect(plain.status == 0 && !plain.errors.contains("deleted"), "\(plain)")
+  }
+
   /// No daemon is asked, because a running daemon's device is not the one in this file.
   @Test func showsTheFileAndAsksNobody() throws {
     let bench = try Bench(
@@ -80,7 +88,7 @@ import Testing
       try bench.text()
         == Bench.content("config_version: 7", "config_version: 9")
         .replacing("votequorum\n", with: "votequorum\n    two_node: 1\n"))
-    #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
+    #expect(removed.errors.contains("note: two_node will be enabled"), "\(removed)")
     #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
   }
 

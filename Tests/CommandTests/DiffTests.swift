@@ -37,7 +37,7 @@ import Testing
 
   @Test func aVersionThatWasForgottenIsTold() throws {
     let result = try run(Bench.content("token: 3000", "token: 5000"))
-    #expect(result.lines.first?.hasPrefix("config_version: 7 in both files; raise it") == true)
+    #expect(result.lines.first?.hasPrefix("config_version: 7 in both files; increment it") == true)
   }
 
   @Test func aVersionThatFallsIsTold() throws {

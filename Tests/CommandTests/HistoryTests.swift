@@ -31,7 +31,7 @@ import Testing
     _ = try terminal.end()
     let lines = terminal.screen.split(separator: "\r\n")
     try #require(lines.count == 4, "\(lines)")
-    #expect(lines.allSatisfy { $0.count <= 80 } && lines[1].hasSuffix("..."), "\(lines)")
+    #expect(lines.allSatisfy { $0.count <= 80 } && lines[1].hasSuffix(" ..."), "\(lines)")
     #expect(try bench.run("history").output.contains("totem.merge=300\n"))
   }
 
@@ -111,7 +111,7 @@ import Testing
     let ids = try bench.history().map(\.id)
     let first = try bench.run("restore", ids[1], "--dry-run")
     #expect(first.errors.contains("this also undoes 1 later change:\n  2  "))
-    #expect(first.errors.contains("\n    totem.token: 4000 -> 5000"), "\(first)")
+    #expect(first.errors.contains("\n    totem.token: 4000 -> 5000\n"), "\(first)")
     #expect(first.errors.contains("corosync-edit restore 1 --only-this\n"), "\(first)")
     let last = try bench.run("restore", "last", "--dry-run")
     #expect(!last.errors.contains("also"), "\(last)")

@@ -44,7 +44,7 @@ import Testing
     let bench = try Bench(Self.one)
     let second = try bench.run("node", "add", "dos", "--addr", "10.0.0.2", "-y")
     #expect(second.status == 0, "\(second)")
-    #expect(second.errors.contains("note: two_node is enabled"), "\(second)")
+    #expect(second.errors.contains("note: two_node will be enabled"), "\(second)")
     // A file with only one node doesn't show that nodes are separated by a blank line.
     let two = Self.raised(Bench.content).replacing("\t}\n\n\tnode", with: "\t}\n\tnode")
       .replacing("corosync_votequorum\n", with: "corosync_votequorum\n    two_node: 1\n")
@@ -53,7 +53,7 @@ import Testing
     #expect(third.status == 0 && !third.errors.contains("note: two_node is"), "\(third)")
     #expect(try bench.run("get", "quorum.two_node").output == "0\n")
     let back = try bench.run("node", "remove", "tres", "-y")
-    #expect(back.errors.contains("note: two_node is enabled"), "\(back)")
+    #expect(back.errors.contains("note: two_node will be enabled"), "\(back)")
     #expect(try bench.run("get", "quorum.two_node").output == "1\n")
     #expect(try bench.run("node", "remove", "dos", "-y").status == 0)
     #expect(try bench.run("get", "quorum.two_node").output == "0\n")
@@ -89,7 +89,7 @@ import Testing
       let left = Bench.content(votequorum, "\(votequorum)\n    two_node: 1")
       #expect(try bench.text() == Self.raised(left))
       #expect(result.errors.contains("left to do, for tres:"), "\(result)")
-      #expect(result.errors.contains("note: two_node is enabled"), "\(result)")
+      #expect(result.errors.contains("note: two_node will be enabled"), "\(result)")
     }
   }
 

@@ -95,7 +95,7 @@ import Testing
   @Test func countsOldWarningsInWords() throws {
     let bench = try Bench()
     let one = try bench.run("set", "totem.token", "5000", "-y")
-    #expect(one.errors.contains("note: the file had 1 warning before\n"), "\(one)")
+    #expect(one.errors.contains("note: the file already had 1 lint warning\n"), "\(one)")
   }
 
   @Test func tellsOldFindingsFromNewOnes() throws {

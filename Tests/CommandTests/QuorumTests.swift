@@ -256,7 +256,10 @@ import Testing
     let text = try bench.quorum(arguments)
     #expect(text.status == 0, "\(text)")
     #expect(
-      text.lines.first == "quorum 3 of 4 votes, 1 node can fail -> 3 of 5 votes, 2 nodes can fail")
+      text.lines.prefix(2) == [
+        "quorum before: 3 of 4 votes needed, 1 node can fail",
+        "quorum after:  3 of 5 votes needed, 2 nodes can fail",
+      ])
     #expect(
       text.lines.contains("  any 2 nodes              NOT quorate         quorate"), "\(text)")
     let json = try decode(Comparison.self, try bench.quorum(arguments + ["--format", "json"]))

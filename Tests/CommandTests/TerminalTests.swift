@@ -39,6 +39,16 @@ import Testing
     #expect(piped.status == 0 && !piped.errors.contains("written; "), "\(piped)")
   }
 
+  @Test func `a change and its warnings are shown once`() throws {
+    let terminal = try terminal("edit", editor: "sed -i s/3000/5000/")
+    try terminal.expect("[y/N]")
+    try terminal.type("y")
+    #expect(try terminal.end() == 0)
+    for words in ["token: 3000", "lint warning"] {
+      #expect(terminal.screen.ranges(of: words).count == 1, "\(terminal.screen)")
+    }
+  }
+
   @Test func letsAFaultyCopyBeEditedAgainAndAsksBeforeItWrites() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
@@ -52,7 +62,7 @@ import Testing
     try terminal.expect("[e/d/q]")
     #expect(try bench.identity() == before)
     try terminal.type("e")
-    try terminal.expect("+ 7:     token: 5000")
+    try terminal.expect("totem.token: 3000 -> 5000")
     try terminal.expect("[y/N]")
     #expect(try bench.identity() == before)
     try terminal.type("y")
@@ -91,7 +101,7 @@ import Testing
     try terminal.expect("+ 4:     cluster_name: other")
     try terminal.expect("[m/e/q]")
     try terminal.type("m")
-    try terminal.expect("+ 7:     token: 5000")
+    try terminal.expect("totem.token: 3000 -> 5000")
     try terminal.expect("[y/N]")
     try terminal.type("y")
     #expect(try terminal.end() == 0, "\(terminal.screen)")

@@ -49,7 +49,7 @@ import Testing
     }
     let findings = try #require(try bench.refusal { try bench.setToken() }).preflight
     #expect(findings.map(\.check) == [.quorum, .members])
-    #expect(findings.last?.message == "not every node is a member: dos and tres are offline")
+    #expect(findings.last?.message == "dos and tres are offline")
   }
 
   @Test(arguments: [
@@ -67,7 +67,7 @@ import Testing
     let bench = try Bench(Bench.old.replacing("name: tres", with: "name: t\u{1B}[2J"))
     bench.cluster.change { $0.nodes[2].isJoined = false }
     let message = try #require(try bench.refusal { try bench.setToken() }).preflight.first?.message
-    #expect(message == "not every node is a member: t\\x1B[2J is offline")
+    #expect(message == "t\\x1B[2J is offline")
   }
 
   @Test func countsForADryRunToo() throws {
@@ -96,7 +96,7 @@ import Testing
     let objections = try bench.refusal {
       try bench.run(.operations([RemoveNode(NodeID(rawValue: 2))]))
     }
-    #expect(objections?.preflight.map(\.message) == ["not every node is a member: tres is offline"])
+    #expect(objections?.preflight.map(\.message) == ["tres is offline"])
   }
 
   @Test func aLinkThatGoesNeedNotBeConnected() throws {

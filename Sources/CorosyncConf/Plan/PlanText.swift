@@ -34,8 +34,15 @@ public struct PlanText: Sendable {
   /// The effect on the votes, in lines; empty if there is none.
   package var votes: [String] { quorum.flatMap { $0.wrapped(width) } }
 
-  /// The changes without restarts and votes, the most dangerous first.
-  package var differences: [String] { items.flatMap { $0.wrapped(width) } }
+  /// The changes without their effects.
+  package var differences: [String] {
+    let rest = plan.items.count - Self.listLimit
+    let shown = plan.items.prefix(Self.listLimit).flatMap { text(of: $0).wrapped(width) }
+    return rest > 0 ? shown + ["and \(rest) more"] : shown
+  }
+
+  /// True if there are so many changes that some may only be counted.
+  package var isShortened: Bool { plan.items.count > Self.listLimit }
 
   /// The hazards of the change, the worst first.
   public var risks: [String] {
@@ -73,15 +80,19 @@ extension PlanText {
     var lines: [String] = []
     for effect in ChangeEffect.allCases {
       let items = plan.items.filter { $0.effect == effect }
-      lines += items.prefix(Self.listLimit).map { "\(text(of: $0)) (\(Self.word(for: effect)))" }
+      lines += items.prefix(Self.listLimit).map { "\(text(of: $0)) (\(word(for: effect)))" }
       let rest = items.count - Self.listLimit
-      if rest > 0 { lines.append("and \(rest) more (\(Self.word(for: effect)))") }
+      if rest > 0 { lines.append("and \(rest) more (\(word(for: effect)))") }
     }
     return lines
   }
 
-  static func word(for effect: ChangeEffect) -> String {
-    switch effect {
+  private func word(for effect: ChangeEffect) -> String {
+    // The service of a device that is added or removed is not restarted.
+    let keepsDevice = old.quorum.device != nil && new.quorum.device != nil
+    return switch effect {
+    case .liveAndQdeviceRestart where !keepsDevice: word(for: .live)
+    case .qdeviceRestart where !keepsDevice: "read by corosync-qdevice"
     case .refused: "reload fails"
     case .harmful: "applies on reload, but is harmful"
     case .halfApplied: "applies only partly on reload"
@@ -189,20 +200,20 @@ extension PlanText {
   private var deviceRestart: String? {
     if plan.deviceRestart.isEmpty { return nil }
     let names = list(plan.deviceRestart.map { escaped($0.label) })
-    if old.quorum.device == nil { return "start corosync-qdevice on all nodes: \(names)" }
+    if old.quorum.device == nil {
+      return "the device votes once corosync-qdevice is running on \(names)"
+    }
     return "rolling restart of corosync-qdevice: \(names)"
   }
 
   private var quorum: [String] {
     guard !plan.quorum.isEmpty else { return [] }
-    let members = plan.memberVotes.map { votes in
-      if votes.before == votes.after {
-        "; votes online: \(votes.after)"
-      } else {
-        "; votes online: \(votes.before) -> \(votes.after)"
-      }
+    var (before, after) = plan.quorum.lines
+    if let votes = plan.memberVotes {
+      before += " (\(counted(votes.before, "vote")) online)"
+      after += " (\(counted(votes.after, "vote")) online)"
     }
-    var lines = [plan.quorum.description + (members ?? "")]
+    var lines = [before, after]
     if let warning = plan.quorum.warning { lines.append("warning: \(warning)") }
     return lines
   }

@@ -83,9 +83,14 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
   public var isEmpty: Bool { before == after && warning == nil }
 
   /// The effect in one line:
-  /// `quorum 2 of 3 votes, 1 node can fail -> 3 of 5 votes, 2 nodes can fail`.
+  /// `quorum 2 of 3 votes needed, 1 node can fail -> 3 of 5 votes needed, 2 nodes can fail`.
   public var description: String {
     before == after ? "quorum \(after)" : "quorum \(before) -> \(after)"
+  }
+
+  /// The states before and after the change, one line each.
+  package var lines: (before: String, after: String) {
+    ("quorum before: \(before)", "quorum after:  \(after)")
   }
 }
 
@@ -110,10 +115,10 @@ extension QuorumEffect.State: CustomStringConvertible {
     survivesSomeNode = isVoting ? survivedFailures != nil && surveyor.survivesSomeNode() : nodes > 1
   }
 
-  /// The state in words: `2 of 3 votes, 1 node can fail`.
+  /// The state in words: `2 of 3 votes needed, 1 node can fail`.
   public var description: String {
     guard isVoting else { return "disabled, every partition is quorate" }
-    let count = "\(quorum) of \(counted(max(votes, expectedVotes), "vote"))"
+    let count = "\(quorum) of \(counted(max(votes, expectedVotes), "vote")) needed"
     switch survivedFailures {
     case nil: return isExact ? "\(count), never reached" : count
     case 0? where !isExact: return count

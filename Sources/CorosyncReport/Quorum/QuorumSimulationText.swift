@@ -17,7 +17,8 @@ package enum QuorumSimulationText {
   package static func lines(
     _ effect: QuorumEffect, warnings: [String], from before: QuorumSurvey, to after: QuorumSurvey
   ) -> [String] {
-    "\(effect)".wrapped() + lines(of: warnings) + [""] + comparison(before, after)
+    [effect.lines.before, effect.lines.after] + lines(of: warnings) + [""]
+      + comparison(before, after)
   }
 
   private static func lines(of warnings: [String]) -> [String] {

@@ -59,13 +59,15 @@ public enum Preflight {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     let advice =
       "if no other partition is running: corosync-edit quorum expected \(quorum.totalVotes)"
-    let waiting =
-      quorum.isWaitingForAll ? ", but wait_for_all requires all nodes to join first" : ""
+    let reason =
+      if quorum.isWaitingForAll {
+        "wait_for_all requires all nodes to join first"
+      } else {
+        "it has \(counted(quorum.totalVotes, "vote")) of \(quorum.expectedVotes) and needs "
+          + "\(quorum.quorum)"
+      }
     return Finding(
-      check: .quorum,
-      message:
-        "the cluster is not quorate: it has \(counted(quorum.totalVotes, "vote")) of "
-        + "\(quorum.expectedVotes) and needs \(quorum.quorum)\(waiting)",
+      check: .quorum, message: "the cluster is not quorate: \(reason)",
       risk: "another partition may be running with the old configuration",
       advice: isNeeded ? advice : nil, isForcible: !isNeeded)
   }
@@ -77,9 +79,7 @@ public enum Preflight {
     if away.isEmpty { return nil }
     return Finding(
       check: .members,
-      message:
-        "not every node is a member: \(list(away.map { escaped($0.label) })) "
-        + "\(away.count > 1 ? "are" : "is") offline",
+      message: "\(list(away.map { escaped($0.label) })) \(away.count > 1 ? "are" : "is") offline",
       risk:
         "corosync exits on a node that rejoins with the old file, so copy the new file there "
         + "before you start it",
@@ -114,8 +114,8 @@ public enum Preflight {
     let names = down.map { "link \($0.number) to \(configuration.label(of: $0.peer))" }
     return Finding(
       check: .links,
-      message: "not every link is connected: \(list(names))",
-      risk: "changing the remaining links can cut nodes off",
+      message: "\(list(names)) \(names.count > 1 ? "are" : "is") not connected",
+      risk: "a node is cut off if the change disturbs its remaining links",
       advice: "to find the cause: "
         + "\(configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)")
   }

@@ -26,7 +26,7 @@ package enum TwoNodeEffectOfRemoval: Equatable {
   /// The notes for the user before the change.
   package var notes: [String] {
     guard case .needThirdVote(let isOfProxmox) = self else {
-      return ["note: two_node is enabled, because two nodes remain", Self.meaning]
+      return ["note: two_node will be enabled, because only two votes remain", Self.meaning]
     }
     let program = isOfProxmox ? "pvecm" : "corosync-edit"
     return [

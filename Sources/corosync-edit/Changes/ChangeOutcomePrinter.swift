@@ -94,7 +94,12 @@ struct ChangeOutcomePrinter: Sendable {
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.output(text.difference + text.plan) }
     console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
-    console.note(isDryRun ? text.warnings : text.warningsOnFile)
+    let wasAsked = !options.yes && outcome.result != .unchanged
+    if isDryRun {
+      console.note(text.warnings)
+    } else if !wasAsked {
+      console.note(text.warningsOnFile)
+    }
     let shown = isDryRun ? [] : outcome.edit.delivery.warnings
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     if let id = outcome.entry, outcome.result.exitStatus != .done {

@@ -11,9 +11,6 @@ struct ChangeReporter: EditObserver {
   let console: Console
   private let progress: StepProgress
 
-  /// True if the changed lines are shown besides their meaning.
-  var showsLines = true
-
   /// True if the user is asked before each step of a change in steps.
   var asksAtEachStep = false
 
@@ -58,7 +55,7 @@ struct ChangeReporter: EditObserver {
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
     let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
     let asks = !isConfirmed && !restart.wasAnnounced
-    return JobPrinter(path: path, console: console, showsLines: showsLines)
+    return JobPrinter(path: path, console: console)
       .confirm(restart.edit, notes: restart.notes, asking: asks ? question : nil)
   }
 
@@ -109,12 +106,12 @@ struct ChangeReporter: EditObserver {
     let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
       guard console.format == .text, !console.isQuiet else { return true }
-      console.output(text.preview(withLines: showsLines))
+      console.output(text.preview(withLines: console.isVerbose))
       console.note(text.warningsOnCluster)
       return true
     }
     guard console.isInteractive else { return false }
-    console.complain(text.preview(withLines: showsLines) + text.warnings)
+    console.complain(text.preview(withLines: console.isVerbose) + text.warnings)
     return console.agrees(to: question)
   }
 

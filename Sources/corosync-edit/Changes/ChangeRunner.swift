@@ -26,9 +26,6 @@ struct ChangeRunner {
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
-  /// True to show the changed lines besides their meaning; nil to show them for a whole file.
-  var showsLines: Bool?
-
   /// The link that the change moves, with its new addresses; nil for other changes.
   var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
 
@@ -87,7 +84,6 @@ struct ChangeRunner {
     var reporter = ChangeReporter(
       path: workspace.path, isConfirmed: options.yes || options.dryRun, console: console,
       signals: signals)
-    reporter.showsLines = console.isVerbose || (showsLines ?? content.mayChangeComments)
     reporter.asksAtEachStep = options.oneStepAtATime
     reporter.beforehand = beforehand
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
@@ -188,14 +184,6 @@ struct ChangeRunner {
     }
   }
 
-}
-
-extension EditRequest.Content {
-  /// True if the content comes from a whole file, whose comments and layout no plan describes.
-  fileprivate var mayChangeComments: Bool {
-    guard case .operations(let operations) = self else { return true }
-    return operations.contains { $0 is MergeChanges }
-  }
 }
 
 extension Console {

@@ -8,24 +8,15 @@ struct JobPrinter {
   let path: String
   let console: Console
 
-  /// True if the changed lines are shown besides their meaning.
-  let showsLines: Bool
-
   /// The last words if the job does not begin; nil to say that nothing was changed.
   var stateIfRefused: String?
-
-  init(path: String, console: Console, showsLines: Bool = false) {
-    self.path = path
-    self.console = console
-    self.showsLines = showsLines || console.isVerbose
-  }
 
   /// Shows what a job will do; returns true if the user agrees, or if `question` is nil.
   func confirm(_ edit: PreparedEdit?, notes: [String], asking question: String?) -> Bool {
     var lines: [String] = []
     if let edit {
       let text = PreparedChangeText(edit: edit, path: path)
-      lines = text.preview(withLines: showsLines) + text.warnings
+      lines = text.preview(withLines: console.isVerbose) + text.warnings
     }
     lines += Workloads.here().note + notes
     guard let question else {

@@ -36,15 +36,19 @@ struct PreparedChangeText {
     return LineDifference(from: edit.snapshot.bytes, to: new.bytes).lines
   }
 
-  /// The ``plan``, after the changed lines if they are wanted or if the plan says nothing.
+  /// The ``plan``, after the changed lines if they are wanted or show more than it does.
   func preview(withLines: Bool) -> [String] {
     let plan = plan
-    return withLines || plan.isEmpty ? difference + plan : plan
+    let changesComments = edit.live.document.comments != edit.candidate.document.comments
+    let isIncomplete = plan.isEmpty || planText.isShortened || changesComments
+    return withLines || isIncomplete ? difference + plan : plan
   }
+
+  private var planText: PlanText { PlanText(edit.plan, from: edit.live, to: edit.candidate) }
 
   /// The differences, each with its effect and when it takes effect, and the steps if there are any.
   var plan: [String] {
-    var lines = PlanText(edit.plan, from: edit.live, to: edit.candidate).changes
+    var lines = planText.changes
     if !edit.steps.isEmpty { lines += SeriesText.steps(edit.steps.map(\.title)) }
     return lines
   }
@@ -83,8 +87,16 @@ struct PreparedChangeText {
     let warnings = old.count { $0.severity == .warning }
     var lines = new
     if !errors.isEmpty { lines += ["the file had these errors before:"] + errors }
-    if warnings > 0 { lines.append("note: the file had \(counted(warnings, "warning")) before") }
+    if warnings > 0 {
+      lines.append("note: the file already had \(counted(warnings, "lint warning"))")
+    }
     return lines
+  }
+}
+
+extension Document {
+  fileprivate var comments: [String] {
+    lines.filter { $0.kind == .comment }.map { text($0.content) }
   }
 }
 

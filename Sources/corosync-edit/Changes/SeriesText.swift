@@ -42,7 +42,7 @@ struct SeriesText {
     switch outcome.ending {
     case .completed where outcome.position == count:
       "done: \(Self.result(of: outcome.series.contents, network: network))\(extent)"
-    case .completed: "done: all steps are rolled back"
+    case .completed: "done: all steps are rolled back\(extent)"
     case .unconfirmed: "rolled back: the change was not confirmed in time"
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
@@ -87,8 +87,7 @@ struct SeriesText {
   private static func positionText(_ position: Int, of count: Int, _ path: String) -> String {
     switch position {
     case 0: "no step is applied, and \(path) is unchanged"
-    case count: "step \(position) of \(count) is applied"
-    default: "the cluster runs step \(position) of \(count)"
+    default: "\(position) of \(count) steps applied"
     }
   }
 

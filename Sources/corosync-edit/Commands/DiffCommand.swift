@@ -141,7 +141,7 @@ struct DiffReport {
       return [line]
     }
     let place = after == nil ? "in neither file" : "\(texts[1]) in both files"
-    return ["config_version: \(place); raise it, or nodes with the old file can join"]
+    return ["config_version: \(place); increment it, unless you use \"corosync-edit apply\""]
   }
 
   private var refusals: [String] {

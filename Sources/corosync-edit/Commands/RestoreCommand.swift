@@ -36,15 +36,14 @@ struct RestoreCommand: ChangingCommand {
     let entries = try workspace.store.journal.list().entries.filter { workspace.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
     try refuseImpossible(chosen, named: numbers[id], workspace)
+    var runner = ChangeRunner(workspace, change)
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
-      console.note("undoing \(subject) \(numbers[id]): \(escaped(chosen.command))")
+      runner.beforehand = ["undoing \(subject) \(numbers[id]): \(escaped(chosen.command))"]
     }
-    var runner = ChangeRunner(workspace, change)
     do {
-      runner.showsLines = try changesComments(chosen, workspace)
       if !onlyThis {
-        runner.beforehand =
+        runner.beforehand +=
           try ChangesLostByRestore(than: chosen, among: changes, numbers, workspace).lines
       }
       try runner.run(
@@ -52,7 +51,7 @@ struct RestoreCommand: ChangingCommand {
         inSteps: chosen.isInSteps)
     } catch {
       let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
-      console.note("the configuration from before that change is in \(old)")
+      console.note("note: the configuration from before change \(numbers[id]) is in \(old)")
       throw error
     }
   }
@@ -76,17 +75,6 @@ struct RestoreCommand: ChangingCommand {
         .refused,
         "change \(name) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
     }
-  }
-
-  /// True if the restore may change comments, which only the changed lines show.
-  private func changesComments(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws
-    -> Bool
-  {
-    func comments(_ document: Document) -> [String] {
-      document.lines.filter { $0.kind == .comment }.map { document.text($0.content) }
-    }
-    let (old, new) = try change.documents(in: workspace)
-    return try comments(old) != comments(onlyThis ? new : workspace.configuration().document)
   }
 
   /// The operation that undoes one change in the current file.

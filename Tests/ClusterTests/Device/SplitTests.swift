@@ -82,7 +82,7 @@ extension DeviceTests {
       #expect(metrics[place - 2].hasPrefix("# HELP corosync_device_votes "))
       #expect(metrics[place - 1] == "# TYPE corosync_device_votes gauge")
       let status = try lab.edit(["status"])
-      #expect(status.output.contains("qdevice:   does NOT vote"), "\(status)")
+      #expect(status.output.contains("qdevice:   NOT voting"), "\(status)")
     }
 
     /// A running ffsplit is used until corosync-qdevice restarts, and ends with any votes but 1.

@@ -34,13 +34,16 @@ struct PlanTextTests {
     #expect(text.advice.first?.hasPrefix("hint: add a link with the new addresses") == true)
   }
 
-  @Test func whatVotequorumAndTheDeviceTakeOverIsTold() {
-    let text = text { $0.rest = $0.rest.replacing("\n}", with: "\ndevice {\nmodel: net\n}\n}") }
-    #expect(
-      text.changes.prefix(2) == [
-        "quorum.device.model: unset -> \"net\" (applies on reload, and needs a restart of",
-        "  corosync-qdevice)",
-      ], "\(text.changes)")
+  @Test func onlyADeviceThatStaysNeedsARestart() {
+    let file = Self.file.with {
+      $0.rest = $0.rest.replacing("\n}", with: "\ndevice {\nmodel: net\ntimeout: 9000\n}\n}")
+    }
+    let added = text { $0 = file }.changes
+    #expect(added.first == "quorum.device.model: unset -> \"net\" (applies on reload)")
+    let removed = text(from: file) { $0 = Self.file }.changes
+    #expect(!(added + removed).joined().contains("restart"), "\(added + removed)")
+    let changed = text(from: file) { $0.rest = $0.rest.replacing("9000", with: "8000") }.changes
+    #expect(changed.first?.contains("needs a restart") == true, "\(changed)")
   }
 
   @Test func nodesLinksAndVotesAreNamed() {
@@ -52,7 +55,8 @@ struct PlanTextTests {
       text.changes == [
         "node 'n2' (nodeid 2) removed (applies on reload)",
         "node 'n4' (nodeid 4) added: 10.0.0.4; quorum_votes 3 (applies on reload)",
-        "quorum 2 of 3 votes, 1 node can fail -> 3 of 5 votes, only some nodes can fail",
+        "quorum before: 2 of 3 votes needed, 1 node can fail",
+        "quorum after:  3 of 5 votes needed, only some nodes can fail",
       ])
   }
 

@@ -134,7 +134,7 @@ struct QuorumEffectTests {
     let effect = QuorumEffect(from: quorumFile(3).configuration, to: quorumFile(5).configuration)
     #expect(
       effect.description
-        == "quorum 2 of 3 votes, 1 node can fail -> 3 of 5 votes, 2 nodes can fail")
+        == "quorum 2 of 3 votes needed, 1 node can fail -> 3 of 5 votes needed, 2 nodes can fail")
     #expect(effect.warning == nil)
     #expect(effect.isQuorateAfterReload == true)
   }
@@ -145,7 +145,8 @@ struct QuorumEffectTests {
     let effect = QuorumEffect(from: pair.configuration, to: breaker.configuration)
     #expect(
       effect.description
-        == "quorum 2 of 2 votes, no node can fail -> 2 of 2 votes, only some nodes can fail")
+        == "quorum 2 of 2 votes needed, no node can fail -> 2 of 2 votes needed, only some nodes can fail"
+    )
     #expect(effect.after.survivedFailures == 0 && effect.after.survivesSomeNode)
   }
 
@@ -191,7 +192,7 @@ struct QuorumEffectTests {
     let effect = QuorumEffect(from: quorumFile(3).configuration, to: off.configuration)
     #expect(
       effect.description
-        == "quorum 2 of 3 votes, 1 node can fail -> disabled, every partition is quorate")
+        == "quorum 2 of 3 votes needed, 1 node can fail -> disabled, every partition is quorate")
     #expect(off.quorumFindings == ["quorum-provider-missing"])
   }
 
@@ -199,7 +200,7 @@ struct QuorumEffectTests {
     let effect = QuorumEffect(
       from: quorumFile(3).configuration,
       to: quorumFile(3, ["expected_votes: 9"]).configuration)
-    #expect(effect.description.hasSuffix("-> 5 of 9 votes, never reached"))
+    #expect(effect.description.hasSuffix("-> 5 of 9 votes needed, never reached"))
     #expect(effect.isQuorateAfterReload == false)
   }
 }

@@ -176,7 +176,11 @@ struct DeviceRemoveCommand: ChangingCommand {
     let removal = isGone ? [] : [operation]
     let left = try TwoNodeEffectOfRemoval(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
-    try ChangeRunner(workspace, change, beforehand: left?.notes ?? []).run(.operations(removal))
+    var notes = left?.notes ?? []
+    if withService {
+      notes.append("corosync-qdevice will be stopped and disabled, and its certificates deleted")
+    }
+    try ChangeRunner(workspace, change, beforehand: notes).run(.operations(removal))
     if let services {
       try stop(services)
     } else if change.output == nil, !withService {

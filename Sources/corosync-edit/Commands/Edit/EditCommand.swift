@@ -115,7 +115,7 @@ struct EditCommand: ChangingCommand {
         .refused, "the copy has errors", hints: ["correct them, then apply the copy"])
     }
     while true {
-      switch console.ask("Edit again, show the diff, or save the copy and quit? [e/d/q]") {
+      switch console.ask("(e)dit again, show the (d)iff, or (q)uit and keep the copy? [e/d/q]") {
       case "", "e": return
       case "d": console.complain(LineDifference(from: base, to: bytes).lines)
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")
@@ -139,7 +139,7 @@ extension EditCommand {
     console.complain("error: the file was changed by someone else while you edited it")
     while console.isInteractive {
       switch console.ask(
-        "Merge both changes, edit again from the new content, or save the copy and quit? [m/e/q]")
+        "(m)erge both changes, (e)dit the new file, or (q)uit and keep the copy? [m/e/q]")
       {
       case "m":
         guard let bytes = try merged(copy, with: live, workspace.release) else { continue }
@@ -182,7 +182,7 @@ extension EditCommand {
 
   private func choose(_ conflict: MergeConflict) throws -> MergeChanges.Side {
     while true {
-      switch console.ask("\(conflict). Take the file's or yours? [f/y/q]") {
+      switch console.ask("\(conflict). Keep the (f)ile's value, use (y)ours, or (q)uit? [f/y/q]") {
       case "f": return .theirs
       case "y": return .mine
       case nil, "q": throw CommandError(.refused, "nothing was written")

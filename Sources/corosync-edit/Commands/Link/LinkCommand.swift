@@ -66,7 +66,8 @@ struct LinkAddCommand: ChangingCommand {
     }
     if (settings.pingInterval == nil) != (settings.pingTimeout == nil) {
       throw ValidationError(
-        "--ping-interval and --ping-timeout must be given together: corosync would compute the other from the token"
+        "--ping-interval and --ping-timeout must be given together: "
+          + "corosync would compute the other from the token"
       )
     }
   }

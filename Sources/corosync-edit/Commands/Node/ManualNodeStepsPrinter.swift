@@ -58,7 +58,8 @@ struct ManualNodeStepsPrinter {
   ) {
     let configuration = configuration
     let firewall =
-      "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) between all nodes in any firewall"
+      "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) "
+      + "between all nodes in any firewall"
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
     var missing = hasFile ? [] : [escaped(workspace.path)]
     if !getsKey, let key = configuration.keyPath, !hasKey(machine, at: key) {

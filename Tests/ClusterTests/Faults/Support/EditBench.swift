@@ -101,7 +101,7 @@ struct EditBench {
   /// True if a change was refused or not proved because a link is not connected.
   private static func tellsOfLinkDown(_ result: CommandResult) -> Bool {
     result.status == 1
-      && ["is not connected", "not every link is connected"].contains {
+      && ["is not connected", "are not connected"].contains {
         result.output.contains($0) || result.errors.contains($0)
       }
   }
