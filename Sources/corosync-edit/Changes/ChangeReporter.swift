@@ -155,8 +155,7 @@ struct ChangeReporter: EditObserver {
         saying: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
         .uncertain)
     case .settling(let id):
-      console.note(
-        "change \(id) was left unfinished; waiting for the nodes to complete it or roll it back")
+      console.note("waiting for the nodes to finish the previous change, \(id)")
     case .discarded(let id):
       console.note("the record of change \(id) was incomplete and is removed; no file needs it")
     case .setAside(let damaged, let path):

@@ -72,7 +72,9 @@ extension QuorumStatus {
   /// The quorum of this node and its votes, in words.
   var summary: String {
     let state = isQuorate ? "quorate" : "NOT quorate"
-    return "\(state), \(totalVotes) of \(counted(highestExpectedVotes, "vote")), \(quorum) needed"
+    let isBlocked = !isQuorate && totalVotes >= quorum && options.contains("wait_for_all")
+    let need = isBlocked ? "blocked by wait_for_all" : "\(quorum) needed"
+    return "\(state), \(totalVotes) of \(counted(highestExpectedVotes, "vote")), \(need)"
   }
 
   fileprivate var lines: [String] {

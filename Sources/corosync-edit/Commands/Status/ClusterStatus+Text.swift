@@ -28,8 +28,7 @@ extension ClusterStatus {
       return ["quorum:    no provider; every partition acts as quorate"]
     }
     let votes = "\(quorum.totalVotes) of \(counted(quorum.expectedVotes, "vote"))"
-    let isBlocked = quorum.isWaitingForAll && !quorum.isQuorate
-    let need = isBlocked ? "blocked by wait_for_all" : "\(quorum.quorum) needed"
+    let need = quorum.isWaitingForAll ? "blocked by wait_for_all" : "\(quorum.quorum) needed"
     var lines = ["quorum:    \(votes), \(need)"]
     if let device = running.device {
       lines.append("qdevice:   \(device == .cast ? "voting" : "NOT voting") for this node")
