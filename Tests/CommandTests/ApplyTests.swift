@@ -213,4 +213,17 @@ import Testing
     #expect(try bench.identity() == before)
     #expect(try bench.history().isEmpty)
   }
+
+  @Test func accessByNameIsShownAndNotLostToAnOlderCopy() throws {
+    let bench = try Bench()
+    func apply(_ text: String) throws -> CommandResult {
+      try bench.run("apply", try bench.folder.write("new.conf", text), "-y")
+    }
+    let granted = try apply(Bench.content + "uidgid {\ngid: daemon\n}\n")
+    #expect(granted.output.hasPrefix("uidgid.config.gid.daemon: unset -> 1"), "\(granted)")
+    let older = try apply(Bench.content("3000", "5000").replacing("version: 7", with: "version: 8"))
+    #expect(older.status == 1 && older.errors.contains("lacks the last change"), "\(older)")
+    let newer = try apply(try bench.text().replacing("3000", with: "5000"))
+    #expect(newer.status == 0, "\(newer)")
+  }
 }

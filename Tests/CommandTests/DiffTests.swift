@@ -35,6 +35,16 @@ import Testing
       ])
   }
 
+  @Test(arguments: [("gid: haclient", "gid.haclient"), ("uid: ana@example", "uid.ana_example")])
+  func accessByNameIsADifference(line: String, key: String) throws {
+    let granted = Bench.content + "uidgid {\n\(line)\n}\n"
+    let result = try run(granted)
+    #expect(result.status == 1, "\(result)")
+    #expect(result.lines.last == "uidgid.config.\(key): unset -> 1 (applies on reload)")
+    #expect(try run(Bench.content, old: granted).output.contains("\(key): 1 -> unset"))
+    #expect(try run("# comment\n\(granted)", old: granted).status == 0)
+  }
+
   @Test func aVersionThatWasForgottenIsTold() throws {
     let result = try run(Bench.content("token: 3000", "token: 5000"))
     #expect(result.lines.first?.hasPrefix("config_version: 7 in both files; increment it") == true)

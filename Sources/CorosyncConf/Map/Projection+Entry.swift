@@ -127,6 +127,7 @@ struct ProjectionInProgress {
   /// The values in the order in which they were set; the last one of each key counts.
   private var entries: [Projection.Entry] = []
   private(set) var problems: [ValueProblem] = []
+  private(set) var unresolvedAccess: [Projection.Entry] = []
 
   /// Makes an empty store with room for the keys of a file with this many lines.
   init(lines: Int) { entries.reserveCapacity(lines * 2 / 3) }
@@ -140,6 +141,19 @@ struct ProjectionInProgress {
       Projection.Entry(key: key, value: value, origin: origin, place: Projection.ParsedKeyName(key))
     )
     return true
+  }
+
+  /// Notes a user or group whose id is unknown: see ``Projection/unresolvedAccess``.
+  mutating func addUnresolved(
+    _ start: [UInt8], name: ArraySlice<UInt8>, _ origin: Projection.Origin
+  ) {
+    let storable = name.prefix(Self.builtNameLimit - start.count).map { byte in
+      CmapKey(start, [byte]) == nil ? UInt8(ascii: "_") : byte
+    }
+    guard let key = CmapKey(start, storable[...]) else { return }
+    unresolvedAccess.append(
+      Projection.Entry(
+        key: key, value: .uint8(1), origin: origin, place: Projection.ParsedKeyName(key)))
   }
 
   mutating func report(_ problem: ValueProblem) { problems.append(problem) }

@@ -24,6 +24,11 @@ public struct Projection: Sendable {
 
   let release: Release
 
+  /// The users and groups of `uidgid` sections whose names were not looked up.
+  ///
+  /// Their keys have the name in place of the id, so they serve only to compare two files.
+  let unresolvedAccess: [Entry]
+
   /// The path and catalogue entry of each section, by its index in ``Document/sections``.
   let sections: [SectionPathWithFacts]
 
@@ -62,6 +67,7 @@ public struct Projection: Sendable {
     release = document.release
     entries = store.sortedEntries()
     problems = store.problems
+    unresolvedAccess = store.unresolvedAccess
     instances = reader.instances
     firstRefusal = refusal
     sections = reader.sections

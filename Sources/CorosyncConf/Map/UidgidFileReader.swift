@@ -71,13 +71,12 @@ extension KeyValueLine {
     // A number is used as it is, even if no user or group has it. Anything else is a name.
     let number = ParsedCInteger(value)?.signed.flatMap { UInt32(exactly: $0) }
     let lookUp = isUser ? users.user : users.group
+    let prefix = Array("uidgid.config.\(isUser ? "uid" : "gid").".utf8)
     switch number.map({ .id($0) }) ?? lookUp(Array(value)) {
     case .id(UInt32.max):
       store.report(problem(isUser ? .reservedUserID : .reservedGroupID, key: path))
     case .id(let id):
-      _ = store.set(
-        Array("uidgid.config.\(isUser ? "uid" : "gid").".utf8), Array(id.description.utf8)[...],
-        .uint8(1), origin)
+      _ = store.set(prefix, Array(id.description.utf8)[...], .uint8(1), origin)
     case .missing,
       .unchecked where value.isEmpty || value.count > Self.longestName:
       if value.count > Self.longestName {
@@ -85,7 +84,7 @@ extension KeyValueLine {
       } else {
         store.report(problem(isUser ? .unknownUser : .unknownGroup, key: path))
       }
-    case .unchecked: break
+    case .unchecked: store.addUnresolved(prefix, name: value, origin)
     }
   }
 }

@@ -1,7 +1,8 @@
 /// The difference between two configurations as the daemon reads them.
 ///
 /// Nodes are compared by their `nodeid`, links by their number, everything else by key. The order
-/// of sections, repeated sections, comments and layout make no difference.
+/// of sections, repeated sections, comments and layout make no difference. A user or group that was
+/// not looked up has its name in place of its id: `uidgid.config.gid.haclient`.
 public struct ConfigurationDifference: Sendable {
   /// A key whose value changes.
   public struct Change: Sendable, Hashable {
@@ -240,7 +241,8 @@ struct KeyPathByNodeIDBuilder {
   func entries(
     of configuration: Configuration, in sections: Set<String>?
   ) -> [String: Projection.Entry] {
-    let compared = configuration.projection.entries.filter { entry in
+    let projection = configuration.projection
+    let compared = (projection.entries + projection.unresolvedAccess).filter { entry in
       sections?.contains(String(entry.key.description.prefix { $0 != "." })) ?? true
     }
     return Dictionary(compared.map { (name(of: $0.key), $0) }) { _, last in last }

@@ -30,7 +30,7 @@ struct OutdatedBaseCheck: ReadsLocalNode {
         reason:
           "the new file is based on config_version \(version), but the live file has \(current)")
     }
-    if let last, let before, lacks(before.changes(to: live), candidate) {
+    if let last, let before, lacks(candidate, changeFrom: before, to: live) {
       throw .staleCandidate(
         base: last.base, live: snapshot,
         reason: "the new file lacks the last change, \(last.id): it seems to be older")
@@ -56,8 +56,9 @@ struct OutdatedBaseCheck: ReadsLocalNode {
   /// Somebody has then probably made the configuration from the content before the change, and
   /// raised its `config_version` by hand.
   private func lacks(
-    _ changes: [ConfigurationDifference.Change], _ candidate: Configuration
+    _ candidate: Configuration, changeFrom before: Configuration, to live: Configuration
   ) -> Bool {
-    !changes.isEmpty && changes.allSatisfy { candidate.projection.value($0.key) == $0.old }
+    let changed = Set(before.changes(to: live).map(\.name))
+    return !changed.isEmpty && changed.isDisjoint(with: before.changes(to: candidate).map(\.name))
   }
 }
