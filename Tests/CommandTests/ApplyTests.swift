@@ -226,4 +226,12 @@ import Testing
     let newer = try apply(try bench.text().replacing("3000", with: "5000"))
     #expect(newer.status == 0, "\(newer)")
   }
+
+  @Test(arguments: [12, 13]) func linesAreShownIfTheSummaryLeavesSomeOut(count: Int) throws {
+    let bench = try Bench()
+    let sections = (1...count).map { "uidgid {\nuid: \($0)\n}\n" }.joined()
+    let file = try bench.folder.write("new.conf", Bench.content + sections)
+    let result = try bench.run("apply", file, "-y")
+    #expect(result.status == 0 && result.output.contains("uid: 9") == (count > 12), "\(result)")
+  }
 }

@@ -42,7 +42,9 @@ public struct PlanText: Sendable {
   }
 
   /// True if there are so many changes that some may only be counted.
-  package var isShortened: Bool { plan.items.count > Self.listLimit }
+  package var isShortened: Bool {
+    plan.items.count > Self.listLimit || plan.items.contains { $0.steps.count > Self.listLimit }
+  }
 
   /// The hazards of the change, the worst first.
   public var risks: [String] {
