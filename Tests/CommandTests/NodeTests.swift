@@ -44,7 +44,7 @@ import Testing
     let bench = try Bench(Self.one)
     let second = try bench.run("node", "add", "dos", "--addr", "10.0.0.2", "-y")
     #expect(second.status == 0, "\(second)")
-    #expect(second.errors.contains("note: two_node will be enabled"), "\(second)")
+    #expect(second.errors.contains("note: two_node is enabled"), "\(second)")
     // A file with only one node doesn't show that nodes are separated by a blank line.
     let two = Self.raised(Bench.content).replacing("\t}\n\n\tnode", with: "\t}\n\tnode")
       .replacing("corosync_votequorum\n", with: "corosync_votequorum\n    two_node: 1\n")
