@@ -209,7 +209,7 @@ extension JobTests {
       try bench.shell("systemctl stop corosync")
       try bench.show(
         Fault(
-          cause: "name-is-loopback", words: "\"tres-1\" stands for 127.0.1.1",
+          cause: "name-is-loopback", words: "resolves to the loopback address 127.0.1.1",
           make: "sed -i 's/.* tres-1/127.0.1.1 tres-1/' /etc/hosts"))
       try bench.expectHealth("names mended")
     }
