@@ -71,7 +71,7 @@ struct QuorumSurveyTests {
     #expect(survey.isComplete && survey.survivedAtOnce == 31)
     let effect = QuorumEffect(
       from: quorumFile(100).configuration, to: quorumFile(384).configuration)
-    #expect(effect.description == "quorum 51 of 100 votes -> 193 of 384 votes")
+    #expect(effect.description == "quorum 51 of 100 votes needed -> 193 of 384 votes needed")
     let more = QuorumEffect(from: quorumFile(2000).configuration, to: quorumFile(1).configuration)
     // The daemon stores the needed 1001 votes in eight bits.
     #expect(more.before.quorum == 233 && more.before.survivedFailures == nil)
