@@ -1,8 +1,8 @@
-import CorosyncConf
 import TestSupport
 import Testing
 
 @testable import ConfTestSupport
+@testable import CorosyncConf
 
 struct ConfigurationDifferenceTests {
   /// The differences as `NAME: OLD > NEW`.
@@ -80,8 +80,10 @@ struct ConfigurationDifferenceTests {
       let difference = ConfigurationDifference(from: configuration, to: configuration)
       #expect(difference.isEmpty, "seed \(seed), file \(index)")
       let gone = ConfigurationDifference(from: configuration, to: Configuration(Document([])))
+      let names = Set(configuration.projection.unresolvedAccess.map(\.key))
       #expect(
-        gone.changes.count == configuration.projection.entries.count, "seed \(seed), file \(index)")
+        gone.changes.count == configuration.projection.entries.count + names.count,
+        "seed \(seed), file \(index)")
     }
   }
 }
