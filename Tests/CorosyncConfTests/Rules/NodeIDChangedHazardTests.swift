@@ -11,11 +11,25 @@ import Testing
     for number in 0..<TestRun.rounds(400) {
       let (old, new) = (configuration(&random), configuration(&random))
       let found = rules.hazards(of: HazardSubject(from: old, to: new)).compactMap(\.range)
-      let expected = Self.expected(from: old, to: new)
+      let shifted = Self.shifted(from: old, to: new)
+      let expected = shifted + Self.expected(from: old, to: new).filter { !shifted.contains($0) }
       #expect(found == expected, "seed 11, pair \(number)")
       count += found.count
     }
     #expect(count > TestRun.rounds(20))
+  }
+
+  /// Steps or a restart would be the wrong remedy, so the addresses get no hazard of their own.
+  @Test func exchangedNodeIDsAreNoNewAddresses() {
+    func file(_ first: Int, _ second: Int) -> Configuration {
+      let nodes = [("uno", first, 1), ("dos", second, 2)].map { name, id, host in
+        "node {\nname: \(name)\nnodeid: \(id)\nring0_addr: 10.0.0.\(host)\n}\n"
+      }
+      return Configuration(Document(Array("nodelist {\n\(nodes.joined())}\n".utf8)))
+    }
+    let plan = Plan(from: file(1, 2), to: file(2, 1))
+    #expect(plan.hazards.map(\.id) == ["node-id-changed", "node-id-changed"])
+    #expect(plan.isRefused && plan.migration == nil)
   }
 
   private func configuration(_ random: inout SplitMix64) -> Configuration {
@@ -29,6 +43,24 @@ import Testing
       lines.append("}")
     }
     return Configuration(Document(Array((lines + ["}", ""]).joined(separator: "\n").utf8)))
+  }
+
+  /// The nodes that keep their name and first address, and exchange a nodeid with another node.
+  private static func shifted(from old: Configuration, to new: Configuration) -> [Range<Int>] {
+    func isUnique(_ id: NodeID, in file: Configuration) -> Bool {
+      file.nodes.count { $0.id?.value == id } == 1
+    }
+    func firstAddress(_ node: Node) -> String? { (node.addresses[0] ?? node.addresses[1])?.value }
+    return new.nodes.compactMap { node in
+      let former = old.nodes.first {
+        $0.name?.value == node.name?.value && firstAddress($0) == firstAddress(node)
+      }
+      guard let id = node.id, let formerID = former?.id?.value, formerID != id.value,
+        isUnique(id.value, in: new), isUnique(formerID, in: old),
+        isUnique(id.value, in: old) || isUnique(formerID, in: new)
+      else { return nil }
+      return id.range
+    }
   }
 
   private static func expected(from old: Configuration, to new: Configuration) -> [Range<Int>] {

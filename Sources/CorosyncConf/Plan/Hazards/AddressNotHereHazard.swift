@@ -13,8 +13,9 @@ enum AddressNotHereHazard: HazardRule {
     let own = Set(machine.addresses)
     let before = subject.old.nodesByID
     let former = NodeMatcher(subject.old.nodes)
+    let shifted = ShiftedNodeIDs(subject).affected
     return subject.new.nodes.flatMap { node -> [Hazard] in
-      guard let id = node.id?.value else { return [] }
+      guard let id = node.id?.value, !shifted.contains(id) else { return [] }
       let old = before[id] ?? former.first(like: node)
       return node.addresses.compactMap { link, address in
         guard old?.addresses[link]?.value != address.value,

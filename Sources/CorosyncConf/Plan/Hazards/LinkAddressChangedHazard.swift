@@ -8,8 +8,11 @@ enum LinkAddressChangedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let before = subject.old.nodesByID
+    let shifted = ShiftedNodeIDs(subject).affected
     return subject.new.nodes.flatMap { node -> [Hazard] in
-      guard let id = node.id?.value, let former = before[id] else { return [] }
+      guard let id = node.id?.value, let former = before[id], !shifted.contains(id) else {
+        return []
+      }
       return node.addresses.compactMap { link, address in
         guard let old = former.addresses[link]?.value,
           subject.isAddress(address.value, otherThan: old, of: id, on: link)

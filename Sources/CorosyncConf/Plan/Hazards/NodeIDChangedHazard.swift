@@ -2,10 +2,26 @@
 ///
 /// The daemons accept it. The node itself keeps its old id until it is restarted, while the others
 /// remove that id and wait for the new one. Source: the daemon's `totemconfig_commit_new_params`.
+///
+/// If the id goes from one machine to another, the daemons see a new address, and refuse the reload.
 enum NodeIDChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["node-id-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let shifts = ShiftedNodeIDs(subject).shifts
+    return shifts.map(hazard(of:)) + newIDs(in: subject, besides: Set(shifts.map(\.id.value)))
+  }
+
+  private static func hazard(of shift: ShiftedNodeIDs.Shift) -> Hazard {
+    Hazard(
+      ids[0], .refusedByReload,
+      "the nodeid of node '\(escaped(shift.node.label))' changes from \(shift.formerID) to "
+        + "\(shift.id.value), but a running cluster can't reassign a nodeid to another node",
+      advice: "keep nodeid \(shift.formerID), and don't number nodes by their position",
+      at: shift.id.range)
+  }
+
+  private static func newIDs(in subject: HazardSubject, besides shifted: Set<NodeID>) -> [Hazard] {
     let old = subject.old
     let new = subject.new
     let remaining = new.nodeIDs
@@ -13,7 +29,8 @@ enum NodeIDChangedHazard: HazardRule {
     let unique = new.nodesByID
     return new.nodes.compactMap { node in
       guard let id = node.id, unique[id.value] != nil, let former = formerNodes.first(like: node),
-        let formerID = former.id, formerID.value != id.value, !remaining.contains(formerID.value)
+        let formerID = former.id, formerID.value != id.value, !remaining.contains(formerID.value),
+        !shifted.contains(id.value)
       else { return nil }
       return hazard(
         "the nodeid of node '\(escaped(node.label))' changes from \(formerID.value) to "

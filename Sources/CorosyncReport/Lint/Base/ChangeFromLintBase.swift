@@ -72,14 +72,12 @@ struct ChangeFromLintBase {
     var hazards = HazardRuleSet.standard.hazards(of: subject)
     hazards += renamedAndRenumbered(besides: hazards)
     if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
-    let shifted = ShiftedNodeIDs(from: old, to: new)
     hazards = hazards.filter {
       LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
-        && !shifted.explains($0)
     }
     let advice = SafeChangeCommands(file: name, subject, hazards)
     let links = linksByAddress
-    var findings = shifted.findings
+    var findings: [Diagnostic] = []
     var moves: [LinkNumber: [Hazard]] = [:]
     for hazard in hazards {
       if hazard.id == "link-address-changed", let link = hazard.range.flatMap({ links[$0] }) {

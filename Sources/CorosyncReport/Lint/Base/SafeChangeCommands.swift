@@ -33,7 +33,7 @@ struct SafeChangeCommands {
     case .votesJump:
       return hazard.kind == .notice ? "to make the change safely: \(apply)" : whileStopped
     case "crypto-changed", "encryption-switched-on": return "to change all nodes at once: \(apply)"
-    case "node-id-changed":
+    case "node-id-changed" where hazard.kind == .accepted:
       guard let node, formerIDs[node.label] != nil, let addition = Self.addition(of: node) else {
         return whileStopped
       }
