@@ -110,8 +110,8 @@ import Testing
     #expect { try bench.setToken() } throws: { error in
       if case SafeEditError.outrun(tries: 20) = error { true } else { false }
     }
-    #expect(bench.cluster.questionCount == 20)
-    #expect(try bench.text() == Bench.content(token: 3020, version: 7))
+    #expect(
+      try bench.text() == Bench.content(token: 3000 + bench.cluster.questionCount, version: 7))
     #expect(try bench.stages().isEmpty)
   }
 

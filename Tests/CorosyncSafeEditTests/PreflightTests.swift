@@ -11,7 +11,9 @@ import Testing
       switch check {
       case .quorum: state.isQuorate = false
       case .members: state.nodes[2].isJoined = false
-      case .version: for index in 0...2 { state.nodes[index].version = 6 }
+      case .version:
+        for index in 0...2 { state.nodes[index].version = 6 }
+        state.map["totem.join"] = .uint32(70)
       case .links: state.downLinks = [.lowest]
       }
     }

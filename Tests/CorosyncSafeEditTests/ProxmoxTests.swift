@@ -70,7 +70,7 @@ import Testing
     try pmxcfs(bench).change { $0.reloads = false }
     try bench.overwrite(Bench.content(token: 5000, version: 8))
     let advice = try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice
-    #expect(advice == "load the file first: corosync-edit reload")
+    #expect(advice?.hasPrefix("to apply it: corosync-edit apply \(bench.live);") == true)
     #expect(try bench.editor().reload()?.reasons == [])
     #expect(bench.cluster.versions == [8, 8, 8])
     #expect(try bench.setToken(6000).result == .verified)
@@ -129,7 +129,7 @@ import Testing
     try pmxcfs(bench).change { $0.reloads = false }
     try bench.overwrite(Bench.content(token: 5000, version: 8))
     let cluster = bench.cluster
-    cluster.whenAsked { if $0 == 3 { cluster.setVersion(8) } }
+    cluster.whenAsked { if $0 == 3 { _ = try? cluster.reload(within: .zero) } }
     #expect(try bench.setToken(6000).result == .verified)
     #expect(try bench.text() == Bench.content(token: 6000, version: 9))
   }
@@ -361,7 +361,8 @@ import Testing
     #expect(messages.count == 1)
     let advice = "to repair: corosync-edit doctor --fix"
     #expect(messages.first?.hasSuffix(advice) == true)
-    #expect(try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice == advice)
+    let refusal = try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice
+    #expect(refusal?.hasSuffix("to discard it: corosync-edit doctor --fix") == true)
     if keepsRunning {
       // `sync` does the same.
       let running = try #require(try bench.editor().nodeCopy(of: "uno", by: NodeReach()))
@@ -464,12 +465,11 @@ import Testing
   @Test func theBackupHasNothingThatNeverRan() throws {
     var bench = try Bench(onPmxcfs: true)
     try bench.setToken()
-    let ran = try backup(bench)
     try pmxcfs(bench).change { $0.reloads = false }
     try bench.overwrite(Bench.content(token: 5001, version: 9))
     bench.options.forced = ["version"]
     #expect(try bench.setToken(6000).result == .verified)
-    #expect(try backup(bench) == ran)
+    #expect(try backup(bench) == Bench.content(token: 5000, version: 10))
   }
 
   // MARK: Steps of another node

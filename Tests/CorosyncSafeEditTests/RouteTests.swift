@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 import Dispatch
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
@@ -32,8 +33,10 @@ struct RouteTests {
     }
   }
 
-  @Test func aRouteUsesOnlyTheMethodsThatAreAllowedAndNeeded() throws {
-    let transport = request([SetKey("totem.transport", to: "udpu")])
+  @Test mutating func aRouteUsesOnlyTheMethodsThatAreAllowedAndNeeded() throws {
+    bench.options.forced.insert("encryption-switched-off")
+    let udpu = SetKey("totem.transport", to: "udpu")
+    let transport = request([udpu, UnsetKey("totem.crypto_cipher"), UnsetKey("totem.crypto_hash")])
     #expect(
       try route(of: request([SetKey("totem.token", to: "5000")]), [.steps, .restart]) == "single")
     #expect(try route(of: request([cipher])) == "encryption")
@@ -41,6 +44,19 @@ struct RouteTests {
     #expect(try route(of: Bench.move, [.steps, .restart]) == "links")
     #expect(try route(of: transport, .steps) == "refused")
     #expect(try route(of: transport, .restart) == "stop all")
+    // udpu has no encryption, so corosync would not start with this file.
+    #expect(try route(of: request([udpu]), .restart) == "refused")
+  }
+
+  @Test func aMethodIsOfferedOnlyIfTheChangeIsAcceptedWithIt() throws {
+    func missingMethod() throws -> ChangeMethods? {
+      let error = #expect(throws: SafeEditError.self) { try bench.editor().apply(Bench.move) }
+      guard case .refused(let edit)? = error else { throw CommandFailure("\(error as Any)") }
+      return edit.missingMethod
+    }
+    #expect(try missingMethod() == .steps)
+    bench.cluster.change { $0.nodes[2].isJoined = false }
+    #expect(try missingMethod() == nil)
   }
 
   @Test mutating func aPreviewRefusesToEncryptOneNodeDifferently() throws {

@@ -34,7 +34,43 @@ import Testing
     let bench = try Bench()
     try bench.overwrite(Bench.content(token: 5000, version: 7))
     #expect(try bench.setToken().result == .verified)
-    #expect(bench.cluster.reloads.count == 1)
+    #expect(try bench.text() == Bench.content(token: 5000, version: 8))
+    #expect(bench.cluster.versions == [8, 8, 8])
+  }
+
+  @Test func anEditWithTheRunningVersionIsNotLoadedAlong() throws {
+    let bench = try Bench()
+    try bench.overwrite(Bench.old.replacing("  token: 3000", with: "  token: 3000\n  join: 70"))
+    let objections = try #require(try bench.refusal { try bench.setToken() })
+    #expect(objections.forcible == ["version"])
+    #expect(bench.cluster.reloads.isEmpty)
+  }
+
+  @Test func aValueThatWasSetThroughCmapIsNoEdit() throws {
+    let bench = try Bench()
+    try bench.setToken()
+    bench.cluster.change { $0.map["logging.debug"] = .text("on") }
+    #expect(try bench.setToken(6000).result == .verified)
+  }
+
+  @Test func aRollbackEndsAtWhatRan() throws {
+    let bench = try bench { $0.replacing("}\nquorum", with: "quorum") }
+    let broken = try bench.text()
+    bench.cluster.answer(.accept, .refuse)
+    let outcome = try bench.setToken()
+    #expect(outcome.result.nameAndReasons.name == "rolled-back")
+    let restored = Document(Array(try bench.text().utf8))
+    #expect(restored.isWellFormed && restored["totem.token"] == "3000")
+    let saved = try #require(outcome.warnings.last?.split(separator: " ").last)
+    #expect(try CommandFile.text(String(saved)) == broken)
+  }
+
+  /// The map alone shows no difference if the file has only lost keys.
+  @Test func reloadSeesTheKeysThatAFileHasLost() throws {
+    let bench = try Bench()
+    try bench.overwrite(Bench.old.replacing(/\s+crypto_\w+: \w+/, with: ""))
+    let objections = try bench.refusal { try bench.editor().reload() }
+    #expect(objections?.hazards.map(\.id).contains("encryption-switched-off") == true)
   }
 
   @Test func otherChangesAreNotLoadedAlong() throws {
@@ -72,8 +108,9 @@ import Testing
     let change = try #require(try bench.setToken().entry)
     try bench.overwrite(Bench.old)
     #expect(try bench.run(.restore(change)).result == .verified)
-    #expect(try bench.text() == Bench.content(token: 3000, version: 9))
-    #expect(bench.cluster.versions == [9, 9, 9])
+    // Version 9 is the running file, which is put back first.
+    #expect(try bench.text() == Bench.content(token: 3000, version: 10))
+    #expect(bench.cluster.versions == [10, 10, 10])
   }
 
   @Test func whatCorosyncNotesOfResourcesIsNoChange() throws {

@@ -128,7 +128,7 @@ import Testing
       ),
       (
         .keyNotInFile("totem.token"),
-        "\"totem.token\" is set in the running corosync, but not in the file; run \"corosync-edit reload\""
+        "\"totem.token\" is set in the running corosync, but not in the file"
       ),
       (
         .pingsDiffer(.lowest),

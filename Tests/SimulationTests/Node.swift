@@ -411,6 +411,7 @@ extension World.State {
       tell("corosync refuses the file on \(node + 1)")
       if site != nil, let new, let current {
         nodes[node].corosync.deletedKeys.formUnion(current.map.keys.filter { new.map[$0] == nil })
+        nodes[node].corosync.deletedKeys.insert("nodelist.local_node_pos")
       }
       return
     }

@@ -330,6 +330,7 @@ extension SimulatedProgram: ClusterRuntime {
   func configuration(within limit: Duration) throws(RuntimeError) -> [CmapKey: CmapValue] {
     let corosync = try corosync(.cmapIterate, within: limit)
     var map = corosync.loaded?.map ?? [:]
+    map["nodelist.local_node_pos"] = .uint32(UInt32(corosync.place))
     for key in corosync.deletedKeys { map[key] = nil }
     return map
   }

@@ -73,7 +73,9 @@ extension MachineRepairer {
   private func facts(_ request: RepairFacts.Request) throws -> RepairFacts {
     var facts = RepairFacts()
     if let map = try? machine.daemon?.configuration(within: LocalDaemonProcess.askLimit) {
-      facts.running = Data(Configuration(cmap: map, release: .newest).document.bytes)
+      let running = RunningConfiguration(cmap: map, release: .newest)
+      facts.running = Data(running.configuration.document.bytes)
+      facts.isMapDamaged = running.isDamaged
     }
     let daemon = facts.running == nil ? nil : machine.daemon
     let members = try? daemon?.state(within: LocalDaemonProcess.askLimit).joined

@@ -168,6 +168,16 @@ package final class NodeAgent {
         throw NodeRefusal("its configuration uses no key file")
       }
       return .key(Data(try FileReader.read(path)))
+    case .sendRunningKeys:
+      let map = try cluster.configuration(within: LocalDaemonProcess.askLimit)
+      let keys = RunningConfiguration(cmap: map, release: live.release())
+      return .runningKeys(Data(keys.configuration.document.bytes), isDamaged: keys.isDamaged)
+    case .replaceEdit(let edit, let bytes, let allowsHardLinks):
+      let lock = try store.lock()
+      defer { lock.release() }
+      if let open = try live.store.openEntries().first { throw SafeEditError.busy(open) }
+      try store.replaceEdit(
+        Array(edit), with: Array(bytes), under: lock, allowingHardLinks: allowsHardLinks)
     case .verify:
       guard let proof = try editor().runningProof() else {
         throw NodeRefusal("corosync is not running there")
@@ -282,9 +292,12 @@ extension NodeAgent {
   ///
   /// The content itself has already been checked.
   private func check(_ candidate: CandidateForNode) throws -> NodeAnswer {
-    let editor = editor(forcing: candidate.forced)
+    var editor = editor(forcing: candidate.forced)
+    if let running = candidate.runningFile {
+      editor = SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
+    }
     let bytes = Array(candidate.bytes)
-    let base = try live.store.read().bytes
+    let base = try editor.readFile().bytes
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
     var edit = try editor.prepare(request)
     if edit.objections.preflight.contains(where: { $0.check == .links }) {

@@ -23,7 +23,8 @@ extension EditContext {
       localNode: localNode, members: members, observer: observer,
       limit: options.lockLimit + options.proofLimit,
       excusesOfflineNodes: options.forced.contains(Preflight.Check.members.rawValue),
-      acceptsDifferentFiles: options.unifiesFiles, isDryRun: options.isDryRun)
+      acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
+      isDryRun: options.isDryRun)
   }
 
   var seriesRecords: SeriesRecordKeeper {
@@ -50,7 +51,8 @@ extension EditContext {
 
   func proxmoxFileChoice(_ mode: PerChangeOptions) -> ProxmoxFileChoice {
     ProxmoxFileChoice(
-      localNode: localNode, members: members, wait: openChangeWait, forced: mode.forced)
+      localNode: localNode, members: members, wait: openChangeWait, forced: mode.forced,
+      refusesDifferentCopies: mode.refusesDifferentCopies)
   }
 
   func contentCheck(_ mode: PerChangeOptions) -> RuleAndHazardCheck {

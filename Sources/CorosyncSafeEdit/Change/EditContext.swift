@@ -13,9 +13,10 @@ final class EditContext: ReadsLocalNode, Sendable {
 
   init(
     store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
-    options: EditOptions, observer: any EditObserver
+    options: EditOptions, observer: any EditObserver, runningFile: [UInt8]? = nil
   ) {
-    localNode = LocalNode(store: store, daemon: daemon, cluster: cluster, options: options)
+    localNode = LocalNode(
+      store: store, daemon: daemon, cluster: cluster, options: options, runningFile: runningFile)
     self.options = options
     self.observer = observer
   }
@@ -27,12 +28,23 @@ final class EditContext: ReadsLocalNode, Sendable {
   func with(options: EditOptions? = nil, observer: (any EditObserver)? = nil) -> EditContext {
     EditContext(
       store: store, daemon: daemon, cluster: cluster, options: options ?? self.options,
-      observer: observer ?? self.observer)
+      observer: observer ?? self.observer, runningFile: localNode.runningFile)
   }
 
   /// Returns this context with another daemon that loads new contents; nil for none.
   func loaded(by cluster: (any ClusterRuntime)?) -> EditContext {
     Self(store: store, daemon: daemon, cluster: cluster, options: options, observer: observer)
+  }
+
+  /// Returns a context that plans and checks as if all members had the running file on disk.
+  ///
+  /// It must not be used to write.
+  func planning(from running: Configuration) -> EditContext {
+    var options = options
+    options.unifiesFiles = false
+    return EditContext(
+      store: store, daemon: daemon, cluster: cluster, options: options, observer: observer,
+      runningFile: running.document.bytes)
   }
 }
 

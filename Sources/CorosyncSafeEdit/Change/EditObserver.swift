@@ -65,7 +65,8 @@ public indirect enum EditEvent: Sendable {
   ///
   /// The value is nil if the program is not known.
   case waitingForLock(ProcessFacts?)
-  /// The local copy of a shared file had changes, and was saved at this path before being replaced.
+  /// A file had an edit that the cluster has not loaded, and was saved at this path before being
+  /// replaced.
   case nodeCopyKept(version: UInt64, as: String)
   /// An unfinished change of another process is completed or rolled back first.
   case recovering(JournalEntry)

@@ -36,6 +36,17 @@ public struct EditRequest: Sendable {
   /// The link that the operations move, with its new addresses; nil for other changes.
   package var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
 
+  /// The request with its ``movedLink``, if its only operation gives a link new addresses.
+  var recognizingMovedLink: EditRequest {
+    guard case .operations(let operations) = content, operations.count == 1,
+      let move = operations.first as? ReaddressLink
+    else { return self }
+    var request = self
+    let given = Dictionary(keepingFirst: move.addresses.map { ("\($0.key)", $0.value) })
+    request.movedLink = (move.link, LinkAddresses(given: given))
+    return request
+  }
+
   /// True if the user sets `config_version`.
   var setsVersion: Bool {
     guard case .operations(let operations) = content else { return false }

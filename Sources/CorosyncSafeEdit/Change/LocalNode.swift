@@ -21,10 +21,14 @@ final class LocalNode: Sendable {
   /// The time limit for the daemon to answer, or to run a content.
   let timeLimit: Duration
 
+  /// The content that the members run, if changes are planned from it; nil to plan from the file.
+  let runningFile: [UInt8]?
+
   init(
     store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
-    options: EditOptions
+    options: EditOptions, runningFile: [UInt8]?
   ) {
+    self.runningFile = runningFile
     self.store = store
     self.daemon = daemon
     self.cluster = cluster
@@ -57,10 +61,19 @@ extension ReadsLocalNode {
   /// Returns the configuration in a content.
   func configuration(_ bytes: [UInt8]) -> Configuration { Configuration(document(bytes)) }
 
-  /// Reads the configuration that the file has now.
-  func liveConfiguration() throws(SafeEditError) -> Configuration {
-    configuration(try rethrowing(store.read()).bytes)
+  /// Reads the file; if changes are planned from the running file, the result has that content.
+  func readFile() throws(SafeEditError) -> Snapshot {
+    let snapshot = try rethrowing(store.read())
+    return localNode.runningFile.map(snapshot.with(bytes:)) ?? snapshot
   }
+
+  /// Returns the configuration in ``readFile()``.
+  func liveConfiguration() throws(SafeEditError) -> Configuration {
+    configuration(try readFile().bytes)
+  }
+
+  /// True if changes are planned from the running file, which is not on disk yet.
+  var plansFromRunningFile: Bool { localNode.runningFile != nil }
 
   func clusterState() throws(SafeEditError) -> ClusterState? {
     try rethrowing(cluster?.state(within: localNode.timeLimit), as: SafeEditError.cluster)

@@ -26,6 +26,13 @@ struct PerChangeOptions: Sendable {
   /// 0 if there are none.
   var highestCopyVersion: UInt64 = 0
 
+  /// The highest `config_version` of the edits that the change replaces; 0 if there are none.
+  var usedVersion: UInt64 = 0
+
+  /// True if a local copy on Proxmox VE that differs from the shared file is an error, as the file
+  /// of another node is elsewhere; otherwise the change goes through the shared file.
+  var refusesDifferentCopies = false
+
   /// Returns this mode with more checks overridden.
   func forcing(_ names: Set<String>) -> PerChangeOptions {
     var mode = self

@@ -40,6 +40,8 @@ public struct SafeEditor: Sendable, UsesEditContext {
       store: store, daemon: cluster, cluster: options.isLoaded ? cluster : nil, options: options,
       observer: observer)
   }
+
+  init(_ context: EditContext) { self.context = context }
 }
 
 // MARK: Changes
@@ -71,6 +73,9 @@ extension SafeEditor {
 
   /// Makes the new content from the current file, and checks it without writing anything.
   ///
+  /// This looks only at this node. For the verdict of the commands, which also covers steps and
+  /// edits that the cluster has not loaded, call ``apply(_:allowing:)`` as a dry run.
+  ///
   /// - Parameters:
   ///   - request: The change.
   ///   - usedVersion: The highest `config_version` in the records of other nodes; the new content
@@ -91,10 +96,11 @@ extension SafeEditor {
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
     try refuseDuringJob()
     if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
-    if try openSeries().isEmpty, try Route.linkSteps(of: prepare(request)) == nil { return nil }
-    guard
-      case .series(let outcome) = try RouteRunner(context: context, methods: .steps).run(request)
-    else { return nil }
+    let runner = RouteRunner(context: context, methods: .steps)
+    if try openSeries().isEmpty, try Route.linkSteps(of: runner.draft(request).survey.edit) == nil {
+      return nil
+    }
+    guard case .series(let outcome) = try runner.run(request) else { return nil }
     return outcome
   }
 

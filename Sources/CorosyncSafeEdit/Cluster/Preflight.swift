@@ -86,8 +86,6 @@ public enum Preflight {
       advice: "to find the cause: \(away.doctorCommand)")
   }
 
-  static var adviceToReload: String { "load the file first: \(here: "corosync-edit reload")" }
-
   private static func version(_ configuration: Configuration, _ state: ClusterState) -> Finding? {
     let file = configuration.configVersion ?? 0
     let running = state.loadedVersion ?? 0
@@ -98,7 +96,7 @@ public enum Preflight {
       risk:
         "the reload applies all differences between the file and the running configuration, not "
         + "only this change",
-      advice: adviceToReload)
+      advice: "to see how to apply or discard the file: \(here: "corosync-edit doctor")")
   }
 
   private static func links(

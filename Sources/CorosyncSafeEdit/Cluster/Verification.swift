@@ -141,8 +141,7 @@ extension Verification.Failure {
       "\"\(name(key))\" takes effect only after a restart; run \"corosync-edit restart "
         + "--if-needed\""
     case .keyNotInFile(let key):
-      "\"\(name(key))\" is set in the running corosync, but not in the file; run \"corosync-edit "
-        + "reload\""
+      "\"\(name(key))\" is set in the running corosync, but not in the file"
     case .pingsDiffer(let link):
       "link \(link) still uses the previous ping timers; run \"corosync-edit reload\""
     case .notApplied(let message):

@@ -55,7 +55,20 @@ public struct Doctor: Sendable {
     let repair = BackgroundResult(onThread: true) { reach.flatMap(SurveyAndPlan.init) }
     var (picture, named) = picture(with: name, since: since)
     picture.repair = repair.value
-    return DoctorReportBuilder(picture, since: since).report(on: named)
+    var report = DoctorReportBuilder(picture, since: since).report(on: named)
+    if report.mayHaveUnloadedEdits { report.explain(unloadedEdits()) }
+    return report
+  }
+
+  /// Returns the edits that the members have not loaded; empty if they can't be asked.
+  private func unloadedEdits() -> [UnloadedEdit] {
+    guard var reach else { return [] }
+    reach.isInteractive = false
+    var options = EditOptions()
+    options.reach = reach
+    // The report is complete without them, and names any failure that would occur here.
+    let editor = try? SafeEditor.live(command: "corosync-edit doctor", options: options)
+    return (try? editor?.unloadedEdits()) ?? []
   }
 
   /// Returns the problems of all machines, for a repair that has its own plan.

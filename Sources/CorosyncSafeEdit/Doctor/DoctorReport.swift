@@ -81,10 +81,10 @@ public struct DoctorReport: Sendable, Encodable {
   /// The problems, the most important first; empty if there are none.
   ///
   /// A node that should have been examined and could not be asked is a problem, too.
-  public let causes: [Finding]
+  public internal(set) var causes: [Finding]
 
   /// The things that are worth knowing, and are no problems.
-  package let notes: [Finding]
+  package internal(set) var notes: [Finding]
 
   /// The machines that could not be asked, except those that are offline.
   public let notAsked: [UnreachableNode]
@@ -100,6 +100,9 @@ public struct DoctorReport: Sendable, Encodable {
 
   /// What `doctor --fix` would do; nil if it has nothing to do or to ask.
   package internal(set) var plan: RepairPlan?
+
+  /// True if the ``plan`` discards an edit that a command of the ``causes`` would finish.
+  package internal(set) var plansToDiscardEdit = false
 
   init(
     _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,

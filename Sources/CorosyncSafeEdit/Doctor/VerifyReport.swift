@@ -76,6 +76,21 @@ public struct VerifyReport: Sendable, Encodable {
       }
   }
 
+  /// True if some problems may only be the result of an edit that was never loaded.
+  package var mayHaveUnloadedEdits: Bool {
+    problems.contains { [.runningState, .otherFile].contains($0.kind) }
+  }
+
+  /// True if a daemon has values that its file does not have, as after `corosync-cmapctl -s`.
+  package var hasOtherValues: Bool {
+    running.verification.failures.contains { failure in
+      switch failure {
+      case .keyDiffers, .keyNotInFile: true
+      default: false
+      }
+    }
+  }
+
   /// Encodes the report; the problems are in the field `failures`.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [

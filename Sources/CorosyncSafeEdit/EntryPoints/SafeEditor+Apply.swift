@@ -8,6 +8,13 @@ extension SafeEditor {
   /// all nodes make the same call at once, one does the work, and the others find nothing to do.
   /// An unfinished series with the same result is continued.
   ///
+  /// The change is planned from the file that the cluster runs. An edit on disk that was never
+  /// loaded is saved and replaced if the change includes it, or if corosync can't start with it. Any
+  /// other such edit makes this throw.
+  ///
+  /// If ``ChangeMethods/steps`` is allowed, and the change only moves a link off a network that is
+  /// already dead, corosync is restarted on all nodes with the new addresses.
+  ///
   /// This blocks the thread. In asynchronous code, call ``applyAsync(_:allowing:)``.
   ///
   /// - Parameters:
@@ -28,6 +35,7 @@ extension SafeEditor {
   private func applyNow(_ request: EditRequest, _ methods: ChangeMethods) throws(SafeEditError)
     -> ChangeOutcome
   {
+    let request = methods.contains(.steps) ? request.recognizingMovedLink : request
     // Without a daemon, nothing would load the steps.
     let methods = cluster == nil || options.isPreview ? methods.subtracting(.steps) : methods
     guard methods.contains(.restart) else {
@@ -38,10 +46,13 @@ extension SafeEditor {
     guard cluster != nil else {
       return ChangeOutcome(restart: .refused(JobContext.noCluster.error))
     }
-    let survey = ChangeSurvey(request: request, edit: try prepare(request))
+    let (survey, transition) = try RouteRunner(context: context, methods: methods).draft(request)
     // If the change is refused, `changeFile` says so after it has waited for open changes.
-    if case .stopAll? = try? Route(survey, allowing: methods, options) {
-      return ChangeOutcome(restart: restarter.run(.restart(with: request.content), asks: true))
+    if case .stopAll(let edit)? = try? Route(survey, allowing: methods, options) {
+      guard let transition else {
+        return ChangeOutcome(restart: restarter.run(.restart(with: request.content), asks: true))
+      }
+      return try stopAll(for: edit, after: transition, restarter)
     }
     var outcome = ChangeOutcome()
     do {
@@ -61,12 +72,27 @@ extension SafeEditor {
     return outcome
   }
 
+  /// Puts the running file back, and then stops all nodes for a change.
+  ///
+  /// The job restores the file from before it if it fails, and that must not be an unloaded edit.
+  private func stopAll(
+    for edit: PreparedEdit, after transition: TransitionRunner, _ restarter: ChangeRestarter
+  ) throws(SafeEditError) -> ChangeOutcome {
+    if options.isDryRun {
+      return ChangeOutcome(file: .single(EditOutcome(.dryRun, edit, state: edit.state)))
+    }
+    let restored = try transition.restoreRunningFile()
+    guard restored.isSuccess else { return ChangeOutcome(file: restored) }
+    let content = EditRequest.Content.candidate(edit.bytes, base: edit.snapshot.bytes)
+    return ChangeOutcome(restart: restarter.run(.restart(with: content), asks: true))
+  }
+
   private func changeFile(
     _ request: EditRequest, _ methods: ChangeMethods, restartNotes: [String] = []
   ) throws(SafeEditError) -> FileOutcome {
     // A cluster that has lost its network needs a repair, because no reload reaches its nodes.
-    if let (link, addresses) = request.movedLink, !options.isPreview,
-      let outcome = try MovedNetwork(context: context, link: link, request: request).run(addresses)
+    if methods.contains(.steps) || request.movedLink != nil, !options.isPreview,
+      let outcome = try MovedNetwork(context: context, request: request)?.run()
     {
       return .single(outcome)
     }

@@ -23,8 +23,9 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
 
   /// The subcommands that appear in advice and take `--ssh`.
   static let commandsWithSSH = [
-    "confirm", "doctor", "key renew", "node add", "node remove", "node replace", "qdevice remove",
-    "qdevice setup", "recover", "reload", "restart", "rollback", "status", "sync", "verify",
+    "apply", "confirm", "doctor", "edit", "key renew", "node add", "node remove", "node replace",
+    "qdevice remove", "qdevice setup", "recover", "reload", "restart", "rollback", "status", "sync",
+    "verify",
   ]
 
   private static let givenTargets = Mutex<[String: SSHTarget]>([:])

@@ -92,6 +92,7 @@ struct ChangeOutcomePrinter: Sendable {
       reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
+    if isDryRun { console.note(outcome.edit.linesAboutReplacedEdits) }
     if isDryRun { console.output(text.difference + text.plan) }
     console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
     let wasAsked = !options.yes && outcome.result != .unchanged
@@ -117,7 +118,11 @@ struct ChangeOutcomePrinter: Sendable {
       console.complain(reasons.map { "error: \($0)" })
       console.complain(
         "to see every node: \(here: "corosync-edit status --all")")
-      console.complain("to try again: \(here: "corosync-edit recover")")
+      if outcome.entry == nil {
+        console.complain("to find the cause: \(here: "corosync-edit doctor")")
+      } else {
+        console.complain("to try again: \(here: "corosync-edit recover")")
+      }
     }
   }
 }

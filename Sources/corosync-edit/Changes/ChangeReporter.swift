@@ -78,7 +78,7 @@ struct ChangeReporter: EditObserver {
   }
 
   private func notes(before edit: PreparedEdit) -> [String] {
-    var notes: [String] = []
+    var notes = edit.linesAboutReplacedEdits
     if edit.state != nil { notes += Workloads.here().note }
     // These are about a cluster that keeps running.
     if edit.delivery != .whileStopped { notes += beforehand }
@@ -146,9 +146,8 @@ struct ChangeReporter: EditObserver {
           + "on the "
           + "file\(end)")
     case .nodeCopyKept(let version, let path):
-      console.complain(
-        "warning: the local copy (config_version \(version)) differed from \(self.path), which "
-          + "replaces it; the old one is kept as \(escaped(path))")
+      let content = version == 0 ? "file" : "file, config_version \(version),"
+      console.complain("the replaced \(content) is saved as \(escaped(path))")
     case .recovering(let entry):
       console.note("change \(entry.id) was left unfinished; completing or rolling it back first")
       signals?.mayEnd(

@@ -20,6 +20,12 @@ struct ChangeRunner {
   /// meanwhile.
   var throwsStaleCandidates = false
 
+  /// True to throw objections to the caller, and not show them.
+  var throwsObjections = false
+
+  /// True if a user at a terminal is offered the steps or the restart that the change needs.
+  var offersMethods = false
+
   /// The meaning of the `config_version` in a complete file.
   var versionRole = EditRequest.ConfigVersionTreatment.content
 
@@ -61,7 +67,7 @@ struct ChangeRunner {
   ///
   /// Findings name the lines of the file at `source`, or of the live file if `source` is nil. If a
   /// single reload can't make a change of the running cluster, it is made in steps, but only with
-  /// `inSteps` or the option `--in-steps`.
+  /// `inSteps`, the option `--in-steps` or ``offersMethods``.
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
   ) throws {
@@ -89,9 +95,25 @@ struct ChangeRunner {
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
     reporter.showFileOutcome = printer.showText
     let editor = workspace.editor(editOptions, observer: reporter)
-    let outcome = try explainingErrors(of: editor.apply(request, allowing: methods), source)
+    let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
+  }
+
+  private func apply(_ request: EditRequest, _ methods: ChangeMethods, with editor: SafeEditor)
+    throws(SafeEditError) -> ChangeOutcome
+  {
+    do {
+      return try editor.apply(request, allowing: methods)
+    } catch {
+      guard offersMethods, console.isInteractive, !options.yes, case .refused(let edit) = error,
+        let method = edit.missingMethod
+      else { throw error }
+      // The user is shown the steps or the restart, and is asked, before anything is written.
+      console.note(
+        "note: a single reload can't make this change; continuing as with \(method.option)")
+      return try editor.apply(request, allowing: methods.union(method))
+    }
   }
 
   private func refuseImpossibleOptions() throws {
@@ -117,6 +139,7 @@ struct ChangeRunner {
       return try body()
     } catch {
       if throwsStaleCandidates, case .staleCandidate = error { throw error }
+      if throwsObjections, error.hasObjections { throw error }
       try show(error, source)
       throw error.exitStatus.code
     }
@@ -130,24 +153,7 @@ struct ChangeRunner {
     if console.format == .json { try console.output(json: json(of: error)) }
     var advice = error.advice
     switch error {
-    case .refused(let edit):
-      console.complain(text(edit, source).objections)
-      if let advice = adviceWithoutQuorum,
-        edit.objections.hazards.contains(where: { $0.id == "quorum-lost" })
-      {
-        console.complain(advice)
-      }
-      if edit.needsAllStopped, edit.state != nil, edit.objections.findings.isEmpty {
-        console.complain(
-          "hint: to make the change with a restart of the whole cluster, add --restart")
-      }
-      // Steps are not offered if the new content has faults, because steps can't avoid these.
-      let isOffered =
-        !edit.takesLinkSteps && edit.objections.findings.isEmpty
-        && edit.plan.isImpossibleInOneReload
-        && !edit.objections.hazards.hasWrongAddress
-      let steps = isOffered ? PlanText(edit.plan, from: edit.live, to: edit.candidate).steps : []
-      if !steps.isEmpty { console.complain(SeriesText.offer(steps, option: "--in-steps")) }
+    case .refused(let edit): console.complain(objections(to: edit, source))
     case .staleCandidate(let base?, let live, _): console.showChanges(from: base, to: live.bytes)
     case .unfinished(let entry, let recovery):
       console.complain(recovery.result.reasons.map { "error: \($0)" })
@@ -174,6 +180,23 @@ struct ChangeRunner {
     console.complain(advice)
   }
 
+  /// Returns the lines for a refused change, with the option that would make it possible.
+  func objections(to edit: PreparedEdit, _ source: String) -> [String] {
+    let text = text(edit, source)
+    switch edit.missingMethod {
+    case .steps?:
+      let steps = PlanText(edit.plan, from: edit.live, to: edit.candidate).steps
+      return text.objectionsWithoutAdvice + SeriesText.offer(steps, option: "--in-steps")
+    case .restart?:
+      return text.objectionsWithoutAdvice + [
+        "hint: to make the change with a restart of the whole cluster, add --restart"
+      ]
+    default:
+      let losesQuorum = edit.objections.hazards.contains { $0.id == "quorum-lost" }
+      return text.objections + (losesQuorum ? [adviceWithoutQuorum].compactMap(\.self) : [])
+    }
+  }
+
   private func json(of error: SafeEditError) -> JSONObject {
     switch error {
     case .refused(let edit): return JSONObject("refused", edit)
@@ -183,7 +206,16 @@ struct ChangeRunner {
     default: return JSONObject(failed: workspace.path, error.objections + [error.description])
     }
   }
+}
 
+extension SafeEditError {
+  /// True if the change is refused for objections, of this node or of others.
+  var hasObjections: Bool {
+    switch self {
+    case .refused, .objected: true
+    default: false
+    }
+  }
 }
 
 extension Console {

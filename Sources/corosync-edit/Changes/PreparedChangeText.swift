@@ -55,10 +55,22 @@ struct PreparedChangeText {
 
   /// The objections to the change, each with advice.
   var objections: [String] {
+    guard edit.obstacles.isEmpty else {
+      return edit.obstacles.flatMap(\.errorLines)
+    }
     let text = findingText
     return edit.objections.findings.flatMap { text.lines($0) }
       + edit.objections.independentHazards.flatMap {
         Objection($0).lines(at: $0.range.map(text.place))
+      } + edit.objections.preflight.flatMap { Objection($0).lines }
+  }
+
+  /// The objections, one line each, for a change that another option or command can make.
+  var objectionsWithoutAdvice: [String] {
+    let text = findingText
+    return edit.objections.findings.compactMap { text.lines($0).first }
+      + edit.objections.independentHazards.compactMap {
+        Objection($0).lines(at: $0.range.map(text.place)).first
       } + edit.objections.preflight.flatMap { Objection($0).lines }
   }
 
@@ -94,12 +106,6 @@ struct PreparedChangeText {
   }
 }
 
-extension Document {
-  fileprivate var comments: [String] {
-    lines.filter { $0.kind == .comment }.map { text($0.content) }
-  }
-}
-
 /// Lines that are printed with an error, besides its own text.
 extension SafeEditError {
   /// The reason why a step or a job could not begin, with all objections.
@@ -124,11 +130,7 @@ extension SafeEditError {
     case .unreachable(let nodes, _):
       (nodes.refusedLogins.map { ["error: \($0.problem)"] + $0.hints } ?? [])
         + nodes.filter { $0.refusedLogin == nil }.flatMap(\.errorLines)
-    case .differentFiles(let files):
-      files.flatMap { file in
-        ["the file of \(escaped(file.label)) differs from this node's:"]
-          + LineDifference(from: file.own, to: file.bytes).lines
-      }
+    case .differentFiles(let files): files.uniqued(on: \.bytes).flatMap { $0.lines(among: files) }
     case .objected(let objections): objections.lines
     default: []
     }
@@ -147,8 +149,10 @@ extension SafeEditError {
         "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
           + "\(command: "--theirs \(conflict.path)")"
       }
-    case .differentFiles:
-      ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
+    case .differentFiles(let files) where files.allSatisfy { $0.edit == nil }:
+      ([files.first?.ownLabel].compactMap(\.self) + files.uniqued(on: \.bytes).map(\.label)).map {
+        "to give all nodes the file of \(escaped($0)): \(here: "corosync-edit sync --from \($0)")"
+      }
     case .awaitsWord:
       [
         "to keep it: \(here: "corosync-edit confirm")",
@@ -188,6 +192,16 @@ extension SafeEditError {
       "  on a node without corosync-edit, the first line is: cat >\(LocalDaemonProcess.defaultFile) <<'END'",
     ]
       + ["corosync-edit apply --here --no-reload --yes - <<'END'\n\(text)END"]
+  }
+}
+
+extension DifferentFile {
+  /// The lines that show the content, once for all of the `files` that have it.
+  fileprivate func lines(among files: [DifferentFile]) -> [String] {
+    if let edit { return edit.errorLines }
+    let nodes = list(files.filter { $0.bytes == bytes }.map { escaped($0.label) })
+    return ["the file of \(nodes) differs from this node's:"]
+      + LineDifference(from: own, to: bytes).lines
   }
 }
 

@@ -70,6 +70,7 @@ struct ApplyCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
+    runner.offersMethods = true
     runner.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
     let base = owned ? nil : try baseBytes(workspace)

@@ -18,7 +18,11 @@ extension DoctorReport {
     }
     lines += causeLines
     lines += notes.flatMap(\.lines)
-    lines += plan?.lines(showsDifferences: false) ?? []
+    if plansToDiscardEdit {
+      lines.append("to discard the edit instead: \(here: "corosync-edit doctor --fix")")
+    } else {
+      lines += plan?.lines(showsDifferences: false) ?? []
+    }
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
       lines.append("checks passed: \(subjects.joined(separator: ", "))")

@@ -52,11 +52,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     }
     if reasons.isEmpty { return }
     console.complain(reasons.map { "error: \($0)" })
-    if !workspace.store.backend.distributes {
-      console.complain(
-        "if a node has a different file: \(here: "corosync-edit sync --from NODE") "
-          + "copies one node's file to all nodes")
-    }
+    console.complain("to find the cause: \(here: "corosync-edit doctor")")
     throw ExitStatus.uncertain.code
   }
 
@@ -65,8 +61,8 @@ struct ReloadCommand: CommandWithOutputOptions {
   ) throws -> ReloadOutcome? {
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
+    let editor = workspace.editor(options, signals: signals)
     do {
-      let editor = workspace.editor(options, signals: signals)
       if options.reach == nil {
         // With `--here` the configuration files may differ, but a node with another key file would
         // be cut off.
@@ -77,16 +73,37 @@ struct ReloadCommand: CommandWithOutputOptions {
       }
       return try editor.reload()
     } catch {
-      if case .refused(let edit) = error {
+      switch error {
+      case .refused(let edit):
         try console.printIfJSON(JSONObject("refused", edit))
-        console.complain(PreparedChangeText(edit: edit, path: workspace.path).objections)
+        console.complain(objections(to: edit, editor, workspace))
         throw CommandError(.refused, "nothing was loaded")
+      case .differentFiles:
+        let edits = unloadedEdits(editor)
+        console.complain(
+          edits.isEmpty ? error.details : edits.flatMap(\.errorLines))
+        throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
+      default:
+        console.complain(error.details)
+        throw error
       }
-      console.complain(error.details)
-      if case .differentFiles = error {
-        throw CommandError(.refused, "\(error)", hints: error.advice)
-      }
-      throw error
     }
+  }
+
+  /// Returns the lines for a refused reload, with the command that can bring the file into effect.
+  private func objections(
+    to edit: PreparedEdit, _ editor: SafeEditor, _ workspace: TargetFile
+  ) -> [String] {
+    let text = PreparedChangeText(edit: edit, path: workspace.path)
+    let isAboutFile = !edit.objections.findings.isEmpty || !edit.objections.hazards.isEmpty
+    let edits = isAboutFile ? unloadedEdits(editor) : []
+    let isApplicable = edits.contains { if case .applicable = $0.verdict { true } else { false } }
+    return (isApplicable ? text.objectionsWithoutAdvice : text.objections)
+      + edits.flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+  }
+
+  /// Returns the edits that the cluster has not loaded; the refusal stands if they can't be found.
+  private func unloadedEdits(_ editor: SafeEditor) -> [UnloadedEdit] {
+    (try? editor.unloadedEdits()) ?? []
   }
 }

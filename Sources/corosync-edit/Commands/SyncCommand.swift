@@ -54,11 +54,6 @@ struct SyncCommand: ChangingCommand {
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
-    if change.output == nil {
-      var options = EditOptions()
-      options.reach = reach
-      runner.beforehand += try workspace.editor(options).differencesOnOtherNodes(to: bytes)
-    }
     if workspace.cluster == nil {
       try runner.run(.copy(bytes))
     } else {

@@ -29,7 +29,13 @@ import Testing
     #expect(try lab.daemon(of: "uno") == daemon)
   }
 
-  @Test func aLinkMovesOffADeadNetworkWhoseAddressesAreStillThere() throws {
+  /// `apply` only passes a content to the library, as any other program would.
+  @Test(
+    arguments: [
+      "corosync-edit link move 0 --network 10.10.1.0/24",
+      "sed s/10.10.0./10.10.1./ /etc/corosync/corosync.conf | corosync-edit apply - --in-steps",
+    ])
+  func aLinkMovesOffADeadNetworkWhoseAddressesAreStillThere(command: String) throws {
     let file = try LabCluster.configuration(["--nodes", "2"])
       .replacing("quorum {", with: "quorum {\n    two_node: 1")
     let lab = try LabCluster.withSSH(["--nodes", "2", "--no-start"], file: file)
@@ -37,8 +43,7 @@ import Testing
     try lab.split(0, ["dos"])
     for node in pair { try lab.startDaemon(node) }
 
-    let output = try lab.require(
-      "corosync-edit link move 0 --network 10.10.1.0/24 --ssh uno=10.10.1.1 --yes", on: "dos")
+    let output = try lab.require("\(command) --ssh uno=10.10.1.1 --yes", on: "dos")
     try lab.expectOneCluster(pair, "\(output)")
     #expect(
       unversioned(try lab.commonFile(of: pair))

@@ -117,7 +117,7 @@ struct Bench {
   func names() throws -> [String] { try folder.names().filter { $0 != "state" } }
 
   /// The objections if the change is refused; nil if it is not.
-  func refusal(withCluster: Bool = true, _ body: () throws -> EditOutcome) throws -> Objections? {
+  func refusal<Outcome>(_ body: () throws -> Outcome) throws -> Objections? {
     do {
       _ = try body()
       return nil

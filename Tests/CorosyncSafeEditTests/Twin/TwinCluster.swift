@@ -116,6 +116,7 @@ final class TwinCluster: ClusterRuntime {
     state.links = configuration.links
     state.map = Dictionary(
       uniqueKeysWithValues: configuration.projection.entries.map { ($0.key, $0.value) })
+    state.map["nodelist.local_node_pos"] = .uint32(0)
   }
 }
 

@@ -89,10 +89,9 @@ struct JobCheckTests {
     simulate(content, members: 0) { program, runner in
       program.world.state.withLock { $0.nodes[2].testModeRefusal = "parse error" }
       let editor = try runner.live().editor(runner.options, observer: runner.observer)
-      let repair = MovedNetwork(context: editor.context, link: 0, request: Self.request)
-      let addresses = ["node1": "10.0.0.1", "node2": "10.0.0.2", "node3": "10.0.0.3"]
+      let move = ReaddressLink(0, addresses: [1: "10.0.0.1", 2: "10.0.0.2", 3: "10.0.0.3"])
       let error = #expect(throws: SafeEditError.self) {
-        _ = try repair.run(.init(given: addresses))
+        _ = try editor.apply(Self.request.with(.operations([move])), allowing: .steps)
       }
       #expect(error?.reasons.map(\.description) == ["node3: parse error"])
       let isUnchanged = program.world.state.withLock { $0.nodes[0].content == Array(content.utf8) }

@@ -85,7 +85,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let candidate = CandidateForNode(
       bytes: Data(edit.bytes), forced: forced.sorted(),
       intermediateContents: edit.intermediateContents.map { Data($0) },
-      hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses)
+      hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses,
+      runningFile: localNode.runningFile.map { Data($0) })
     var all: [Objection] = []
     var keyFile: String??
     let limit = Duration.seconds(30 + 5 * edit.steps.count)

@@ -126,7 +126,9 @@ struct OpenChangeWait: ReadsLocalNode {
     if !others.isEmpty, !acceptsDifferentFiles, !store.backend.distributes {
       throw .differentFiles(
         others.map {
-          DifferentFile(label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file))
+          DifferentFile(
+            label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file),
+            ownLabel: group.first?.label)
         })
     }
     // Different configurations can name different key files; the key files of the new content are

@@ -89,7 +89,7 @@ struct OtherMemberReader: ReadsLocalNode {
 
   /// Returns a function that gives the identity of a node of the live file.
   func identities() -> (Node) -> ExpectedNodeIdentity {
-    let live = configuration((try? store.read().bytes) ?? [])
+    let live = configuration((try? readFile().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
     let key = localNode.host?.keyDigest(of: live)
     let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)

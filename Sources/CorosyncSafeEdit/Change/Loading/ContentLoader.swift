@@ -57,10 +57,11 @@ struct ContentLoader: ReadsLocalNode {
 
   /// Makes the cluster load a content and waits until it runs it, without recording the stages.
   func loadAndVerify(
-    _ configuration: Configuration, over former: Configuration, before: ClusterState?
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?,
+    isJustWritten: Bool = false
   ) -> ContentLoadResult {
     acceptingBadLinks.verify(
-      after: load(configuration, isJustWritten: false), of: configuration,
+      after: load(configuration, isJustWritten: isJustWritten), of: configuration,
       over: former, before: before, whenSeen: { _ in nil })
   }
 

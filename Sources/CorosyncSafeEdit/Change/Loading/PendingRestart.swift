@@ -78,16 +78,3 @@ extension ReadsLocalNode {
     return try? journal.content(isRepair ? .new : .old, of: first)
   }
 }
-
-extension Document {
-  /// Returns the document in which changed keys have their old values.
-  func undoing(_ changes: some Sequence<ConfigurationDifference.Change>) throws
-    -> Document
-  {
-    try changes.sorted { $0.name < $1.name }.reduce(self) { document, change in
-      let path = try ConfigurationPath(parsing: change.name)
-      guard let old = change.old else { return try UnsetKey(path).apply(to: document) }
-      return try SetKey(path, to: old.text).apply(to: document)
-    }
-  }
-}

@@ -42,13 +42,16 @@ struct ReloadWithoutChange: UsesEditContext {
       _ = try context.keyFiles.requireSameKeys(
         for: configuration, in: before, by: reach)
     }
-    let running = try running(besides: configuration)
+    let loaded = try running(besides: configuration)
+    // The map alone does not show keys that the file has lost, or that a refused reload has deleted.
+    let found = try? RunningFileFinder(context: context, mode: mode).find(asksAll: false)
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
     let edit = context.contentCheck(mode).check(
-      configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
-      isWritten: false)
-    guard edit.objections.isEmpty else { throw .refused(edit) }
+      configuration, over: loaded, snapshot, before, addedLine: nil, running: found?.configuration,
+      accepting: [.version], isWritten: false)
+    let request = EditRequest(.operations([]), command: "", user: 0)
+    _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
     return edit
   }
 }

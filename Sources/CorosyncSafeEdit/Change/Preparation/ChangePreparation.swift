@@ -16,7 +16,7 @@ struct ChangePreparation: UsesEditContext {
   func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
-    let snapshot = try rethrowing(store.read())
+    let snapshot = try readFile()
     let live = configuration(snapshot.bytes)
     switch request.content {
     case .operations:
@@ -44,7 +44,7 @@ struct ChangePreparation: UsesEditContext {
     }
     let isLonger = candidate.document.lines.count > raw.lines.count
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
-    guard let state, state.loadedVersion != live.configVersion else {
+    guard let state, state.loadedVersion != live.configVersion, !plansFromRunningFile else {
       var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
       if case .copy = request.content {
         edit.acceptLowerVersion()
@@ -58,10 +58,8 @@ struct ChangePreparation: UsesEditContext {
     // The daemons change from their running configuration to the candidate, whatever the file
     // contains.
     let running = try running(besides: live)
-    var takesOtherVersion =
+    let takesOtherVersion =
       request.setsVersion || mode.forced.contains("version") || running.runsLike(candidate)
-    // If the file has the old content already, loading it is what the user asks for.
-    if case .restore = request.content, live.runsLike(candidate) { takesOtherVersion = true }
     return contentCheck.check(
       candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
       accepting: takesOtherVersion ? [.version] : [])
@@ -72,20 +70,24 @@ struct ChangePreparation: UsesEditContext {
   /// The file and the cluster can't be read at the same moment, so another program's change can
   /// look like a problem of the cluster. Objections are therefore checked twice.
   func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
-    let recovery = ChangeRecovery(context: context, mode: mode)
     if !options.isPreview {
       if let objection = store.objection { throw .store(objection) }
       if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
     }
-    if !options.isDryRun { try recovery.finishOpenChanges() }
+    try finishOpenChanges()
     let edit = try prepare(request)
     guard edit.objections.concernCluster else { return edit }
-    if !options.isDryRun { try recovery.finishOpenChanges() }
+    try finishOpenChanges()
     if edit.objections.preflight.contains(where: { $0.check == .version }) {
       waitForOtherNode(edit.live)
     }
     if edit.objections.preflight.contains(where: { $0.check == .links }) { waitForLinks() }
     return try prepare(request)
+  }
+
+  private func finishOpenChanges() throws(SafeEditError) {
+    if options.isDryRun || plansFromRunningFile { return }
+    try ChangeRecovery(context: context, mode: mode).finishOpenChanges()
   }
 
   /// Gives links time to connect again, which can take a moment after another change.
@@ -94,7 +96,7 @@ struct ChangePreparation: UsesEditContext {
   }
 
   /// Gives the daemons time to load a shared file that another node has just written.
-  private func waitForOtherNode(_ live: Configuration) {
+  func waitForOtherNode(_ live: Configuration) {
     guard store.backend.distributes, let cluster else { return }
     let version = live.configVersion ?? 0
     observer.report(.proving(version: version))
@@ -151,7 +153,7 @@ struct ChangePreparation: UsesEditContext {
   ) throws(SafeEditError) -> Document {
     if case .copy = request.content { return document }
     let own = Configuration(document).configVersion
-    let inUse = try copies.versionsInUse(by: [live], in: state) + [usedVersion]
+    let inUse = try copies.versionsInUse(by: [live], in: state) + [usedVersion, mode.usedVersion]
     let highest = inUse.max() ?? 0
     if let own, own > highest || request.setsVersion {
       guard own <= max(highest, UInt64(Int64.max)) else {

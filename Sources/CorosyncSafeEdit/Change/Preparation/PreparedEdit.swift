@@ -6,10 +6,11 @@ public struct PreparedEdit: Sendable {
   /// The path of the file as the user gave it.
   let path: String
 
-  /// The file before the change.
+  /// The file before the change; if it has an edit that the cluster has not loaded, the file that
+  /// the cluster runs.
   public let snapshot: Snapshot
 
-  /// The configuration in the file before the change.
+  /// The configuration in ``snapshot``.
   public let live: Configuration
 
   /// The new configuration, with its new `config_version`.
@@ -30,7 +31,7 @@ public struct PreparedEdit: Sendable {
 
   /// The failed checks of the running cluster, including overridden ones; empty if no daemon uses
   /// the file.
-  public let preflight: [Preflight.Finding]
+  public internal(set) var preflight: [Preflight.Finding]
 
   /// The state of the running cluster; nil if no daemon uses the file.
   public let state: ClusterState?
@@ -53,6 +54,18 @@ public struct PreparedEdit: Sendable {
   /// The effects of the restart that will follow the change, one clause each; empty if none will.
   public internal(set) var restartNotes: [String] = []
 
+  /// The edits on disk that the change saves and replaces before it begins.
+  package internal(set) var replacedEdits: [UnloadedEdit] = []
+
+  /// The edits on disk for which the change is refused.
+  package internal(set) var obstacles: [UnloadedEdit] = []
+
+  /// True if ``live`` was rebuilt from keys of which a refused reload may have deleted some.
+  package internal(set) var runningFileMayLackKeys = false
+
+  /// The method with which a refused change would be accepted; nil if none helps.
+  package internal(set) var missingMethod: ChangeMethods?
+
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
     let ids = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
@@ -63,6 +76,31 @@ public struct PreparedEdit: Sendable {
   var inSteps: PreparedEdit {
     var edit = self
     edit.objections.hazards.removeAll(where: \.isRemovedBySteps)
+    return edit
+  }
+
+  /// The change without the objections that don't apply if all nodes are stopped for it.
+  var whileStopped: PreparedEdit {
+    var edit = self
+    let ids = Hazard.ID.ofReload.union(Hazard.ID.harmlessTogether)
+    edit.objections.hazards.removeAll { ids.contains($0.id) }
+    return edit
+  }
+
+  /// The change with only the objections that remain whichever method is allowed.
+  var inBestWay: PreparedEdit {
+    let rest = needsAllStopped ? whileStopped : inSteps
+    return rest.objections.isEmpty ? self : rest
+  }
+
+  /// Returns the change as refused for edits on disk, and for nothing else.
+  ///
+  /// Other objections may no longer apply after the edits are dealt with.
+  func obstructed(by edits: [UnloadedEdit]) -> PreparedEdit {
+    var edit = self
+    edit.obstacles = edits
+    edit.preflight += edits.map(\.finding)
+    edit.objections = Objections(findings: [], hazards: [], preflight: edits.map(\.finding))
     return edit
   }
 
@@ -105,6 +143,15 @@ extension PreparedEdit {
       "link-address-changed", "link-transport-changed", "link-port-changed",
     ])
   }
+}
+
+extension Hazard.ID {
+  /// The hazards of a reload, which don't concern nodes that all start with the new file.
+  static let ofReload: Set<Hazard.ID> = [
+    "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
+    "refused-with-running-value", "all-links-replaced", "last-link-removed",
+    "last-link-of-node-removed", "working-link-removed", "crypto-changed", "votes-jump",
+  ]
 }
 
 /// A restart of corosync that has passed its checks.

@@ -36,6 +36,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let preflight =
       state.map {
         Preflight.findings(live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum)
+          .filter { $0.check != .version || !plansFromRunningFile }
           .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
       } ?? []
     let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
@@ -98,8 +99,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   /// Returns `finding` with other advice if this node's copy of the file on Proxmox VE has a
   /// problem.
   ///
-  /// The finding says that the daemon runs another `config_version`. Its usual advice is a reload,
-  /// which does not help if the node keeps a copy that is newer than the shared file.
+  /// The finding says that the daemon runs another `config_version`, which it does if the node
+  /// keeps a copy that is newer than the shared file.
   private func advisingToLoad(
     _ finding: Preflight.Finding, _ live: Configuration
   ) -> Preflight.Finding {

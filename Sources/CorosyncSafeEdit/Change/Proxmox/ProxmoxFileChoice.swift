@@ -12,6 +12,9 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   let wait: OpenChangeWait
   let forced: Set<String>
 
+  /// See ``PerChangeOptions/refusesDifferentCopies``.
+  let refusesDifferentCopies: Bool
+
   /// The overridden checks after which the shared file could not follow the copies.
   private static let needSharedFile: Set = ["quorum-lost", "config-version-shadowed"]
 
@@ -36,11 +39,15 @@ struct ProxmoxFileChoice: ReadsLocalNode {
       return Objection(
         message: "Proxmox VE and corosync read different config_versions from the file")
     }
-    for (node, view) in zip(group, views) where !view.file.elementsEqual(live.document.bytes) {
-      return Objection(
-        message: "the local copy on \(escaped(node.label)) differs from the shared file")
+    if plansFromRunningFile { return nil }
+    let bytes = live.document.bytes
+    let different = zip(group, views).filter { !$1.file.elementsEqual(bytes) }.map { node, view in
+      DifferentFile(label: node.label, bytes: Array(view.file), own: bytes)
     }
-    return nil
+    guard let first = different.first else { return nil }
+    if refusesDifferentCopies { throw .differentFiles(different) }
+    return Objection(
+      message: "the local copy on \(escaped(first.label)) differs from the shared file")
   }
 
   /// Waits for at most ten seconds until a member has left; returns true if one has.

@@ -13,4 +13,7 @@ public struct ChangeMethods: OptionSet, Sendable {
 
   /// A rolling restart of corosync, or a restart of the whole cluster if the change requires it.
   public static let restart = ChangeMethods(rawValue: 1 << 1)
+
+  /// The option of the commands that allows one of the methods.
+  package var option: String { contains(.restart) ? "--restart" : "--in-steps" }
 }

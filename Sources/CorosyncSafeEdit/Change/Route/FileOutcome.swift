@@ -23,6 +23,18 @@ public indirect enum FileOutcome: Sendable {
   }
 }
 
+extension FileOutcome {
+  /// Returns the same outcome with more warnings.
+  func adding(_ warnings: [String]) -> FileOutcome {
+    switch self {
+    case .single(let outcome): return .single(outcome.adding(warnings))
+    case .series(var outcome):
+      outcome.warnings += warnings
+      return .series(outcome)
+    }
+  }
+}
+
 extension FileOutcome: Encodable {
   /// Encodes the outcome as the commands print it with `--format json`.
   public func encode(to encoder: any Encoder) throws {

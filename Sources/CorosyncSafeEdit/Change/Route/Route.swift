@@ -46,19 +46,41 @@ extension Route {
   init(_ survey: ChangeSurvey, allowing methods: ChangeMethods, _ options: EditOptions)
     throws(SafeEditError)
   {
-    switch survey.work {
-    case .nothing:
-      self = .unchanged(survey.edit)
-      return
-    case .write where methods.contains(.restart) && survey.edit.needsAllStopped:
-      // The job checks the content by its own rules, since no daemon reloads it.
-      self = .stopAll(survey.edit)
-      return
-    case .write: self = try Self.writing(survey.edit, survey.request, methods, options)
-    case .reload: self = .reloadOnly(survey.edit)
+    self = try Self.choose(survey, methods, options)
+    if isAccepted { return }
+    var refused = edit
+    refused.missingMethod = Self.otherMethods(for: edit, besides: methods, options).first {
+      (try? Self.choose(survey, methods.union($0), options))?.isAccepted == true
     }
-    guard edit.objections.isEmpty else { throw .refused(edit) }
+    throw .refused(refused)
+  }
 
+  private var isAccepted: Bool {
+    if case .unchanged = self { return true }
+    return edit.objections.isEmpty
+  }
+
+  private static func choose(
+    _ survey: ChangeSurvey, _ methods: ChangeMethods, _ options: EditOptions
+  ) throws(SafeEditError) -> Route {
+    switch survey.work {
+    case .nothing: .unchanged(survey.edit)
+    case .reload: .reloadOnly(survey.edit)
+    case .write where methods.contains(.restart) && survey.edit.needsAllStopped:
+      .stopAll(survey.edit.whileStopped)
+    case .write: try writing(survey.edit, survey.request, methods, options)
+    }
+  }
+
+  /// Returns the methods that the user has not allowed, but could.
+  private static func otherMethods(
+    for edit: PreparedEdit, besides methods: ChangeMethods, _ options: EditOptions
+  ) -> [ChangeMethods] {
+    guard edit.state != nil, !options.isPreview else { return [] }
+    // `/etc/pve` can't be written while all nodes are stopped.
+    let canStopAll =
+      options.reach != nil && options.confirmWithin == nil && edit.live.document.isOfProxmox != true
+    return (canStopAll ? [.steps, .restart] : [.steps]).filter { !methods.contains($0) }
   }
 
   private static func writing(
@@ -88,9 +110,9 @@ extension Route {
 
   /// Returns the steps that a change of votes needs; nil if it needs none, or can't take them.
   private static func voteSteps(of edit: PreparedEdit, _ options: EditOptions) -> Migration? {
-    guard let state = edit.state, !edit.plan.isImpossibleInOneReload else { return nil }
+    guard edit.state != nil, !edit.plan.isImpossibleInOneReload else { return nil }
     let nodesHaveOneContent = !options.leavesOthers && !options.unifiesFiles
-    let daemonRunsFile = state.loadedVersion == edit.live.configVersion
+    let daemonRunsFile = !edit.preflight.contains { $0.check == .version }
     guard nodesHaveOneContent, daemonRunsFile, case .success(let migration)? = edit.plan.migration
     else { return nil }
     return migration

@@ -9,12 +9,18 @@ struct RouteRunner: UsesEditContext {
   /// The effects of a restart that will follow, to which the user agrees along with the change.
   var restartNotes: [String] = []
 
+  /// The change to which the user has already agreed; nil to ask.
+  var confirmedEdit: PreparedEdit?
+
   /// A route that writes, after all nodes have checked it.
-  private struct CheckedRoute {
+  struct CheckedRoute {
     let route: Route
     let edit: PreparedEdit
     let request: EditRequest
     let files: any FilesToChange
+
+    /// A warning for each node that could not be asked.
+    let warnings: [String]
   }
 
   func run(_ request: EditRequest) throws(SafeEditError) -> FileOutcome {
@@ -22,6 +28,83 @@ struct RouteRunner: UsesEditContext {
     if let series = try unfinishedSeries(of: request, mode) {
       return .series(try SeriesDriver(context: context, mode: mode).resumeOrPreview(series))
     }
+    guard canReplaceEdits(for: request) else { return try runFromFile(request, mode) }
+    // Almost always all members have the file that runs, so they are asked only after a sign.
+    var asksAll = options.unifiesFiles
+    for _ in 1...SingleChange.tries {
+      if let transition = try transition(for: request, asksAll: asksAll) {
+        if let outcome = try transition.run() { return outcome }
+        observer.report(.startingOver)
+      } else if asksAll {
+        return try runFromFile(request, mode)
+      } else if let outcome = try runUnlessNodesMayDiffer(request, mode) {
+        return outcome
+      }
+      asksAll = true
+    }
+    throw .outrun(tries: SingleChange.tries)
+  }
+
+  /// Plans a request without choosing a route, for callers that have more than the file to change.
+  func draft(_ request: EditRequest) throws(SafeEditError)
+    -> (survey: ChangeSurvey, transition: TransitionRunner?)
+  {
+    if let transition = try transition(for: request, asksAll: true) {
+      return (try transition.survey(), transition)
+    }
+    let edit = try ChangePreparation(context: context, mode: PerChangeOptions(options))
+      .prepare(request)
+    return (ChangeSurvey(request: request, edit: edit), nil)
+  }
+
+  /// Returns the runner for a request if files on disk are not what the cluster runs; otherwise nil.
+  private func transition(for request: EditRequest, asksAll: Bool) throws(SafeEditError)
+    -> TransitionRunner?
+  {
+    let finder = RunningFileFinder(context: context, mode: PerChangeOptions(options))
+    guard canReplaceEdits(for: request), let running = try finder.find(asksAll: asksAll) else {
+      return nil
+    }
+    let transition = try Transition(
+      from: running, by: request, store.journal,
+      forcesVersion: options.forced.contains(Preflight.Check.version.rawValue),
+      replacesAll: options.unifiesFiles)
+    return TransitionRunner(
+      context: context, methods: methods, transition: transition, restartNotes: restartNotes)
+  }
+
+  /// False for the changes that start from the file as it is.
+  ///
+  /// These are previews, steps of jobs, copies, and changes in which the user chooses the version.
+  private func canReplaceEdits(for request: EditRequest) -> Bool {
+    if case .copy = request.content { return false }
+    return cluster != nil && store.objection == nil && !options.isPreview && options.job == nil
+      && !request.setsVersion
+  }
+
+  /// Returns nil, with nothing written, if other members have or may run another file.
+  private func runUnlessNodesMayDiffer(
+    _ request: EditRequest, _ mode: PerChangeOptions
+  ) throws(SafeEditError) -> FileOutcome? {
+    var mode = mode
+    mode.refusesDifferentCopies = true
+    do throws(SafeEditError) {
+      let outcome = try runFromFile(request, mode)
+      guard case .single(let single) = outcome, single.result == .unchanged,
+        !store.backend.distributes, context.members.changesAllNodes(single.state)
+      else { return outcome }
+      // Somebody may have edited and reloaded only this node's file.
+      let finder = RunningFileFinder(context: context, mode: mode)
+      return finder.isVerifiedOnAllNodes(single.edit.live) ? outcome : nil
+    } catch .differentFiles {
+      return nil
+    }
+  }
+
+  /// Makes a change that is planned from this node's file.
+  func runFromFile(_ request: EditRequest, _ mode: PerChangeOptions) throws(SafeEditError)
+    -> FileOutcome
+  {
     let change = try SingleChange(context: context, mode: mode)
     var warnings: [String] = []
     switch try run(request, by: change, &warnings) {
@@ -40,7 +123,7 @@ struct RouteRunner: UsesEditContext {
       var route = try Route(survey, allowing: methods, options)
       switch route {
       case .unchanged(let edit): return .single(EditOutcome(.unchanged, edit, state: edit.state))
-      case .reloadOnly(let edit): return .single(try reload(edit, by: change))
+      case .reloadOnly(let edit): return .single(try reload(edit, change.mode))
       // Only a caller above the jobs can stop the nodes, and has not expected this.
       case .stopAll(let edit): throw .refused(edit)
       case .single, .series: break
@@ -57,18 +140,17 @@ struct RouteRunner: UsesEditContext {
         survey.edit = edit
         route = try Route(survey, allowing: methods.subtracting(.restart), options)
       }
-      var edit = route.edit
-      edit.delivery = change.delivery(of: edit)
-      edit.restartNotes = restartNotes
-      if attempt == 1 { files.announce(edit) }
+      if attempt == 1, confirmedEdit == nil { files.announce(route.edit) }
 
       // 3. Let every node check every content that it will get.
-      warnings += try files.check(edit)
-      if options.isDryRun { return try dryRun(of: route, edit, request) }
+      let checked = try check(route, survey.request, on: files, by: change)
+      warnings += checked.warnings
+      if options.isDryRun { return try dryRun(of: route, checked.edit, request) }
 
       // 4. Ask. Operations mean the same for any content, so one answer is enough for them.
-      let checked = CheckedRoute(route: route, edit: edit, request: survey.request, files: files)
-      guard confirmedNodes == files.nodes || confirm(checked) else { throw .declined(edit) }
+      guard confirmedNodes == files.nodes || isConfirmed(checked.edit) || confirm(checked) else {
+        throw .declined(checked.edit)
+      }
       if case .operations = request.content { confirmedNodes = files.nodes }
       if let reason = observer.interruption { throw .interrupted(reason) }
 
@@ -76,6 +158,24 @@ struct RouteRunner: UsesEditContext {
       if let outcome = try write(checked, by: change) { return outcome }
     }
     throw .outrun(tries: SingleChange.tries)
+  }
+
+  /// Lets every node check every content that it will get.
+  func check(
+    _ route: Route, _ request: EditRequest, on files: any FilesToChange, by change: SingleChange
+  ) throws(SafeEditError) -> CheckedRoute {
+    var edit = route.edit
+    edit.delivery = change.delivery(of: edit)
+    edit.restartNotes = restartNotes
+    let warnings = try files.check(edit)
+    return CheckedRoute(
+      route: route, edit: edit, request: request, files: files, warnings: warnings)
+  }
+
+  /// True if the user has agreed to a change, and it is still as safe as they were told.
+  private func isConfirmed(_ edit: PreparedEdit) -> Bool {
+    guard let confirmedEdit else { return false }
+    return edit.delivery.promisesRollback || !confirmedEdit.delivery.promisesRollback
   }
 
   /// Returns the unfinished series that a request continues; throws if other work is unfinished.
@@ -99,7 +199,7 @@ struct RouteRunner: UsesEditContext {
     return series
   }
 
-  private func dryRun(of route: Route, _ edit: PreparedEdit, _ request: EditRequest)
+  func dryRun(of route: Route, _ edit: PreparedEdit, _ request: EditRequest)
     throws(SafeEditError) -> FileOutcome
   {
     guard case .series(_, .links) = route else {
@@ -110,7 +210,7 @@ struct RouteRunner: UsesEditContext {
       SeriesOutcome(plan, at: 0, .dryRun, of: localNode, warnings: edit.delivery.warnings))
   }
 
-  private func confirm(_ checked: CheckedRoute) -> Bool {
+  func confirm(_ checked: CheckedRoute) -> Bool {
     if case .series(_, .links(let migration)) = checked.route {
       return observer.confirm(PreparedMigration(edit: checked.edit, migration: migration))
     }
@@ -143,10 +243,9 @@ struct RouteRunner: UsesEditContext {
     }
   }
 
-  private func reload(_ edit: PreparedEdit, by change: SingleChange) throws(SafeEditError)
-    -> EditOutcome
-  {
-    let reload = ReloadWithoutChange(context: change.context, mode: change.mode)
+  /// Makes the cluster load a change that the file already has.
+  func reload(_ edit: PreparedEdit, _ mode: PerChangeOptions) throws(SafeEditError) -> EditOutcome {
+    let reload = ReloadWithoutChange(context: context, mode: mode)
     if options.isDryRun {
       if !options.isPreview { _ = try reload.check() }
       return EditOutcome(.dryRun, edit, state: edit.state)

@@ -15,6 +15,7 @@ struct SeriesDriver: UsesEditContext {
     var mode = mode
     // Nobody is asked about the steps, so they must be as safe as the user was told.
     mode.needsOwnCopies = edit.delivery.promisesRollback
+    mode.refusesDifferentCopies = false
     func begin() throws(SafeEditError) -> SeriesStepLoop {
       let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
       return SeriesStepLoop(context: context, mode: mode, held: held)

@@ -50,18 +50,16 @@ struct KnownContents {
 
   /// Returns the file that a machine's corosync runs; nil if it is lost.
   ///
-  /// If every copy was edited, the edit is undone in one of them.
+  /// If every copy was edited, the file is rebuilt from the keys of the daemon.
   func content(runBy machine: SurveyedMachine) -> Configuration? {
     guard let running = machine.running else { return nil }
     let version = machine.state.cluster?.version ?? 0
-    func first(_ contents: [Content], _ match: RunningConfiguration.Match) -> Configuration? {
-      contents.first { $0.file.version == version && running.match($0.file) == match }?.file
-    }
-    if let file = first(ofFiles, .exact) { return file }
-    let journals = ofJournals
-    // A member that has refused a reload lacks keys that the file before that reload has.
-    if let file = first(journals, .exact) ?? first(journals + ofFiles, .incomplete) { return file }
-    return ofFiles.lazy.compactMap { running.undoingEdit(of: $0.file) }.first(where: \.isUsable)
+    let stored = (ofFiles + ofJournals).map(\.file)
+    // A broken cluster may have had several files since the one that its corosync has refused.
+    if let file = running.file(among: stored, version: version, refused: nil) { return file }
+    let members = Set((machine.state.cluster?.members ?? []).map { NodeID(rawValue: $0) })
+    return (machine.file ?? ofFiles.first?.file).flatMap { running.rebuiltFile(from: $0) }
+      .flatMap { members.isSubset(of: $0.nodeIDs) ? $0 : nil }
   }
 
   // MARK: History

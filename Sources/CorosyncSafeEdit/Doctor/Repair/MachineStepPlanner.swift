@@ -69,8 +69,7 @@ struct MachineStepPlanner {
 
   /// True if a daemon loads the file without any risk.
   private func canReload(_ running: RunningConfiguration) -> Bool {
-    let plan = Plan(from: running.configuration, to: file)
-    return plan.refusals.isEmpty && plan.hazards.allSatisfy { $0.kind == .notice }
+    Plan(from: running.configuration, to: file).isHarmless
   }
 
   // MARK: Services

@@ -67,7 +67,9 @@ struct SurveyedMachine {
     self.facts = facts
     file = state.configuration
     sharedFile = facts.proxmox?.sharedFile.map(Configuration.init(ofClusterNode:))
-    running = facts.running.map { RunningConfiguration(Configuration(ofClusterNode: $0)) }
+    running = facts.running.map {
+      RunningConfiguration(Configuration(ofClusterNode: $0), isDamaged: facts.isMapDamaged)
+    }
   }
 
   /// True if its corosync runs the example of the package, whatever the file says by now.
@@ -118,15 +120,4 @@ struct SurveyedMachine {
 
 extension Configuration {
   convenience init(ofClusterNode bytes: Data) { self.init(Document(ofClusterNode: Array(bytes))) }
-
-  /// True if the configuration has nodes that other machines can reach.
-  var describesCluster: Bool { !nodes.isEmpty && !isExample }
-
-  /// True if corosync starts with the file on a machine that is one of its nodes.
-  var isUsable: Bool {
-    describesCluster && !RuleSet.daemonOnly.check(self).contains { $0.severity == .error }
-  }
-
-  /// The `config_version`, which corosync takes as 0 if the file has none.
-  var version: UInt64 { configVersion ?? 0 }
 }

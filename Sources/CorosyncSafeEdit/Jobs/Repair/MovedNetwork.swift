@@ -8,11 +8,35 @@ import SystemPackage
 /// file, and a repair restarts all nodes with it. The same command continues an interrupted move.
 struct MovedNetwork: UsesEditContext {
   let context: EditContext
-  let link: LinkNumber
   let request: EditRequest
+  let link: LinkNumber
+  let addresses: LinkAddresses
+
+  /// The complete content that the user wants; nil if only the addresses are given.
+  private var wanted: Document?
+
+  /// Returns nil unless a request gives one link new addresses, and changes no other setting.
+  init?(context: EditContext, request: EditRequest) throws(SafeEditError) {
+    self.context = context
+    self.request = request
+    if let moved = request.movedLink {
+      (link, addresses) = moved
+      return
+    }
+    // Without a daemon, a content is meant for this node's next start.
+    guard let state = try context.clusterState() else { return nil }
+    let live = try context.liveConfiguration()
+    guard state.isSplit(from: live) else { return nil }
+    let running = try context.running(besides: live)
+    guard let bytes = try rethrowing(request.bytes(over: live.document, context.store.journal)),
+      let moved = running.movedLink(in: context.configuration(bytes))
+    else { return nil }
+    (link, addresses) = moved
+    wanted = context.document(bytes)
+  }
 
   /// Returns nil unless the cluster has fallen apart, and all machines have their new addresses.
-  func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
+  func run() throws(SafeEditError) -> EditOutcome? {
     guard let nodes = try find(addresses), let own = nodes.first,
       let machine = options.reach?.machine as? any JobMachineEnvironment
     else { return nil }
@@ -109,9 +133,8 @@ struct MovedNetwork: UsesEditContext {
     let inUse =
       try versions.compactMap(\.self) + context.copies().versions(in: [])
     let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
-    let document = try rethrowing(
-      self.document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit
-    )
+    let base = wanted ?? document(file.document.bytes)
+    let document = try rethrowing(base.applying([readdress(nodes), raise]), as: SafeEditError.edit)
     let candidate = Configuration(document)
     // The daemons start with the content, so nothing that a reload would do applies.
     var edit = context.loaded(by: nil).contentCheck(PerChangeOptions(options))
@@ -142,6 +165,25 @@ struct MovedNetwork: UsesEditContext {
     return Objection(
       message: "its file is newer than that of this node, and has other changes",
       advice: "run this command there")
+  }
+}
+
+extension Configuration {
+  /// Returns the link whose addresses are the only settings that differ in `new`; nil if there is none.
+  fileprivate func movedLink(in new: Configuration) -> (LinkNumber, LinkAddresses)? {
+    let changes = ConfigurationDifference(from: self, to: new, in: Self.comparableSections).changes
+      .filter { $0.name != ConfigurationPath.configVersion.names }
+    let link = links.first { link in
+      changes.allSatisfy {
+        $0.name.hasSuffix(".ring\(link)_addr") && $0.old != nil && $0.new != nil
+      }
+    }
+    guard let link, !changes.isEmpty else { return nil }
+    var given: [String: String] = [:]
+    for node in new.nodes {
+      if let id = node.id?.value { given["\(id)"] = node.addresses[link]?.value }
+    }
+    return (link, LinkAddresses(given: given))
   }
 }
 

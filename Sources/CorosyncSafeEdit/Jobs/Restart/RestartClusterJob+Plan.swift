@@ -47,13 +47,6 @@ extension ClusterJob {
 
 /// Checks that the members can be restarted, and plans their restart.
 private struct RestartPlanner {
-  /// The hazards of a reload, which don't concern nodes that all start with the new file.
-  private static let hazardsOfReload: Set<Hazard.ID> = [
-    "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
-    "refused-with-running-value", "all-links-replaced", "last-link-removed",
-    "last-link-of-node-removed", "working-link-removed", "crypto-changed", "votes-jump",
-  ]
-
   private let context: JobContext
   private let live: Configuration
   private let state: ClusterState
@@ -94,7 +87,7 @@ private struct RestartPlanner {
 
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
     let editor = try context.editor { options in
-      options.hazardRules = options.hazardRules.without(Self.hazardsOfReload)
+      options.hazardRules = options.hazardRules.without(Hazard.ID.ofReload)
       options.forced.formUnion(Hazard.ID.harmlessTogether.map(\.rawValue))
     }
     guard !editor.store.isOfProxmox else {

@@ -121,6 +121,7 @@ final class JobContext {
       options.isPreview = true
       adjust(&options)
     }
+    try refusing(editor.refuseUnloadedEdit())
     return try refusing(editor.run(runner.request(.operations(operations))))
   }
 

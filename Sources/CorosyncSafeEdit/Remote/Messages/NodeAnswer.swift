@@ -8,6 +8,8 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([Objection], keyFile: String?)
   case key(Data)
+  /// The keys that the daemon has loaded, written as a file; see ``RunningConfiguration``.
+  case runningKeys(Data, isDamaged: Bool)
   case sight(NodeSight)
   /// The request was carried out, with warnings.
   case done(doubts: [String])

@@ -11,6 +11,10 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case look(isDryRun: Bool? = nil)
   /// Send the key file that the node's configuration uses.
   case sendKey
+  /// Send the keys that the node's daemon has loaded.
+  case sendRunningKeys
+  /// Save the node's file and replace it, if it still has the first content; this is not recorded.
+  case replaceEdit(Data, with: Data, allowsHardLinks: Bool)
   /// Compare the running cluster, as the node sees it, with the node's file.
   case verify
   /// Write the files of a cluster, which the machine will join.
@@ -69,4 +73,7 @@ struct CandidateForNode: Codable, Hashable, Sendable {
 
   /// The addresses of new host names on the node that runs the command.
   var hostNames: [String: String]?
+
+  /// The running file, which will replace the node's file first; nil if that is what runs.
+  var runningFile: Data?
 }

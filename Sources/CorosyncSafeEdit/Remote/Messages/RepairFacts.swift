@@ -46,6 +46,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The keys that corosync has loaded, written as a file; nil if no corosync answers.
   var running: Data?
 
+  /// True if corosync has refused its last reload, so that ``running`` may lack keys.
+  var isMapDamaged = false
+
   /// The highest `config_version` that a member of its partition runs; nil if none is known.
   var highestMemberVersion: UInt64?
 

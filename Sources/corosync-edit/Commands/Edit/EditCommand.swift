@@ -11,7 +11,7 @@ struct EditCommand: ChangingCommand {
       Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. If \
       the copy has errors, they are shown, and you can edit it again or keep it. Your text is \
       never lost: "corosync-edit status" lists the kept copies. config_version is raised \
-      automatically.
+      automatically. If you change the addresses of a link, the steps are shown, and you are asked.
       """)
 
   @OptionGroup var options: AllChangeOptions
@@ -20,6 +20,8 @@ struct EditCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
+    runner.throwsObjections = true
+    runner.offersMethods = true
     let editor = try UserTextEditor()
     try refuseDuringSeries(runner)
     try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace))
@@ -35,6 +37,9 @@ struct EditCommand: ChangingCommand {
         } catch SafeEditError.staleCandidate {
           // Somebody changed the file while the user was asked.
           isSaved = true
+        } catch let error as SafeEditError {
+          try show(error, of: bytes, in: &copy, runner)
+          isSaved = false
         }
       }
       copy.close()
@@ -72,18 +77,20 @@ struct EditCommand: ChangingCommand {
 
   /// The content that the user saved; nil if nothing was changed.
   ///
-  /// The user edits again until the content is based on the current file (unless `--force base` is
-  /// given) and no objections are left that editing can remove.
+  /// The user edits again until the content is based on the current file, unless `--force base` is
+  /// given.
   private func edited(
     _ copy: inout WorkingCopy, isSaved: Bool, _ runner: ChangeRunner, _ editor: UserTextEditor
   ) throws -> [UInt8]? {
     var isSaved = isSaved
     while true {
       runner.signals?.mayEnd(saying: finalLines(copy))
+      let stamp = copy.stamp
       if !isSaved { try editor.open(copy.path) }
       isSaved = false
       let bytes = try copy.read()
-      if bytes == copy.original {
+      if bytes == copy.original, !(try choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner))
+      {
         console.output("nothing was changed")
         return nil
       }
@@ -92,28 +99,41 @@ struct EditCommand: ChangingCommand {
         isSaved = try bringUp(&copy, to: live, runner.workspace)
         continue
       }
-      let faults = try faults(of: bytes, in: copy, runner)
-      if faults.isEmpty { return bytes }
-      console.complain(faults)
-      try askWhatToDo(from: copy.original, to: bytes)
+      return bytes
     }
   }
 
-  private func faults(
-    of bytes: [UInt8], in copy: WorkingCopy, _ runner: ChangeRunner
-  ) throws -> [String] {
-    let edit = try runner.editor.prepare(EditRequest(.candidate(bytes, base: copy.original)))
-    if change.restart, edit.needsAllStopped, edit.objections.findings.isEmpty { return [] }
-    return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true).objections
+  /// Returns true if the user has saved, without a change, a file that the cluster has not loaded.
+  private func choosesUnloadedEdit(isWritten: Bool, _ runner: ChangeRunner) throws -> Bool {
+    guard change.reachesCluster(of: runner.workspace),
+      let edit = try runner.editor.unloadedEdits(asksAll: false).first(where: \.isOwn)
+    else { return false }
+    if !isWritten { console.complain(["warning: \(edit.summary)"] + edit.adviceLines) }
+    return isWritten
+  }
+
+  /// Shows the objections to the copy; returns if the user wants to edit it again.
+  private func show(
+    _ error: SafeEditError, of bytes: [UInt8], in copy: inout WorkingCopy, _ runner: ChangeRunner
+  ) throws {
+    guard console.isInteractive else {
+      if case .refused(let edit) = error { copy.note(edit) }
+      try runner.show(error, copy.path.string)
+      throw error.exitStatus.code
+    }
+    if case .refused(let edit) = error {
+      copy.note(edit)
+      console.complain(runner.objections(to: edit, copy.path.string))
+    } else {
+      console.complain(error.details)
+    }
+    try askWhatToDo(from: copy.original, to: bytes)
+    copy.note(nil)
   }
 
   /// Asks the user what to do; returns if the user wants to edit again, and throws to stop and keep
   /// the copy.
   private func askWhatToDo(from base: [UInt8], to bytes: [UInt8]) throws {
-    guard console.isInteractive else {
-      throw CommandError(
-        .refused, "the copy has errors", hints: ["correct them, then apply the copy"])
-    }
     while true {
       switch console.ask("(e)dit again, show the (d)iff, or (q)uit and keep the copy? [e/d/q]") {
       case "", "e": return

@@ -12,6 +12,9 @@ struct WorkingCopy {
   private let folder: FilePath
   private let workspace: TargetFile
 
+  /// The refusal of the copy's content; nil if there was none.
+  private var refusal: PreparedEdit?
+
   /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
@@ -50,6 +53,12 @@ struct WorkingCopy {
 
   func read() throws -> [UInt8] { try InputReader.read(path.string) }
 
+  /// A value that changes whenever an editor writes the copy; nil if the copy is missing.
+  var stamp: FileStatus? { try? LocalFileSystem().status(at: path) }
+
+  /// Records why the content was refused, for the advice of ``keep()``; nil if it is edited again.
+  mutating func note(_ refusal: PreparedEdit?) { self.refusal = refusal }
+
   /// Removes the copy, after its content was written to the live file or is no longer needed.
   func remove() { UnfinishedEditCopy.remove(folder) }
 
@@ -59,7 +68,7 @@ struct WorkingCopy {
   /// Says where the copy is and how to continue with it.
   func keep() {
     workspace.console.complain("your edits are saved in: \(path)")
-    workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice)
+    workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice(after: refusal))
   }
 
   /// Shows other programs that the copy is being edited, for as long as this program runs.
@@ -84,16 +93,23 @@ struct UnfinishedEditCopy: Encodable {
   var lines: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
     return ["an earlier edit is saved in: \(escaped(path))"]
-      + advice.map { "  \($0)" }
+      + advice(after: nil).map { "  \($0)" }
   }
 
-  var advice: [String] {
-    unsaved.map { file in
+  /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
+  func advice(after refusal: PreparedEdit?) -> [String] {
+    let way =
+      switch refusal.map(\.missingMethod) {
+      case nil: "to put it in place: \(apply)"
+      case .some(let method?): "to put it in place: \(apply.appending([method.option]))"
+      case .some(nil): "when the errors are corrected: \(apply)"
+      }
+    return unsaved.map { file in
       // vim uses this name for unsaved text.
       let recovery =
         file.hasSuffix(".swp") ? "; to recover them: \(command: "vi -r \(path)")" : ""
       return "unsaved changes are in \(escaped(file))\(recovery)"
-    } + ["to put it in place: \(apply)", "to remove it: \(remove)"]
+    } + [way, "to remove it: \(remove)"]
   }
 }
 

@@ -49,7 +49,7 @@ struct VerifyCommand: ReadOnlyCommand {
     case .json: try console.output(json: result)
     case .text where result.isVerified:
       console.output(result.verdict(isLocal: nodes.reach(for: console) == nil))
-    case .text: console.output(result.problems.map { "error: \($0)" } + result.steps)
+    case .text: console.output(result.problems.map { "error: \($0)" } + steps(for: result))
     case .nagios:
       let report = NagiosReport(result)
       console.output(report.line)
@@ -57,6 +57,17 @@ struct VerifyCommand: ReadOnlyCommand {
     case .prometheus: return console.output(VerifyPrometheusMetrics(result).lines)
     }
     if !result.isVerified { throw ExitStatus.refused.code }
+  }
+
+  /// Returns the steps that help against the problems of a report, as text.
+  private func steps(for report: VerifyReport) -> [String] {
+    guard report.mayHaveUnloadedEdits else { return report.steps }
+    // The report stands without this advice, so a failure to find it is no error.
+    let editor = try? TargetFile(reading: input, console).dryRunEditor(reaching: nodes)
+    let edits = (try? editor?.unloadedEdits()) ?? []
+    if edits.isEmpty { return report.steps }
+    return edits.flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+      + (report.running.away.isEmpty ? [] : report.steps)
   }
 
   private func verify() throws -> VerifyReport {
@@ -85,6 +96,8 @@ extension VerifyReport {
     if isForDoctor {
       let command = running.configuration.doctorCommand(for: running.state)
       steps.append(JoinFailureReasons.moreChecks(command))
+    } else if hasOtherValues {
+      steps.append("to load the values of the file: \(here: "corosync-edit reload")")
     }
     return steps
   }

@@ -1,0 +1,84 @@
+package import CorosyncConf
+import CorosyncStore
+
+/// A content that is on the disk of one or more members, and that the cluster does not run.
+package struct UnloadedEdit: Sendable {
+  /// The way to bring an edit into effect, or the reason why there is none.
+  package enum Verdict: Sendable {
+    /// This command applies the edit; `methods` are those that it allows.
+    case applicable(ShellCommand, methods: ChangeMethods)
+
+    /// The edit itself is refused, for this reason; `correction` opens it in an editor.
+    case wrong(String, correction: ShellCommand?)
+
+    /// The state of the cluster prevents any change, for this reason.
+    case blocked(String)
+  }
+
+  /// What becomes of the edit if a change that it obstructs is made with `--force version`.
+  package enum EffectOfForce: Sendable { case applies, discards }
+
+  let file: Configuration
+
+  /// The file with the content, for messages: `corosync.conf on uno and dos`.
+  package let place: String
+
+  /// The names of the members whose daemons would load the content.
+  let nodes: [String]
+
+  /// True if the file that this node changes has the content; on Proxmox VE that is the shared one.
+  package let isOwn: Bool
+
+  /// True if every member has the content.
+  let isEverywhere: Bool
+
+  /// True if it is only an earlier state of the file, which some nodes have not caught up with.
+  let isOutdated: Bool
+
+  /// The lines in which the content differs from the running file.
+  package let difference: [String]
+
+  /// True if a change replaces the edit without including all of it.
+  package internal(set) var isDiscarded = false
+
+  /// The way to apply the edit; nil until ``UnloadedEditAdvisor`` has found it.
+  package internal(set) var verdict: Verdict?
+
+  /// The command that discards the edit; nil until ``UnloadedEditAdvisor`` has found it.
+  package internal(set) var discard: ShellCommand?
+
+  /// The effect of overriding the edit as an obstacle; nil if the change would still be refused.
+  package internal(set) var effectOfForce: EffectOfForce?
+
+  var bytes: [UInt8] { file.document.bytes }
+
+  /// The `config_version` that corosync or Proxmox VE finds in the content, whichever is higher.
+  var version: UInt64 { max(file.version, ProxmoxVersion(firstIn: bytes)?.value ?? 0) }
+
+  /// The problem, as one clause.
+  package var summary: String { "\(place) has an edit that the cluster has not loaded" }
+
+  /// The ways to apply and to discard the edit, one clause each.
+  package var advice: [String] {
+    var clauses: [String] = []
+    switch verdict {
+    case .applicable(let command, _): clauses = ["to apply it: \(command: command)"]
+    case .wrong(let reason, let correction):
+      clauses = ["it can't be applied: \(reason)"]
+      if let correction { clauses.append("to correct it: \(command: correction)") }
+    case .blocked(let reason): clauses = ["it can't be applied now: \(reason)"]
+    case nil: break
+    }
+    if let discard { clauses.append("to discard it: \(command: discard)") }
+    return clauses
+  }
+
+  /// The objection to changes that neither include the edit nor may replace it.
+  var finding: Preflight.Finding {
+    Preflight.Finding(
+      check: .version, message: summary,
+      risk: effectOfForce == .discards
+        ? "the edit is saved and replaced" : "the edit takes effect along with this change",
+      advice: advice.joined(separator: "; "), isForcible: effectOfForce != nil)
+  }
+}

@@ -1,0 +1,139 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// Finds the commands that apply and discard an ``UnloadedEdit``.
+///
+/// A command is named only if ``Route`` would take it with those options.
+struct UnloadedEditAdvisor: UsesEditContext {
+  let context: EditContext
+  let running: RunningFile
+
+  /// Returns the edit with its verdict, and with the command that discards it.
+  func advised(_ edit: UnloadedEdit) -> UnloadedEdit {
+    var edit = edit
+    edit.verdict = verdict(on: edit)
+    edit.discard = line(discardCommand)
+    return edit
+  }
+
+  /// Returns the error for a change that has obstacles; `edit` is the change without them.
+  func refusal(
+    of edit: PreparedEdit, for obstacles: [UnloadedEdit], ifForced: UnloadedEdit.EffectOfForce?
+  ) -> SafeEditError {
+    var advised = obstacles.map(advised)
+    for index in advised.indices { advised[index].effectOfForce = ifForced }
+    guard advised.contains(where: \.isOwn) else { return .differentFiles(differentFiles(advised)) }
+    return .refused(edit.obstructed(by: advised))
+  }
+
+  /// Describes edits on other nodes for ``SafeEditError/differentFiles(_:)``.
+  private func differentFiles(_ edits: [UnloadedEdit]) -> [DifferentFile] {
+    let own = running.ownEdit?.bytes ?? running.configuration.document.bytes
+    return edits.flatMap { edit in
+      edit.nodes.map { DifferentFile(label: $0, bytes: edit.bytes, own: own, edit: edit) }
+    }
+  }
+
+  private func verdict(on edit: UnloadedEdit) -> UnloadedEdit.Verdict {
+    let correction = edit.isOwn ? line(withOptions("corosync-edit edit")) : nil
+    do throws(SafeEditError) {
+      let methods = try methods(toApply: edit)
+      return .applicable(line(command(toApply: edit, methods)), methods: methods)
+    } catch .refused(let refused) {
+      let objections = refused.inBestWay.objections
+      if let finding = objections.findings.first {
+        let line = edit.file.document.position(of: finding.range.lowerBound).line
+        return .wrong("line \(line): \(finding.message)", correction: correction)
+      }
+      if let finding = objections.preflight.first { return .blocked(finding.message) }
+      let hazard = objections.independentHazards.first
+      return .wrong(hazard?.message ?? "it is refused", correction: correction)
+    } catch {
+      let fault = edit.file.startFault.map { finding in
+        "line \(edit.file.document.position(of: finding.range.lowerBound).line): \(finding.message)"
+      }
+      return .wrong(fault ?? error.reasons[0].message, correction: correction)
+    }
+  }
+
+  /// Returns the methods that a change to the edit needs; throws if it is refused with any.
+  private func methods(toApply edit: UnloadedEdit) throws(SafeEditError) -> ChangeMethods {
+    // The advice has none of the options of the command that prints it.
+    var options = options
+    options.forced = []
+    options.confirmWithin = nil
+    options.isPreview = false
+    let planning = context.with(options: options).planning(from: running.configuration)
+    let request = EditRequest(
+      .candidate(edit.bytes, base: running.configuration.document.bytes), command: "", user: 0)
+    let prepared = try ChangePreparation(
+      context: planning, mode: PerChangeOptions(planning.options)
+    )
+    .prepare(request, above: running.highestVersionOfEdits)
+    do {
+      _ = try Route(ChangeSurvey(request: request, edit: prepared), allowing: [], planning.options)
+      return []
+    } catch {
+      guard case .refused(let refused) = error, let method = refused.missingMethod else {
+        throw error
+      }
+      return method
+    }
+  }
+
+  private func command(toApply edit: UnloadedEdit, _ methods: ChangeMethods) -> ShellCommand {
+    let isOnlyEdit = running.edits.count { $0.file.isUsable && !$0.isOutdated } == 1
+    let command: ShellCommand
+    if edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
+      // Without the agents, nothing is gained by writing the file again.
+      let needsNoWrite = methods.isEmpty && edit.file.version > running.configuration.version
+      if running.filesOfMembers == nil, needsNoWrite, !store.backend.distributes {
+        return withOptions("corosync-edit reload")
+      }
+      command = withOptions("corosync-edit apply \(store.file.path.string)")
+    } else {
+      command = "corosync-edit sync --from \(edit.nodes[0])"
+    }
+    return methods.isEmpty ? command : command.appending([methods.option])
+  }
+
+  private var discardCommand: ShellCommand {
+    running.holder.map { "corosync-edit sync --from \($0)" } ?? "corosync-edit doctor --fix"
+  }
+
+  private func withOptions(_ command: ShellCommand) -> ShellCommand {
+    options.leavesOthers ? command.appending(["--here"]) : command
+  }
+
+  private func line(_ command: ShellCommand) -> ShellCommand {
+    ShellCommandPrefix.here.line(command)
+  }
+}
+
+extension SafeEditor {
+  /// Returns the edits on the members' disks that the cluster has not loaded, each with advice.
+  ///
+  /// The result is also empty if an unfinished change explains the differences. Unless `asksAll` is
+  /// true, it is empty if this node runs its file.
+  package func unloadedEdits(asksAll: Bool = true) throws(SafeEditError) -> [UnloadedEdit] {
+    var options = options
+    options.isDryRun = true
+    let context = context.with(options: options, observer: SilentObserver())
+    guard try rethrowing(store.openEntries()).isEmpty, try unfinishedJob() == nil,
+      let running = try RunningFileFinder(context: context, mode: mode).find(asksAll: asksAll)
+    else { return [] }
+    return running.edits.filter { !$0.isOutdated }
+      .map(UnloadedEditAdvisor(context: context, running: running).advised)
+  }
+
+  /// Throws if this node's file has an edit that a job would load along with its own change.
+  func refuseUnloadedEdit() throws(SafeEditError) {
+    guard !options.forced.contains(Preflight.Check.version.rawValue),
+      let running = try RunningFileFinder(context: context, mode: mode).find(asksAll: false),
+      let edit = running.ownEdit
+    else { return }
+    let advised = UnloadedEditAdvisor(context: context, running: running).advised(edit)
+    throw .objected([Objection(advised.finding)])
+  }
+}

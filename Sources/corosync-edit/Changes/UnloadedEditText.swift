@@ -1,0 +1,43 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+extension UnloadedEdit {
+  /// The highest number of changed lines that are shown of an edit.
+  private static let lineLimit = 40
+
+  /// The lines that show the edit as an error, with the commands that apply and discard it.
+  var errorLines: [String] {
+    let check = Preflight.Check.version.rawValue
+    guard let effectOfForce else { return ["error: \(summary)"] + differenceLines + adviceLines }
+    let effect = effectOfForce == .applies ? "apply it along with" : "replace it with"
+    return ["error: \(summary) [\(check)]"] + differenceLines + adviceLines
+      + ["  to \(effect) this change, add --force \(check)"]
+  }
+
+  /// The commands that apply and discard the edit.
+  var adviceLines: [String] { advice.map { "  \($0)" } }
+
+  /// The lines that tell the user, before a change, what becomes of the edit.
+  var replacementLines: [String] {
+    guard isDiscarded else { return ["note: \(summary); this change includes it"] }
+    return ["warning: \(summary); this change saves and replaces it:"] + differenceLines
+  }
+
+  private var differenceLines: [String] {
+    let rest = difference.count - Self.lineLimit
+    return difference.prefix(Self.lineLimit).map { "  \($0)" }
+      + (rest > 0 ? ["  and \(counted(rest, "more line"))"] : [])
+  }
+}
+
+extension PreparedEdit {
+  /// The lines about the edits on disk that the change replaces; empty if there are none.
+  var linesAboutReplacedEdits: [String] {
+    let lines = replacedEdits.flatMap(\.replacementLines)
+    guard runningFileMayLackKeys else { return lines }
+    return lines + [
+      "warning: no copy of the running configuration is left, so it was rebuilt from corosync's "
+        + "memory; if the edit removed keys, a rollback can't restore them"
+    ]
+  }
+}
