@@ -43,6 +43,9 @@ struct LoadedLink {
   let network: Int
   let transport: String
 
+  /// The `mcastport` as written; nil if the file has none.
+  let port: CmapValue?
+
   init(_ number: LinkNumber, of configuration: Configuration) {
     var addresses: [Int: IPAddress] = [:]
     for node in configuration.nodes {
@@ -53,6 +56,7 @@ struct LoadedLink {
     let first = configuration.nodes.first?.addresses[number]?.value ?? ""
     network = Networks.all.first { first.hasPrefix("10.0.\($0).") } ?? 0
     transport = configuration.interfaces[number]?.transport?.value ?? "udp"
+    port = configuration.projection["totem.interface.\(number).mcastport"]?.value
   }
 }
 
@@ -136,8 +140,14 @@ extension World.State {
   /// Gives a daemon a content; removed links are gone at once, and new ones take time to connect.
   mutating func install(_ new: Loaded, on node: Int) {
     let peers = nodes[node].corosync.members.filter { shareLink(node, $0) }
+    let former = nodes[node].corosync.loaded?.links ?? [:]
     nodes[node].corosync.loaded = new
     guard networks != nil else { return }
+    // The daemon accepts this, but its link keeps the old port until it restarts.
+    for (number, link) in new.links where former[number].map({ $0.port != link.port }) == true {
+      networks?.badReloads.append(
+        "version \(new.version) changed the port of running link \(number)")
+    }
     var starts = nodes[node].corosync.linkStarts.filter { new.links[$0.key] != nil }
     for number in new.links.keys.sorted() where starts[number] == nil {
       let delay = random.number(.milliseconds(200)...(.seconds(3)))

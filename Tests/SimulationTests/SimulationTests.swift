@@ -43,6 +43,28 @@ import Testing
     }
   }
 
+  /// The seed picks the scenario, so that as many runs as there are scenarios play each one once.
+  @Test(arguments: SimulatedRuns.starts)
+  func everyCommandReachesTheWantedFileAfterAnyHandEdit(from start: UInt64) {
+    let all = EditScenario.all
+    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(2 * all.count, few: 60))
+    simulate("hand edits", from: start, count: count) { seed, results in
+      EditSimulation.run(
+        all[Int(seed % UInt64(all.count))], seed: seed, hasFaults: false,
+        tellsStory: SimulatedRuns.chosen != nil, results: results)
+    }
+  }
+
+  @Test(arguments: SimulatedRuns.starts)
+  func aChangeAfterAHandEditEndsAtWhatRanWhateverFails(from start: UInt64) {
+    let accepted = EditScenario.all.filter { $0.handEdit != nil && $0.isAcceptedAtOnce == true }
+    simulate("hand edits with faults", from: start, count: SimulatedRuns.runs(600)) {
+      EditSimulation.run(
+        accepted[Int($0 % UInt64(accepted.count))], seed: $0, hasFaults: true,
+        tellsStory: SimulatedRuns.chosen != nil, results: $1)
+    }
+  }
+
   @Test func aSeedAlwaysGivesTheSameSteps() {
     for seed in 1...UInt64(TestRun.rounds(10)) {
       let mark = SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark

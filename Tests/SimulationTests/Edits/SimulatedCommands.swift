@@ -1,0 +1,132 @@
+import CorosyncConf
+import CorosyncStore
+import MemoryFiles
+import Synchronization
+import SystemPackage
+import TestSupport
+
+@testable import CorosyncSafeEdit
+
+/// The calls that the commands make of the library, chosen by a command line.
+///
+/// The output has only the parts that a user follows; tests on real clusters read the real one.
+struct SimulatedCommands {
+  /// The path of the file that the user has prepared, on any node.
+  static let offeredPath = "/root/wanted.conf"
+
+  struct Reply: Sendable {
+    var kind: Simulation.Answer.Kind
+    var output: String
+  }
+
+  let program: SimulatedProgram
+
+  /// The content of the file at ``offeredPath``, which is also what the editor of `edit` saves.
+  let offered: [UInt8]
+
+  func run(_ words: [String]) -> Reply {
+    var options = EditOptions(reachingFrom: program)
+    options.forced = Set([value(of: "--force", in: words)].compactMap(\.self))
+    options.unifiesFiles = words[0] == "sync"
+    let observer = Person(world: program.world)
+    do {
+      if words == ["doctor", "--fix"] { return try repair(options) }
+      let editor = try program.live(command: "corosync-edit", needsCluster: true)
+        .editor(options, observer: observer)
+      switch words[0] {
+      case "reload": return try reload(editor)
+      case "verify": return try verify(editor)
+      case "recover":
+        let report = SeriesCommands(editor: editor).recover(words.count > 1 ? .back : .onward)
+        return Reply(kind: report?.kind ?? .verified, output: report?.words ?? "")
+      default: return try change(words, editor)
+      }
+    } catch let error as SafeEditError {
+      return Reply(kind: .notWritten, output: Self.lines(of: error).joined(separator: "\n"))
+    } catch {
+      return Reply(kind: .notWritten, output: "\(error)")
+    }
+  }
+
+  private func value(of option: String, in words: [String]) -> String? {
+    words.drop { $0 != option }.dropFirst().first
+  }
+
+  private func change(_ words: [String], _ editor: SafeEditor) throws -> Reply {
+    var request = EditRequest(try content(words, editor), command: words[0], user: 0)
+    if words[0] == "apply" { request.versionRole = words.contains("--owned") ? .ignored : .age }
+    let inSteps = words.contains("--in-steps") || words[0] == "link" && words[1] != "add"
+    switch try editor.apply(request, allowing: inSteps ? .steps : []).file {
+    case .single(let outcome):
+      return Reply(kind: .init(outcome), output: "\(outcome.result) \(outcome.warnings)")
+    case .series(let outcome):
+      let isDone = FileOutcome.series(outcome).isSuccess
+      return Reply(kind: isDone ? .verified : .uncertain, output: "\(outcome.reasons)")
+    case nil: preconditionFailure("only a restart can take the place of the change")
+    }
+  }
+
+  private func content(_ words: [String], _ editor: SafeEditor) throws -> EditRequest.Content {
+    let own = try editor.store.read().bytes
+    switch words[0] {
+    case "edit": return .candidate(offered, base: own)
+    case "apply": return .candidate(words[1] == Self.offeredPath ? offered : own, base: nil)
+    case "sync":
+      let nodes = program.world.state.withLock { $0.nodes }
+      return .candidate(
+        nodes.first { Site.name(of: $0.number) == words[2] }?.content ?? [], base: own)
+    case "set": return .operations([SetKey(try ConfigurationPath(parsing: words[1]), to: words[2])])
+    default: return .operations([linkOperation(words[1])])
+    }
+  }
+
+  private func linkOperation(_ verb: String) -> any EditOperation {
+    var addresses: [NodeID: String] = [:]
+    for node in 0..<EditScenario.nodeCount {
+      addresses[NodeID(rawValue: UInt32(node + 1))] = Networks.address(of: node, in: Networks.new)
+    }
+    return switch verb {
+    case "add": AddLink(1, addresses: addresses)
+    case "move": ReaddressLink(0, addresses: addresses)
+    default: SetLink(0, settings: LinkSettings(port: 5500))
+    }
+  }
+
+  private func repair(_ options: EditOptions) throws -> Reply {
+    let request = EditRequest(.operations([]), command: "doctor --fix", user: 0)
+    let outcome = try JobRunner(on: program, for: request, options, SilentObserver()).repair()
+    return Reply(
+      kind: outcome.result == .repaired ? .verified : .uncertain, output: outcome.summary)
+  }
+
+  private func reload(_ editor: SafeEditor) throws -> Reply {
+    do {
+      let reasons = try editor.reload()?.reasons ?? ["no cluster"]
+      return Reply(kind: reasons.isEmpty ? .verified : .uncertain, output: "\(reasons)")
+    } catch {
+      let advice = try editor.unloadedEdits().flatMap(\.advice)
+      return Reply(kind: .notWritten, output: (error.objections + advice).joined(separator: "\n"))
+    }
+  }
+
+  private func verify(_ editor: SafeEditor) throws -> Reply {
+    let advice = try editor.unloadedEdits().flatMap(\.advice)
+    return Reply(
+      kind: advice.isEmpty ? .verified : .notWritten, output: advice.joined(separator: "\n"))
+  }
+
+  private static func lines(of error: SafeEditError) -> [String] {
+    var lines = ["\(error)"] + error.objections
+    switch error {
+    case .refused(let edit):
+      lines += edit.obstacles.flatMap(\.advice)
+      if let method = edit.missingMethod { lines.append("add \(method.option)") }
+      if edit.obstacles.first?.effectOfForce == .discards {
+        lines.append("to replace it with this change, add --force version")
+      }
+    case .differentFiles(let files): lines += files.flatMap { $0.edit?.advice ?? [] }
+    default: break
+    }
+    return lines
+  }
+}
