@@ -89,7 +89,7 @@ extension JobTests {
       let start = ContinuousClock.now
       let reload = try edit("reload", status: 1)
       #expect(reload.errors.contains("tres has a different file from this node"), "\(reload)")
-      #expect(reload.errors.contains("corosync-edit sync --from NODE"), "\(reload)")
+      #expect(reload.errors.contains("to apply it: corosync-edit sync --from uno"), "\(reload)")
       #expect(ContinuousClock.now - start < .seconds(20))
       _ = try edit("sync", "--from", "uno", "--yes")
       #expect(try lab.commonFile().contains("token: 5100\n"))

@@ -96,7 +96,10 @@ extension ClusterTests {
       let bad = try lab.edit("verify")
       #expect(bad.status == 1)
       #expect(
-        bad.lines == ["error: the running value of \"totem.token\" differs from the file"]
+        bad.lines == [
+          "error: the running value of \"totem.token\" differs from the file",
+          "to load the values of the file: corosync-edit reload",
+        ]
       )
       let proof = try decode(Proof.self, try lab.edit("verify", "--format", "json"))
       #expect(!proof.verified && proof.failures.count == 1)
@@ -118,7 +121,8 @@ extension ClusterTests {
       #expect(bad.status == 1)
       #expect(
         bad.lines == [
-          "error: \"totem.max_network_delay\" is set in the running corosync, but not in the file; run \"corosync-edit reload\""
+          "error: \"totem.max_network_delay\" is set in the running corosync, but not in the file",
+          "to load the values of the file: corosync-edit reload",
         ])
       #expect(try lab.edit("reload").status == 0)
       #expect(try lab.value("totem.max_network_delay", on: "uno") == nil)

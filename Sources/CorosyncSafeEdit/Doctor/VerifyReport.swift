@@ -78,7 +78,11 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// True if some problems may only be the result of an edit that was never loaded.
   package var mayHaveUnloadedEdits: Bool {
-    problems.contains { [.runningState, .otherFile].contains($0.kind) }
+    let hasOtherVersion = running.state.joined.contains {
+      $0.configVersion ?? 0 != running.verification.version
+    }
+    return hasOtherVersion || hasOtherValues || running.copyFault != nil
+      || problems.contains { $0.kind == .otherFile }
   }
 
   /// True if a daemon has values that its file does not have, as after `corosync-cmapctl -s`.

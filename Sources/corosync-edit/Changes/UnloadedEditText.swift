@@ -8,9 +8,11 @@ extension UnloadedEdit {
   /// The lines that show the edit as an error, with the commands that apply and discard it.
   var errorLines: [String] {
     let check = Preflight.Check.version.rawValue
-    guard let effectOfForce else { return ["error: \(summary)"] + differenceLines + adviceLines }
+    guard let effectOfForce else {
+      return ["error: \(summary)"] + Self.shortened(difference) + adviceLines
+    }
     let effect = effectOfForce == .applies ? "apply it along with" : "replace it with"
-    return ["error: \(summary) [\(check)]"] + differenceLines + adviceLines
+    return ["error: \(summary) [\(check)]"] + Self.shortened(difference) + adviceLines
       + ["  to \(effect) this change, add --force \(check)"]
   }
 
@@ -20,12 +22,12 @@ extension UnloadedEdit {
   /// The lines that tell the user, before a change, what becomes of the edit.
   var replacementLines: [String] {
     guard isDiscarded else { return ["note: \(summary); this change includes it"] }
-    return ["warning: \(summary); this change saves and replaces it:"] + differenceLines
+    return ["warning: \(summary); this change saves and replaces it:"] + Self.shortened(loss)
   }
 
-  private var differenceLines: [String] {
-    let rest = difference.count - Self.lineLimit
-    return difference.prefix(Self.lineLimit).map { "  \($0)" }
+  private static func shortened(_ difference: [String]) -> [String] {
+    let rest = difference.count - lineLimit
+    return difference.prefix(lineLimit).map { "  \($0)" }
       + (rest > 0 ? ["  and \(counted(rest, "more line"))"] : [])
   }
 }

@@ -73,9 +73,11 @@ struct TransitionRunner: UsesEditContext {
     let files = try change.reachFiles(for: route.edit, survey.request, isRepeated: false)
     let checked = try planner.check(route, survey.request, on: files, by: change)
     if options.isDryRun {
+      let outcome = try planner.dryRun(of: route, checked.edit, survey.request)
+      // The outcome of a series has no prepared change from which to learn this.
+      guard case .series = outcome else { return outcome }
       let discarded = transition.replaced.filter(\.isDiscarded)
-      return try planner.dryRun(of: route, checked.edit, survey.request)
-        .adding(discarded.map { "the edit of \($0.place) would be saved and replaced" })
+      return outcome.adding(discarded.map { "the edit of \($0.place) would be saved and replaced" })
     }
     guard planner.confirm(checked) else { throw .declined(checked.edit) }
     if let reason = observer.interruption { throw .interrupted(reason) }

@@ -154,7 +154,7 @@ struct RunningFileChoice {
       nodes: nodes, isOwn: isOwn,
       isEverywhere: isWholeFile || nodes.count == files.members?.count,
       isOutdated: isOutdated(file, isOwn: isOwn, besides: running),
-      difference: LineDifference(from: running.document.bytes, to: bytes).lines)
+      running: running.document.bytes)
   }
 
   private func isOutdated(_ file: Configuration, isOwn: Bool, besides running: Configuration)

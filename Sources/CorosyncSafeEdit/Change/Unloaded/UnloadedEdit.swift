@@ -35,8 +35,8 @@ package struct UnloadedEdit: Sendable {
   /// True if it is only an earlier state of the file, which some nodes have not caught up with.
   let isOutdated: Bool
 
-  /// The lines in which the content differs from the running file.
-  package let difference: [String]
+  /// The content of the file that the cluster runs.
+  let running: [UInt8]
 
   /// True if a change replaces the edit without including all of it.
   package internal(set) var isDiscarded = false
@@ -54,6 +54,12 @@ package struct UnloadedEdit: Sendable {
 
   /// The `config_version` that corosync or Proxmox VE finds in the content, whichever is higher.
   var version: UInt64 { max(file.version, ProxmoxVersion(firstIn: bytes)?.value ?? 0) }
+
+  /// The lines that the edit has changed in the running file.
+  package var difference: [String] { LineDifference(from: running, to: bytes).lines }
+
+  /// The lines that change if the running file replaces the edit.
+  package var loss: [String] { LineDifference(from: bytes, to: running).lines }
 
   /// The problem, as one clause.
   package var summary: String { "\(place) has an edit that the cluster has not loaded" }

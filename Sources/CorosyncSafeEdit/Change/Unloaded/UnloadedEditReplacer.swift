@@ -36,8 +36,9 @@ struct UnloadedEditReplacer: UsesEditContext {
     try rethrowing(shared?.lock(waiting: options.lockLimit, isPatient: true))
     defer { shared?.unlock() }
 
-    for edit in running.edits {
-      try rethrowing(store.saveEdit(edit.bytes))
+    for edit in running.edits { try rethrowing(store.saveEdit(edit.bytes)) }
+    if let edit = running.ownEdit {
+      // If the program is killed, the same command would no longer find the edit in the file.
       let path = store.pathOfSavedEdit(edit.bytes).string
       observer.report(.nodeCopyKept(version: edit.version, as: path))
     }
