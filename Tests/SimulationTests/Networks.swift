@@ -1,6 +1,8 @@
 import CorosyncConf
 import TestSupport
 
+@testable import CorosyncSafeEdit
+
 /// The networks that carry the links of corosync; ssh has its own.
 ///
 /// Network `n` is `10.0.n.0/24`, and every node has an address in each.
@@ -33,6 +35,14 @@ struct Networks {
 
   func works(_ network: Int, at node: Int) -> Bool {
     !outages.contains { $0.network == network && ($0.node == nil || $0.node == node) }
+  }
+
+  /// Returns the result of a node's probe of an address; untested for one of no known network.
+  func probe(_ address: String, from node: Int) -> PathProbe.Result {
+    let parts = address.split(separator: ".").compactMap { Int($0) }
+    guard parts.count == 4, Self.all.contains(parts[2]) else { return .untested }
+    let (network, other) = (parts[2], parts[3] - 1)
+    return works(network, at: node) && works(network, at: other) ? .answered : .unresolved
   }
 }
 

@@ -82,6 +82,12 @@ extension SimulatedProgram: MachineEnvironment {
 
   var loginFolder: FilePath? { nil }
 
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] {
+    world.state.withLock { state in
+      paths.map { state.networks?.probe($0.remote, from: node) ?? .untested }
+    }
+  }
+
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }

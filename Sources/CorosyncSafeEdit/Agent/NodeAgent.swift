@@ -175,6 +175,7 @@ package final class NodeAgent {
       return .sight(NodeSight(proof))
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
+    case .probe(let ends): return .probed(live.machine.probe(ends))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):

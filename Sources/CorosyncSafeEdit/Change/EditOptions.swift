@@ -60,6 +60,9 @@ public struct EditOptions: Sendable {
   /// ``SafeEditor/live(path:command:options:observer:)`` sets this unless ``leavesOthers`` is true.
   public var reach: NodeReach?
 
+  /// The machine that tests new networks if no agents do; nil to test none.
+  var machine: (any MachineEnvironment)?
+
   /// The reader of the copies that other nodes have of a shared file.
   var copyReader = ProxmoxCopyReader.ssh
 

@@ -103,6 +103,7 @@ package struct StoreAndDaemon: Sendable {
     options.release = options.chosenRelease ?? release()
     options.isFileOfStoppedDaemon = isFileOfStoppedDaemon
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
+    options.machine = machine
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
     }

@@ -13,6 +13,9 @@ protocol MachineEnvironment: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
+  /// Tests if other machines answer; returns the results in the order of the paths.
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
+
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
@@ -63,6 +66,8 @@ struct RealMachineEnvironment: MachineEnvironment {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
+
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 

@@ -100,6 +100,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
+    try NewNetworkCheck(of: edit, options, mode)?.run(on: group)
     return []
   }
 

@@ -37,6 +37,9 @@ struct OneFile: FilesToChange, UsesEditContext {
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
     let warnings = try context.otherNodesPreflight.check(edit)
+    if let node = edit.state?.localNode, let machine = options.machine {
+      try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine)
+    }
     if case .copy = request.content { return warnings }
     guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
       return warnings

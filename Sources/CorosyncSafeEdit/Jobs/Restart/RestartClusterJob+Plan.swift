@@ -103,11 +103,19 @@ private struct RestartPlanner {
     }
     let edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
+    try refusing(checkOnMembers(edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
       votesChange: (live, edit.candidate))
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
+  }
+
+  /// Makes the checks of a change that need the agents of the running members.
+  private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError) {
+    guard let (group, missing) = try editor.context.members.connect(in: state) else { return }
+    guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
+    try NewNetworkCheck(of: edit, editor.options, editor.mode)?.run(on: group)
   }
 
   func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {

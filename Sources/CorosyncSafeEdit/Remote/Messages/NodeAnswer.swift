@@ -7,6 +7,8 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   case view(NodeFileAndOpenChanges)
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([Objection], keyFile: String?)
+  /// The result of each path, in the order of the request.
+  case probed([PathProbe.Result])
   case key(Data)
   case sight(NodeSight)
   /// The request was carried out, with warnings.

@@ -19,6 +19,8 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case leave
   /// Check a content on the node.
   case check(CandidateForNode)
+  /// Test paths from the node to others; only for a node with ``NodeGreeting/probesPaths``.
+  case probe([PathProbe.Ends])
   /// Record a change with all its contents, without changing the file.
   case stage(ChangeSentToNodes)
   /// Write the new content, which every node has recorded.

@@ -1,0 +1,48 @@
+import CorosyncConf
+
+/// Tests the networks that a change brings into use, before anything is written.
+struct NewNetworkCheck {
+  private let paths: [NewPath]
+  private let configuration: Configuration
+
+  /// Returns nil if the change has no new addresses of members, or if the user overrides the check.
+  init?(of edit: PreparedEdit, _ options: EditOptions, _ mode: PerChangeOptions) {
+    // A series was checked as a whole, and its rollback must not depend on the network.
+    guard mode.step == nil, !mode.forced.contains(Preflight.Check.links.rawValue),
+      let state = edit.state
+    else { return nil }
+    paths = NewPath.all(
+      from: edit.live, to: edit.candidate, in: state, resolver: options.host?.resolver)
+    if paths.isEmpty { return nil }
+    configuration = edit.candidate
+  }
+
+  /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
+  func run(on group: [NodeConnection]) throws(SafeEditError) {
+    // The paths of a node with an earlier build are still tested from their other ends.
+    let asked = group.filter(\.probesPaths)
+    for node in asked { node.ask(.probe(paths(from: node.node).map(\.ends))) }
+    var probes: [NewNetworkVerdict.Probe] = []
+    for node in asked {
+      let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
+      guard case .probed(let results) = answer else {
+        throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
+      }
+      probes += zip(paths(from: node.node), results).map { ($0, $1) }
+    }
+    try judge(probes)
+  }
+
+  /// Probes the others from this node only, for a change that starts no agents.
+  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) {
+    let own = paths(from: node)
+    try judge(zip(own, machine.probe(own.map(\.ends))).map { ($0, $1) })
+  }
+
+  private func paths(from node: NodeID) -> [NewPath] { paths.filter { $0.from == node } }
+
+  private func judge(_ probes: [NewNetworkVerdict.Probe]) throws(SafeEditError) {
+    let objections = NewNetworkVerdict(probes: probes, configuration: configuration).objections
+    if !objections.isEmpty { throw .objected(objections) }
+  }
+}

@@ -1,0 +1,43 @@
+import CorosyncConf
+
+/// The pairs of nodes that one fault of a network hits, so that it is reported only once.
+struct FaultyPairs {
+  typealias Pair = Set<UInt32>
+
+  let scope: LinkFaultScope
+  let pairs: Set<Pair>
+
+  /// False if the scope also has a few pairs that work.
+  private let isWholeScope: Bool
+
+  /// Returns the fewest faults that explain the `bad` pairs; `known` has all that were looked at.
+  static func explaining(_ bad: Set<Pair>, among known: Set<Pair>) -> [FaultyPairs] {
+    var left = bad
+    return LinkFaultScope.explaining(bad, among: known).map { scope in
+      let pairs = left.filter(scope.contains)
+      left.subtract(pairs)
+      return FaultyPairs(
+        scope: scope, pairs: pairs, isWholeScope: known.filter(scope.contains).isSubset(of: bad))
+    }
+  }
+
+  /// The node that all pairs have in common; nil if there is none, or only one pair.
+  var commonNode: NodeID? {
+    guard case .node(let id) = scope else { return nil }
+    return NodeID(rawValue: id)
+  }
+
+  /// Returns the place of the fault, such as `between tres and all other nodes`.
+  func place(in configuration: Configuration) -> String {
+    func names(_ ids: [UInt32]) -> String {
+      let names = ids.map { configuration.label(of: NodeID(rawValue: $0)) }
+      return names.count == 1 ? list(names) : "(\(names.joined(separator: ", ")))"
+    }
+    let share = isWholeScope ? "all" : "most"
+    return switch scope {
+    case .node(let id): "between \(names([id])) and \(share) other nodes"
+    case .between(let near, let far): "between \(names(near)) and \(names(far))"
+    case .everywhere: "between \(share) nodes"
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import CorosyncConf
+import CorosyncStore
+
+/// A short test of whether other machines answer at addresses that corosync does not use yet.
+///
+/// It ends with the last answer, so a network that works costs only milliseconds.
+struct PathProbe {
+  /// An address of this machine, and the address to reach from it.
+  struct Ends: Codable, Hashable, Sendable {
+    let local: String
+    let remote: String
+  }
+
+  /// The names of the cases are part of the protocol between the nodes.
+  enum Result: String, Codable, Sendable {
+    /// The other machine has answered a ping or a TCP connection.
+    case answered
+    /// Nothing has answered, which may be due to a firewall that lets corosync's packets pass.
+    case unanswered
+    /// The address is in the interface's network, and neighbor resolution has failed.
+    case unresolved
+    case noRoute
+    /// This process can't send from the local address.
+    case untested
+  }
+
+  private struct Path {
+    let remote: IPAddress
+    let ping: ICMPPingProbe
+    let neighbors: NeighborResolution
+
+    var result: Result {
+      let pings = ping.result
+      if pings.answered > 0 { return .answered }
+      if pings.refusal == .noRoute { return .noRoute }
+      let isUnresolved = neighbors.canResolve(remote) && !neighbors.hasResolved(remote)
+      return isUnresolved ? .unresolved : .unanswered
+    }
+  }
+
+  /// The number of pings to an address that stays silent, and to a neighbor that only drops them.
+  private static let rounds = (silent: 20, resolved: 5)
+  private static let interval = Duration.milliseconds(100)
+
+  /// The paths in the order of their ends; nil for those that can't be tested.
+  private let paths: [Path?]
+  private let resolutions: [NeighborResolution]
+
+  init(_ ends: [Ends]) {
+    let interfaces = NetworkInterface.all()
+    var resolutions: [IPAddress: NeighborResolution] = [:]
+    paths = ends.map { ends in
+      guard let local = IPAddress(ends.local), let remote = IPAddress(ends.remote),
+        let ping = ICMPPingProbe(from: local, to: remote)
+      else { return nil }
+      let neighbors = resolutions[local] ?? NeighborResolution(from: local, among: interfaces)
+      resolutions[local] = neighbors
+      return Path(remote: remote, ping: ping, neighbors: neighbors)
+    }
+    self.resolutions = Array(resolutions.values)
+  }
+
+  /// Tests all paths at the same time; returns the results in their order.
+  func run() -> [Result] {
+    sendPings()
+    let unanswered = paths.compactMap(\.self).filter { $0.result == .unanswered }
+    let answeringTCP = ReachabilityProbe.answering(
+      unanswered.map(\.remote), within: .milliseconds(500))
+    return paths.map { path in
+      guard let path else { return .untested }
+      return answeringTCP.contains(path.remote) ? .answered : path.result
+    }
+  }
+
+  private var waiting: [Path] {
+    paths.compactMap(\.self).filter { [.unanswered, .unresolved].contains($0.result) }
+  }
+
+  private func sendPings() {
+    for round in 0..<Self.rounds.silent {
+      let waiting = waiting
+      let areResolved = waiting.allSatisfy { $0.neighbors.hasResolved($0.remote) }
+      if waiting.isEmpty || areResolved && round >= Self.rounds.resolved { return }
+      for path in waiting {
+        path.ping.send()
+        // The kernel does not ask for a neighbor that it remembers.
+        if round > 0, !path.neighbors.hasResolved(path.remote) {
+          path.neighbors.ask(for: path.remote)
+        }
+      }
+      awaitAnswers(on: waiting)
+    }
+  }
+
+  private func awaitAnswers(on paths: [Path]) {
+    _ = SystemClock().poll(every: .milliseconds(5), within: Self.interval) { () -> Bool? in
+      for path in paths { path.ping.collect() }
+      return waiting.isEmpty ? true : nil
+    }
+    for resolution in resolutions { resolution.collect(from: Set(paths.map(\.remote))) }
+  }
+}
