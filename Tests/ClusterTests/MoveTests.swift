@@ -194,15 +194,15 @@ extension MovingClusterTests {
       let lab = try LabCluster(["--shared"])
       let before = try CommandFile.text(try lab.configuration(of: "uno"))
       for node in ClusterTests.nodes { try lab.cut(node, network: 1) }
-      let result = try lab.run(
-        try LabCluster.program
-          + ["link", "move", "0", "--network", "10.10.1.0/24", "--yes", "--timeout", "6"])
+      let move = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes", "--timeout", "6"]
+      let refused = try lab.edit(move)
+      #expect(refused.status == 1 && refused.errors.contains("[links]"), "\(refused)")
+      let result = try lab.edit(move + ["--force", "links"])
       #expect(result.status == 4, "\(result)")
       #expect(result.errors.contains("link 1 to dos is not connected"), "\(result)")
       let text = try CommandFile.text(try lab.configuration(of: "uno"))
       #expect(Self.unversioned(text) == Self.unversioned(before))
-      let dropped = try lab.edit("recover", "--keep")
-      #expect(dropped.status == 0, "\(dropped)")
+      #expect(try lab.edit("recover").output == "no interrupted change found\n")
       try Self.expectCalm(lab)
     }
 

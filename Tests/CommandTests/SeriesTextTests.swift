@@ -15,6 +15,11 @@ import Testing
     #expect(SeriesText.result(of: contents, network: nil) == "link 0 now uses the new addresses")
   }
 
+  @Test func `a move that was rolled back speaks of the link that the user named`() {
+    let contents = ["10.0.0.1", "10.0.9.1"].map(content)
+    #expect(SeriesText.unchanged(in: contents) == "link 0 still uses the old addresses")
+  }
+
   @Test func `missing contents don't end the program`() {
     #expect(SeriesText.result(of: [], network: nil) == "the new link settings are in effect")
   }

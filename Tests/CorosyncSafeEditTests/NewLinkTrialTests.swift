@@ -29,9 +29,12 @@ struct NewLinkTrialTests {
 
   @Test func lossLatencyAndMTUAreFaults() {
     #expect(trial { _ in }.faults == [])
-    #expect(trial { $0.echo = lossy }.faults == ["link 1 to dos loses 10% of the packets"])
-    #expect(trial { $0.echo?.latency = 8 }.faults.first?.contains("latency of 8.0 ms") == true)
-    #expect(trial { $0.echo?.lostSize = 9000 }.faults.first?.contains("packets of 9000") == true)
+    #expect(
+      trial { $0.echo = lossy }.faults.map(\.message) == ["link 1 to dos loses 10% of the packets"])
+    #expect(
+      trial { $0.echo?.latency = 8 }.faults.first?.message.contains("latency of 8.0 ms") == true)
+    #expect(
+      trial { $0.echo?.lostSize = 9000 }.faults.first?.message.contains("packets of 9000") == true)
   }
 
   /// A move keeps the old network as a temporary link, and its faults may be the reason to move.

@@ -240,13 +240,12 @@ import Testing
   @Test func aLinkThatIsDownDoesNotKeepAWayBackFromBeingSettled() throws {
     let bench = try bench(diedAt: .reloaded)
     bench.cluster.change { $0.downLinks = [.lowest] }
-    guard case .failed? = try bench.editor().recover().first?.result else {
-      Issue.record("not failed")
+    guard case .rolledBack? = try bench.editor().recover().first?.result else {
+      Issue.record("not rolled back")
       return
     }
     #expect(try bench.text() == Bench.content(token: 3000, version: 9))
-    #expect(try bench.editor().recover().map(\.result) == [.verified, .rolledBack(reasons: [])])
-    #expect(try bench.text() == Bench.content(token: 3000, version: 9))
+    #expect(try bench.editor().recover().isEmpty)
   }
 
   @Test func temporaryFilesGo() throws {

@@ -291,6 +291,7 @@ struct SeriesTests {
     }
     #expect(reasons == ["link 1 to dos is not connected", "link 1 to tres is not connected"])
     #expect(outcome.position == 0)
+    #expect(try series() == nil)
     #expect(try addresses == [.lowest: ["10.0.0.1", "10.0.0.2", "10.0.0.3"]])
   }
 

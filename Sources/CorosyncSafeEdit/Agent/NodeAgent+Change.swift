@@ -61,7 +61,12 @@ extension NodeAgent {
     let staged = try change()
     let lock = try store.lock(waiting: staged.options.lockLimit)
     defer { lock.release() }
-    return try store.place(content, of: staged.held, under: lock).map(\.description)
+    do {
+      return try store.place(content, of: staged.held, under: lock).map(\.description)
+    } catch {
+      guard case .changedMeanwhile(let now) = error else { throw error }
+      throw NodeRefusal(staged.loader.configuration(now.bytes).noteOfReplacement)
+    }
   }
 
   /// Restores the exact old content; throws if this node's daemon has loaded the new one.
@@ -85,37 +90,38 @@ extension NodeAgent {
     var nextLook = start + .seconds(5)
     let now = try cluster.state(within: LocalDaemonProcess.askLimit)
     let before = isBack ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
-    let load = try staged.loader.verify(content, over: former, before: before) { state in
+    let loader = isBack ? staged.loader.acceptingDeadLinks : staged.loader
+    var losses: [LoadProblem] = []
+    let load = try loader.verify(content, over: former, before: before) { state in
       if (try? self.channel.hasInput()) != false { return "given up" }
       if isBack { return nil }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
         nextLook = clock.uptime() + .seconds(3)
       }
-      return self.loss(in: state, staged, since: start)
+      losses = self.losses(in: state, staged, since: start)
+      return losses.first?.message
     }
     let pings = load.reasons.isEmpty ? try staged.loader.oldPings(content) : []
     return ClusterLoadAnswer(
-      reasons: load.reasons, needsReload: !pings.isEmpty, doubts: load.warnings + pings)
+      failures: losses.isEmpty ? load.facts.failures : losses,
+      warnings: load.facts.warnings + pings.map { LoadProblem($0) }, needsReload: !pings.isEmpty,
+      isQuorate: load.state?.quorum?.isQuorate)
   }
 
-  /// Returns the reason to undo the change at once, because waiting does not help; nil if there is
-  /// none.
-  private func loss(
+  /// Returns the reasons to undo the change at once, because waiting does not help.
+  private func losses(
     in state: ClusterState, _ staged: RecordedChange, since start: Duration
-  ) -> String? {
+  ) -> [LoadProblem] {
     let kept = Set(staged.new.nodes.compactMap(\.id?.value))
     let members = staged.before.joinedIDs.intersection(kept)
-    if let node = members.subtracting(state.joinedIDs).min() {
-      return "\(staged.new.label(of: node)) is no longer a member"
-    }
+    let lost = members.subtracting(state.joinedIDs)
+    if !lost.isEmpty { return lost.sorted().map { LoadProblem(.memberLost($0), in: staged.new) } }
     let rejoined = members.filter { state.joining(of: $0) != staged.before.joining(of: $0) }
-    if let node = rejoined.min() {
-      return "\(staged.new.label(of: node)) left the cluster and rejoined"
-    }
+    if let node = rejoined.min() { return [LoadProblem(.memberRejoined(node), in: staged.new)] }
     let isLoaded = state.loadedVersion == staged.new.configVersion
-    if isLoaded || clock.uptime() - start < .seconds(8) { return nil }
-    return "its corosync rejected the new file; see its log for the reason"
+    if isLoaded || clock.uptime() - start < .seconds(8) { return [] }
+    return [LoadProblem("its corosync rejected the new file; see its log for the reason")]
   }
 
   /// Returns a known error from the daemon's log, with its solution; nil if there is none.
@@ -129,7 +135,11 @@ extension NodeAgent {
 
   func stand(_ staged: RecordedChange) throws {
     let version = staged.new.configVersion
-    guard try store.liveContent(of: staged.held.entry).content == .new,
+    let (content, file) = try store.liveContent(of: staged.held.entry)
+    if content == nil {
+      throw NodeRefusal(staged.loader.configuration(file.bytes).noteOfReplacement)
+    }
+    guard content == .new,
       try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion == version
     else {
       throw NodeRefusal("it has not loaded the new configuration")
@@ -137,8 +147,10 @@ extension NodeAgent {
     try staged.held.advance(to: .stands)
   }
 
-  func close(_ staged: RecordedChange) throws {
-    switch try store.liveContent(of: staged.held.entry).content {
+  /// Closes the change; returns a warning if the file is not one of its contents.
+  func close(_ staged: RecordedChange) throws -> [String] {
+    let (content, file) = try store.liveContent(of: staged.held.entry)
+    switch content {
     case .new: try staged.held.advance(to: .verified)
     case .wayBack: try staged.held.advance(to: .rolledBack)
     case .old:
@@ -155,6 +167,7 @@ extension NodeAgent {
     staged.held.release()
     self.staged = nil
     snapshot = nil
+    return content == nil ? [staged.loader.configuration(file.bytes).noteOfReplacement] : []
   }
 
   /// Leaves the user's decision for the guard, and waits until the guard has read it.

@@ -203,7 +203,7 @@ package final class NodeAgent {
     case .awaitWord(let seconds):
       try change().held.set(deadline: clock.now().adding(seconds: seconds))
       isLeftToGuard = true
-    case .close: try close(try change())
+    case .close: return .done(doubts: try close(try change()))
     }
     return .done(doubts: [])
   }
@@ -245,7 +245,8 @@ extension NodeAgent {
       keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
       nextNumber: (entries.first?.id.number ?? 0) + 1,
       highestVersion: live.store.highestRollbackVersion(among: entries),
-      open: try open.map { try describe($0) }, series: try openSeries())
+      open: try open.map { try describe($0) }, series: try openSeries(),
+      isOfProxmox: store.isOfProxmox)
   }
 
   /// Starts a guard for a change on which no program is working, for example after a restart of the

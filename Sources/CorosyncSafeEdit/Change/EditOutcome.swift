@@ -19,7 +19,8 @@ public struct EditOutcome: Sendable {
     /// The old content was restored, and the whole cluster runs it; the reasons are those of the
     /// failed change.
     case rolledBack(reasons: [String])
-    /// The cluster does not run the new content, and the rollback failed or was not possible.
+    /// The cluster does not run the new content, and the rollback failed or was not possible; or it
+    /// has lost quorum when the change was final already.
     case uncertain(reasons: [String])
   }
 
@@ -40,6 +41,17 @@ public struct EditOutcome: Sendable {
 
   /// Those of ``nodes`` that were lost during a rollback, which their guards complete.
   package var lostNodes: [String] = []
+
+  /// A loss of quorum during a change.
+  package enum QuorumChange: Sendable {
+    /// The new content has cost the quorum, and the rollback has restored it.
+    case restored
+    /// Quorum was lost when the change was final already.
+    case lostAfterwards
+  }
+
+  /// Nil if quorum was not seen to be lost.
+  package var quorumChange: QuorumChange?
 
   /// The state of the cluster after the change; nil if no daemon uses the file or answers.
   public let state: ClusterState?

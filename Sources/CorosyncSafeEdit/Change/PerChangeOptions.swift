@@ -26,6 +26,9 @@ struct PerChangeOptions: Sendable {
   /// 0 if there are none.
   var highestCopyVersion: UInt64 = 0
 
+  /// True if the user has agreed that the change may cost the quorum.
+  var acceptsLossOfQuorum: Bool { forced.contains("quorum-lost") }
+
   /// Returns this mode with more checks overridden.
   func forcing(_ names: Set<String>) -> PerChangeOptions {
     var mode = self

@@ -126,7 +126,12 @@ struct SingleChange: UsesEditContext {
       observer.report(.written(change.id))
       reasons = change.loadAndVerify()
     }
-    let outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
+    var outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
+    outcome = outcome.withVersionOfFile(self)
+    // A series takes this look after its last step.
+    if outcome.result == .verified, mode.step == nil, !mode.acceptsLossOfQuorum {
+      outcome = outcome.afterLossOfQuorum(in: outcome.state) ?? outcome
+    }
     if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
     return outcome
   }

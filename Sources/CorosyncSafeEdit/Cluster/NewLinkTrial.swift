@@ -48,12 +48,14 @@ struct NewLinkTrial {
     #endif
   }
 
-  /// The reasons not to rely on the new links, one clause each; empty if there are none.
-  var faults: [String] {
+  /// The reasons not to rely on the new links; empty if there are none.
+  var faults: [LoadProblem] {
     new.filter(\.works).compactMap { path in
-      fault(of: path).map {
-        "link \(path.link) to \(configuration.label(of: NodeID(rawValue: path.peer))) \($0)"
-      }
+      guard let fault = fault(of: path) else { return nil }
+      let peer = configuration.label(of: NodeID(rawValue: path.peer))
+      return LoadProblem(
+        "link \(path.link) to \(peer) \(fault)",
+        on: .init(fault: .poorLink(path.link), peer: path.peer, explanation: ": it \(fault)"))
     }
   }
 

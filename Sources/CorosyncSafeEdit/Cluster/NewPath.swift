@@ -47,7 +47,9 @@ struct NewPath: Hashable, Sendable {
     let runningLinks: Set<LinkNumber>
 
     init?(of member: Node, on link: LinkNumber, _ old: Configuration, _ state: ClusterState) {
-      guard let node = member.id?.value, let text = member.addresses[link]?.value else { return nil }
+      guard let node = member.id?.value, let text = member.addresses[link]?.value else {
+        return nil
+      }
       self.node = node
       self.text = text
       // Only knet reports its links.

@@ -96,6 +96,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The reason why the record of a job can't be read; nil if it was read or does not exist.
   var jobFault: Objection?
 
+  /// True if the machine has the database of pmxcfs; nil from an earlier build.
+  var isOfProxmox: Bool?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -116,6 +119,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
+    case isOfProxmox
   }
 }
 
@@ -164,7 +168,8 @@ extension MachineState {
       pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
-      fileFault: fileFault, jobFault: jobFault)
+      fileFault: fileFault, jobFault: jobFault,
+      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil)
   }
 
   private static func runningCluster() -> CurrentCluster? {

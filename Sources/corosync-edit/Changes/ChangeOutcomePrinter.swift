@@ -93,6 +93,9 @@ struct ChangeOutcomePrinter: Sendable {
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.output(text.difference + text.plan) }
+    // After a loss of quorum, that it is back matters most.
+    let startsWithSummary = outcome.quorumChange == .restored
+    if startsWithSummary { console.output(ending.summary) }
     console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
     let wasAsked = !options.yes && outcome.result != .unchanged
     if isDryRun {
@@ -107,7 +110,7 @@ struct ChangeOutcomePrinter: Sendable {
         "to see the diff of the change: \(here: "corosync-edit history \(id.description)")"
       )
     }
-    console.output(ending.summary)
+    if !startsWithSummary { console.output(ending.summary) }
     if !options.restart { console.note(ending.restartAdvice) }
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
@@ -115,9 +118,7 @@ struct ChangeOutcomePrinter: Sendable {
     }
     if case .uncertain(let reasons) = outcome.result {
       console.complain(reasons.map { "error: \($0)" })
-      console.complain(
-        "to see every node: \(here: "corosync-edit status --all")")
-      console.complain("to try again: \(here: "corosync-edit recover")")
+      console.complain(ending.adviceIfUncertain)
     }
   }
 }

@@ -7,6 +7,9 @@ struct OutcomeText {
   let path: String
   var reasonForNoCluster: String?
 
+  /// True if a change that waited for a confirmation has got it since.
+  var isConfirmed = false
+
   var summary: String {
     let version = versionText(outcome.version)
     return switch outcome.result {
@@ -21,15 +24,32 @@ struct OutcomeText {
       "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless you run "
         + "\"\(here: "corosync-edit confirm")\" on this node"
     case .rolledBack where !outcome.lostNodes.isEmpty:
-      "rolled back: the previous configuration is restored on \(nodes), config_version \(version); "
+      "rolled back: \(restoredQuorum)the previous configuration is restored on \(nodes), "
+        + "config_version \(version); "
         + "\(list(outcome.lostNodes.map { escaped($0) })) can't be reached, and will roll back automatically"
     case .rolledBack where !outcome.nodes.isEmpty:
-      "rolled back: the previous configuration is restored on \(nodes), config_version \(version)"
+      "rolled back: \(restoredQuorum)the previous configuration is restored on \(nodes), "
+        + "config_version \(version)"
     case .rolledBack:
       "rolled back: the previous configuration is restored, config_version \(version)"
     case .uncertain:
-      "the outcome is uncertain: \(path) has config_version \(version)"
+      "the outcome is uncertain: \(restoredQuorum)\(path) has config_version \(version)"
     }
+  }
+
+  /// The first clause of a summary if a rollback has restored quorum; otherwise empty.
+  var restoredQuorum: String {
+    outcome.quorumChange == .restored ? "the cluster is quorate again; " : ""
+  }
+
+  /// The commands to type after an uncertain outcome.
+  var adviceIfUncertain: [String] {
+    // Such a change is final, and leaves nothing to recover. The member lines name "doctor".
+    if outcome.quorumChange == .lostAfterwards { return [] }
+    return [
+      "to see every node: \(here: "corosync-edit status --all")",
+      "to try again: \(here: "corosync-edit recover")",
+    ]
   }
 
   /// The command for a change that the cluster has loaded, and will use only after a restart.
@@ -40,9 +60,17 @@ struct OutcomeText {
 
   /// The nodes that were offline during the change, and may still have the former file.
   var awayNodes: [Node] {
-    guard let state = outcome.state, outcome.result == .verified else { return [] }
+    guard let state = outcome.state else { return [] }
+    let away = outcome.edit.live.nodeIDs.subtracting(state.joinedIDs)
+    switch outcome.result {
     // The steps for new nodes are printed elsewhere.
-    return outcome.edit.candidate.nodes(in: outcome.edit.live.nodeIDs.subtracting(state.joinedIDs))
+    case .verified: return outcome.edit.candidate.nodes(in: away)
+    case .unconfirmed where isConfirmed: return outcome.edit.candidate.nodes(in: away)
+    // A node that was lost during the change rolls back by itself.
+    case .rolledBack where outcome.version != outcome.edit.live.totem.configVersion?.value:
+      return outcome.edit.live.nodes(in: away.subtracting(outcome.edit.state?.joinedIDs ?? []))
+    default: return []
+    }
   }
 
   /// Advice for nodes that were offline and don't get the new file in another way.
@@ -89,6 +117,7 @@ struct OutcomeText {
     case .rolledBack, .uncertain:
       advice =
         outcome.edit.live.doctorCommand(for: state).map { ["hint: to find the cause: \($0)"] } ?? []
+      if isRestoredEverywhere, !evenIfHealthy { return advice }
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
@@ -99,6 +128,13 @@ struct OutcomeText {
       let membership = member.isJoined ? "online" : "offline"
       return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
     } + advice
+  }
+
+  /// True if the rollback was verified on each node of the file.
+  private var isRestoredEverywhere: Bool {
+    guard case .rolledBack = outcome.result, let state = outcome.state else { return false }
+    return !outcome.nodes.isEmpty && outcome.lostNodes.isEmpty
+      && outcome.edit.live.nodes(awayFrom: state).isEmpty
   }
 
   private var nodes: String {

@@ -47,11 +47,64 @@ struct SeriesText {
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
+    case .failed(let step) where step.result.exitStatus == .rolledBack && outcome.position == 0:
+      "rolled back: \(restoredQuorum)\(Self.unchanged(in: outcome.series.contents))\(extent)"
     case .failed(let step) where step.result.exitStatus == .rolledBack:
-      "the step was rolled back: \(positionText)"
-    case .failed: "the outcome is uncertain: \(positionText)"
+      "the step was rolled back: \(restoredQuorum)\(positionText)\(extent)"
+    case .failed(let step) where step.quorumChange == .lostAfterwards:
+      "quorum is lost: \(stepsText), config_version \(versionText(outcome.version))"
+    case .failed:
+      "the outcome is uncertain: \(restoredQuorum)\(outcome.position) of \(count) steps verified; "
+        + "\(path) has config_version \(versionText(outcome.version))"
     case .overtaken:
-      "someone else changed \(path) meanwhile; their content is kept, and the remaining steps are cancelled"
+      "someone else changed \(path) meanwhile; their content, config_version "
+        + "\(versionText(outcome.version)), is kept, and the remaining steps are cancelled"
+    }
+  }
+
+  /// The summary and the states of the members, the more urgent first.
+  func result(withHealthyMembers: Bool) -> [String] {
+    let members = lastStep?.memberLines(evenIfHealthy: withHealthyMembers) ?? []
+    return restoredQuorum.isEmpty ? members + [summary] : [summary] + members
+  }
+
+  /// The next step for each node that has missed a series; `reports` asks their machines.
+  func adviceForOfflineNodes(
+    asking reports: ([Node]) -> [Result<MachineState, UnreachableNode>]
+  ) -> [String] {
+    guard var last = lastStep else { return [] }
+    switch outcome.ending {
+    case .completed, .unconfirmed: last.isConfirmed = true
+    // While steps are left, the nodes would miss those too.
+    default: if !outcome.wasDiscarded { return [] }
+    }
+    return last.advice(for: last.awayNodes, reports(last.awayNodes))
+  }
+
+  private var lastStep: OutcomeText? {
+    outcome.lastStep.map { OutcomeText(outcome: $0, path: path) }
+  }
+
+  private var restoredQuorum: String { lastStep?.restoredQuorum ?? "" }
+
+  private var stepsText: String {
+    outcome.position == 0 ? "all steps are rolled back" : "all \(count) steps are applied"
+  }
+
+  /// What is still true if a series with these contents was rolled back.
+  static func unchanged(in contents: [[UInt8]]) -> String {
+    let old = Configuration(Document(contents.first ?? []))
+    let new = Configuration(Document(contents.last ?? []))
+    let moved = movedLinks(from: old, to: new).filter(old.links.contains)
+    if moved.isEmpty { return "the previous link settings are in effect" }
+    return "\(moved.phrase) still \(moved.count == 1 ? "uses" : "use") the old addresses"
+  }
+
+  private static func movedLinks(from old: Configuration, to new: Configuration) -> [LinkNumber] {
+    new.links.filter { link in
+      new.nodes.contains { node in
+        node.addresses[link]?.value != old.node(node.id?.value)?.addresses[link]?.value
+      }
     }
   }
 
@@ -59,11 +112,7 @@ struct SeriesText {
   static func result(of contents: [[UInt8]], network: IPNetwork?) -> String {
     let old = Configuration(Document(contents.first ?? []))
     let new = Configuration(Document(contents.last ?? []))
-    let moved = new.links.filter { link in
-      new.nodes.contains { node in
-        node.addresses[link]?.value != old.node(node.id?.value)?.addresses[link]?.value
-      }
-    }
+    let moved = movedLinks(from: old, to: new)
     guard let link = moved.first else { return "the new link settings are in effect" }
     guard moved.count == 1 else { return "\(moved.phrase) now use the new addresses" }
     let addresses = new.nodes.map { IPAddress($0.addresses[link]?.value ?? "") }
@@ -102,6 +151,9 @@ struct SeriesText {
     return switch outcome.ending {
     case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
     case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
+    case .failed(let step) where step.quorumChange == .lostAfterwards: []
+    case .failed(let step) where step.hasDeadLinks:
+      Self.advice(overriding: forced, continuing: "to continue when all links are connected")
     case .paused, .failed: Self.advice(overriding: forced)
     }
   }
@@ -109,15 +161,21 @@ struct SeriesText {
   static let advice = advice(overriding: [])
 
   /// The commands to type next, with the checks that they have to override.
-  private static func advice(overriding checks: Set<String>) -> [String] {
+  private static func advice(
+    overriding checks: Set<String>, continuing: String = "to continue"
+  ) -> [String] {
     let force = checks.sorted().flatMap { ["--force", $0] }
     let recover: ShellCommand = "corosync-edit recover"
     return [
-      "to continue: \(here: recover.appending(force))",
+      "\(continuing): \(here: recover.appending(force))",
       "to roll back: \(here: recover.appending(["--back"] + force))",
       "to keep the current state: \(here: recover.appending(["--keep"]))",
     ]
   }
+}
+
+extension EditOutcome {
+  fileprivate var hasDeadLinks: Bool { state?.links.contains { !$0.isConnected } ?? false }
 }
 
 extension SafeEditError {

@@ -16,99 +16,133 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   let localNode: LocalNode
   private let reach: NodeReach?
   private let observer: any EditObserver
-  private let confirmWithin: Int?
+  private let mode: PerChangeOptions
   private let group: [NodeConnection]
   private let edit: PreparedEdit
 
   /// The `config_version` of the new content; that of the rollback content is one higher.
   private let version: UInt64
-  private var warnings: [String] = []
+  private var warnings: [ReportedProblem] = []
+
+  /// The reports that have made the new content fail.
+  private var failures: [ReportedProblem] = []
+
+  /// True once a node was seen to have lost its quorum.
+  private var hasLostQuorum = false
+
+  /// The reason why the user has stopped the verification of the new content; nil if it has ended.
+  private var interruption: String?
 
   /// True once a node was asked to load the new content.
   private var mayBeLoaded = false
 
   private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
+  private var sharedFile: SharedFileWrite { SharedFileWrite(store: store, id: id) }
 
   /// Tells all nodes to write the new content of a change that they have recorded.
   init(
     writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
-    confirmWithin: Int?, _ localNode: LocalNode, reach: NodeReach?, observer: any EditObserver
+    _ mode: PerChangeOptions, _ localNode: LocalNode, reach: NodeReach?, observer: any EditObserver
   ) {
     self.id = id
     self.edit = edit
     self.version = version
     self.group = group
-    self.confirmWithin = confirmWithin
+    self.mode = mode
     self.localNode = localNode
     self.reach = reach
     self.observer = observer
-    writeFailures = failures(of: .place)
+    writeFailures = refusals(of: .place)
   }
 
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }
     mayBeLoaded = true
-    let reasons = loadAndVerify(version, isStoppable: true).map(\.description)
-    return reasons.isEmpty ? share(.new).map { [$0] } ?? [] : reasons
-  }
-
-  /// Writes a content that the nodes run to the shared file, if there is one; returns the failure.
-  private func share(_ content: RecordedContent) -> String? {
-    guard store.backend.distributes else { return nil }
-    do throws(StoreError) {
-      let entry = try store.journal.entry(id)
-      let update = SharedFileUpdate(store: store)
-      let isWritten = try update.write(content, of: entry, waiting: .seconds(5))
-      return isWritten ? nil : "someone else has changed the shared file"
-    } catch {
-      return "the shared file could not be written: \(error)"
-    }
-  }
-
-  private func unlockSharedFile() {
-    if store.backend.distributes { try? SharedFile(of: store)?.unlock() }
+    failures = loadAndVerify(version, isStoppable: true)
+    if let interruption { return [interruption] }
+    guard failures.isEmpty else { return lines(for: failures, in: edit.candidate) }
+    guard let failure = sharedFile.failure(ofWriting: .new) else { return [] }
+    let losses = lossesSinceVerification()
+    return losses.isEmpty ? [failure.description] : losses
   }
 
   mutating func keep() -> EditOutcome {
-    unlockSharedFile()
-    if let seconds = confirmWithin {
-      let reasons = failures(of: .awaitWord(seconds: seconds))
+    sharedFile.unlock()
+    let losses = lossesSinceVerification()
+    guard losses.isEmpty else { return rollBack(for: losses) }
+    if let seconds = mode.confirmWithin {
+      let reasons = refusals(of: .awaitWord(seconds: seconds))
       guard reasons.isEmpty else { return rollBack(for: reasons) }
       return outcome(.unconfirmed(seconds: seconds), version)
     }
-    let reasons = failures(of: .stand)
+    let reasons = refusals(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
-    guard reasons.isEmpty else { return uncertain(reasons, version) }
-    _ = group.ask(.close, within: Self.stepLimit)
+    guard reasons.isEmpty else { return outcome(.uncertain(reasons: reasons + files.lines), nil) }
+    close()
     reach?.keep(group)
     return outcome(.verified, version)
   }
 
+  /// Returns the reasons to roll back after all: this node has lost members.
+  ///
+  /// corosync needs seconds to notice a dead network, and the verification is faster. But calls to
+  /// pmxcfs block until then.
+  private mutating func lossesSinceVerification() -> [String] {
+    guard store.backend.distributes, let state = try? cluster?.state(within: .seconds(5)) else {
+      return []
+    }
+    noteQuorum(state.quorum?.isQuorate)
+    let lost = edit.candidate.nodes(in: Set(group.map(\.node)).subtracting(state.joinedIDs))
+    let names = list(lost.map { escaped($0.label) })
+    switch lost.count {
+    case 0: return []
+    case 1: return ["\(names) is no longer a member"]
+    default: return ["\(names) are no longer members"]
+    }
+  }
+
+  private mutating func noteQuorum(_ isQuorate: Bool?) {
+    if isQuorate == false, edit.state?.quorum?.isQuorate == true { hasLostQuorum = true }
+  }
+
+  /// Closes the change on all nodes; the guard of a node that does not answer closes it there.
+  private mutating func close() { _ = refusals(in: group.ask(.close, within: Self.stepLimit)) }
+
   /// Sends a request to all nodes; returns the reasons of those that did not carry it out.
-  private mutating func failures(of task: NodeTask) -> [String] {
-    failures(group.ask(task, within: Self.stepLimit)).map(\.description)
+  private mutating func refusals(of task: NodeTask) -> [String] {
+    lines(for: refusals(in: group.ask(task, within: Self.stepLimit)), in: edit.candidate)
   }
 
   /// Returns the reasons of nodes that did not carry out a request; empty if all did.
-  private mutating func failures(
-    _ answers: [(node: NodeConnection, answer: NodeAnswer)]
-  ) -> [Objection] {
-    var reasons: [Objection] = []
+  private mutating func refusals(
+    in answers: [(node: NodeConnection, answer: NodeAnswer)]
+  ) -> [ReportedProblem] {
+    var reasons: [ReportedProblem] = []
     for (node, answer) in answers {
-      if case .done(let new) = answer {
-        warnings += new.map { "\(node.label): \($0)" }
-      } else {
-        reasons.append(
-          Objection(node: node.label, message: answer.refusal ?? NodeAnswer.makesNoSense))
+      switch answer {
+      case .done(let new): warnings += new.map { node.reporting(LoadProblem($0)) }
+      case .busy: reasons.append(node.reporting(LoadProblem(NodeAnswer.busyMessage)))
+      default:
+        reasons.append(node.reporting(LoadProblem(answer.refusal ?? NodeAnswer.makesNoSense)))
       }
     }
     return reasons
   }
 
+  /// Returns one line for each cause of problems with a content.
+  private func lines(for reports: [ReportedProblem], in content: Configuration) -> [String] {
+    if reports.isEmpty { return [] }
+    let steps = mode.series?.plan.contents.map(configuration) ?? []
+    return ProblemSummary(
+      nodes: group.map(\.node), configuration: content, linkNames: LinkNames(in: steps)
+    ).lines(for: reports)
+  }
+
   /// Makes all nodes load their files and check that the cluster runs them.
   ///
   /// The nodes load them twice if links still use the ping timers of the previous token timeout.
-  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [Objection] {
+  /// After an ``interruption`` the result is empty.
+  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [ReportedProblem] {
     var load = loadOnce(version, as: .reloading, isStoppable: isStoppable)
     if load.reasons.isEmpty, load.needsReload {
       load = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
@@ -117,19 +151,25 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     return load.reasons
   }
 
-  private mutating func loadOnce(
-    _ version: UInt64, as event: EditEvent, isStoppable: Bool
-  ) -> (reasons: [Objection], needsReload: Bool, warnings: [String]) {
+  private struct Load {
+    var reasons: [ReportedProblem] = []
+    var warnings: [ReportedProblem] = []
+    var needsReload = false
+  }
+
+  private mutating func loadOnce(_ version: UInt64, as event: EditEvent, isStoppable: Bool) -> Load
+  {
     let observer = observer
     let clock = clock
-    var interruption: String? { isStoppable ? observer.interruption : nil }
-    var result = (reasons: [Objection](), needsReload: false, warnings: [String]())
-    if let interruption { return ([Objection(message: interruption)], false, []) }
+    var stop: String? { isStoppable ? observer.interruption : nil }
+    var result = Load()
+    interruption = stop
+    if interruption != nil { return result }
     observer.report(event)
     // This node tells all others to load their files. In a rollback, the next node is asked if this
     // one fails.
     for connection in group.prefix(isStoppable ? 1 : group.count) {
-      let reasons = failures([connection].ask(.reload, within: loadLimit))
+      let reasons = refusals(in: [connection].ask(.reload, within: loadLimit))
       // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
       // that answers.
       result.reasons = reasons.isEmpty ? [] : result.reasons + reasons
@@ -145,17 +185,20 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
         isTold = true
         observer.report(.waitingFor(node.label))
       }
+      interruption = interruption ?? stop
       return interruption != nil
     }
-    if let interruption { return ([Objection(message: interruption)], false, []) }
+    interruption = interruption ?? stop
+    if interruption != nil { return result }
     for (node, answer) in answers {
       guard case .proof(let load) = answer else {
-        result.reasons += failures([(node, answer)])
+        result.reasons += refusals(in: [(node, answer)])
         continue
       }
-      result.reasons += load.reasons.map { Objection(node: node.label, message: $0) }
+      result.reasons += load.failures.map(node.reporting)
+      result.warnings += load.warnings.map(node.reporting)
       result.needsReload = result.needsReload || load.needsReload
-      result.warnings += load.doubts.map { "\(node.label): \($0)" }
+      noteQuorum(load.isQuorate)
     }
     return result
   }
@@ -176,46 +219,86 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// `config_version` than the new one.
   mutating func rollBack(for reasons: [String]) -> EditOutcome {
     observer.report(.rollingBack(reasons))
-    defer { unlockSharedFile() }
+    defer { sharedFile.unlock() }
     warnings = []
     if !mayBeLoaded, restoresExactContent() {
-      _ = group.ask(.close, within: Self.stepLimit)
+      close()
       return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
     let version = version + 1
     let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
-    let lost = failures(answers)
-    let broken = group.filter(\.isBroken).map(\.label)
-    var unverified = loadAndVerify(version, isStoppable: false)
+    let lost = refusals(in: answers)
+    let broken = group.filter(\.isBroken).map(\.node)
     let ready = answers.filter(\.answer.isDone).map(\.node)
+    if ready.isEmpty, broken.isEmpty, case let files = files, files.areAllReplaced {
+      // A reload would load somebody else's file.
+      return outcome(.uncertain(reasons: reasons + files.lines), nil)
+    }
+    var unverified = loadAndVerifyRollback(version)
     if !unverified.isEmpty, ready.count > 1 {
       // The first node's reload reaches only members. So every other node is asked to reload too: a
       // node that was cut off joins again once it has loaded its own file.
       for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
-      unverified = loadAndVerify(version, isStoppable: false)
+      warnings = []
+      unverified = loadAndVerifyRollback(version)
     }
-    let living = unverified.filter { !broken.contains($0.node) }.map(\.description)
+    let living = unverified.filter { !broken.contains($0.node) }
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
-    guard living.isEmpty, lost.count < group.count else {
-      return uncertain(reasons + living, version)
+    guard living.isEmpty, !ready.isEmpty else {
+      let all = reasons + lines(for: living, in: edit.live) + files.lines
+      return outcome(.uncertain(reasons: all), nil, of: edit.live)
     }
-    if let failure = share(.wayBack) {
-      // The change stays open, so the guards take over when the connections end.
-      warnings.append(
-        "\(failure); the nodes write it as soon as they can, unless someone edits it first")
-    } else {
-      _ = group.ask(.close, within: Self.stepLimit)
-    }
-    warnings += lost.map(\.description)
-    var outcome = outcome(.rolledBack(reasons: reasons), version)
-    outcome.lostNodes = lost.map(\.node)
+    let named = Set(failures.compactMap(\.problem.path?.fault.link))
+    warnings.removeAll { $0.problem.path?.fault.link.map(named.contains) == true }
+    let guarded = nodesRolledBackByGuards(to: version)
+    let missing = lost.filter { !guarded.contains($0.node) }
+    warnings += missing
+    var outcome = endOfRollback(to: version, for: reasons)
+    outcome.lostNodes = missing.map(\.label)
+    if hasLostQuorum, outcome.state?.quorum?.isQuorate == true { outcome.quorumChange = .restored }
     return outcome
+  }
+
+  /// Loads the rollback content; returns the reasons why nodes may not run it.
+  private mutating func loadAndVerifyRollback(_ version: UInt64) -> [ReportedProblem] {
+    let reasons = loadAndVerify(version, isStoppable: false)
+    let guarded = nodesRolledBackByGuards(to: version)
+    return reasons.filter { !guarded.contains($0.node) }
+  }
+
+  /// Returns the nodes whose agents are gone, and which are members that run the rollback content.
+  ///
+  /// In a split, an agent hands over to its guard a second after its node has lost this one.
+  private func nodesRolledBackByGuards(to version: UInt64) -> Set<NodeID> {
+    let gone = Set(group.filter(\.isBroken).map(\.node))
+    guard !gone.isEmpty, let cluster else { return [] }
+    var running: Set<NodeID> = []
+    _ = try? cluster.wait(within: hasLostQuorum ? .seconds(5) : .zero) { state in
+      running = gone.intersection(state.joined.filter { $0.configVersion == version }.map(\.id))
+      return running == gone
+    }
+    return running
+  }
+
+  /// Gives the shared file the rollback content, which the nodes run, and closes the change.
+  private mutating func endOfRollback(to version: UInt64, for reasons: [String]) -> EditOutcome {
+    guard let failure = sharedFile.failureOfRollback() else {
+      close()
+      return outcome(.rolledBack(reasons: reasons), version, of: edit.live)
+    }
+    // The change stays open, so the guards take over when the connections end.
+    let future =
+      if case .replaced = failure { "it is kept" } else { "the nodes write it as soon as they can" }
+    let state =
+      "the nodes run the previous configuration again, as config_version \(version), but "
+      + "\(failure); \(future)"
+    return outcome(.uncertain(reasons: reasons + [state]), nil, of: edit.live)
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
   private mutating func restoresExactContent() -> Bool {
-    let reasons = failures(of: .goBack(isPlaced: false))
+    let reasons = refusals(of: .goBack(isPlaced: false))
     guard reasons.isEmpty, let state = try? cluster?.state(within: .seconds(5)) else {
       return false
     }
@@ -230,27 +313,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
       }
   }
 
-  /// Returns an uncertain outcome, which the guards will still decide, with the current state of
-  /// each node.
-  private func uncertain(_ reasons: [String], _ version: UInt64) -> EditOutcome {
-    let state = try? cluster?.state(within: .seconds(5))
-    let states = views().map { node, view, isLost in
-      guard let view else {
-        let running = state?.joined.first { $0.id == node.node }?.configVersion
-        return "\(node.label) does not respond"
-          + (running.map { ", and its corosync runs config_version \($0)" } ?? "")
-          + "; if its disk hangs, reboot it"
-      }
-      let version = Configuration(Document(Array(view.file))).versionText ?? "none"
-      let mayHang = isLost && view.open?.isGuarded == false
-      let process = mayHang ? view.open?.process : nil
-      return "\(node.label) has a file with config_version \(version)"
-        + (process.map { "; if its process \($0) hangs, \(Self.wayToEnd($0))" } ?? "")
-    }
-    let advice =
-      "unless a process hangs, the nodes complete or roll back the change within a minute; to "
-      + "check the result: \(here: "corosync-edit verify")"
-    return outcome(.uncertain(reasons: reasons + states + [advice]), version)
+  /// The current file of each node, which an uncertain outcome reports.
+  private var files: FilesAfterFailure {
+    FilesAfterFailure(of: group, edit, as: id, localNode, reach: reach)
   }
 
   /// Returns advice on how to end a process on another node, as a clause.
@@ -258,26 +323,20 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     "run \"kill -9 \(process)\" there, or reboot the node if its disk hangs"
   }
 
-  /// Returns the file and record of each node; a lost node is asked again with a new connection.
-  private func views() -> [(node: NodeConnection, view: NodeFileAndOpenChanges?, isLost: Bool)] {
-    let views = group.ask(.look(), within: .seconds(5)).map {
-      (node: $0.node, view: $0.answer.view, isLost: $0.answer.view == nil)
-    }
-    let lost = Set(views.filter(\.isLost).map(\.node.node))
-    guard !lost.isEmpty, let reach, let local = edit.state?.localNode else {
-      return views
-    }
-    let again = reach.connect(
-      to: edit.live.nodes(in: lost), from: local, state: store.journal.directory.path
-    ).group.ask(.look(), within: .seconds(15))
-    return views.map { node, seen, isLost in
-      (node, seen ?? again.first { $0.node.node == node.node }?.answer.view, isLost)
-    }
-  }
-
-  private func outcome(_ result: EditOutcome.Result, _ version: UInt64?) -> EditOutcome {
+  /// `version` is the one that the nodes were seen to run, and `content` has the links that warnings
+  /// name; the new one by default.
+  private func outcome(
+    _ result: EditOutcome.Result, _ version: UInt64?, of content: Configuration? = nil
+  ) -> EditOutcome {
     EditOutcome(
       result, edit, entry: id, version: version, nodes: group.map(\.label),
-      state: try? cluster?.state(within: .seconds(5)), warnings: warnings)
+      state: try? cluster?.state(within: .seconds(5)),
+      warnings: lines(for: warnings, in: content ?? edit.candidate))
+  }
+}
+
+extension NodeConnection {
+  fileprivate func reporting(_ problem: LoadProblem) -> ReportedProblem {
+    ReportedProblem(node: node, label: label, problem: problem)
   }
 }

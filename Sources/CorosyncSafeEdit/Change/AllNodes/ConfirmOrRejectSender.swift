@@ -69,6 +69,11 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
         advice: "to check the result: \(here: "corosync-edit verify")")
     case .verified where decision != .back:
       return Objection(message: "\(change) is already confirmed")
+    case .abandoned where (entry.deadline?.secondsSince1970 ?? 0) > 0:
+      let cause = entry.note.map { ": \(escaped($0))" } ?? ""
+      return Objection(
+        message: "\(nothing): the automatic rollback of change \(entry.id) was cancelled\(cause)",
+        advice: "to compare the file with the running cluster: \(here: "corosync-edit verify")")
     default: return Objection(message: nothing, advice: advice)
     }
   }

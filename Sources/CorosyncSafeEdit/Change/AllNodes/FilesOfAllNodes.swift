@@ -17,6 +17,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   /// The contents that the nodes had when they were compared.
   private var contents: Set<Data> = []
 
+  /// The files and records of the nodes when they were compared.
+  private var views: [NodeFileAndOpenChanges] = []
+
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
@@ -78,6 +81,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   }
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+    let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox == true }
+    try ProxmoxMemberCheck(members: ofProxmox.map { node, view in (node.label, view.file) })
+      .refuse(edit, of: store)
     // Every node would repeat these objections.
     try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
@@ -123,8 +129,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     isStaged = try stage(edit, as: id, wayBackVersion: version + 1)
     guard isStaged else { return nil }
     return ChangeOfAllNodes(
-      writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, localNode,
-      reach: options.reach, observer: observer)
+      writing: id, edit, version: version, on: group, mode, localNode, reach: options.reach,
+      observer: observer)
   }
 
   func waitForOtherChange() throws(SafeEditError) {

@@ -105,7 +105,7 @@ extension SeriesOutcome: Encodable {
         .lines,
       "reasons": reasons,
       "warnings": warnings + self.steps.flatMap(\.warnings),
-      "version": lastStep?.version,
+      "version": version,
       "members": members,
     ]
     try json.encode(to: encoder)

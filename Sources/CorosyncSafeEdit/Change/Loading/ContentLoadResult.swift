@@ -13,6 +13,9 @@ struct ContentLoadResult {
 
   var state: ClusterState?
 
+  /// The facts of those ``reasons`` and ``warnings`` that the verification has found.
+  var facts: (failures: [LoadProblem], warnings: [LoadProblem]) = ([], [])
+
   /// A later content of the shared file, which the cluster runs instead; nil if there is none.
   ///
   /// Someone else wrote it after this change, and it includes the change.

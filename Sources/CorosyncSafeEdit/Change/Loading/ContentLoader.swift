@@ -190,24 +190,34 @@ struct ContentLoader: ReadsLocalNode {
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
     let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
     let acceptsFaults = mode.forced.contains(NewLinkTrial.checkName)
-    var reasons = failures.map {
-      $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
+    var problems = failures.map {
+      LoadProblem($0, in: configuration, explanation: trial?.explanation(of: $0) ?? "")
     }
-    var warnings = deadLinks.map { $0.message(in: configuration, version: version) }
+    var warnings = deadLinks.map { LoadProblem($0, in: configuration) }
     let linkFaults = trial?.faults ?? []
     if acceptsFaults {
       warnings += linkFaults
     } else {
-      reasons += linkFaults.map { "\($0); \(NewLinkTrial.override)" }
+      problems += linkFaults.map { $0.advising(NewLinkTrial.override) }
     }
-    if let end { reasons = [end] }
-    if last?.quorum?.isQuorate == false { warnings.append("the cluster is not quorate") }
+    if let end { problems = [LoadProblem(end)] }
+    problems += faults.map { LoadProblem($0.reason) }
+    if last?.quorum?.isQuorate == false {
+      warnings.append(LoadProblem("the cluster is not quorate"))
+    }
     return ContentLoadResult(
-      reasons: reasons + faults.map(\.reason), keptVersions: faults.map(\.version),
-      warnings: warnings, state: last)
+      reasons: problems.map(\.message), keptVersions: faults.map(\.version),
+      warnings: warnings.map(\.message), state: last, facts: (problems, warnings))
   }
 
-  /// This loader for a reload, a rollback or a recovery, in which a bad link is only a warning.
+  /// This loader for a rollback, which restores the file but can't repair a dead network.
+  var acceptingDeadLinks: ContentLoader {
+    var loader = self
+    loader.mode.acceptsDeadLinks = true
+    return loader
+  }
+
+  /// This loader for a reload or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
     var loader = self
     loader.mode.forced.insert(NewLinkTrial.checkName)
@@ -229,6 +239,6 @@ struct ContentLoader: ReadsLocalNode {
 
   /// True if the user has overridden a failure.
   private func isForced(_ failure: Verification.Failure) -> Bool {
-    failure == .notQuorate && mode.forced.contains("quorum-lost")
+    failure == .notQuorate && mode.acceptsLossOfQuorum
   }
 }

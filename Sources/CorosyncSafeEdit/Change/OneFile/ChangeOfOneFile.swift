@@ -31,6 +31,8 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
       warnings.append(
         "someone else changed the file since, and kept this change: it has config_version \(version)"
       )
+    } else if let file = try? liveConfiguration(), file.document.bytes != edit.bytes {
+      warnings.append(file.noteOfReplacement)
     }
     held.record(cluster == nil ? .completed : .verified, &warnings)
     if cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }

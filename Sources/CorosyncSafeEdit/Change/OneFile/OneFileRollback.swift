@@ -209,7 +209,7 @@ struct OneFileRollback: UsesEditContext {
     case .atStart:
       return Outcome(reasons: [Self.waitsForStart], version: version, undo: undo)
     case .now(let cluster):
-      let load = context.loader(mode, cluster: cluster).loadAndVerify(
+      let load = context.loader(mode, cluster: cluster).acceptingDeadLinks.loadAndVerify(
         content, over: contents.new, before: contents.before?.withoutJoinCounts,
         isJustWritten: true,
         recordingIn: undo, &warnings)

@@ -52,20 +52,29 @@ struct SeriesDriver: UsesEditContext {
     var mode = mode
     // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
     mode.needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-    return SeriesStepLoop(context: context, mode: mode, held: held).run(from: position, direction)
+    let loop = SeriesStepLoop(context: context, mode: mode, held: held)
+    let outcome = loop.run(from: position, direction)
+    return outcome.isFirstStepRolledBack ? discarding(outcome, held) : outcome
   }
 
   // MARK: After a failure
 
-  /// Makes the steps; if one fails, the record stays, unless nothing was written yet.
+  /// Makes the steps; if one fails, the record stays, unless no step is applied.
   private func runOrPause(_ loop: SeriesStepLoop) -> SeriesOutcome {
     defer { loop.held.release() }
-    var outcome = loop.run(from: 0, .onward)
+    let outcome = loop.run(from: 0, .onward)
     if case .stopped = outcome.ending, outcome.position == 0 {
-      let failures = records.close(loop.held)
-      outcome.warnings += failures
-      outcome.wasDiscarded = failures.isEmpty
+      return discarding(outcome, loop.held)
     }
+    return outcome.isFirstStepRolledBack ? discarding(outcome, loop.held) : outcome
+  }
+
+  /// Closes a series that has changed nothing, so that it does not block a corrected command.
+  private func discarding(_ outcome: SeriesOutcome, _ held: HeldSeries) -> SeriesOutcome {
+    var outcome = outcome
+    let failures = records.close(held)
+    outcome.warnings += failures
+    outcome.wasDiscarded = failures.isEmpty
     return outcome
   }
 
@@ -125,7 +134,7 @@ struct SeriesDriver: UsesEditContext {
     }
     return EditOutcome(
       result: result, edit: edit, entry: series.steps.first?.entry ?? last.entry,
-      version: last.version, nodes: last.nodes, state: last.state,
+      version: last.version, nodes: last.nodes, quorumChange: last.quorumChange, state: last.state,
       warnings: series.warnings + last.warnings)
   }
 }

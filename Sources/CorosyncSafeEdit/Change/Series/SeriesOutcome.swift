@@ -64,8 +64,13 @@ public struct SeriesOutcome: Sendable {
   /// The problems that did not change the result, one clause each.
   public internal(set) var warnings: [String]
 
-  /// True if the series ended before it wrote anything, and has left no record to resume.
+  /// True if the series ended with no step applied, and has left no record to resume.
   package internal(set) var wasDiscarded = false
+
+  /// The `config_version` of the file; after a success, the one that the nodes were seen to run.
+  ///
+  /// Nil if the file has none or can't be read, and for a dry run.
+  package private(set) var version: UInt64?
 
   /// The path of the file, and the release for which its contents are read.
   let file: (path: String, release: Release)
@@ -80,5 +85,17 @@ public struct SeriesOutcome: Sendable {
     self.steps = steps
     self.warnings = warnings
     file = (node.store.file.path.string, node.release)
+    switch ending {
+    case .dryRun: break
+    case .completed where !steps.isEmpty: version = steps.last?.version
+    default:
+      version = (try? node.store.read()).flatMap { Configuration(Document($0.bytes)).configVersion }
+    }
+  }
+
+  /// True if the first step has failed, and all nodes run the configuration from before the series.
+  var isFirstStepRolledBack: Bool {
+    guard case .failed(let step) = ending, case .rolledBack = step.result else { return false }
+    return position == 0
   }
 }

@@ -7,6 +7,9 @@ struct SeriesStepLoop: UsesEditContext {
   let mode: PerChangeOptions
   let held: HeldSeries
 
+  private static let rollbackIsCancelled =
+    "the automatic rollback of --confirm-within is cancelled; the file stays as it is now"
+
   private var records: SeriesRecordKeeper { context.seriesRecords }
 
   /// Makes the steps of a series from its current position, or undoes them.
@@ -21,7 +24,11 @@ struct SeriesStepLoop: UsesEditContext {
     var position = start
     var outcomes: [EditOutcome] = []
     func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
-      SeriesOutcome(plan, at: position, ending, of: localNode, steps: outcomes, warnings: warnings)
+      let isTimed = direction == .onward && waitsForConfirmation && mode.confirmWithin != nil
+      let isCancelled = isTimed && position > 0 && ending.leavesNothingToGuards
+      return SeriesOutcome(
+        plan, at: position, ending, of: localNode, steps: outcomes,
+        warnings: warnings + (isCancelled ? [Self.rollbackIsCancelled] : []))
     }
     let goal = direction == .back ? 0 : plan.titles.count
     while position != goal {
@@ -58,7 +65,19 @@ struct SeriesStepLoop: UsesEditContext {
       position = next
       if position != goal { cluster?.rest(for: restTime(after: plan.contents[next])) }
     }
-    return outcome(.completed, records.close(held))
+    let warnings = records.close(held)
+    // On pmxcfs the record can't be closed without quorum; the next command that has it does that.
+    if let last = outcomes.last, let failure = lossOfQuorum(after: last) {
+      outcomes.removeLast()
+      return outcome(.failed(failure))
+    }
+    return outcome(.completed, warnings)
+  }
+
+  /// Returns the outcome of the last step if the cluster has lost quorum since; otherwise nil.
+  private func lossOfQuorum(after step: EditOutcome) -> EditOutcome? {
+    if mode.acceptsLossOfQuorum { return nil }
+    return step.afterLossOfQuorum(in: try? cluster?.state(within: .seconds(5)))
   }
 
   /// Returns nil if someone else has changed the file, so that it does not have the `old` content.
@@ -131,7 +150,11 @@ struct SeriesStepLoop: UsesEditContext {
     context.clusterComparison.waitForRest()
     let mode = mode.forcing(held.series.plan.checksWaivedIfUnconfirmed)
     var outcome = Self(context: context, mode: mode, held: held).run(from: position, .back)
-    if case .completed = outcome.ending { outcome.ending = .unconfirmed }
+    switch outcome.ending {
+    case .completed: outcome.ending = .unconfirmed
+    case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)
+    default: break
+    }
     return outcome
   }
 
@@ -142,6 +165,17 @@ struct SeriesStepLoop: UsesEditContext {
     let pings = configuration(content).timers.pings.values
     let interval = pings.map(\.interval.rawValue).max() ?? 0
     return .milliseconds(min(2 * Int(interval), 10_000))
+  }
+}
+
+extension SeriesOutcome.Ending {
+  /// True if the series has ended early, and no guard has a step that waits for a confirmation.
+  fileprivate var leavesNothingToGuards: Bool {
+    switch self {
+    case .paused, .stopped, .overtaken: true
+    case .failed(let step): if case .rolledBack = step.result { true } else { false }
+    case .completed, .dryRun, .unconfirmed, .dropped: false
+    }
   }
 }
 

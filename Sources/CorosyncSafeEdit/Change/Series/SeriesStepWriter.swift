@@ -42,6 +42,7 @@ struct SeriesStepWriter: UsesEditContext {
       let last = try SingleChange(context: context, mode: mode).run(
         origin.with(.operations(operations)))
       if last.result == .unchanged { return first }
+      if last.quorumChange == .lostAfterwards { return last }
       guard last.result == .verified else { return first.adding([timers.warning(about: live)]) }
       var edit = first.edit
       if first.result == .verified {

@@ -111,11 +111,17 @@ private struct RestartPlanner {
     return plan
   }
 
-  /// Makes the checks of a change that need the agents of the running members.
+  /// Throws if the members can't use the new addresses, or if some of them have pmxcfs.
   private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError) {
-    guard let (group, missing) = try editor.context.members.connect(in: state) else { return }
+    let ofProxmox = context.members.compactMap { context[$0] }
+      .filter { $0.report.isOfProxmox == true }
+    try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
+      .refuse(edit, of: editor.store)
+    guard let check = NewNetworkCheck(of: edit, editor.options, editor.mode),
+      let (group, missing) = try editor.context.members.connect(in: state)
+    else { return }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    try NewNetworkCheck(of: edit, editor.options, editor.mode)?.run(on: group)
+    try check.run(on: group)
   }
 
   func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {

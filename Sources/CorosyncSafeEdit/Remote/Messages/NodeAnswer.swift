@@ -45,4 +45,23 @@ struct ClusterLoadAnswer: Codable, Hashable, Sendable {
   /// True if one more reload is needed, because the pings still follow the old token timeout.
   var needsReload: Bool
   var doubts: [String]
+
+  /// The facts of ``reasons`` and ``doubts``; nil from an earlier build, which reads only those.
+  private var failureFacts: [LoadProblem]?
+  private var warningFacts: [LoadProblem]?
+
+  /// Nil without a quorum provider, and from an earlier build.
+  private(set) var isQuorate: Bool?
+
+  init(failures: [LoadProblem], warnings: [LoadProblem], needsReload: Bool, isQuorate: Bool?) {
+    reasons = failures.map(\.message)
+    doubts = warnings.map(\.message)
+    failureFacts = failures
+    warningFacts = warnings
+    self.needsReload = needsReload
+    self.isQuorate = isQuorate
+  }
+
+  var failures: [LoadProblem] { failureFacts ?? reasons.map { LoadProblem($0) } }
+  var warnings: [LoadProblem] { warningFacts ?? doubts.map { LoadProblem($0) } }
 }

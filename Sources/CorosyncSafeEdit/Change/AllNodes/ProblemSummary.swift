@@ -1,0 +1,100 @@
+import CorosyncConf
+
+/// A problem that one node of a change has reported.
+struct ReportedProblem {
+  let node: NodeID
+  let label: String
+  let problem: LoadProblem
+}
+
+/// Turns the reports of all nodes into one line for each cause.
+///
+/// Otherwise one unplugged node of eight would take 14 lines, and none would say that it is one node.
+struct ProblemSummary {
+  /// The nodes that take part in the change.
+  let nodes: [NodeID]
+
+  /// The content whose nodes and links the problems name.
+  let configuration: Configuration
+  let linkNames: LinkNames
+
+  /// One fault of the network, on one link or on several with the same addresses.
+  private struct Fault {
+    let pairs: FaultyPairs
+    let reports: [ReportedProblem]
+    let kind: LoadProblem.PathFault
+    var links: [LinkNumber]
+  }
+
+  func lines(for reports: [ReportedProblem]) -> [String] {
+    faults(in: reports).map(line) + otherLines(for: reports.filter { $0.problem.path == nil })
+  }
+
+  private func otherLines(for reports: [ReportedProblem]) -> [String] {
+    reports.uniqued(on: \.problem.message).map { first in
+      let others = reports.filter { $0.problem == first.problem && $0.node != first.node }
+      let names = others.map { escaped($0.label) }.uniqued()
+      return line(for: first) + (names.isEmpty ? "" : " (also on \(list(names)))")
+    }
+  }
+
+  private func line(for report: ReportedProblem) -> String {
+    Objection(node: report.label, message: report.problem.message).description
+  }
+
+  private func faults(in reports: [ReportedProblem]) -> [Fault] {
+    let known = Set(
+      nodes.flatMap { node in
+        nodes.filter { $0 != node }.map { FaultyPairs.Pair([node.rawValue, $0.rawValue]) }
+      })
+    var faults: [Fault] = []
+    for kind in reports.compactMap(\.problem.path?.fault).uniqued() {
+      let own = reports.filter { $0.problem.path?.fault == kind }
+      let bad = Set(own.map(\.pair))
+      for pairs in FaultyPairs.explaining(bad, among: known.union(bad)) {
+        let fault = Fault(
+          pairs: pairs, reports: own.filter { pairs.pairs.contains($0.pair) }, kind: kind,
+          links: [kind.link].compactMap(\.self))
+        if let index = faults.firstIndex(where: { isSameNetwork($0, fault) }) {
+          faults[index].links += fault.links
+        } else {
+          faults.append(fault)
+        }
+      }
+    }
+    return faults
+  }
+
+  private func isSameNetwork(_ first: Fault, _ second: Fault) -> Bool {
+    guard case (.linkDown, .linkDown) = (first.kind, second.kind), let one = first.kind.link,
+      let other = second.kind.link, first.pairs.pairs == second.pairs.pairs
+    else { return false }
+    return configuration.addresses(on: one) == configuration.addresses(on: other)
+  }
+
+  private func line(for fault: Fault) -> String {
+    let place = fault.pairs.place(in: configuration)
+    let (name, isPlural) = linkNames.name(of: fault.links)
+    let subject = "\(name) \(isPlural ? "are" : "is")"
+    // The view towards a single faulty node names that node's address.
+    let paths = fault.reports.compactMap(\.problem.path)
+    let telling = paths.first { $0.peer == fault.pairs.commonNode?.rawValue } ?? paths.first
+    let explanation = telling?.explanation ?? ""
+    switch fault.kind {
+    case .linkDown: return "\(subject) down \(place)\(explanation)"
+    case .poorLink: return "\(subject) unreliable \(place)\(explanation)"
+    case .memberLost:
+      let peers = Set(paths.map { NodeID(rawValue: $0.peer) })
+      guard let lost = peers.count == 1 ? peers.first : fault.pairs.commonNode else {
+        return "the cluster has split: the connection was lost \(place)"
+      }
+      return Verification.Failure.memberLost(lost).message(in: configuration, version: 0)
+    }
+  }
+}
+
+extension ReportedProblem {
+  fileprivate var pair: FaultyPairs.Pair {
+    Set([node.rawValue, problem.path?.peer].compactMap(\.self))
+  }
+}

@@ -1,0 +1,125 @@
+import Glibc
+import TestSupport
+import Testing
+
+/// The fields of a result that these tests compare.
+private struct Answer: Decodable {
+  let result: String
+  let reasons: [String]
+  let warnings: [String]?
+  let version: Int?
+}
+
+private let move = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
+private let json = ["--format", "json"]
+
+extension MovingClusterTests {
+  /// New networks that don't work, or only seem not to.
+  struct NewNetworkTests {
+    @Test func aNodeInAnotherVLANIsRefusedWithNothingWritten() throws {
+      let lab = try LabCluster.withSSH(["--ipv6"])
+      let before = try lab.commonFile()
+      let folder = try CommandFolder()
+      let wanted = try folder.write("wanted.conf", before.replacing("10.10.0.", with: "10.10.1."))
+      try lab.split(1, ["tres"])
+      for command in [
+        move, move + ["--dry-run"], ["link", "add", "--network", "fd00:10:1::/64", "--yes"],
+        ["apply", wanted, "--in-steps", "--yes"],
+      ] {
+        let result = try lab.edit(command + json)
+        #expect(result.status == 1 && result.errors.contains("[links]"), "\(result)")
+        let reasons = try decode(Answer.self, result).reasons.joined(separator: "\n")
+        #expect(reasons.ranges(of: "tres").count == 1 && !reasons.contains("dos"), "\(result)")
+      }
+      #expect(try lab.commonFile() == before)
+      #expect(try lab.reloads(of: "uno") == 0)
+    }
+
+    /// Only neighbor resolution tells these two networks apart.
+    @Test(arguments: ["10.10.1.0/24", "fd00:10:1::/64"])
+    func aFirewallIsNotTakenForADeadNetwork(network: String) throws {
+      let lab = try LabCluster.withSSH(["--ipv6"])
+      let add = ["link", "add", "--network", network, "--dry-run"]
+      let ports = "oifname { uno-1, dos-1, tres-1 }"
+      try lab.filter(
+        ["icmp type echo-request", "icmpv6 type echo-request", "tcp dport 22"]
+          .map { "\(ports) \($0) drop" })
+      let filtered = try lab.edit(add)
+      #expect(filtered.status == 0, "\(filtered)")
+      try lab.filter(["\(ports) drop"])
+      let dead = try lab.edit(add)
+      #expect(dead.status == 1 && dead.errors.contains("[links]"), "\(dead)")
+    }
+
+    @Test func aMoveWhoseFirstStepFailsBlocksNothing() throws {
+      let lab = try LabCluster.withSSH(["--networks", "3"])
+      let before = try lab.commonFile()
+      try lab.split(1, ["tres"])
+      let failed = try lab.edit(move + json + ["--force", "links", "--timeout", "8"])
+      let answer = try decode(Answer.self, failed)
+      #expect(failed.status == 4 && answer.reasons.count == 1 && answer.version == 3, "\(failed)")
+      #expect(try unversioned(lab.commonFile()) == unversioned(before))
+      let corrected = try lab.edit("link", "move", "0", "--network", "10.10.2.0/24", "--yes")
+      #expect(corrected.status == 0, "\(corrected)")
+    }
+
+    /// The test runs the printed command.
+    @Test func aNodeThatMissedAForcedMoveIsBroughtBack() throws {
+      let lab = try LabCluster.withSSH()
+      try lab.stopDaemon("tres")
+      try lab.waitForMembership()
+      let moved = try lab.edit(move + ["--force", "members"])
+      let advice = try #require(
+        moved.errors.firstMatch(of: /tres .*: corosync-edit (.+)/), "\(moved)")
+      let repair = try lab.edit(advice.1.split(separator: " ").map(String.init) + ["--yes"])
+      #expect(moved.status == 0 && repair.status == 0, "\(moved) \(repair)")
+      #expect(try lab.commonFile().contains("10.10.1.3"))
+    }
+  }
+
+  /// Failures in a cluster with the real pmxcfs.
+  @Suite(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  struct ProxmoxFailureTests {
+    private func sharedFile(_ lab: LabCluster) throws -> String {
+      try lab.run(["cat", "/etc/pve/corosync.conf"], on: "dos").output
+    }
+
+    /// The new network dies between the write and the reload of the last step.
+    @Test func aRollbackThatRestoresQuorumEndsWithExitCode4() throws {
+      let lab = try LabCluster.withSSH(["--pmxcfs"])
+      let own = try lab.configuration(of: "dos")
+      let program = try lab.start(LabCluster.program + move + json, on: "uno")
+      let deadline = ContinuousClock.now + LabCluster.commandLimit
+      while try !CommandFile.text(own).contains("config_version: 5") {
+        try #require(ContinuousClock.now < deadline)
+        usleep(200)
+      }
+      kill(program.id, SIGSTOP)
+      try lab.filter(["iifname { uno-1, dos-1, tres-1 } drop"])
+      kill(program.id, SIGCONT)
+      let result = try program.wait(within: LabCluster.commandLimit)
+      let answer = try decode(Answer.self, result)
+      #expect(result.status == 4 && answer.result == "rolled-back", "\(result)")
+      #expect(answer.reasons.count == 1 && answer.version == 6, "\(result)")
+      #expect(try sharedFile(lab) == lab.commonFile())
+      let back = try lab.edit("recover", "--back")
+      #expect(back.status == 0, "\(back)")
+      #expect(try lab.edit("verify").status == 0)
+    }
+
+    @Test func aChangeFromAMemberWithoutPmxcfsIsLeftToAnother() throws {
+      let lab = try LabCluster.withSSH(["--pmxcfs"])
+      let change = ["set", "totem.token", "4000", "--yes"]
+      let before = try lab.commonFile()
+      try lab.require("systemctl stop pve-cluster", on: "uno")
+      #expect(try lab.edit(change).status == 2)
+      try lab.require("find /var/lib/pve-cluster -type f -delete", on: "uno")
+      let refused = try lab.edit(change)
+      #expect(refused.status == 1 && refused.errors.contains("dos"), "\(refused)")
+      #expect(try lab.commonFile() == before)
+      let result = try lab.edit(change, on: "dos")
+      #expect(result.status == 0, "\(result)")
+      #expect(try sharedFile(lab) == lab.commonFile())
+    }
+  }
+}
