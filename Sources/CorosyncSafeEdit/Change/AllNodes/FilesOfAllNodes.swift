@@ -49,6 +49,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       try context.seriesRecords
         .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
     }
+    self.views = views
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
