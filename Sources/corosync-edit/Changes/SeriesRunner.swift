@@ -29,11 +29,7 @@ struct SeriesRunner {
       outcome: outcome, path: workspace.path, forced: editor.options.forced, network: network)
     if console.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
-      if let last = outcome.lastStep {
-        let ending = OutcomeText(outcome: last, path: workspace.path)
-        console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
-      }
-      console.output(text.summary)
+      console.output(text.result(withHealthyMembers: console.isVerbose))
     }
     // Only the warnings of the last step still apply.
     let warnings = outcome.warnings + (outcome.lastStep?.warnings ?? [])
@@ -44,6 +40,7 @@ struct SeriesRunner {
     case .failed(let step) where step.result.exitStatus == .rolledBack: break
     default: console.complain(outcome.reasons.map { "error: \($0)" })
     }
+    console.note(text.adviceForOfflineNodes(asking: editor.reports(of:)))
     console.complain(text.advice)
   }
 
