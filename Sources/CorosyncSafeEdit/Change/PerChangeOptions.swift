@@ -33,6 +33,9 @@ struct PerChangeOptions: Sendable {
   /// of another node is elsewhere; otherwise the change goes through the shared file.
   var refusesDifferentCopies = false
 
+  /// True if the user has agreed that the change may cost the quorum.
+  var acceptsLossOfQuorum: Bool { forced.contains("quorum-lost") }
+
   /// Returns this mode with more checks overridden.
   func forcing(_ names: Set<String>) -> PerChangeOptions {
     var mode = self

@@ -17,6 +17,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   /// The contents that the nodes had when they were compared.
   private var contents: Set<Data> = []
 
+  /// The files and records of the nodes when they were compared.
+  private var views: [NodeFileAndOpenChanges] = []
+
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
@@ -46,6 +49,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       try context.seriesRecords
         .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
     }
+    self.views = views
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
@@ -78,6 +82,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   }
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+    let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox == true }
+    try ProxmoxMemberCheck(members: ofProxmox.map { node, view in (node.label, view.file) })
+      .refuse(edit, of: store)
     // Every node would repeat these objections.
     try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
@@ -101,6 +108,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
+    try NewNetworkCheck(of: edit, options, mode)?.run(on: group)
     return []
   }
 
@@ -123,8 +131,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     isStaged = try stage(edit, as: id, wayBackVersion: version + 1)
     guard isStaged else { return nil }
     return ChangeOfAllNodes(
-      writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, localNode,
-      reach: options.reach, observer: observer)
+      writing: id, edit, version: version, on: group, mode, localNode, reach: options.reach,
+      observer: observer)
   }
 
   func waitForOtherChange() throws(SafeEditError) {

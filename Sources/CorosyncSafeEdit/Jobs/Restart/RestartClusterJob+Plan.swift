@@ -96,11 +96,25 @@ private struct RestartPlanner {
     }
     let edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
+    try refusing(checkOnMembers(edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
       votesChange: (live, edit.candidate))
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
+  }
+
+  /// Throws if the members can't use the new addresses, or if some of them have pmxcfs.
+  private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError) {
+    let ofProxmox = context.members.compactMap { context[$0] }
+      .filter { $0.report.isOfProxmox == true }
+    try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
+      .refuse(edit, of: editor.store)
+    guard let check = NewNetworkCheck(of: edit, editor.options, editor.mode),
+      let (group, missing) = try editor.context.members.connect(in: state)
+    else { return }
+    guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
+    try check.run(on: group)
   }
 
   func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {

@@ -7,6 +7,8 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   case view(NodeFileAndOpenChanges)
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([Objection], keyFile: String?)
+  /// The result of each path, in the order of the request.
+  case probed([PathProbe.Result])
   case key(Data)
   /// The keys that the daemon has loaded, written as a file; see ``RunningConfiguration``.
   case runningKeys(Data, isDamaged: Bool)
@@ -45,4 +47,23 @@ struct ClusterLoadAnswer: Codable, Hashable, Sendable {
   /// True if one more reload is needed, because the pings still follow the old token timeout.
   var needsReload: Bool
   var doubts: [String]
+
+  /// The facts of ``reasons`` and ``doubts``; nil from an earlier build, which reads only those.
+  private var failureFacts: [LoadProblem]?
+  private var warningFacts: [LoadProblem]?
+
+  /// Nil without a quorum provider, and from an earlier build.
+  private(set) var isQuorate: Bool?
+
+  init(failures: [LoadProblem], warnings: [LoadProblem], needsReload: Bool, isQuorate: Bool?) {
+    reasons = failures.map(\.message)
+    doubts = warnings.map(\.message)
+    failureFacts = failures
+    warningFacts = warnings
+    self.needsReload = needsReload
+    self.isQuorate = isQuorate
+  }
+
+  var failures: [LoadProblem] { failureFacts ?? reasons.map { LoadProblem($0) } }
+  var warnings: [LoadProblem] { warningFacts ?? doubts.map { LoadProblem($0) } }
 }
