@@ -1,5 +1,4 @@
 import CorosyncConf
-import FoundationEssentials
 import Testing
 
 @testable import CorosyncSafeEdit
@@ -76,10 +75,5 @@ struct NewNetworkVerdictTests {
     #expect(objections(nodes: 3) { _, _ in .unanswered }.isEmpty)
     #expect(objections(nodes: 3) { _, to in to == 3 ? .unanswered : .answered }.isEmpty)
     #expect(objections(nodes: 3) { $0 == 3 || $1 == 3 ? .untested : .answered }.isEmpty)
-  }
-
-  @Test func anAgentOfAnEarlierBuildDoesNotOfferProbes() throws {
-    let line = Data(#"{"version":6,"node":2}"#.utf8)
-    #expect(try JSONDecoder().decode(NodeGreeting.self, from: line).probesPaths == nil)
   }
 }

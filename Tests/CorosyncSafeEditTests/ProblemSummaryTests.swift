@@ -1,5 +1,4 @@
 import CorosyncConf
-import FoundationEssentials
 import Testing
 
 @testable import CorosyncSafeEdit
@@ -47,11 +46,5 @@ struct ProblemSummaryTests {
   @Test func theSameProblemOfSeveralNodesIsOneLine() {
     let found = lines(atStep: 3) { node, _ in node <= 3 ? [.notQuorate] : [] }
     #expect(found == ["n1: the cluster is no longer quorate (also on n2 and n3)"])
-  }
-
-  @Test func theReasonsOfAnEarlierBuildAreKept() throws {
-    let line = Data(#"{"reasons":["one"],"needsReload":false,"doubts":["two"]}"#.utf8)
-    let answer = try JSONDecoder().decode(ClusterLoadAnswer.self, from: line)
-    #expect(answer.failures == [LoadProblem("one")] && answer.warnings == [LoadProblem("two")])
   }
 }

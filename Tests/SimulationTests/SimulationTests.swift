@@ -43,11 +43,12 @@ import Testing
     }
   }
 
-  /// The seed picks the scenario, so that as many runs as there are scenarios play each one once.
-  @Test(arguments: SimulatedRuns.starts)
-  func everyCommandReachesTheWantedFileAfterAnyHandEdit(from start: UInt64) {
+  /// The seed picks the scenario, so that consecutive seeds play each one once.
+  @Test(arguments: SimulatedRuns.starts.indices)
+  func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) {
     let all = EditScenario.all
-    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(2 * all.count, few: 60))
+    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 60))
+    let start = SimulatedRuns.starts[0] + UInt64(part) * (count / 2)
     simulate("hand edits", from: start, count: count) { seed, results in
       EditSimulation.run(
         all[Int(seed % UInt64(all.count))], seed: seed, hasFaults: false,

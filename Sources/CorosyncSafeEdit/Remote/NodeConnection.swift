@@ -36,12 +36,6 @@ final class NodeConnection: Sendable {
     return node.shell ?? .plain
   }
 
-  /// True if the program on the node knows the request `probe`.
-  var probesPaths: Bool {
-    guard case .success(.node(let node)) = greeting.value else { return false }
-    return node.probesPaths == true
-  }
-
   /// The state of the last request; `isLost` is true once the other side is known to be gone.
   private struct State {
     var number = 0

@@ -82,7 +82,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   }
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox == true }
+    // A change that is planned from the running file has no files to compare.
+    if views.isEmpty { views = try wait.states(of: group) }
+    let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox }
     try ProxmoxMemberCheck(members: ofProxmox.map { node, view in (node.label, view.file) })
       .refuse(edit, of: store)
     // Every node would repeat these objections.

@@ -19,11 +19,9 @@ struct NewNetworkCheck {
 
   /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
   func run(on group: [NodeConnection]) throws(SafeEditError) {
-    // The paths of a node with an earlier build are still tested from their other ends.
-    let asked = group.filter(\.probesPaths)
-    for node in asked { node.ask(.probe(paths(from: node.node).map(\.ends))) }
+    for node in group { node.ask(.probe(paths(from: node.node).map(\.ends))) }
     var probes: [NewNetworkVerdict.Probe] = []
-    for node in asked {
+    for node in group {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard case .probed(let results) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)

@@ -42,28 +42,12 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
 
 struct ClusterLoadAnswer: Codable, Hashable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
-  var reasons: [String]
+  let failures: [LoadProblem]
+  let warnings: [LoadProblem]
 
   /// True if one more reload is needed, because the pings still follow the old token timeout.
-  var needsReload: Bool
-  var doubts: [String]
+  let needsReload: Bool
 
-  /// The facts of ``reasons`` and ``doubts``; nil from an earlier build, which reads only those.
-  private var failureFacts: [LoadProblem]?
-  private var warningFacts: [LoadProblem]?
-
-  /// Nil without a quorum provider, and from an earlier build.
-  private(set) var isQuorate: Bool?
-
-  init(failures: [LoadProblem], warnings: [LoadProblem], needsReload: Bool, isQuorate: Bool?) {
-    reasons = failures.map(\.message)
-    doubts = warnings.map(\.message)
-    failureFacts = failures
-    warningFacts = warnings
-    self.needsReload = needsReload
-    self.isQuorate = isQuorate
-  }
-
-  var failures: [LoadProblem] { failureFacts ?? reasons.map { LoadProblem($0) } }
-  var warnings: [LoadProblem] { warningFacts ?? doubts.map { LoadProblem($0) } }
+  /// Nil without a quorum provider.
+  let isQuorate: Bool?
 }

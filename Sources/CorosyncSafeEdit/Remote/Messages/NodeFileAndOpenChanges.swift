@@ -25,8 +25,8 @@ struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
   /// The unfinished series of changes; nil if there is none.
   var series: ReportedOpenSeries?
 
-  /// True if the file is a local copy of the shared file of Proxmox VE; nil from an earlier build.
-  var isOfProxmox: Bool?
+  /// True if the file is a local copy of the shared file of Proxmox VE.
+  var isOfProxmox = false
 }
 
 /// An unfinished change of all nodes, as one node reports it.

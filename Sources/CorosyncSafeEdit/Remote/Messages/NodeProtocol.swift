@@ -33,7 +33,4 @@ struct NodeGreeting: Codable, Hashable, Sendable {
 
   /// The way to type a command on the node; nil if the program there is too old to say so.
   var shell: ShellCommandPrefix? = .here
-
-  /// True if the program knows the request `probe`; nil from an earlier build, which it would end.
-  var probesPaths: Bool? = true
 }

@@ -23,7 +23,7 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case leave
   /// Check a content on the node.
   case check(CandidateForNode)
-  /// Test paths from the node to others; only for a node with ``NodeGreeting/probesPaths``.
+  /// Test paths from the node to others.
   case probe([PathProbe.Ends])
   /// Record a change with all its contents, without changing the file.
   case stage(ChangeSentToNodes)
