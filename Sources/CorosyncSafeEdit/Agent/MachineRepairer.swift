@@ -72,8 +72,10 @@ struct MachineRepairer {
 extension MachineRepairer {
   private func facts(_ request: RepairFacts.Request) throws -> RepairFacts {
     var facts = RepairFacts()
-    if let map = try? machine.daemon?.configuration(within: LocalDaemonProcess.askLimit) {
-      let running = RunningConfiguration(cmap: map, release: .newest)
+    let running = machine.daemon.flatMap {
+      try? RunningConfiguration(of: $0, release: .newest, within: LocalDaemonProcess.askLimit)
+    }
+    if let running {
       facts.running = Data(running.configuration.document.bytes)
       facts.isMapDamaged = running.isDamaged
     }

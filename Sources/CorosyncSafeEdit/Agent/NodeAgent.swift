@@ -169,8 +169,8 @@ package final class NodeAgent {
       }
       return .key(Data(try FileReader.read(path)))
     case .sendRunningKeys:
-      let map = try cluster.configuration(within: LocalDaemonProcess.askLimit)
-      let keys = RunningConfiguration(cmap: map, release: live.release())
+      let keys = try RunningConfiguration(
+        of: cluster, release: live.release(), within: LocalDaemonProcess.askLimit)
       return .runningKeys(Data(keys.configuration.document.bytes), isDamaged: keys.isDamaged)
     case .replaceEdit(let edit, let bytes, let allowsHardLinks):
       let lock = try store.lock()

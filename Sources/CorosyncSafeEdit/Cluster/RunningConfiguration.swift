@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 
 /// The keys that a corosync has loaded.
 ///
@@ -18,6 +19,8 @@ struct RunningConfiguration {
   /// The key that every refused reload deletes, because no file has it.
   private static let positionKey: CmapKey = "nodelist.local_node_pos"
 
+  private static let twoNodeKey: CmapKey = "quorum.two_node"
+
   /// The keys, written as a file.
   let configuration: Configuration
 
@@ -25,10 +28,18 @@ struct RunningConfiguration {
   let isDamaged: Bool
   private let map: [CmapKey: CmapValue]
 
-  /// Takes the map of this node's daemon.
-  init(cmap map: [CmapKey: CmapValue], release: Release) {
-    configuration = Configuration(cmap: map, release: release, withUsers: true)
+  /// Reads the keys of this node's daemon.
+  init(of daemon: any ClusterRuntime, release: Release, within limit: Duration) throws(RuntimeError)
+  {
+    var map = try daemon.configuration(within: limit)
     isDamaged = map[Self.positionKey] == nil
+    // Without this key, the next reload would end the quorum of a node whose peer is offline.
+    if isDamaged, map[Self.twoNodeKey] == nil,
+      try daemon.value(of: "runtime.votequorum.two_node", within: limit)?.unsigned == 1
+    {
+      map[Self.twoNodeKey] = .uint8(1)
+    }
+    configuration = Configuration(cmap: map, release: release, withUsers: true)
     self.map = map
   }
 

@@ -25,6 +25,9 @@ public struct HostReader: Sendable {
 
   /// Returns the time since 1970 at which the daemon started; nil if that is not known.
   var daemonStart: @Sendable () -> Duration? = { nil }
+
+  /// Returns true unless a file is known to be as it was when the daemon started.
+  var hasChangedSinceDaemonStart: @Sendable (_ path: String) -> Bool = { _ in true }
 }
 
 extension HostReader {
@@ -85,9 +88,8 @@ extension HostReader {
         machine.workloadReadFailures = files.failures
         return machine
       },
-      daemonStart: {
-        LocalDaemonProcess.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime
-      })
+      daemonStart: { LocalDaemonProcess.find()?.startTime },
+      hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

@@ -1,5 +1,6 @@
 import CorosyncRuntime
 package import CorosyncStore
+import Glibc
 package import SystemPackage
 
 /// The corosync that runs on this machine.
@@ -25,6 +26,19 @@ package struct LocalDaemonProcess: Sendable {
       LocalDaemonProcess(
         configurationFile: $0.configurationFile ?? defaultFile, processID: $0.processID)
     }
+  }
+
+  /// The time since 1970 at which the daemon started; nil if it has ended.
+  var startTime: Duration? { ProcessStatus(of: processID)?.startTime }
+
+  /// True if a file is known to be as it was when the daemon started.
+  func startedWithFile(at path: String) -> Bool {
+    var status = stat()
+    guard stat(path, &status) == 0, let startTime else { return false }
+    // Unlike the time of modification, this one can't be kept by `cp -p`.
+    let changed = Duration.seconds(status.st_ctim.tv_sec) + .nanoseconds(status.st_ctim.tv_nsec)
+    // The start is known only to a clock tick.
+    return changed <= startTime + .milliseconds(10)
   }
 
   /// True if the daemon reads the file, or the copy that Proxmox VE makes of it.

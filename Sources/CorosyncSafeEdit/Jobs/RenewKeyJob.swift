@@ -137,6 +137,7 @@ extension RenewKeyJob {
         "only knet encrypts traffic", instead: "convert to knet first: corosync-edit convert")
     }
     try editor.refuseDuringSeries()
+    try editor.refuseUnloadedEdit()
   }
 
   private static func contents(

@@ -37,9 +37,6 @@ extension PreparedEdit {
   var linesAboutReplacedEdits: [String] {
     let lines = replacedEdits.flatMap(\.replacementLines)
     guard runningFileMayLackKeys else { return lines }
-    return lines + [
-      "warning: no copy of the running configuration is left, so it was rebuilt from corosync's "
-        + "memory; if the edit removed keys, a rollback can't restore them"
-    ]
+    return lines + ["warning: \(UnloadedEdit.warningOfLostKeys)"]
   }
 }

@@ -56,14 +56,18 @@ struct FileToClusterComparison: ReadsLocalNode {
       try pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
     var failures = Verification.failures(
       of: configuration, version: version, in: state, before: nil)
-    failures += expected.differences(in: map).map { .keyDiffers($0) }
+    let different = expected.differences(in: map)
+    failures += different.map { .keyDiffers($0) }
     failures += waiting.map { .keyWaits($0) }
     failures += expected.surplus(in: map).map { .keyNotInFile($0) }
-    failures += try rethrowing(
-      cluster.notApplied(within: limit)
-        + PingTimerVerifier.failures(
+    failures += try rethrowing(cluster.notApplied(within: limit), as: SafeEditError.cluster)
+    // The timers of a file that is not loaded say nothing new, and a reload may not be the cure.
+    if different.isEmpty {
+      failures += try rethrowing(
+        PingTimerVerifier.failures(
           of: configuration, on: cluster, toleratingOneNode: true, within: limit),
-      as: SafeEditError.cluster)
+        as: SafeEditError.cluster)
+    }
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(
       configuration: configuration, state: state,

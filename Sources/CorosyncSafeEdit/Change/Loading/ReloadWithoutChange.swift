@@ -35,9 +35,7 @@ struct ReloadWithoutChange: UsesEditContext {
     }
     let snapshot = try rethrowing(store.read())
     let configuration = configuration(snapshot.bytes)
-    if let fault = try context.copies().ownFault(besides: configuration) {
-      throw .impossible(fault.reason, instead: fault.advice)
-    }
+    try refuseDifferentCopies(of: configuration, in: before)
     if store.backend.distributes, let reach = options.reach {
       _ = try context.keyFiles.requireSameKeys(
         for: configuration, in: before, by: reach)
@@ -53,5 +51,20 @@ struct ReloadWithoutChange: UsesEditContext {
     let request = EditRequest(.operations([]), command: "", user: 0)
     _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
     return edit
+  }
+
+  /// Throws if a daemon of Proxmox VE would load a local copy that is not the shared file.
+  private func refuseDifferentCopies(
+    of file: Configuration, in state: ClusterState
+  ) throws(SafeEditError) {
+    let copies = context.copies()
+    if let fault = try copies.ownFault(besides: file) {
+      throw .impossible(fault.reason, instead: fault.advice)
+    }
+    let others = state.joinedIDs.subtracting([state.localNode])
+    let different = copies.faultsOfOthers(besides: file, of: others).faults.map { fault in
+      DifferentFile(label: fault.node, bytes: fault.copy ?? [], own: file.document.bytes)
+    }
+    guard different.isEmpty else { throw .differentFiles(different) }
   }
 }

@@ -85,7 +85,10 @@ struct TransitionRunner: UsesEditContext {
     try files.waitForOtherChange()
 
     let edit = checked.edit
-    switch try UnloadedEditReplacer(context: context, mode: mode, running: running).run() {
+    let replacer = UnloadedEditReplacer(
+      context: context, mode: mode, running: running,
+      includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded })
+    switch try replacer.run() {
     case .outdated: return nil
     case .failed(let reasons):
       let outcome = EditOutcome(.uncertain(reasons: reasons), edit, state: try? clusterState())

@@ -30,6 +30,9 @@ struct MemberFiles {
   /// All members, this node first; nil if they could not all be asked.
   var members: [Member]?
 
+  /// The members that could not be asked.
+  var unreachable: [UnreachableNode] = []
+
   /// The local copies of Proxmox VE that are known although ``members`` is nil.
   var copies: [(label: String, file: Configuration)] = []
 

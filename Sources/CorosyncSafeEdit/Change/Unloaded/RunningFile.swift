@@ -13,6 +13,9 @@ struct RunningFile {
   /// The files from which the daemons of the members load; nil if the members were not asked.
   let filesOfMembers: [NodeID: [UInt8]]?
 
+  /// The members that could not be asked.
+  let unreachable: [UnreachableNode]
+
   /// The name of a member that has the file and runs it; nil if none is known.
   let holder: String?
 

@@ -139,7 +139,7 @@ struct RunningFileChoice {
       filesOfMembers: files.members.map { members in
         Dictionary(keepingFirst: members.map { ($0.id, $0.file.document.bytes) })
       },
-      holder: holder?.label, isRunByAll: isRunByAll)
+      unreachable: files.unreachable, holder: holder?.label, isRunByAll: isRunByAll)
   }
 
   private func edit(_ file: Configuration, besides running: Configuration) -> UnloadedEdit {

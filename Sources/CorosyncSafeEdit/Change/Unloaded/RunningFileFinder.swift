@@ -75,24 +75,25 @@ struct RunningFileFinder: UsesEditContext {
 extension RunningFileFinder {
   private func lookHere() throws(SafeEditError) -> MemberFiles.Here? {
     guard let cluster, let state = try clusterState() else { return nil }
-    let snapshot = try rethrowing(store.read())
-    let file = configuration(snapshot.bytes)
-    let map = try rethrowing(
-      cluster.configuration(within: localNode.timeLimit), as: SafeEditError.cluster)
-    let keys = RunningConfiguration(cmap: map, release: localNode.release)
+    let file = try liveConfiguration()
+    let keys = try rethrowing(
+      RunningConfiguration(of: cluster, release: localNode.release, within: localNode.timeLimit),
+      as: SafeEditError.cluster)
     let runsFile =
       file.version == state.loadedVersion ?? 0
       && (keys.match(file) == .exact && (!keys.isDamaged || file.startFault == nil)
-        || wasLoaded(file, snapshot))
+        || wasLoaded(file, by: keys))
     return MemberFiles.Here(file: file, state: state, keys: keys, runsFile: runsFile)
   }
 
   /// True if the daemon is known to have read a file, so that other values were set through cmap.
-  private func wasLoaded(_ file: Configuration, _ snapshot: Snapshot) -> Bool {
+  private func wasLoaded(_ file: Configuration, by keys: RunningConfiguration) -> Bool {
     if isVerifiedOnAllNodes(file) { return true }
-    // A file that was moved into place keeps its time, but corosync would not have started with it.
-    guard let start = localNode.host?.daemonStart(), file.startFault == nil else { return false }
-    return !store.backend.distributes && snapshot.status.modified < start
+    guard store.backend.distributes else {
+      return localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) == false
+    }
+    // pmxcfs starts a reload whenever it writes the local copy.
+    return !keys.isDamaged && file.isUsable && (try? store.nodeCopy()) == file.document.bytes
   }
 
   private func isInStep(_ here: MemberFiles.Here) -> Bool {
@@ -145,6 +146,7 @@ extension RunningFileFinder {
     }
     guard missing.isEmpty, group.count > 1 else {
       options.reach?.keep(group)
+      files.unreachable = missing
       files.copies = try copiesWithoutAgents(nodelist, here.state)
       return files
     }

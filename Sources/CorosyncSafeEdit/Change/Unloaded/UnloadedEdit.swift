@@ -18,6 +18,11 @@ package struct UnloadedEdit: Sendable {
   /// What becomes of the edit if a change that it obstructs is made with `--force version`.
   package enum EffectOfForce: Sendable { case applies, discards }
 
+  /// The warning for a running file that was rebuilt from a damaged map.
+  package static let warningOfLostKeys =
+    "no copy of the running configuration is left, so it was rebuilt from corosync's memory; "
+    + "keys that the rejected edit has removed may be missing from it"
+
   let file: Configuration
 
   /// The file with the content, for messages: `corosync.conf on uno and dos`.
@@ -60,6 +65,15 @@ package struct UnloadedEdit: Sendable {
 
   /// The lines that change if the running file replaces the edit.
   package var loss: [String] { LineDifference(from: bytes, to: running).lines }
+
+  /// True if a node that starts with the edit may not be able to join those that run without it.
+  var maySplitCluster: Bool {
+    switch verdict {
+    case .applicable(_, let methods): methods.contains(.steps)
+    case .wrong: true
+    case .blocked, nil: false
+    }
+  }
 
   /// The problem, as one clause.
   package var summary: String { "\(place) has an edit that the cluster has not loaded" }

@@ -39,6 +39,12 @@ struct UnloadedEditAdvisor: UsesEditContext {
     let correction = edit.isOwn ? line(withOptions("corosync-edit edit")) : nil
     do throws(SafeEditError) {
       let methods = try methods(toApply: edit)
+      if needsOnlyReload(edit, methods) {
+        return .applicable(line(withOptions("corosync-edit reload")), methods: [])
+      }
+      if !store.backend.distributes, let node = running.unreachable.first {
+        return .blocked(node.description)
+      }
       return .applicable(line(command(toApply: edit, methods)), methods: methods)
     } catch .refused(let refused) {
       let objections = refused.inBestWay.objections
@@ -82,19 +88,20 @@ struct UnloadedEditAdvisor: UsesEditContext {
     }
   }
 
+  /// True if nothing is gained by writing the file again, because no agent could roll it back.
+  private func needsOnlyReload(_ edit: UnloadedEdit, _ methods: ChangeMethods) -> Bool {
+    running.filesOfMembers == nil && !store.backend.distributes && methods.isEmpty
+      && edit.file.version > running.configuration.version
+  }
+
   private func command(toApply edit: UnloadedEdit, _ methods: ChangeMethods) -> ShellCommand {
     let isOnlyEdit = running.edits.count { $0.file.isUsable && !$0.isOutdated } == 1
-    let command: ShellCommand
-    if edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
-      // Without the agents, nothing is gained by writing the file again.
-      let needsNoWrite = methods.isEmpty && edit.file.version > running.configuration.version
-      if running.filesOfMembers == nil, needsNoWrite, !store.backend.distributes {
-        return withOptions("corosync-edit reload")
+    let command: ShellCommand =
+      if edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
+        withOptions("corosync-edit apply \(store.file.path.string)")
+      } else {
+        "corosync-edit sync --from \(edit.nodes[0])"
       }
-      command = withOptions("corosync-edit apply \(store.file.path.string)")
-    } else {
-      command = "corosync-edit sync --from \(edit.nodes[0])"
-    }
     return methods.isEmpty ? command : command.appending([methods.option])
   }
 

@@ -24,6 +24,9 @@ struct UnloadedEditReplacer: UsesEditContext {
   let mode: PerChangeOptions
   let running: RunningFile
 
+  /// The edit in this node's file if the change includes it; nil otherwise.
+  let includedEdit: UnloadedEdit?
+
   /// Saves the edits, replaces them, and has the cluster load and verify the file.
   func run() throws(SafeEditError) -> Result {
     let finder = RunningFileFinder(context: context, mode: mode)
@@ -37,7 +40,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     defer { shared?.unlock() }
 
     for edit in running.edits { try rethrowing(store.saveEdit(edit.bytes)) }
-    if let edit = running.ownEdit {
+    if let edit = includedEdit {
       // If the program is killed, the same command would no longer find the edit in the file.
       let path = store.pathOfSavedEdit(edit.bytes).string
       observer.report(.nodeCopyKept(version: edit.version, as: path))

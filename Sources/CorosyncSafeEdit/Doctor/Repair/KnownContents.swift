@@ -62,6 +62,16 @@ struct KnownContents {
       .flatMap { members.isSubset(of: $0.nodeIDs) ? $0 : nil }
   }
 
+  /// True if the target's file was rebuilt from the keys of a daemon that has refused a reload.
+  func mayLackKeys(_ target: RepairTarget) -> Bool {
+    guard let source = machines.first(where: { $0.label == target.source }),
+      source.running?.isDamaged == true
+    else { return false }
+    let bytes = target.file.document.bytes
+    return content(runBy: source)?.document.bytes == bytes
+      && !(ofFiles + ofJournals).contains { $0.bytes == bytes }
+  }
+
   // MARK: History
 
   private var changes: [RepairFacts.Change] { machines.flatMap(\.facts.changes) }

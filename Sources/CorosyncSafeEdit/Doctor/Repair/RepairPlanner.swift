@@ -83,6 +83,7 @@ struct RepairPlanner {
     planSharedFile(target, machines)
     plan.edits = unloadedEdits(besides: chosen.file)
     plan.causes += survey.remainingCauses(after: plan, target, machines)
+    if contents.mayLackKeys(chosen) { plan.warnings.append(UnloadedEdit.warningOfLostKeys) }
     RepairRisks(survey: survey, target: target).assess(&plan)
     plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
   }

@@ -77,12 +77,25 @@ private struct RestartPlanner {
       try? SetConfigVersion(live.configVersion ?? 0).apply(
         to: Document(ofClusterNode: Array(bytes)))
     }
+    let stopsAll = allAtOnce || needsAllStopped
+    let edit = try unloadedEdit()
+    if !stopsAll, let edit, edit.maySplitCluster { try context.refuse([Objection(edit.finding)]) }
     var plan = try checkedPlan(
-      allAtOnce || needsAllStopped ? [context.members] : oneByOne(chosen), file: live,
-      formerFile: former, votesChange: (former.map { Configuration($0) } ?? live, live))
+      stopsAll ? [context.members] : oneByOne(chosen), file: live, formerFile: former,
+      votesChange: (former.map { Configuration($0) } ?? live, live))
+    if let edit { plan.notes.insert("warning: \(edit.summary); the restart loads it", at: 0) }
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
     if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
     return plan
+  }
+
+  /// Returns the edit in this node's file that the cluster has not loaded; nil if none is known.
+  private func unloadedEdit() throws(StepFailure) -> UnloadedEdit? {
+    let editor = try context.editor()
+    // A restart stays possible if the running file can't be established.
+    var edit = (try? editor.unloadedEdits(asksAll: false))?.first(where: \.isOwn)
+    edit?.effectOfForce = .applies
+    return edit
   }
 
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {

@@ -71,14 +71,7 @@ extension RealMachineEnvironment: JobMachineEnvironment {
   }
 
   func hasChangedSinceDaemonStart(_ path: String) -> Bool {
-    var status = stat()
-    guard stat(path, &status) == 0,
-      let start = LocalDaemonProcess.find().flatMap({ ProcessStatus(of: $0.processID) })?.startTime
-    else { return true }
-    // Unlike the time of modification, this one can't be kept by `cp -p`.
-    let changed = Duration.seconds(status.st_ctim.tv_sec) + .nanoseconds(status.st_ctim.tv_nsec)
-    // The start is known only to a clock tick.
-    return changed > start + .milliseconds(10)
+    LocalDaemonProcess.find()?.startedWithFile(at: path) != true
   }
 
   func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] {
