@@ -76,7 +76,7 @@ ifndef FILTER
 	.ci/check-libraries .build-optimized/release
 	Tests/reference .build-optimized/release
 	Tests/static
-	Tests/samples
+	Tests/samples --package
 endif
 	@Tests/run all .build-optimized --filter="$$FILTER"
 
