@@ -74,10 +74,20 @@ extension Configuration {
     }
   }
 
+  /// The tree that `show` prints: all keys, and a member `effective` with `totem` in the same form.
+  package func treeWithValuesInEffect(showsSecrets: Bool) -> ConfigurationTree {
+    let tree = ConfigurationTree(projection, showsSecrets: showsSecrets)
+    guard case .section(let members) = tree else { return tree }
+    let totem = ConfigurationTree.Member("totem", effectiveTotem)
+    // A section "effective" in the file is left out; corosync does not know such a section.
+    let own = members.filter { $0.name != "effective" }
+    return .section(own + [ConfigurationTree.Member("effective", .section([totem]))])
+  }
+
   /// The settings of `totem` in effect, under their names in the file.
   ///
   /// They come from the file, from defaults, or are computed by corosync.
-  package var effectiveTotem: ConfigurationTree {
+  private var effectiveTotem: ConfigurationTree {
     let words = [
       ("transport", totem.transportName?.value ?? Transport.knet.rawValue),
       ("crypto_cipher", totem.crypto.effectiveCipher), ("crypto_hash", totem.crypto.effectiveHash),

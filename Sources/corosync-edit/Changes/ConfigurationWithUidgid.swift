@@ -97,20 +97,13 @@ struct ConfigurationWithUidgid {
 
 extension Document {
   /// Throws ``CommandError`` with the cause if corosync can't see the sections of the text.
-  ///
-  /// Either the text has no sections, or it was saved or copied in a form that corosync can't read.
   func requireSections(in path: String) throws {
-    let findings = SyntaxRule.findings(in: self)
-    guard
-      let finding = findings.first(where: SyntaxRule.hidesSections) ?? garbling
-        ?? misopenedSection.flatMap({ line in
-          isPlainText ? findings.first { lineIndex(at: $0.range.lowerBound) == line } : nil
-        })
-    else {
-      if isPlainText { throw CommandError(.refused, "\(escaped(path)): \(EditError.foreignFile)") }
-      return
+    switch sectionFault {
+    case nil: return
+    case .otherProgram: throw CommandError(.refused, "\(escaped(path)): \(EditError.foreignFile)")
+    case .unreadable(let finding):
+      let place = FindingText(path: path, document: self).place(finding.range)
+      throw CommandError(.refused, "\(place): \(finding.message) [\(finding.rule)]")
     }
-    let place = FindingText(path: path, document: self).place(finding.range)
-    throw CommandError(.refused, "\(place): \(finding.message) [\(finding.rule)]")
   }
 }

@@ -51,53 +51,34 @@ struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let (old, new) = names
     let sides = try DiffSide.read(old, new, for: target.release)
     let report = DiffReport(from: sides.old, to: sides.new)
-    try console.print(report.json, report.lines)
-    if report.outcome == .meaning { throw ExitStatus.refused.code }
+    try console.print(report.comparison, report.lines)
+    if report.comparison.difference == .meaning { throw ExitStatus.refused.code }
   }
 }
 
-/// The differences in the meaning of two files, as text and as JSON.
+/// The differences in the meaning of two files, as text.
 struct DiffReport {
-  enum DifferenceKind: String {
-    /// All bytes are equal, or, if one side is the running daemon, all compared keys are.
-    case same
-    /// Only comments, layout or order differ.
-    case layout
-    /// The files have different meanings.
-    case meaning
-  }
-
-  let old: DiffSide
-  let new: DiffSide
-  let plan: Plan
-  let outcome: DifferenceKind
+  let comparison: FileComparison
 
   /// The width of the plan's lines, in columns.
   var width = 80
 
+  var plan: Plan { comparison.plan }
+  private var old: FileComparison.Side { comparison.old }
+  private var new: FileComparison.Side { comparison.new }
+
   init(from old: DiffSide, to new: DiffSide) {
-    self.old = old
-    self.new = new
     let compared = old.isRunning || new.isRunning ? Configuration.comparableSections : nil
-    plan = Plan(Self.subject(from: old, to: new), in: compared)
-    let isSame = old.configuration.document.bytes == new.configuration.document.bytes
-    let means = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
-    if !isSame && (means || Self.isUnreadable(new)) {
-      outcome = .meaning
-    } else {
-      // The map of the running daemon has no layout that could differ.
-      outcome = isSame || compared != nil ? .same : .layout
-    }
+    comparison = FileComparison(
+      from: .init(name: old.name, old.configuration), to: .init(name: new.name, new.configuration),
+      subject: Self.subject(from: old, to: new), in: compared)
   }
 
-  /// The input for the plan.
+  /// The input for the plan, with this machine's key file and host names.
   ///
-  /// It includes this machine's key file and host names if one side is the map or the file of the
-  /// daemon that runs here.
-  private static func subject(from old: DiffSide, to new: DiffSide) -> HazardSubject {
-    guard let cluster = old.cluster ?? new.cluster else {
-      return HazardSubject(from: old.configuration, to: new.configuration)
-    }
+  /// Nil unless one side is the map or the file of the daemon that runs here.
+  private static func subject(from old: DiffSide, to new: DiffSide) -> HazardSubject? {
+    guard let cluster = old.cluster ?? new.cluster else { return nil }
     let file = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
     let host = HostReader.system(beside: file) { cluster.localNode }
     return HazardSubject(
@@ -110,23 +91,16 @@ struct DiffReport {
   }
 
   var lines: [String] {
-    switch outcome {
+    switch comparison.difference {
     case .same: return ["no difference"] + refusals
     case .layout:
       return ["no difference in meaning: only comments, layout or order differ"] + refusals
-    case .meaning where !refusals.isEmpty && Self.isUnreadable(new): return refusals
+    case .meaning where !refusals.isEmpty && new.isUnreadable: return refusals
     case .meaning:
       let text = text
       let steps = text.steps
       let advice = steps.isEmpty ? text.advice : SeriesText.offer(steps)
       return refusals + text.risks + version + text.changes + nothingTaken + startFaults + advice
-    }
-  }
-
-  /// True if corosync can't read the file, so that there is nothing to compare.
-  private static func isUnreadable(_ side: DiffSide) -> Bool {
-    RuleSet.daemonOnly.check(side.configuration).contains {
-      RuleSet.daemonOnly.stage(of: $0.rule) == .parse && $0.severity == .error
     }
   }
 
@@ -161,23 +135,6 @@ struct DiffReport {
   private func lines(of findings: [Diagnostic], meaning: String) -> [String] {
     let text = FindingText(path: new.name, document: new.configuration.document)
     return findings.isEmpty ? [] : findings.flatMap(text.lines) + [meaning]
-  }
-}
-
-extension DiffReport {
-  var json: JSONObject {
-    // The findings that keep a running daemon from loading the new file, or corosync from starting
-    // with it.
-    let findings = (plan.refusals + plan.startFaults).map {
-      JSONObject($0, in: new.configuration.document, file: new.name)
-    }
-    return [
-      "old": old.name, "new": new.name, "difference": outcome.rawValue,
-      "oldVersion": plan.oldVersion, "newVersion": plan.newVersion,
-      "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: text.steps),
-      "hazards": plan.hazards.map { JSONObject($0, isRefused: $0.kind == .refusedByReload) },
-      "findings": findings,
-    ]
   }
 }
 

@@ -17,7 +17,7 @@ struct ShowCommand: CommandWithOutputOptions {
   func run() throws {
     let loaded = try ConfigurationWithUidgid(input.files)
     let configuration = loaded.shown(withSecrets: secrets.showSecrets)
-    let tree = ShowOutputFormatter.tree(configuration, showsSecrets: secrets.showSecrets)
+    let tree = configuration.treeWithValuesInEffect(showsSecrets: secrets.showSecrets)
     if console.format == .json {
       try console.output(json: tree)
     } else {
@@ -27,20 +27,8 @@ struct ShowCommand: CommandWithOutputOptions {
   }
 }
 
-/// The content of a configuration and the defaults in effect, as text and as JSON.
+/// The content of a configuration and the defaults in effect, as text.
 enum ShowOutputFormatter {
-  /// The tree of the configuration, with a member `effective` that has `totem` in the same form.
-  static func tree(_ configuration: Configuration, showsSecrets: Bool) -> ConfigurationTree {
-    let tree = ConfigurationTree(configuration.projection, showsSecrets: showsSecrets)
-    guard case .section(let members) = tree else { return tree }
-    let totem = ConfigurationTree.Member("totem", configuration.effectiveTotem)
-    // A section "effective" in the file is left out; corosync does not know such a section.
-    let own = members.filter { $0.name != "effective" }
-    return .section(own + [ConfigurationTree.Member("effective", .section([totem]))])
-  }
-
-  // MARK: Text
-
   static let hiddenSecret = "(secret; --show-secrets prints it)"
 
   /// The tree as indented lines, one for each section and key.

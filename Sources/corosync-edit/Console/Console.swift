@@ -1,5 +1,6 @@
 import ArgumentParser
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import Glibc
 import SystemPackage

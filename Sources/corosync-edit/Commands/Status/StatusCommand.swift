@@ -1,5 +1,6 @@
 import ArgumentParser
 import CorosyncConf
+import CorosyncReport
 import CorosyncSafeEdit
 import Glibc
 

@@ -1,5 +1,3 @@
-package import CorosyncConf
-
 /// The effects of a change on a running cluster as JSON.
 extension JSONObject {
   /// Describes a plan; `steps` are the titles of the steps that are needed if one reload can't make

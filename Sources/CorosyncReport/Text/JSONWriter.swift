@@ -4,9 +4,9 @@ import FoundationEssentials
 /// Writes values as JSON, without characters that control a terminal.
 ///
 /// Keys are sorted, the indentation is two spaces, and slashes are not escaped.
-enum JSONWriter {
+package enum JSONWriter {
   /// The JSON text of a value, with a line end.
-  static func bytes(of value: some Encodable) throws -> [UInt8] {
+  package static func bytes(of value: some Encodable) throws -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
     return escapingUnprintable(Array(try encoder.encode(value))) + Array("\n".utf8)
@@ -27,5 +27,4 @@ enum JSONWriter {
     }
     return Array(text.utf8)
   }
-
 }

@@ -1,0 +1,79 @@
+package import CorosyncConf
+
+/// The differences in the meaning of two files; it is encoded as `diff --format json` prints it.
+package struct FileComparison {
+  package enum Difference: String {
+    /// All bytes are equal, or, if one side is the running daemon, all compared keys are.
+    case same
+    /// Only comments, layout or order differ.
+    case layout
+    /// The files have different meanings.
+    case meaning
+  }
+
+  /// A configuration with the name of its file.
+  package struct Side {
+    package let name: String
+    package let configuration: Configuration
+
+    package init(name: String, _ configuration: Configuration) {
+      self.name = name
+      self.configuration = configuration
+    }
+
+    /// True if corosync can't read the file, so that there is nothing to compare.
+    package var isUnreadable: Bool {
+      RuleSet.daemonOnly.check(configuration).contains {
+        RuleSet.daemonOnly.stage(of: $0.rule) == .parse && $0.severity == .error
+      }
+    }
+  }
+
+  package let old: Side
+  package let new: Side
+  package let plan: Plan
+  package let difference: Difference
+
+  /// Compares two files.
+  ///
+  /// - Parameters:
+  ///   - old: The file before the change.
+  ///   - new: The file after the change.
+  ///   - subject: The same change with facts about a running cluster; nil if there are none.
+  ///   - compared: The sections to compare if a side is the map of a running daemon; else nil.
+  package init(
+    from old: Side, to new: Side, subject: HazardSubject? = nil, in compared: Set<String>? = nil
+  ) {
+    self.old = old
+    self.new = new
+    let subject = subject ?? HazardSubject(from: old.configuration, to: new.configuration)
+    plan = Plan(subject, in: compared)
+    let isSame = old.configuration.document.bytes == new.configuration.document.bytes
+    let means = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
+    if !isSame && (means || new.isUnreadable) {
+      difference = .meaning
+    } else {
+      // The map of the running daemon has no layout that could differ.
+      difference = isSame || compared != nil ? .same : .layout
+    }
+  }
+}
+
+extension FileComparison: Encodable {
+  package func encode(to encoder: any Encoder) throws {
+    // The findings that keep a running daemon from loading the new file, or corosync from starting
+    // with it.
+    let findings = (plan.refusals + plan.startFaults).map {
+      JSONObject($0, in: new.configuration.document, file: new.name)
+    }
+    let steps = PlanText(plan, from: old.configuration, to: new.configuration).steps
+    let json: JSONObject = [
+      "old": old.name, "new": new.name, "difference": difference.rawValue,
+      "oldVersion": plan.oldVersion, "newVersion": plan.newVersion,
+      "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: steps),
+      "hazards": plan.hazards.map { JSONObject($0, isRefused: $0.kind == .refusedByReload) },
+      "findings": findings,
+    ]
+    try json.encode(to: encoder)
+  }
+}
