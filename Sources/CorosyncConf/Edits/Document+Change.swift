@@ -24,18 +24,34 @@ extension Document {
   /// Applies operations like ``change(_:)-(EditOperation...)``, from a list.
   @discardableResult
   public mutating func change(_ operations: [any EditOperation]) throws(EditError) -> Bool {
-    var document = try applying(operations)
+    switch try attempt(operations) {
+    case .unchanged: return false
+    case .changed(let document):
+      self = document
+      return true
+    case .mistaken(let mistakes): throw mistakes.error
+    }
+  }
+
+  /// The result of operations that could be applied.
+  package enum ChangeAttempt {
+    case unchanged
+    /// The new content, with its raised `config_version`.
+    case changed(Document)
+    case mistaken(NewMistakes)
+  }
+
+  /// Does the work of ``change(_:)-(EditOperation...)``, but returns the findings behind a refusal.
+  package func attempt(_ operations: [any EditOperation]) throws(EditError) -> ChangeAttempt {
+    let document = try applying(operations)
     let changed = Configuration(document)
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
-    guard document.bytes != bytes else { return false }
+    guard document.bytes != bytes else { return .unchanged }
     let old = Configuration(self)
-    try changed.refuseMistakes(newSince: old)
+    if let mistakes = NewMistakes(in: changed, since: old) { return .mistaken(mistakes) }
     let version = old.totem.configVersion?.value ?? 0
-    if (changed.totem.configVersion?.value ?? 0) <= version {
-      document = try SetConfigVersion.after([version]).apply(to: document)
-    }
-    self = document
-    return true
+    if (changed.totem.configVersion?.value ?? 0) > version { return .changed(document) }
+    return .changed(try SetConfigVersion.after([version]).apply(to: document))
   }
 
   /// Returns the document after changes, made one after the other.
@@ -46,15 +62,28 @@ extension Document {
   }
 }
 
-extension Configuration {
-  /// Throws if this configuration has errors or misspelt keys that `old` does not have.
-  fileprivate func refuseMistakes(newSince old: Configuration) throws(EditError) {
+/// The errors or misspelt keys that a change would add to a file.
+package struct NewMistakes {
+  package let error: EditError
+
+  /// The content that is refused.
+  package let document: Document
+
+  /// All findings in ``document`` that the old content does not have, including warnings.
+  package let findings: [Diagnostic]
+
+  /// Nil if `changed` has no error or misspelt key that `old` does not have.
+  fileprivate init?(in changed: Configuration, since old: Configuration) {
     let rules = RuleSet.standard
-    let errors = rules.check(self).separated(known: rules.check(old)).new
-      .filter { $0.severity == .error }
-    if !errors.isEmpty { throw .refused(errors.map(\.message).joined(separator: "; ")) }
-    if let key = MisnamedKey.added(to: self, since: old).first {
-      throw .refused(key.message, instead: key.advice)
+    document = changed.document
+    findings = rules.check(changed).separated(known: rules.check(old)).new
+    let errors = findings.filter { $0.severity == .error }
+    if !errors.isEmpty {
+      error = .refused(errors.map(\.message).joined(separator: "; "))
+    } else if let key = MisnamedKey.added(to: changed, since: old).first {
+      error = .refused(key.message, instead: key.advice)
+    } else {
+      return nil
     }
   }
 }

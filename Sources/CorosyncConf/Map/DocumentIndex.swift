@@ -209,7 +209,8 @@ public struct DocumentIndex: Sendable {
     return found
   }
 
-  fileprivate func values(ofKey path: ConfigurationPath) -> [FoundValue] {
+  /// The values of a key in each section that its path matches; empty for the path of a section.
+  package func values(ofKey path: ConfigurationPath) -> [FoundValue] {
     guard path.last.selector == nil else { return [] }
     let key = path.last.name
     if let collected = RepeatableKey(names: path.names) {

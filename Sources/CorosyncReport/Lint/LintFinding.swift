@@ -85,6 +85,15 @@ extension LintFinding {
 }
 
 extension LintFinding {
+  /// Returns findings that did not come from a ``Linter`` in the form of those that do.
+  package static func all(_ findings: [Diagnostic], in document: Document, file: String) -> [Self] {
+    let secrets = Secrets(in: document)
+    var fingerprints = FingerprintMaker(document, identity: file)
+    return findings.map {
+      LintFinding($0, in: document, secrets, file: file, fingerprint: fingerprints.next(for: $0))
+    }
+  }
+
   init(
     _ finding: Diagnostic, in document: Document, _ secrets: Secrets, file: String,
     fingerprint: Fingerprint, otherNotes: [Note] = []

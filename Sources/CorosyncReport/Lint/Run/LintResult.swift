@@ -43,7 +43,11 @@ public struct LintResult: Sendable, Encodable {
 
   /// Encodes an array of the findings, at most 1000 of each file, without ``failures``.
   public func encode(to encoder: any Encoder) throws {
-    try files.flatMap { $0.findings.prefix(Self.shownLimit) }.map { LintFindingJSON($0) }
-      .encode(to: encoder)
+    try files.flatMap { Self.json(of: $0.findings) }.encode(to: encoder)
+  }
+
+  /// The JSON of the findings of one file, as far as they are shown.
+  package static func json(of findings: [LintFinding]) -> [LintFindingJSON] {
+    findings.prefix(shownLimit).map { LintFindingJSON($0) }
   }
 }
