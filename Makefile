@@ -7,8 +7,8 @@
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine; installs the packages it needs
 # make picture    records the README's terminal session on such a cluster
-# make install    installs the program, its manual, completion for shells, and a systemd unit that
-#                 is not enabled
+# make install    installs the program, its manual, completion for shells, a systemd unit that is
+#                 not enabled, and the library for C
 # make uninstall  removes them
 # make deb, make rpm, make wheel
 #                 make a Debian package, an RPM package, and a Python wheel for pip and pipx
@@ -29,6 +29,7 @@ export SWIFT ?= swift
 
 # The folder for "make install". Packages put DESTDIR before it.
 PREFIX ?= /usr/local
+LIBDIR ?= $(PREFIX)/lib
 UNITS ?= $(PREFIX)/lib/systemd/system
 # Debian's zsh has its own folder for completions of packages, and fish reads none below /usr/local.
 ZSH_COMPLETIONS ?= $(PREFIX)/share/zsh/$(if $(filter /usr,$(PREFIX)),vendor-completions,site-functions)
@@ -45,6 +46,9 @@ static := .build-static/release/corosync-edit
 # The programs that are installed and packed. If you name other ones, they are not built.
 PROGRAM ?= $(release)
 STATIC_PROGRAM ?= $(static)
+# The shared library is installed and packed if it is beside the program, where the build puts it.
+soname := libcorosync-conf.so.1
+library = $(dir $(PROGRAM))$(soname)
 
 program_path = $(DESTDIR)$(PREFIX)/bin/corosync-edit
 # Scripts and sudo rules that were written for earlier builds name this path.
@@ -54,9 +58,15 @@ unit_path = $(DESTDIR)$(UNITS)/corosync-edit-guard.service
 bash_path = $(DESTDIR)$(PREFIX)/share/bash-completion/completions/corosync-edit
 zsh_path = $(DESTDIR)$(ZSH_COMPLETIONS)/_corosync-edit
 fish_path = $(DESTDIR)$(FISH_COMPLETIONS)/corosync-edit.fish
+library_path = $(DESTDIR)$(LIBDIR)/$(soname)
+library_link = $(DESTDIR)$(LIBDIR)/libcorosync-conf.so
+header_path = $(DESTDIR)$(PREFIX)/include/corosync_conf.h
+pkgconfig_path = $(DESTDIR)$(LIBDIR)/pkgconfig/corosync-conf.pc
+# Packages do this when they are installed.
+update_loader_cache = [ -n "$(DESTDIR)" ] || [ "$$(id -u)" != 0 ] || /sbin/ldconfig
 
 .PHONY: build quick test test-all check simulate bench docs demo picture
-.PHONY: install uninstall packages $(release) $(static)
+.PHONY: install install-library uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
 
 build:
@@ -125,6 +135,17 @@ install: $(PROGRAM)
 	  install -D -m 0644 /dev/null "$${shell#*=}" && \
 	  "$(program_path)" --generate-completion-script "$${shell%%=*}" >"$${shell#*=}" || exit; \
 	done
+	@if [ -e "$(library)" ]; then $(MAKE) --no-print-directory install-library; \
+	else echo "note: the library for C is left out, because $(library) is missing" >&2; fi
+
+install-library:
+	install -D -m 0755 "$(library)" "$(library_path)"
+	ln -sf $(soname) "$(library_link)"
+	install -D -m 0644 Sources/CCorosyncConf/corosync_conf.h "$(header_path)"
+	install -D -m 0644 Packaging/corosync-conf.pc.in "$(pkgconfig_path)"
+	sed -i -e "s#@PREFIX@#$(PREFIX)#" -e "s#@LIBDIR@#$(LIBDIR)#" \
+	  -e "s#@VERSION@#$$("$(program_path)" --version | cut -d ' ' -f 1)#" "$(pkgconfig_path)"
+	$(update_loader_cache)
 
 # "--version" also prints the commit.
 $(release) $(static): export COROSYNC_EDIT_COMMIT = \
@@ -132,15 +153,20 @@ $(release) $(static): export COROSYNC_EDIT_COMMIT = \
 
 # Without symbols and exported names, the program has less than half of the size. Debugging
 # information would be dropped with the symbols, so no time is spent on it.
-stripped := -c release --static-swift-stdlib -debug-info-format none -Xlinker -s --product corosync-edit
+stripped := -c release --static-swift-stdlib -debug-info-format none -Xlinker -s
 
+# With the same options, the library uses the objects of the program.
 $(release):
 	@Tests/Lab/install build
-	$(SWIFT) build $(stripped) -Xlinker --no-export-dynamic
+	$(SWIFT) build $(stripped) -Xlinker --no-export-dynamic --product corosync-edit
+	$(SWIFT) build $(stripped) -Xlinker --no-export-dynamic --product corosync-conf
+	Packaging/link-library $(@D)
 
 uninstall:
 	rm -f "$(program_path)" "$(sbin_link)" "$(manuals)"/corosync-edit*.8 "$(unit_path)" \
-	  "$(bash_path)" "$(zsh_path)" "$(fish_path)"
+	  "$(bash_path)" "$(zsh_path)" "$(fish_path)" \
+	  "$(library_path)" "$(library_link)" "$(header_path)" "$(pkgconfig_path)"
+	$(update_loader_cache)
 
 deb: $(PROGRAM)
 	@Tests/Lab/install deb
@@ -158,7 +184,7 @@ static: $(static)
 
 $(static):
 	$(SWIFT) build $(stripped) --disable-default-traits -Xswiftc -static-executable \
-	  --scratch-path .build-static
+	  --product corosync-edit --scratch-path .build-static
 
 archive: $(STATIC_PROGRAM)
 	@Packaging/archive "$(STATIC_PROGRAM)" "$(PACKAGES)"

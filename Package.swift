@@ -11,6 +11,8 @@ let package = Package(
     .library(
       name: "CorosyncSafeEdit",
       targets: ["CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore"]),
+    // Not for Swift programs: Packaging/link-library makes libcorosync-conf.so of it.
+    .library(name: "corosync-conf", type: .static, targets: ["CorosyncConfExports"]),
     .executable(name: "corosync-edit", targets: ["corosync-edit"]),
   ],
   traits: [
@@ -55,6 +57,16 @@ let package = Package(
     .target(
       name: "CorosyncLint", dependencies: ["CorosyncReport"],
       path: "Sources/FormerNames/CorosyncLint"),
+
+    // MARK: The file, from C and Python
+
+    .systemLibrary(name: "CCorosyncConf"),
+    .target(
+      name: "CorosyncConfExports",
+      dependencies: ["CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport"]),
+    .testTarget(
+      name: "SharedLibraryTests", dependencies: ["TestSupport", "corosync-edit"],
+      exclude: ["Programs"]),
 
     // MARK: Files and the running cluster
 
@@ -126,7 +138,7 @@ let package = Package(
       cSettings: [
         .define("COMMIT", to: "\"\(Context.environment["COROSYNC_EDIT_COMMIT"] ?? "")\"")
       ]),
-    // Lets the program start with glibc 2.34.
+    // Lets the program and the shared library start with glibc 2.34.
     .target(name: "COldGlibc"),
     .executableTarget(
       name: "corosync-edit",

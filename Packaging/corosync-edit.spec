@@ -6,6 +6,9 @@
 %global __os_install_post /usr/lib/rpm/brp-compress
 %global _binary_payload w6.xzdio
 %global _docdir_fmt %%{NAME}
+# A node needs no pkg-config just because the package has a file for it.
+%global __requires_exclude pkg-config
+%bcond_with library
 
 Name: corosync-edit
 Version: %{release_number}
@@ -23,7 +26,8 @@ The new file is validated before it is written. If any node fails to load
 it, all nodes roll back.
 
 On machines without corosync, the program checks, compares, explains and draws
-such files.
+such files. The package also has libcorosync-conf, with which C programs read,
+check and change them.
 
 %install
 cp -a root/. %{buildroot}
@@ -52,3 +56,8 @@ if [ "$1" = 0 ]; then systemctl --quiet disable corosync-edit-guard.service || :
 /usr/share/bash-completion/completions/corosync-edit
 /usr/share/fish/vendor_completions.d/corosync-edit.fish
 /usr/share/zsh/site-functions/_corosync-edit
+%if %{with library}
+/usr/include/corosync_conf.h
+/usr/lib64/libcorosync-conf.so*
+/usr/lib64/pkgconfig/corosync-conf.pc
+%endif

@@ -17,8 +17,15 @@ struct MakeTests {
   }
 
   @Test func `the program and its manual are installed and removed`() throws {
-    let program = try CommandProcess.path(ofProduct: "corosync-edit")
-    let installed = try make("install", "PREFIX=/usr", "PROGRAM=\(program)")
+    // Beside this link there is no shared library; `SharedLibraryTests` installs that.
+    let build = try CommandFolder()
+    let program = build["corosync-edit"]
+    _ = try CommandProcess.run([
+      "ln", "-s", CommandProcess.path(ofProduct: "corosync-edit"), program,
+    ])
+    let installed = try withExtendedLifetime(build) {
+      try make("install", "PREFIX=/usr", "PROGRAM=\(program)")
+    }
     #expect(installed.status == 0, "\(installed)")
     let manual = ManPage.all.map { "usr/share/man/man8/\($0.file)" }
     let unit = "usr/lib/systemd/system/corosync-edit-guard.service"

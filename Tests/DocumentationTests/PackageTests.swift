@@ -38,6 +38,15 @@ struct PackageTests {
     return folder["program"]
   }
 
+  /// Compiles a stand-in for the shared library, beside the program.
+  private func compileLibrary(with options: String...) throws {
+    let name = "libcorosync-conf.so.1"
+    let source = try folder.write("library.c", "void corosync_conf_free(void *document) {}\n")
+    let result = try CommandProcess.run(
+      ["gcc", "-shared", "-fPIC", "-Wl,-soname,\(name)", "-o", folder[name], source] + options)
+    try #require(result.status == 0, "\(result)")
+  }
+
   /// Runs make for a full or a static program, and returns the path of the package.
   private func make(_ target: String, isStatic: Bool = false) throws -> String {
     let program = try compile(
@@ -49,7 +58,9 @@ struct PackageTests {
   }
 
   @Test func `the Debian package has the program and all that belongs to it`() throws {
+    try compileLibrary()
     let package = try make("deb")
+    let libraries = "./usr/lib/" + (try run("gcc", "-print-multiarch").lines.joined())
     #expect(package.hasPrefix(folder["corosync-edit_1.2.3-1_"]))
     let files = try run("dpkg-deb", "--contents", package).lines.map { line in
       line.split(separator: " ").dropFirst(5).joined(separator: " ")
@@ -57,6 +68,10 @@ struct PackageTests {
     let expected = [
       "./lib/systemd/system/corosync-edit-guard.service",
       "./usr/bin/corosync-edit",
+      "./usr/include/corosync_conf.h",
+      "\(libraries)/libcorosync-conf.so -> libcorosync-conf.so.1",
+      "\(libraries)/libcorosync-conf.so.1",
+      "\(libraries)/pkgconfig/corosync-conf.pc",
       "./usr/lib/tmpfiles.d/corosync-edit.conf",
       "./usr/sbin/corosync-edit -> ../bin/corosync-edit",
       "./usr/share/bash-completion/completions/corosync-edit",
@@ -73,13 +88,18 @@ struct PackageTests {
   }
 
   @Test func `the RPM package has the program and all that belongs to it`() throws {
+    try compileLibrary()
     let package = try make("rpm")
     #expect(package.hasPrefix(folder["corosync-edit-1.2.3-1."]))
     let files = try run("rpm", "--dbpath", folder["rpm"], "--query", "--list", "--package", package)
     let expected = [
       "/usr/bin/corosync-edit",
+      "/usr/include/corosync_conf.h",
       "/usr/lib/systemd/system/corosync-edit-guard.service",
       "/usr/lib/tmpfiles.d/corosync-edit.conf",
+      "/usr/lib64/libcorosync-conf.so",
+      "/usr/lib64/libcorosync-conf.so.1",
+      "/usr/lib64/pkgconfig/corosync-conf.pc",
       "/usr/sbin/corosync-edit",
       "/usr/share/doc/corosync-edit/Documentation/tour.md",
       "/usr/share/licenses/corosync-edit/LICENSES-LINKED",
@@ -101,6 +121,7 @@ struct PackageTests {
   @Test(arguments: [false, true])
   func `a wheel names its systems, and has the licences of what is linked in`(isStatic: Bool) throws
   {
+    try compileLibrary()
     let wheel = try make(isStatic ? "static-wheel" : "wheel", isStatic: isStatic)
     #expect(
       wheel.contains(isStatic ? /-manylinux_2_17_\w+\.musllinux_/ : /-manylinux_2_34_\w+\.whl/))
@@ -112,6 +133,14 @@ struct PackageTests {
     }
     #expect(licenses.contains("## Runtime Library Exception"))
     #expect(licenses.contains("GNU LESSER GENERAL PUBLIC LICENSE") == isStatic)
+    #expect(try folder.names().contains("corosync_conf") != isStatic)
+  }
+
+  @Test func `a library that can't be loaded on RHEL 9 gets no wheel`() throws {
+    try compileLibrary(with: "-Wl,--no-as-needed", "-lresolv")
+    let program = try compile(with: Repository.path("Sources/COldGlibc/hypotf.c"))
+    let made = try run("make", "wheel", "PROGRAM=\(program)", "PACKAGES=\(folder.path)")
+    #expect(made.status != 0 && made.errors.contains(".so.1 needs libresolv.so.2"), "\(made)")
   }
 
   @Test func `the archive has the static program and its licences`() throws {

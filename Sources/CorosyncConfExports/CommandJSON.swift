@@ -1,0 +1,47 @@
+import CorosyncConf
+import CorosyncReport
+
+/// The JSON that the commands print for a file.
+enum CommandJSON {
+  /// The name of a file that has none; `lint` calls the standard input so.
+  static let unnamedFile = "-"
+
+  static func show(_ document: Document) throws -> [UInt8] {
+    let configuration = try readable(document, name: unnamedFile).withoutSecrets
+    return try JSONWriter.bytes(of: configuration.treeWithValuesInEffect(showsSecrets: false))
+  }
+
+  static func lint(_ document: Document, name: String) throws -> [UInt8] {
+    var options = LintOptions()
+    options.release = document.release
+    let report = Linter(options).lint(LintSource(name: name, bytes: document.bytes))
+    return try findings(report.findings)
+  }
+
+  static func findings(_ findings: [LintFinding]) throws -> [UInt8] {
+    try JSONWriter.bytes(of: LintResult.json(of: findings))
+  }
+
+  static func diff(from old: Document, name oldName: String, to new: Document, name newName: String)
+    throws -> [UInt8]
+  {
+    guard old.release == new.release else {
+      throw Failure.invalid(
+        "the documents are for different versions of corosync: \(old.release) and \(new.release)")
+    }
+    let before = FileComparison.Side(name: oldName, try readable(old, name: oldName))
+    let after = FileComparison.Side(name: newName, try readable(new, name: newName))
+    return try JSONWriter.bytes(of: FileComparison(from: before, to: after))
+  }
+
+  /// Returns the meaning of a document; throws if corosync can't see its sections.
+  private static func readable(_ document: Document, name: String) throws(Failure) -> Configuration
+  {
+    switch document.sectionFault {
+    case nil: return Configuration(document)
+    case .otherProgram: throw Failure(.foreignFile, in: document)
+    case .unreadable(let finding):
+      throw .refused(finding.message, [finding], in: document, name: name)
+    }
+  }
+}

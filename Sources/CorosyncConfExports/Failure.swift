@@ -1,0 +1,43 @@
+import CCorosyncConf
+import CorosyncConf
+import CorosyncReport
+
+/// The reason why a call from C fails.
+struct Failure: Error {
+  let status: corosync_conf_status
+
+  /// The reason in one clause, without secrets.
+  let message: String
+
+  var findings: [LintFinding] = []
+
+  static let tooLarge = Failure(
+    status: COROSYNC_CONF_TOO_LARGE,
+    message: "the content has \(FileSizeLimit.excess), which is too much for a configuration")
+
+  static func invalid(_ message: String) -> Failure {
+    Failure(status: COROSYNC_CONF_INVALID, message: message)
+  }
+
+  /// Returns a refusal, with the findings about `document` that explain it.
+  static func refused(
+    _ message: String, _ findings: [Diagnostic], in document: Document,
+    name: String = CommandJSON.unnamedFile
+  ) -> Failure {
+    Failure(
+      status: COROSYNC_CONF_REFUSED, message: message,
+      findings: LintFinding.all(findings, in: document, file: name))
+  }
+}
+
+extension Failure {
+  /// Creates the failure for an operation that does not fit `document`.
+  init(_ error: EditError, in document: Document) {
+    switch error {
+    case .noSuchKey: self.init(status: COROSYNC_CONF_NOT_FOUND, message: error.description)
+    case .notWellFormed:
+      self = .refused(error.description, SyntaxRule.findings(in: document), in: document)
+    default: self.init(status: COROSYNC_CONF_REFUSED, message: error.description)
+    }
+  }
+}
