@@ -209,8 +209,8 @@ let package = Package(
     .testTarget(
       name: "ClusterTests",
       dependencies: [
-        "CorosyncConf", "TestSupport", "async-callers", "corosync-edit", "cpg-witness",
-        "unchecked-edit",
+        "CorosyncConf", "TestSupport", "async-call", "async-callers", "corosync-edit",
+        "cpg-witness", "unchecked-edit",
       ]),
     .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
     .executableTarget(
@@ -229,6 +229,9 @@ let package = Package(
     .executableTarget(
       name: "async-callers", dependencies: ["CorosyncConf", "CorosyncSafeEdit"],
       path: "Tests/AsyncCallers"),
+    // A program that makes one asynchronous call.
+    .executableTarget(
+      name: "async-call", dependencies: ["CorosyncSafeEdit"], path: "Tests/AsyncCall"),
 
     // MARK: For the tests
 
