@@ -113,13 +113,10 @@ struct LibraryUseTests {
   /// Compiled but never called, because it changes the cluster of this machine.
   private func changeCluster() throws {
     let editor = try SafeEditor.live(command: "my-tool")
-    let outcome = try editor.change(SetKey("totem.token", to: "5000"))
-    switch outcome.result {
-    case .unchanged, .verified: print("all nodes use this token")
-    case .rolledBack(let reasons): print("rolled back:", reasons)
-    case .uncertain(let reasons): print("check the cluster:", reasons)
-    default: print("no running corosync uses the file")
-    }
+    let token = SetKey("totem.token", to: "5000")
+    let request = EditRequest(.operations([token]), command: "my-tool", user: 0)
+    let outcome = try editor.apply(request, allowing: .steps)
+    print(outcome.isSuccess ? "the token is set" : "the change failed")
   }
 
   /// Compiled but never called, because it changes the cluster of this machine.
