@@ -28,6 +28,11 @@ final class SharedDocument: HandleObject, Sendable {
   @discardableResult
   func change(_ operations: [any EditOperation]) throws -> Bool {
     try document.withLock { document in
+      // Like the commands, this edits neither a template nor a script around a configuration.
+      if let objection = document.objection(to: .edit) {
+        throw Failure.refused(
+          objection.description, SyntaxRule.findings(in: document), in: document)
+      }
       let attempt: Document.ChangeAttempt
       do throws(EditError) {
         attempt = try document.attempt(operations)

@@ -84,6 +84,11 @@ class DocumentTests(unittest.TestCase):
                 call()
             self.assertEqual(caught.exception.findings[0].rule, document.lint()[0].rule)
 
+    def test_a_script_around_a_configuration_is_not_edited(self):
+        script = Document(b"cat <<END >corosync.conf\n" + EXAMPLE + b"END\n")
+        with self.assertRaisesRegex(RefusedError, "other text around its sections"):
+            script["totem.token"] = 5000
+
     def test_a_finding_prints_its_place(self):
         findings = Document(EXAMPLE.replace(b"token:", b"tokne:")).lint("a.conf")
         self.assertRegex(str(findings[0]), r"^a\.conf:\d+:2: \w+: .*tokne.* \[unknown-key\]$")
