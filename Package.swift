@@ -231,7 +231,8 @@ let package = Package(
       path: "Tests/AsyncCallers"),
     // A program that makes one asynchronous call.
     .executableTarget(
-      name: "async-call", dependencies: ["CorosyncSafeEdit"], path: "Tests/AsyncCall"),
+      name: "async-call", dependencies: ["CorosyncSafeEdit", "CorosyncStore"],
+      path: "Tests/AsyncCall"),
 
     // MARK: For the tests
 

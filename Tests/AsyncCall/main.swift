@@ -1,5 +1,6 @@
 // Makes the asynchronous call that its argument names, and prints the result.
 import CorosyncSafeEdit
+import CorosyncStore
 
 let name = "async-call"
 switch CommandLine.arguments.dropFirst().first {
