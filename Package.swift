@@ -11,6 +11,8 @@ let package = Package(
     .library(
       name: "CorosyncSafeEdit",
       targets: ["CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore"]),
+    // Not for Swift programs: Packaging/link-library makes libcorosync-conf.so of it.
+    .library(name: "corosync-conf", type: .static, targets: ["CorosyncConfExports"]),
     .executable(name: "corosync-edit", targets: ["corosync-edit"]),
   ],
   traits: [
@@ -55,6 +57,16 @@ let package = Package(
     .target(
       name: "CorosyncLint", dependencies: ["CorosyncReport"],
       path: "Sources/FormerNames/CorosyncLint"),
+
+    // MARK: The file, from C and Python
+
+    .systemLibrary(name: "CCorosyncConf"),
+    .target(
+      name: "CorosyncConfExports",
+      dependencies: ["CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport"]),
+    .testTarget(
+      name: "SharedLibraryTests", dependencies: ["TestSupport", "corosync-edit"],
+      exclude: ["Programs"]),
 
     // MARK: Files and the running cluster
 
@@ -126,7 +138,7 @@ let package = Package(
       cSettings: [
         .define("COMMIT", to: "\"\(Context.environment["COROSYNC_EDIT_COMMIT"] ?? "")\"")
       ]),
-    // Lets the program start with glibc 2.34.
+    // Lets the program and the shared library start with glibc 2.34.
     .target(name: "COldGlibc"),
     .executableTarget(
       name: "corosync-edit",
@@ -197,8 +209,8 @@ let package = Package(
     .testTarget(
       name: "ClusterTests",
       dependencies: [
-        "CorosyncConf", "TestSupport", "async-callers", "corosync-edit", "cpg-witness",
-        "unchecked-edit",
+        "CorosyncConf", "TestSupport", "async-call", "async-callers", "corosync-edit",
+        "cpg-witness", "unchecked-edit",
       ]),
     .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
     .executableTarget(
@@ -217,6 +229,10 @@ let package = Package(
     .executableTarget(
       name: "async-callers", dependencies: ["CorosyncConf", "CorosyncSafeEdit"],
       path: "Tests/AsyncCallers"),
+    // A program that makes one asynchronous call.
+    .executableTarget(
+      name: "async-call", dependencies: ["CorosyncSafeEdit", "CorosyncStore"],
+      path: "Tests/AsyncCall"),
 
     // MARK: For the tests
 
