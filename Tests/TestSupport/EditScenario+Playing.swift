@@ -38,10 +38,12 @@ extension EditScenario {
   public func words(for cluster: some EditedCluster) throws -> [String] {
     let path = try cluster.offer(cluster.texts.applying(change, to: cluster.texts.running))
     let steps = allowsSteps ? ["--in-steps"] : []
+    // Without this option, it is an error to add a link that the cluster has.
+    let ifNeeded = change == .link && isAlreadyMade ? ["--if-needed"] : []
     return switch command {
     case .edit: ["edit"] + steps
     case .apply: ["apply", path] + steps
-    case .operation: cluster.texts.operation(for: change) ?? []
+    case .operation: (cluster.texts.operation(for: change) ?? []) + ifNeeded
     case .reload: ["reload"]
     case .verify: ["verify"]
     }

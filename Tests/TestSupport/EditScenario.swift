@@ -86,6 +86,12 @@ public struct EditScenario: Sendable {
     }
   }
 
+  /// True if the user's own reload has already made the change on all nodes.
+  public var isAlreadyMade: Bool {
+    guard let handEdit, handEdit.content == .wanted else { return false }
+    return handEdit.place == .all && handEdit.isReloaded && !change.needsSteps
+  }
+
   /// True if somebody's work is in the way; a user of `edit` has seen what is in the edited file.
   public var isObstructed: Bool {
     guard let handEdit, handEdit.content.isSomebodysWork else { return false }

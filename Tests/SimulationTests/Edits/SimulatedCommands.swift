@@ -76,16 +76,17 @@ struct SimulatedCommands {
       return .candidate(
         nodes.first { Site.name(of: $0.number) == words[2] }?.content ?? [], base: own)
     case "set": return .operations([SetKey(try ConfigurationPath(parsing: words[1]), to: words[2])])
-    default: return .operations([linkOperation(words[1])])
+    default: return .operations([linkOperation(words)])
     }
   }
 
-  private func linkOperation(_ verb: String) -> any EditOperation {
+  private func linkOperation(_ words: [String]) -> any EditOperation {
     var addresses: [NodeID: String] = [:]
     for node in 0..<EditScenario.nodeCount {
       addresses[NodeID(rawValue: UInt32(node + 1))] = Networks.address(of: node, in: Networks.new)
     }
-    return switch verb {
+    return switch words[1] {
+    case "add" where words.contains("--if-needed"): EditIfNeeded(AddLink(1, addresses: addresses))
     case "add": AddLink(1, addresses: addresses)
     case "move": ReaddressLink(0, addresses: addresses)
     default: SetLink(0, settings: LinkSettings(port: 5500))
