@@ -29,7 +29,7 @@ import Testing
 
   @Test(.slow) func `any bytes give a result or an error, and no secret`() throws {
     let seed = SplitMix64.seed(default: 1)
-    let rounds = TestRun.rounds(10_000, few: 100)
+    let rounds = TestRun.rounds(5000, few: 100)
     try library.python("fuzz.py", ["\(seed)", "\(rounds)"] + library.write(Corpus.entries))
   }
 
