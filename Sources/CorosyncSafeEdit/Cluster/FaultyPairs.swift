@@ -7,6 +7,11 @@ struct FaultyPairs {
   let scope: LinkFaultScope
   let pairs: Set<Pair>
 
+  /// The node that all pairs have in common; nil if there is none, or only one pair.
+  ///
+  /// It is stored, because the optimizer of Swift 6.3 crashes on a loop that reads it from ``scope``.
+  let commonNode: NodeID?
+
   /// False if the scope also has a few pairs that work.
   private let isWholeScope: Bool
 
@@ -16,15 +21,11 @@ struct FaultyPairs {
     return LinkFaultScope.explaining(bad, among: known).map { scope in
       let pairs = left.filter(scope.contains)
       left.subtract(pairs)
+      let commonNode: NodeID? = if case .node(let id) = scope { NodeID(rawValue: id) } else { nil }
       return FaultyPairs(
-        scope: scope, pairs: pairs, isWholeScope: known.filter(scope.contains).isSubset(of: bad))
+        scope: scope, pairs: pairs, commonNode: commonNode,
+        isWholeScope: known.filter(scope.contains).isSubset(of: bad))
     }
-  }
-
-  /// The node that all pairs have in common; nil if there is none, or only one pair.
-  var commonNode: NodeID? {
-    guard case .node(let id) = scope else { return nil }
-    return NodeID(rawValue: id)
   }
 
   /// Returns the place of the fault, such as `between tres and all other nodes`.
