@@ -107,10 +107,11 @@ struct DownloadTests {
       #!/bin/sh
       [ "$1" = build ] || exec echo Swift version 6.3.1
       install -D \(release.folder["start"]) .build/release/corosync-edit
-      cd .build && mkdir checkouts && cd checkouts
-      mkdir swift-argument-parser swift-subprocess swift-system
+      cd .build && mkdir -p checkouts && cd checkouts
+      mkdir -p swift-argument-parser swift-subprocess swift-system
 
       """, mode: 0o755)
+    try pipeline.folder.write("bin/swiftc", "#!/bin/sh\n", mode: 0o755)
     expect(try run("\(install)\n\(lint)", in: pipeline), says: "link-address-changed")
   }
 }
