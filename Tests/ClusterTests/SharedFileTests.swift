@@ -137,7 +137,7 @@ extension ClusterTests {
         let result = try lab.run(try LabCluster.program + arguments + force)
         #expect(result.status == 1, "\(result)")
         #expect(result.errors.contains("[link-address-changed]"), "\(result)")
-        #expect(result.errors.contains("hint: add a link with the new addresses"), "\(result)")
+        #expect(result.errors.contains("add --in-steps to make this change"), "\(result)")
       }
       #expect(try CommandFile.identity(of: live) == before)
       #expect(try lab.reloads(of: "uno") == reloads)
