@@ -258,7 +258,14 @@ private struct StartDevice: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     // corosync-qnetd refuses a node whose settings differ from those of another node.
-    if job.needsRestart { try undo(context) }
+    if job.needsRestart {
+      try undo(context)
+    } else {
+      // A daemon that gets no vote may hold certificates that were replaced after its start.
+      let silent = try context.silentDevices(on: context.members).map(\.node)
+      try context.perform(
+        .service(.device, .stop), on: context.members.filter { silent.contains($0.name) })
+    }
     try context.perform(.service(.device, .start), on: context.members)
     context.restarted.insert(.device)
     try context.wait { () throws(StepFailure) in try context.silentDevices(on: context.members) }
