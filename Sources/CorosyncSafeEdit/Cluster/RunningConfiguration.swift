@@ -100,6 +100,7 @@ extension RunningConfiguration {
   func rebuiltFile(from edited: Configuration, in state: ClusterState? = nil) -> Configuration? {
     let release = edited.document.release
     let running = Configuration(cmap: map, release: release, besides: edited)
+    let edited = edited.withoutNodes(notIn: running.nodeIDs)
     let changes = ConfigurationDifference(
       from: running, to: edited, in: Configuration.comparableSections
     ).changes
@@ -125,6 +126,21 @@ extension RunningConfiguration {
       }
     }
     return (try? document.applying(additions)).map { Configuration($0) } ?? file
+  }
+}
+
+extension Configuration {
+  /// Returns the file without the sections of other nodes; unchanged if they can't be removed.
+  fileprivate func withoutNodes(notIn ids: Set<NodeID>) -> Configuration {
+    let removals = nodeIDs.subtracting(ids).sorted().map { id in
+      UnsetKey(
+        ConfigurationPath("nodelist").appending("node", .value(key: "nodeid", value: "\(id)")))
+    }
+    // If an edit has only changed a nodeid, undoing that keeps more of the file.
+    guard ids.isStrictSubset(of: nodeIDs), let shorter = try? document.applying(removals) else {
+      return self
+    }
+    return Configuration(shorter)
   }
 }
 
