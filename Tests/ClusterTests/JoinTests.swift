@@ -113,11 +113,11 @@ extension JobTests {
       try lab.waitForMembership()
       _ = try edit("set", "totem.token", "5000", "--force", "members", "--yes")
       let version = try #require(try lab.value("totem.config_version", on: "uno"))
-      let reason = "uno runs config_version \(version), this machine's file has"
+      let reason = "the cluster runs config_version \(version)"
       #expect(try edit("status", on: "tres").output.contains(reason))
       let seen = try edit("verify", status: 1).output
       #expect(
-        seen.contains("tres is offline: uno runs config_version \(version), its file"), "\(seen)")
+        seen.contains("tres is offline: ") && seen.contains(reason), "\(seen)")
       let verified = try edit("verify", on: "tres", status: 3).errors
       #expect(verified.contains(reason), "\(verified)")
       let live = try lab.configuration(of: "tres")

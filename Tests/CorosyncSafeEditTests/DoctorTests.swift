@@ -42,16 +42,9 @@ struct DoctorTests {
   }
 
   private static func causes(_ machine: ExaminedMachine) -> [Cause] {
-    let others = (1...2).map { (number: UInt32) in
-      let state = Self.state(number, file: machine.report.file).state
-      return MachineCheckInput.OtherMachine(
-        label: state.hostName, state: state)
-    }
-    var machine = machine
-    machine.asked = 999...1001
-    return MachineCheckResults(
-      MachineCheckInput(machine.state, others: others, isHere: true)
-    ).causes
+    let others = (1...2).map { Self.state($0, file: machine.report.file).state }
+    let report = Diagnosis(of: others + [machine.state], here: "tres").report(on: "tres")
+    return report.causes.map(\.cause)
   }
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
@@ -95,7 +88,7 @@ struct DoctorTests {
     Case(kind: .versionNotLoaded, commands: ["corosync-edit doctor --fix"]) {
       $0.report = state(3, running: 6).report
     },
-    Case(kind: .clockWrong, commands: ["timedatectl set-ntp true"]) { $0.time = 2000 },
+    Case(kind: .clockWrong, commands: ["timedatectl set-ntp true"]) { $0.requestTime = 2000 },
     Case(kind: .mtuDiffers, commands: ["ip link set eth0 mtu 1500"]) {
       $0.interfaces[0].mtu = 9000
     },
@@ -126,9 +119,14 @@ struct DoctorTests {
       $0.manager = .none
       stop(&$0, isSilent: true)
     },
-    Case(kind: .copyOutdated, commands: ["corosync-edit doctor --fix"]) {
-      $0.proxmox = PmxcfsState(
-        isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
+    Case(kind: .managementAddressMissing) {
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
+      $0.names = ["tres": ["127.0.1.1"]]
+    },
+    // With this name, "systemctl start pve-cluster" would fail.
+    Case(kind: .pmxcfsStopped) {
+      $0.proxmox = PmxcfsState(isMounted: false, localProcess: nil, file: nil)
+      $0.names = ["tres": ["127.0.1.1"]]
     },
     Case(kind: .sharedFileUnreadable, commands: ["corosync-edit edit"]) {
       $0 = state(3, file: Data((Bench.old + "notes {\n  owner: our team\n}\n").utf8))
@@ -150,16 +148,16 @@ struct DoctorTests {
       $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "core-dump", status: 11, hasFailedToStart: true)
     },
-    Case(kind: .corosyncCrashed, commands: [start]) {
+    Case(kind: .corosyncCrashed, commands: [Cause.repair]) {
       stop(&$0)
       $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "signal", status: 6)
     },
-    Case(kind: .corosyncCrashed, commands: [start]) {
+    Case(kind: .corosyncCrashed, commands: [Cause.repair]) {
       stop(&$0)
       $0.hasEndedAbruptly = true
     },
-    Case(kind: .corosyncFailed, commands: [start]) {
+    Case(kind: .corosyncFailed, commands: [Cause.repair]) {
       stop(&$0)
       $0.logged["corosync"] = [
         "Couldn't write ringid file: no space"
@@ -237,25 +235,83 @@ struct DoctorTests {
     #expect(causes.map(\.kind) == [kind] && causes[0].commands == [command], "\(causes)")
   }
 
+  @Test(arguments: [false, true])
+  func theCertificatesAreNamedIfTheDeviceCannotConnect(isConnected: Bool) {
+    let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
+    let file = Bench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
+    var machine = Self.state(3, file: Data(file.utf8))
+    machine.deviceHost = .accepted
+    machine.isDeviceConnected = isConnected
+    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
+      quorum: .init(
+        isQuorate: true, votes: 3, expected: 5, needed: 3, waitsForAll: false, device: "withheld"))
+    let causes = Self.causes(machine)
+    #expect(causes.map(\.kind) == [.deviceSilent])
+    #expect(
+      causes.flatMap(\.commands) == (isConnected ? [] : ["corosync-edit qdevice setup 10.0.0.9"]))
+  }
+
+  @Test func anOutdatedSharedFileIsAFaultOfTheCluster() {
+    var machine = Self.state(3)
+    machine.proxmox = PmxcfsState(
+      isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
+    let states = [Self.state(1).state, Self.state(2).state, machine.state]
+    let causes = Diagnosis(of: states, here: "tres").report().causes
+    #expect(causes.map(\.id) == ["copy-outdated"] && causes[0].commands == ["\(Cause.repair)"])
+  }
+
+  /// The only interface has the usual name, and no address, one of that network, or one of another.
+  @Test(arguments: [(nil, true), ("10.0.0.33", true), ("192.168.0.3", false)] as [(String?, Bool)])
+  func anAddressIsAddedOnlyInItsNetwork(present: String?, isAdvised: Bool) {
+    let causes = Self.causesWithoutAddress(having: present, isAnswered: false)
+    #expect(causes.map(\.kind) == [.addressMissing])
+    #expect(causes.first?.commands.first == (isAdvised ? "ip addr add 10.0.0.3/24 dev eth0" : nil))
+  }
+
+  @Test func anAddressAtWhichAStrangerAnswersIsNotAdded() {
+    let causes = Self.causesWithoutAddress(having: nil, isAnswered: true)
+    #expect(causes.map(\.kind) == [.addressTaken] && causes[0].commands.isEmpty)
+  }
+
+  private static func causesWithoutAddress(having other: String?, isAnswered: Bool) -> [Cause] {
+    let addresses = [other].compactMap(\.self)
+    var tres = state(3)
+    stop(&tres)
+    let old = tres.report
+    tres.interfaces[0].addresses = addresses.map { .init(text: $0, prefixLength: 24) }
+    tres.report = MachineState(
+      hostName: "tres", addresses: addresses, unplugged: [], path: old.path, file: old.file,
+      keyFile: old.keyFile, hasCorosync: true, isRunning: false, cluster: nil, diskFault: nil,
+      needsSudo: false)
+    var uno = state(1)
+    if !isAnswered { uno.watch = nil }
+    return Diagnosis(of: [uno.state, tres.state], here: "tres").causes(on: "tres")
+  }
+
+  @Test func theSendersOfUndecryptablePacketsAreRead() {
+    let errors = DecryptionErrors(in: [
+      "nsscrypto: Digest does not match. Check crypto key and configuration.",
+      "rx: Unable to decrypt packet from 10.10.0.2:5405 (size 80)!",
+      "rx: Unable to decrypt packet from fd00::3:5405 (size 80)!",
+      "host: host: 2 has no active links",
+    ])
+    #expect(errors == DecryptionErrors(count: 3, senders: ["10.10.0.2", "fd00::3"]))
+  }
+
   @Test func aHealthyMachineHasNone() { #expect(Self.causes(Self.state(3)) == []) }
 
   /// Only the member with the other key file needs a new one; none has to leave the cluster.
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
-    var members = ["a", "b", "a"].enumerated().map { index, key in
-      let report = Self.state(UInt32(index + 1), key: key).report
-      return MachineCheckInput.OtherMachine(label: report.hostName, state: report)
-    }
-    let machine = members.remove(at: index).state
-    let causes = MachineCheckResults(MachineCheckInput(machine, others: members, isHere: true))
-      .causes
+    let members = zip(1..., ["a", "b", "a"]).map { Self.state($0, key: $1).report }
+    let name = members[index].hostName
+    let causes = Diagnosis(of: members, here: name).causes(on: name)
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit doctor --fix"] : []))
   }
 
-  /// Diagnoses tres beside uno, a member with the usual file.
-  private static func causes(besideUno machine: MachineState) -> [Cause] {
-    let uno = MachineCheckInput.OtherMachine(label: "uno", state: state(1).report)
-    return MachineCheckResults(MachineCheckInput(machine, others: [uno], isHere: true)).causes
+  /// Diagnoses tres beside two members with the usual file.
+  private static func causes(besideMembers machine: MachineState) -> [Cause] {
+    Diagnosis(of: [state(1).state, state(2).state, machine], here: "tres").causes(on: "tres")
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
@@ -263,10 +319,10 @@ struct DoctorTests {
       let file = Data(Bench.content(token: 3000, version: version).utf8)
       return Self.state(3, file: file, running: version).report
     }
-    let behind = Self.causes(besideUno: member(6))
+    let behind = Self.causes(besideMembers: member(6))
     #expect(behind.flatMap(\.commands) == ["corosync-edit doctor --fix"], "\(behind)")
     // The later content is the right one, and the cause is reported for uno.
-    #expect(Self.causes(besideUno: member(8)) == [])
+    #expect(Self.causes(besideMembers: member(8)) == [])
   }
 
   @Test(arguments: ["demo", "other"])
@@ -275,7 +331,7 @@ struct DoctorTests {
       .replacing("dos", with: "zwei").replacing(/10\.0\.0\.([12])/) { "10.9.0.\($0.1)" }
     var machine = Self.state(3, key: "b", file: Data(file.utf8))
     Self.stop(&machine)
-    let causes = Self.causes(besideUno: machine.report)
+    let causes = Self.causes(besideMembers: machine.report)
     #expect(causes.map(\.kind) == [.nodeSeparated] && causes[0].commands == [], "\(causes)")
     #expect(causes.first?.advice?.hasSuffix("corosync-edit node remove tres") == true)
   }

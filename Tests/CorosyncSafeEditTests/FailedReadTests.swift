@@ -33,8 +33,8 @@ struct FailedReadTests {
     var machine = DoctorTests.state(3, file: nil)
     machine.report.fileFault = fault
     machine.hasRemovedFile = true
-    let uno = MachineCheckInput.OtherMachine(label: "uno", state: DoctorTests.state(1).state)
-    let causes = MachineCheckResults(.init(machine.state, others: [uno], isHere: true)).causes
+    let causes = Diagnosis(of: [DoctorTests.state(1).state, machine.state], here: "tres").causes(
+      on: "tres")
     #expect(causes.map(\.kind) == [.fileRefused])
     #expect(causes.first?.message.hasSuffix("can't be read: Is a directory") == true)
   }
@@ -48,6 +48,7 @@ struct FailedReadTests {
 
     var machine = DoctorTests.state(3, file: nil).state
     machine.jobFault = state(in: bench, file: "absent").jobFault
-    #expect(UnfinishedChangeCheck.check(.init(machine, others: [], isHere: true)).hasProblems)
+    #expect(
+      Diagnosis(of: [machine], here: "tres").causes(on: "tres").first?.kind == .changeUnfinished)
   }
 }

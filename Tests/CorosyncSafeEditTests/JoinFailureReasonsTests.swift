@@ -27,7 +27,7 @@ struct JoinFailureReasonsTests {
       file: Bench.content(token: 3000, version: version), hostName: "uno",
       addresses: ["10.0.0.1"], isRunning: true,
       cluster: MachineState.CurrentCluster(
-        name: "demo", node: 1, version: version, members: [1, 2]))
+        name: "demo", node: 1, version: version, members: [1, 2], isQuorate: true))
   }
 
   struct Case: CustomTestStringConvertible {
@@ -44,7 +44,8 @@ struct JoinFailureReasonsTests {
   static let cases = [
     Case(machine: tres(), problem: "corosync is not running", commands: [repair]),
     Case(
-      machine: tres(), version: 8, problem: "uno runs config_version 8, this machine's file has 7",
+      machine: tres(), version: 8,
+      problem: "corosync.conf has config_version 7, but the cluster runs config_version 8",
       commands: [repair]),
     Case(
       machine: tres(file: nil), problem: "/etc/corosync/corosync.conf is missing",
@@ -55,7 +56,7 @@ struct JoinFailureReasonsTests {
       commands: [repair]),
     Case(
       machine: tres(key: "b"),
-      problem: "the key file /etc/corosync/authkey differs from that of uno",
+      problem: "the key file /etc/corosync/authkey differs from that of the cluster",
       commands: [repair]),
     Case(
       machine: tres(hostName: "vier", addresses: ["10.9.0.3"]),
@@ -79,11 +80,10 @@ struct JoinFailureReasonsTests {
       problem: "corosync is running, but reaches no other node", commands: []),
   ]
 
-  @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) {
-    let others = [
-      MachineCheckInput.OtherMachine(label: "uno", state: Self.uno(version: row.version))
-    ]
-    let check = JoinFailureReasons(row.machine, others: others, isHere: true)
+  @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) throws {
+    let name = row.machine.hostName
+    let diagnosis = Diagnosis(of: [Self.uno(version: row.version), row.machine], here: name)
+    let check = try #require(JoinFailureReasons(of: name, in: diagnosis))
     #expect(check.problems == [row.problem])
     #expect(check.commands == row.commands)
   }

@@ -34,6 +34,8 @@ struct RepairPlannerTests {
     /// Nil for the quorum that the members have in a cluster of three nodes.
     var isQuorate: Bool?
     var key = "right"
+    var isKeyTouched = false
+    var isMapDamaged = false
     var address: String?
     var names: [String: [String]] = [:]
     var usesOldAddresses = false
@@ -45,7 +47,10 @@ struct RepairPlannerTests {
       var state = MachineState(
         hostName: RepairPlannerTests.names[number - 1],
         addresses: [address ?? "10.0.0.\(number)"], unplugged: [],
-        path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) }, keyFile: nil,
+        path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) },
+        keyFile: KeyFileReport(
+          path: Configuration.usualKeyPath, checksum: key, size: 256, permissions: 0o400, fault: nil
+        ),
         hasCorosync: true, isRunning: running != nil,
         cluster: loaded.map {
           MachineState.CurrentCluster(
@@ -58,7 +63,10 @@ struct RepairPlannerTests {
       state.workloads = .known(Workloads())
       var facts = RepairFacts()
       facts.running = running.map { Data($0.utf8) }
-      facts.keys[Configuration.usualKeyPath] = .init(checksum: key, isInUse: running != nil)
+      facts.keys[Configuration.usualKeyPath] = .init(
+        checksum: key, isInUse: running != nil && !isKeyTouched)
+      facts.isMapDamaged = isMapDamaged
+      facts.votes = .init(total: UInt32(members.count), expected: 3, needed: 2, device: nil)
       facts.names = names
       facts.openChange = openChange
       facts.changes = changes
@@ -69,15 +77,20 @@ struct RepairPlannerTests {
     }
   }
 
-  private func plan(_ machines: Machine...) -> RepairPlan {
+  private func plan(_ machines: Machine..., from choice: String? = nil) -> RepairPlan {
+    diagnosis(machines, from: choice).plan
+  }
+
+  private func diagnosis(_ machines: [Machine], from choice: String? = nil) -> Diagnosis {
     let surveyed = machines.enumerated().map { $1.surveyed(as: $0 + 1) }
-    return RepairPlanner.plan(
-      for: Survey(machines: surveyed.sorted { $0.label < $1.label }, unreachable: []))
+    return Diagnosis(
+      Survey(machines: surveyed.sorted { $0.label < $1.label }, unreachable: []),
+      RepairGoal(choice: choice))
   }
 
   @Test func aHealthyClusterHasNoStepsAndNoCauses() {
     let plan = plan(Machine(), Machine(), Machine())
-    #expect(!plan.hasWork && plan.causes.isEmpty && plan.lines(showsDifferences: true).isEmpty)
+    #expect(!plan.hasWork && plan.obstacles.isEmpty && plan.lines(showsDifferences: true).isEmpty)
   }
 
   @Test func anEditOfEveryFileIsUndoneShownOnceAndOffered() {
@@ -87,6 +100,12 @@ struct RepairPlannerTests {
     #expect(plan.edits.map(\.file.configVersion) == [2])
     #expect(plan.machines.allSatisfy { $0.daemon == nil })
     #expect(plan.lines(showsDifferences: true).count { $0.contains("token: 9000") } == 1)
+  }
+
+  @Test func anAddedNodeIsTakenOutWithoutLosingComments() {
+    let pair = "# ours\n" + Self.file(addresses: ["10.0.0.1", "10.0.0.2"])
+    let member = Machine(file: "# ours\n" + Self.file(), running: pair, members: [1, 2])
+    #expect(plan(member, member).target?.file.document.bytes == Array(pair.utf8))
   }
 
   @Test func anEditWithWhichOneNodeHasRestartedIsOffered() {
@@ -100,7 +119,7 @@ struct RepairPlannerTests {
   @Test func aMemberThatLacksOnlyTheVersionIsNamed() {
     let new = Self.file(version: 2)
     let plan = plan(Machine(file: new), Machine(file: new), Machine(file: new, running: new))
-    #expect(plan.findings.map(\.node) == ["dos", "uno"])
+    #expect(plan.machines.filter { !$0.causes.isEmpty }.map(\.label) == ["dos", "uno"])
     #expect(plan.target?.reason == "tres runs it with quorum")
   }
 
@@ -130,7 +149,9 @@ struct RepairPlannerTests {
       Machine(file: edit, running: pair, members: [1, 2]),
       Machine(file: pair, running: pair, members: [1, 2]),
       Machine(file: edit, running: edit, members: [3]))
-    #expect(plan.causes.map(\.id) == ["node-unknown"] && plan.causes.allSatisfy(\.isFatal))
+    #expect(
+      plan.exclusions.mapValues(\.kind) == ["tres": .nodeUnknown]
+        && plan.exclusions["tres"]?.isNote == false)
     #expect(plan.edits.count == 1)
   }
 
@@ -142,11 +163,13 @@ struct RepairPlannerTests {
   }
 
   @Test func anAddressThatAnotherMachineHasIsNeverAdvised() {
-    let plan = plan(
+    let diagnosis = diagnosis([
       Machine(members: [1]), Machine(running: nil, address: "10.0.0.3"),
-      Machine(running: nil, address: "10.0.0.2"))
-    #expect(plan.causes.map(\.id) == ["address-taken", "address-taken"])
-    #expect(plan.causes.allSatisfy { $0.commands.isEmpty } && !plan.hasWork)
+      Machine(running: nil, address: "10.0.0.2"),
+    ])
+    let causes = diagnosis.report().causes
+    #expect(causes.map(\.id) == ["address-taken", "address-taken"])
+    #expect(causes.allSatisfy { $0.commands.isEmpty } && !diagnosis.plan.hasWork)
   }
 
   /// An unconfirmed change has split the cluster, and its guards are alive or have died.
@@ -160,7 +183,7 @@ struct RepairPlannerTests {
     }
     let plan = plan(machine(1), machine(2), machine(3))
     if state == .inProgress {
-      #expect(!plan.hasWork && plan.causes.map(\.id) == ["change-unfinished"])
+      #expect(!plan.hasWork && plan.awaitedChange?.id == "change-unfinished")
     } else {
       #expect(plan.target?.file.document.bytes == Array(Self.file().utf8))
     }
@@ -175,6 +198,43 @@ struct RepairPlannerTests {
     alone.usesOldAddresses = isOutdated
     let plan = plan(member, member, alone)
     #expect(plan.machines.map(\.daemon) == (isOutdated ? [.restart] : []))
-    #expect(plan.causes.map(\.id) == (isOutdated ? [] : ["network-cut"]))
+  }
+
+  @Test func aKeyFileThatIsOnlyNewerThanItsDaemonDisturbsNobody() {
+    let member = Machine(members: [1, 2], isKeyTouched: true)
+    #expect(!plan(member, member, Machine(members: [3], isKeyTouched: true)).hasWork)
+    let start = plan(member, member, Machine(running: nil))
+    #expect(start.machines.map(\.label) == ["tres"] && start.mayReloadKey == ["dos", "uno"])
+  }
+
+  @Test func aTieBetweenKeysIsLeftToTheUser() {
+    let pair = ["10.0.0.1", "10.0.0.2"]
+    let uno = Machine(file: Self.file(version: 2, addresses: pair), running: nil)
+    let dos = Machine(file: Self.file(addresses: pair), running: nil, key: "other")
+    #expect(plan(uno, dos).choices == ["dos", "uno"])
+    let answered = plan(uno, dos, from: "dos")
+    #expect(answered.keyHolder == "dos" && answered.target?.source == "uno")
+  }
+
+  @Test func membersWithoutAMajorityNeedAChoice() {
+    let new = Self.file(version: 2, token: 9000)
+    let plan = plan(
+      Machine(file: new, members: [1, 2]), Machine(file: new, running: new, members: [1, 2]))
+    #expect(plan.choices == ["dos", "uno"])
+  }
+
+  /// The file could be what ran before the refused reload, but nothing says so.
+  @Test func aPartialMatchIsNoProof() {
+    let edit = Self.file().replacing("token: 3000", with: "token: 3000\njoin: 70")
+    let member = Machine(file: edit, isMapDamaged: true)
+    let plan = plan(member, member, member)
+    #expect(!plan.hasWork && plan.choices == ["dos"])
+  }
+
+  @Test func aChosenFileStillHasToPassTheHazards() {
+    let heavy = Self.file(version: 2).replacing("nodeid: 3", with: "nodeid: 3\nquorum_votes: 5")
+    let member = Machine(members: [1, 2])
+    let plan = plan(member, member, Machine(file: heavy, running: nil), from: "tres")
+    #expect(Set(plan.objections.map(\.id)).contains("quorum-lost"))
   }
 }

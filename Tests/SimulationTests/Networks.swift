@@ -99,6 +99,7 @@ extension World.State {
   private func connects(_ number: LinkNumber, _ first: Int, _ second: Int) -> Bool {
     guard let own = workingLink(number, at: first), let other = workingLink(number, at: second)
     else { return false }
+    if site?.separates(first, second) == true { return false }
     if site != nil, [first, second].contains(where: { own.addresses[$0] != other.addresses[$0] }) {
       return false
     }

@@ -284,12 +284,24 @@ extension World.State {
   }
 
   /// The nodes whose corosync could be members together with that of a node.
-  private func reachable(from node: Int) -> Set<Int> {
+  private func reachable(from node: Int, without excluded: Set<Int>) -> Set<Int> {
     var group: Set = [node]
-    for other in nodes.indices where nodes[other].corosync.isRunning && areConnected(node, other) {
+    for other in gatherOrder where nodes[other].corosync.isRunning && areConnected(node, other) {
+      if site != nil, excluded.contains(other) { continue }
       if group.allSatisfy({ accepts($0, other) && accepts(other, $0) }) { group.insert(other) }
     }
     return group
+  }
+
+  /// The order in which nodes get into memberships.
+  ///
+  /// As on real clusters, a node that reaches only some members does not displace the others.
+  private var gatherOrder: [Int] {
+    guard site?.filters.isEmpty == false else { return Array(nodes.indices) }
+    func rank(_ node: Int) -> (Int, Int) {
+      (hasQuorum(node) ? 1 : 0, nodes[node].corosync.members.count)
+    }
+    return nodes.indices.sorted { rank($0) > rank($1) }
   }
 
   /// True if the corosync of a node knows another node, and can read its messages.
@@ -309,7 +321,10 @@ extension World.State {
   /// True if the members of a node are those that it can speak to, so that messages go around.
   func isWhole(_ node: Int) -> Bool {
     let members = nodes[node].corosync.members
-    return members == reachable(from: node)
+    let strangers = nodes.indices.filter { other in
+      members.contains { site?.separates($0, other) == true } && !members.contains(other)
+    }
+    return members == reachable(from: node, without: Set(strangers))
       && members.allSatisfy { nodes[$0].corosync.members == members }
   }
 
@@ -348,8 +363,8 @@ extension World.State {
   mutating func gather() {
     defer { checkMajorities() }
     var isDone: Set<Int> = []
-    for node in nodes.indices where nodes[node].corosync.isRunning && !isDone.contains(node) {
-      let group = reachable(from: node).subtracting(isDone)
+    for node in gatherOrder where nodes[node].corosync.isRunning && !isDone.contains(node) {
+      let group = reachable(from: node, without: isDone).subtracting(isDone)
       isDone.formUnion(group)
       let isNew = group.contains { member in
         nodes[member].corosync.members != group

@@ -29,6 +29,22 @@ extension BrokenCluster {
     case addressesEditedInPlace
     case sharedFileOutdated
 
+    // Only in the full variety.
+    case ancestorRestored
+    case retiredKeyRestored
+    case structureEdited
+    case structureChangedAlone
+    case structureCopiedToAll
+    case keysTouched
+    case keyCopiedToAll
+    case portFiltered
+    case portFilteredEverywhere
+    case oneWayLoss
+    case pairCut
+    case serviceDisabled
+    case cloned
+    case deviceHostDown
+
     /// The relative frequency in a cluster; 0 if it can't happen there.
     func weight(in cluster: BrokenCluster) -> Int {
       switch self {
@@ -44,12 +60,27 @@ extension BrokenCluster {
       case .deviceStopped: cluster.hasDevice ? 12 : 0
       case .addressesEditedInPlace: cluster.isOnPmxcfs ? 8 : 2
       case .sharedFileOutdated: cluster.isOnPmxcfs ? 5 : 0
+      case _ where cluster.variety == .basic: 0
+      case .ancestorRestored: cluster.past == nil ? 0 : 25
+      case .retiredKeyRestored: cluster.past == .keyRenewed ? 40 : 0
+      case .structureEdited, .structureChangedAlone, .structureCopiedToAll:
+        cluster.otherStructures.isEmpty ? 0 : 5
+      case .keysTouched: 14
+      case .keyCopiedToAll, .portFiltered: 5
+      case .oneWayLoss, .pairCut: 3
+      case .portFilteredEverywhere: 2
+      case .serviceDisabled: cluster.machines.contains { $0.disabledService != nil } ? 0 : 4
+      case .cloned: cluster.isOnPmxcfs || cluster.machines.contains { $0.cloneOf != nil } ? 0 : 2
+      case .deviceHostDown: cluster.hasDevice ? 8 : 0
       }
     }
 
     var strikesAll: Bool {
-      [.editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated]
-        .contains(self)
+      [
+        .editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated,
+        .structureCopiedToAll, .keysTouched, .portFilteredEverywhere, .deviceHostDown,
+      ]
+      .contains(self)
     }
   }
 
@@ -75,8 +106,59 @@ extension BrokenCluster {
       if isOnPmxcfs { sharedFile = .renumbered }
     case .sharedFileOutdated:
       sharedFile = .older
+    case .structureEdited:
+      machines[index].file = random.pick(otherStructures)
+      if random.chance(25) { machines[index].restart() }
+    case .structureChangedAlone:
+      machines[index].file = random.pick(otherStructures)
+      if machines[index].keepsRunning { machines[index].runs = machines[index].file }
+    case .structureCopiedToAll:
+      putOnAllNodes(random.pick(otherStructures))
+    case .keysTouched:
+      areKeysTouched = true
+    case .keyCopiedToAll:
+      for other in machines.indices where machines[other].file != .foreign {
+        machines[other].key = .new
+      }
+      machines[index].restart()
+    case .portFiltered, .portFilteredEverywhere, .oneWayLoss, .pairCut:
+      addFilters(for: mishap, on: index, using: &random)
+    case .serviceDisabled:
+      machines[index].disabledService = hasPacemaker && random.chance(50) ? .pacemaker : .corosync
+      machines[index].runs = nil
+    case .cloned:
+      machines[index].cloneOf = random.pick(machines.indices.filter { $0 != index })
+      machines[index].runs = nil
+    case .deviceHostDown:
+      isDeviceHostDown = true
     default:
       machines[index].suffer(mishap, using: &random)
+    }
+  }
+
+  /// The valid contents with other nodes, votes or links.
+  private var otherStructures: [Content] {
+    (hasPlainQuorum ? [.moreNodes, .moreVotes] : []) + (linkCount > 1 ? [.fewerLinks] : [])
+  }
+
+  private mutating func addFilters(
+    for mishap: Mishap, on index: Int, using random: inout SplitMix64
+  ) {
+    let other = random.pick(machines.indices.filter { $0 != index })
+    for source in machines.indices {
+      for target in machines.indices where target != source {
+        let isDropped =
+          switch mishap {
+          case .portFiltered: target == index
+          case .oneWayLoss: source == index && target == other
+          case .pairCut: Set([source, target]) == [index, other]
+          default: true
+          }
+        let passesPings = mishap == .portFiltered || mishap == .portFilteredEverywhere
+        if isDropped {
+          filters.append(Filter(source: source, target: target, passesPings: passesPings))
+        }
+      }
     }
   }
 
@@ -91,7 +173,7 @@ extension BrokenCluster.Machine {
   /// Starts corosync from the files, which fails if they are unusable.
   fileprivate mutating func restart() {
     let canStart = file == .example || file != .broken && key != .missing
-    runs = canStart ? file : nil
+    runs = canStart && cloneOf == nil && disabledService != .corosync ? file : nil
     runningKey = key
     wasRestarted = true
   }
@@ -126,6 +208,7 @@ extension BrokenCluster.Machine {
       restart()
       if random.chance(25) { runs = nil }
     case .exampleStillRuns:
+      if cloneOf != nil || disabledService == .corosync { return }
       runs = .example
       wasRestarted = true
     case .movedToOtherCluster:
@@ -143,8 +226,14 @@ extension BrokenCluster.Machine {
       hasSSH = false
     case .deviceStopped:
       isDeviceStopped = true
-    case .editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated:
-      preconditionFailure("\(mishap) strikes all machines")
+    case .ancestorRestored:
+      file = .ancestor
+      if random.chance(60) { restart() }
+    case .retiredKeyRestored:
+      key = .retired
+      if random.chance(40) { restart() }
+    default:
+      preconditionFailure("\(mishap) concerns more than one machine")
     }
   }
 

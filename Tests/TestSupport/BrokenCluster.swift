@@ -2,15 +2,45 @@
 ///
 /// To bring a cluster into this state:
 ///
-/// 1. Start all nodes with ``Content/older`` and the right key, and wait until they are members.
+/// 1. Start all nodes with ``Content/older``, and wait until they are members. If there is a ``past``,
+///    start them with ``Content/ancestor`` instead, and run its command.
 /// 2. Give each node its ``Machine/reloadedContent``, and reload once. On pmxcfs, write
 ///    ``sharedFile`` as well.
-/// 3. Change the addresses and cut the cables. Stop each daemon unless it ``Machine/keepsRunning``.
+/// 3. Change the addresses, cut the cables and add the ``filters``. Stop each daemon unless it
+///    ``Machine/keepsRunning``.
 /// 4. Start those that have ``Machine/runs``, with that content and ``Machine/runningKey``. A daemon
 ///    may fail to start, or exit when it meets a higher version.
 /// 5. Put each ``Machine/file`` and ``Machine/key`` in place, and stop services and ssh.
 public struct BrokenCluster: Sendable, Equatable {
+  /// The range of states that seeds lead to.
+  public enum Variety: Sendable {
+    /// Damaged files, keys, daemons and cables; the seeds of regression tests depend on this set.
+    case basic
+    /// Also a past, firewalls, disabled services, clones, udpu, and other nodes, votes and links.
+    case full
+  }
+
+  /// A command that was run before the mishaps, and that is in the journals.
+  public enum Past: String, Sendable, CaseIterable {
+    case keyRenewed, linkMoved
+    /// The last machine was stopped and removed; it has kept its files.
+    case nodeRemoved
+  }
+
+  /// A rule that drops the packets from one machine to another, on all links.
+  public struct Filter: Sendable, Hashable {
+    public let source: Int
+    public let target: Int
+
+    /// True if only corosync's ports are closed.
+    public let passesPings: Bool
+  }
+
+  public enum Service: String, Sendable { case corosync, pacemaker }
+
   /// A content of corosync.conf; ``Texts`` has the text.
+  ///
+  /// After a ``Past``, versions 4 to 6 are 20 higher.
   public enum Content: String, Sendable, CaseIterable {
     /// Version 5, which the cluster ran before the mishaps.
     case current
@@ -22,6 +52,14 @@ public struct BrokenCluster: Sendable, Equatable {
     case edited
     /// Version 6, with the new addresses on all links.
     case renumbered
+    /// Version 1, from before the ``Past``.
+    case ancestor
+    /// Version 6, with a node that has no machine.
+    case moreNodes
+    /// Version 6, in which the first node has three votes.
+    case moreVotes
+    /// Version 6, without link 1.
+    case fewerLinks
     /// The current content without `config_version`.
     case unversioned
     /// The current content without a closing brace.
@@ -37,6 +75,10 @@ public struct BrokenCluster: Sendable, Equatable {
     case right
     case other
     case missing
+    /// The key from before ``Past/keyRenewed``.
+    case retired
+    /// A key that was copied to all machines by hand.
+    case new
   }
 
   /// The state of a machine's NIC on one link.
@@ -79,6 +121,15 @@ public struct BrokenCluster: Sendable, Equatable {
     /// True if corosync-qdevice is stopped even if corosync runs.
     public var isDeviceStopped = false
 
+    /// The service that is stopped and disabled on purpose; nil for none.
+    public var disabledService: Service?
+
+    /// The position of the machine whose host name this one has; nil if it has its own.
+    public var cloneOf: Int?
+
+    /// True for the machine of ``Past/nodeRemoved``.
+    public var isRemoved = false
+
     /// True if the daemon from before the mishaps still runs.
     public var keepsRunning: Bool { runs != nil && !wasRestarted }
 
@@ -87,6 +138,7 @@ public struct BrokenCluster: Sendable, Equatable {
   }
 
   public let seed: UInt64
+  public let variety: Variety
   public let isOnPmxcfs: Bool
 
   /// True if Pacemaker is enabled on all nodes; it runs wherever corosync ``Machine/keepsRunning``.
@@ -98,6 +150,23 @@ public struct BrokenCluster: Sendable, Equatable {
 
   /// The number of links, 1 or 2.
   public let linkCount: Int
+
+  public private(set) var past: Past?
+
+  /// False if no file has a `config_version`, as with pcs.
+  public private(set) var hasVersions = true
+
+  /// True for udpu, which has no encryption.
+  public private(set) var usesUdpu = false
+
+  /// True if Pacemaker has `no-quorum-policy=freeze`, so that resources run on without quorum.
+  public private(set) var freezesResources = false
+
+  public internal(set) var filters: [Filter] = []
+
+  /// True if `chmod` has changed the ctime of all key files.
+  public internal(set) var areKeysTouched = false
+  public internal(set) var isDeviceHostDown = false
 
   public internal(set) var machines: [Machine]
   public internal(set) var addresses = Addresses.old
@@ -111,9 +180,10 @@ public struct BrokenCluster: Sendable, Equatable {
   /// The mishaps in the order in which they happened, with the position of the machine.
   public internal(set) var history: [String] = []
 
-  public init(seed: UInt64) {
+  public init(seed: UInt64, _ variety: Variety = .full) {
     var random = SplitMix64(seed: seed ^ 0xB20C_E2C1)
     self.seed = seed
+    self.variety = variety
     let count = random.pick([2, 2, 3, 3, 3, 3, 4, 4, 5])
     isOnPmxcfs = random.chance(30)
     hasPacemaker = !isOnPmxcfs && random.chance(40)
@@ -123,11 +193,35 @@ public struct BrokenCluster: Sendable, Equatable {
     let healthy = Machine(links: Array(repeating: .working, count: linkCount))
     machines = Array(repeating: healthy, count: count)
     sharedFile = isOnPmxcfs ? .current : nil
+    if variety == .full { chooseKindAndPast(using: &random) }
     let mishaps = random.chance(10) ? random.number(4...8) : random.pick([1, 1, 2, 2, 2, 3, 3])
     for _ in 0..<mishaps {
       let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
       suffer(random.pick(choices), on: random.number(0...count - 1), using: &random)
     }
+    if past == .nodeRemoved {
+      var removed = healthy
+      removed.file = .ancestor
+      removed.runs = nil
+      removed.isRemoved = true
+      machines.append(removed)
+    }
+  }
+
+  /// True unless `two_node` or the quorum device needs exactly these nodes and votes.
+  var hasPlainQuorum: Bool { !hasDevice && !hasTwoNode }
+
+  private mutating func chooseKindAndPast(using random: inout SplitMix64) {
+    freezesResources = hasPacemaker && random.chance(40)
+    hasVersions = isOnPmxcfs || random.chance(75)
+    usesUdpu = !isOnPmxcfs && linkCount == 1 && random.chance(10)
+    let possible = Past.allCases.filter { past in
+      switch past {
+      case .keyRenewed, .linkMoved: hasVersions && !usesUdpu
+      case .nodeRemoved: hasPlainQuorum && (3...4).contains(machines.count)
+      }
+    }
+    if !possible.isEmpty, random.chance(30) { past = random.pick(possible) }
   }
 }
 
@@ -138,6 +232,11 @@ extension BrokenCluster: CustomStringConvertible {
     if hasPacemaker { traits.append("Pacemaker") }
     if hasDevice { traits.append("quorum device") }
     if hasTwoNode { traits.append("two_node") }
+    if let past { traits.append(past.rawValue) }
+    if !hasVersions { traits.append("no config_version") }
+    if usesUdpu { traits.append("udpu") }
+    if freezesResources { traits.append("freeze") }
+    traits += filters.map { "no packets from \($0.source + 1) to \($0.target + 1)" }
     if addresses != .old { traits.append("addresses \(addresses)") }
     let lines = machines.enumerated().map { index, machine in "  node \(index + 1): \(machine)" }
     let head = "state \(seed): \(traits.joined(separator: ", "))"
@@ -154,6 +253,8 @@ extension BrokenCluster.Machine: CustomStringConvertible {
     for (number, link) in links.enumerated() where link != .working {
       facts.append("link \(number) \(link)")
     }
+    if let disabledService { facts.append("\(disabledService) disabled") }
+    if let cloneOf { facts.append("host name of node \(cloneOf + 1)") }
     if !hasSSH { facts.append("no ssh") }
     if isDeviceStopped { facts.append("corosync-qdevice stopped") }
     return facts.joined(separator: ", ")

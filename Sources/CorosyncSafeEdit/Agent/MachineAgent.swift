@@ -47,6 +47,9 @@ package struct MachineAgent {
       return .done(doubts: try take(new))
     case .leave: return .done(doubts: try putFilesAside())
     case .machine(.look(_, _, onlyTurn: true), _): return TurnLock.isHeld(in: state) ? .busy : nil
+    case .machine(.examine(let logAge), _):
+      // This takes seconds, for which no job must have to wait.
+      return try perform(.examine(logAge: logAge))
     case .machine(let task, let run):
       let isRecord = if case .record = task { true } else { false }
       return try folder.exclusively(makingFolder: isRecord) {
@@ -95,6 +98,9 @@ package struct MachineAgent {
     case .putPacemakerSnapshot(let snapshot): try folder.write(snapshot)
     case .readPacemakerSnapshot:
       return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))
+    case .examine(let logAge):
+      let answer = DoctorMachineState(state: machine.examine(logAge: logAge))
+      return .output(try JSONEncoder().encode(answer))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))

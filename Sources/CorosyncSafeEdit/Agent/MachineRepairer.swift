@@ -27,6 +27,8 @@ struct MachineRepairer {
     var path: String?
     switch task {
     case .readFacts(let request): return try JSONEncoder().encode(facts(request))
+    case .readJoinProgress(let file):
+      return try JSONEncoder().encode(joinProgress(in: Configuration(ofClusterNode: file)))
     case .closeChanges: try closeChanges()
     case .replaceFile(let bytes, let file, let copies, let command):
       path = try save(FilePath(file), as: "corosync.conf", in: copies)
@@ -80,26 +82,62 @@ extension MachineRepairer {
       facts.isMapDamaged = running.isDamaged
     }
     let daemon = facts.running == nil ? nil : machine.daemon
-    let members = try? daemon?.state(within: LocalDaemonProcess.askLimit).joined
-    facts.highestMemberVersion = members?.compactMap(\.configVersion).max()
+    let cluster = try? daemon?.state(within: LocalDaemonProcess.askLimit)
+    facts.highestMemberVersion = cluster?.joined.compactMap(\.configVersion).max()
+    facts.votes = cluster?.quorum.map { quorum in
+      RepairFacts.Votes(
+        total: quorum.totalVotes, expected: quorum.expectedVotes, needed: quorum.quorum,
+        device: quorum.device?.rawValue)
+    }
+    let entries = try entries()
+    let verified = entries.first { $0.stage == .verified }
     for path in request.keyPaths.sorted() {
-      guard let key = try? files.contentIfPresent(of: FilePath(path)),
-        key.count >= HostFacts.KeyFile.minimum
-      else { continue }
-      facts.keys[path] = RepairFacts.Key(
-        checksum: Checksum(key).text,
-        isInUse: facts.running != nil && !machine.hasChangedSinceDaemonStart(path))
+      facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
     }
     for name in request.hostNames.sorted().prefix(64) {
       facts.names[name] = Resolver.system?.addresses(of: name).map(\.description)
     }
     facts.usesOldAddresses = !request.hostNames.isEmpty && usesOtherAddresses(than: facts)
-    let entries = try entries()
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
     facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
     return facts
+  }
+
+  private func joinProgress(in file: Configuration) -> JoinProgress {
+    guard let daemon = machine.daemon else { return JoinProgress() }
+    guard let state = try? daemon.state(within: .seconds(1)) else {
+      return JoinProgress(isRunning: true)
+    }
+    return JoinProgress(
+      isRunning: true, members: Set(state.joined.map(\.id.rawValue)),
+      connected: Set(machine.connectedPeers(in: file).map(\.rawValue)))
+  }
+
+  /// Returns nil unless corosync could use the key file.
+  private func key(at path: String, after verified: JournalEntry?, isRunning: Bool)
+    -> RepairFacts.Key?
+  {
+    guard let key = try? files.contentIfPresent(of: FilePath(path)),
+      key.count >= HostFacts.KeyFile.minimum
+    else { return nil }
+    let version = verified.flatMap { self.version(of: $0, ifLoadedWithKeyAt: path) }
+    let wasRead = version != nil || !machine.hasChangedSinceDaemonStart(path)
+    return RepairFacts.Key(
+      checksum: Checksum(key).text, isInUse: isRunning && wasRead, verifiedVersion: version)
+  }
+
+  /// Returns the `config_version` of a change whose reload has read a key file as it is now.
+  private func version(of change: JournalEntry, ifLoadedWithKeyAt path: String) -> UInt64? {
+    // The journal has the new content before corosync reloads.
+    let content = journal.path(of: change.id).appending(RecordedContent.new.rawValue)
+    guard let changed = machine.changeTime(of: path),
+      let recorded = try? files.status(at: content).modified, changed < recorded,
+      let bytes = try? journal.newBytes(of: change.id)
+    else { return nil }
+    let file = Configuration(Document(ofClusterNode: bytes))
+    return file.keyPath == path ? file.version : nil
   }
 
   /// True if corosync uses an address that its configuration no longer resolves to.

@@ -26,12 +26,11 @@ package struct LinkCounters: Sendable, Hashable {
 
 extension ClusterRuntime {
   /// Returns the counters of the links to the other nodes of a file; empty without knet.
-  package func linkCounters(of configuration: Configuration) -> [LinkCounters] {
+  package func linkCounters(
+    of configuration: Configuration, waiting limit: Duration = LocalDaemonProcess.askLimit
+  ) -> [LinkCounters] {
     #if Runtime
-    return
-      (try? (self as? LocalCluster)?.linkCounters(
-        of: configuration, within: LocalDaemonProcess.askLimit))
-      ?? []
+    return (try? (self as? LocalCluster)?.linkCounters(of: configuration, within: limit)) ?? []
     #else
     return []
     #endif

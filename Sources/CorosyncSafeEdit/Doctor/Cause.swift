@@ -105,20 +105,20 @@ package struct Cause: Sendable, Hashable {
     /// True if the problem is that corosync has ended, which another problem may explain.
     var isEnding: Bool { [.corosyncCrashed, .corosyncFailed, .startFailed].contains(self) }
 
-    /// True if the problem is a difference between the files of nodes, as during every change.
-    var isDifferenceOfFiles: Bool {
-      [
-        .fileOutdated, .fileDiffers, .fileNotLoaded, .versionNotLoaded, .copyOutdated, .keyDiffers,
-        .nodeRemoved,
-      ].contains(self)
+    /// True if the problem is that packets don't pass.
+    var isOfNetwork: Bool {
+      [.addressMissing, .interfaceDown, .cableOut, .portFiltered, .networkCut].contains(self)
     }
+
+    /// True if the cluster lacks the vote of its quorum device while the problem exists.
+    var costsVote: Bool { [.deviceStopped, .deviceHostAway, .deviceSilent].contains(self) }
 
     var isLackOfQuorum: Bool { self == .notQuorate || self == .waitsForAll }
 
     /// True if several machines can see the same problem.
     var isShared: Bool {
       [
-        .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
+        .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate,
         .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
         .pacemakerInMaintenance,
       ].contains(self)
@@ -155,14 +155,12 @@ package struct Cause: Sendable, Hashable {
 }
 
 extension Cause {
+  static let repair: ShellCommand = "corosync-edit doctor --fix"
+
   /// Returns a problem that `doctor --fix` corrects.
-  ///
-  /// `source` names a node of the cluster, for a machine that knows none.
-  static func repairable(_ kind: Kind, _ message: String, from source: String? = nil) -> Cause {
-    let repair: ShellCommand = "corosync-edit doctor --fix"
-    let command = repair.appending(source.map { ["--from", $0] } ?? [])
-    return Cause(
-      kind: kind, message: message, commands: [ShellCommandPrefix.here.line(command)],
+  static func repairable(_ kind: Kind, _ message: String) -> Cause {
+    Cause(
+      kind: kind, message: message, commands: [ShellCommandPrefix.here.line(repair)],
       isRepairable: true)
   }
 }

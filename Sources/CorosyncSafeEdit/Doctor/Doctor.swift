@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 import Glibc
+import SystemPackage
 
 /// The search for the reasons why corosync does not start, a node does not join, or a link is bad.
 ///
@@ -52,10 +53,9 @@ public struct Doctor: Sendable {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
-    let repair = BackgroundResult(onThread: true) { reach.flatMap(SurveyAndPlan.init) }
-    var (picture, named) = picture(with: name, since: since)
-    picture.repair = repair.value
-    var report = DoctorReportBuilder(picture, since: since).report(on: named)
+    let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
+    let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
+    var report = Diagnosis(survey, here: here, named: named).report(on: named, since: since)
     if report.mayHaveUnloadedEdits { report.explain(unloadedEdits()) }
     return report
   }
@@ -71,36 +71,25 @@ public struct Doctor: Sendable {
     return (try? editor?.unloadedEdits()) ?? []
   }
 
-  /// Returns the problems of all machines, for a repair that has its own plan.
-  func findingsOnAllNodes() -> [DoctorReport.Finding] {
-    DoctorReportBuilder(picture(with: nil, since: nil).0).report(showsAll: true).causes
-  }
-
-  /// Asks all machines; also returns the position of the one with this name in the picture.
-  private func picture(with name: String?, since: LocalDateTime?) -> (DoctorMachineAnswers, Int?) {
-    let path = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
-    let file = (try? FileReader.read(path)).map { Configuration(Document(ofClusterNode: $0)) }
-    let own = file.flatMap { ThisMachine().node(in: $0) }
-    let named = name.flatMap { file?.node(nameOrID: $0) }
-    let isHere = own.map { $0 === named } ?? (name == hostName())
-    var others = (file?.nodes ?? []).filter { $0 !== own }.map {
-      DoctorMachineAnswers.Machine(label: $0.label, node: $0)
+  /// Surveys the cluster; also returns the labels of this machine, and of the one with this name.
+  private func survey(with name: String?, logAge: Double)
+    -> (survey: Survey, here: String, named: String?)
+  {
+    let reach = reach ?? name.map { _ in NodeReach() }
+    do {
+      let surveyor = Surveyor(
+        withoutPasswords: reach, state: try StateDirectory(ofThisUserAt: nil).path, named: name)
+      return (try surveyor.survey(logAge: logAge), surveyor.here, surveyor.named)
+    } catch {
+      // A program that links the library can check its own machine without `corosync-edit`.
+      let machine = SurveyedMachine(alone: MachineDiagnostics.examineThisMachine(logAge: logAge))
+      let named = name.map { machine.file?.node(nameOrID: $0)?.label ?? $0 }
+      let others = (machine.file?.nodes.map(\.label) ?? []) + [named].compactMap(\.self)
+      let unreachable = others.uniqued().filter { reach != nil && $0 != machine.label }.map {
+        UnreachableNode(label: $0, reason: Objection(error).message, advice: nil, isReached: true)
+      }
+      let survey = Survey(machines: [], unreachable: unreachable, partlyRead: [machine])
+      return (survey, machine.label, named)
     }
-    if let name, !isHere, named == nil { others.append(DoctorMachineAnswers.Machine(label: name)) }
-
-    let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
-    let request = DoctorMachineState.Request(logAge: max(age, DoctorReportBuilder.recentPast))
-    let state = BackgroundResult(onThread: true) { MachineDiagnostics.examineThisMachine(request) }
-    if let reach = reach ?? name.map({ _ in NodeReach() }) {
-      others = DoctorStateFetcher(request: request, reach: reach).ask(others)
-    }
-    let here = DoctorMachineAnswers.Machine(
-      label: own?.label ?? state.value.hostName, node: own, state: state.value)
-    var picture = DoctorMachineAnswers(here: here, others: others, file: file)
-    picture.tryAddresses { ReachabilityProbe.answering($0, within: .seconds(1)) }
-    let position = picture.machines.lastIndex {
-      named == nil ? $0.label == name : $0.node === named
-    }
-    return (picture, name.map { _ in isHere ? 0 : position ?? 0 })
   }
 }

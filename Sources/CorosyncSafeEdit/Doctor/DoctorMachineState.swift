@@ -3,7 +3,7 @@ import SystemPackage
 /// The message with which a machine answers `doctor`: a ``MachineState`` with its diagnostics.
 package struct DoctorMachineState: Sendable {
   /// The request for the state of a machine.
-  struct Request: Codable, Sendable {
+  private struct Request: Codable, Sendable {
     /// The seconds for which the logs are read.
     let logAge: Double
   }
@@ -11,13 +11,15 @@ package struct DoctorMachineState: Sendable {
   let state: MachineState
 
   /// Sends a greeting, waits for the request, and sends the state of this machine.
+  ///
+  /// Older programs ask in this way, and not with a ``MachineTask``.
   package static func tell() {
     let channel = JSONLineChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramToUpload.remove() }
-    guard (try? channel.send(NodeConnection.StateAgentGreeting())) != nil,
+    guard (try? channel.send(["isThere": true])) != nil,
       let request = try? channel.message(Request.self, within: .seconds(60))
     else { return }
-    try? channel.send(Self(state: MachineDiagnostics.examineThisMachine(request)))
+    try? channel.send(Self(state: MachineDiagnostics.examineThisMachine(logAge: request.logAge)))
   }
 }
 
@@ -31,9 +33,6 @@ extension DoctorMachineState: Codable {
     state.diagnostics = .known(try MachineDiagnostics(from: decoder))
     if let workloads = try fields.decodeIfPresent(Workloads.self, forKey: .workloads) {
       state.workloads = .known(workloads)
-    } else if let status = try fields.decodeIfPresent(PacemakerStatus.self, forKey: .pacemaker) {
-      let gap = "the program there is too old to report SBD and DLM"
-      state.workloads = .known(Workloads(pacemaker: status, readFailures: [gap]))
     }
     self.state = state
   }

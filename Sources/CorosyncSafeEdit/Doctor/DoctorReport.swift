@@ -34,11 +34,6 @@ public struct DoctorReport: Sendable, Encodable {
       return !cause.isNote && (isBlocking || kinds.contains(cause.kind))
     }
 
-    /// Returns the finding with the name of this machine, if it is about this machine.
-    func placed(on here: String) -> Finding {
-      node == nil && concerned.isEmpty ? Finding(node: here, cause: cause) : self
-    }
-
     private var severity: String {
       if cause.isNote { return "note" }
       return isBlocking ? "error" : "warning"
@@ -51,10 +46,13 @@ public struct DoctorReport: Sendable, Encodable {
       return "run\(place): \(ShellCommand(inOrder: cause.commands))"
     }
 
-    private var headline: String {
+    private var headline: String { "\(severity): \(problem)" }
+
+    /// The message, with the name of its node.
+    var problem: String {
       // The message of a problem of the network names its nodes.
       let subject = concerned.isEmpty ? node.map { "\(escaped($0)): " } : nil
-      return "\(severity): \(subject ?? "")\(cause.message)"
+      return "\(subject ?? "")\(cause.message)"
     }
 
     /// The problem and what to do about it, as one line.

@@ -2,10 +2,11 @@ package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 import Glibc
+import SystemPackage
 
 /// The reasons why the corosync of a machine does not start or does not join the others.
 ///
-/// They come from the reports of the machines.
+/// They come from one glance at the machines, which neither measures nor waits for the daemons.
 package struct JoinFailureReasons: Sendable {
   /// The problems, one clause each; never empty.
   package private(set) var problems: [String] = []
@@ -19,16 +20,13 @@ package struct JoinFailureReasons: Sendable {
   /// The nodes whose reports are missing, because they could not be asked.
   package let notAsked: [UnreachableNode]
 
-  /// Looks for the problems of a machine that is not a member.
-  ///
-  /// `isHere` is true if it is the machine on which this program runs.
-  init(
-    _ machine: MachineState, others: [MachineCheckInput.OtherMachine],
-    notAsked: [UnreachableNode] = [], isHere: Bool
-  ) {
-    self.notAsked = notAsked
-    let input = MachineCheckInput(machine, others: others, isHere: isHere)
-    let causes = MachineCheckResults(input).causes.filter(\.kind.isBlocking)
+  /// Takes the problems of a machine that is not a member; nil if it has not answered.
+  init?(of label: String, in diagnosis: Diagnosis) {
+    guard let machine = diagnosis.machines.first(where: { $0.label == label })?.state else {
+      return nil
+    }
+    notAsked = diagnosis.missing.compactMap(\.failure)
+    let causes = diagnosis.causes(on: label).filter(\.kind.isBlocking)
     problems = causes.map(\.message)
     let own = causes.filter { $0.place == nil && !$0.isRepairable }.flatMap(\.commands)
     commands = own + (causes.first(where: \.isRepairable)?.commands ?? [])
@@ -38,14 +36,13 @@ package struct JoinFailureReasons: Sendable {
     let nodes = reached > 0 ? "only \(counted(reached, "other node"))" : "no other node"
     problems = ["corosync is running, but reaches \(nodes)"]
   }
+}
 
-  /// Looks for the problems of another machine; `own` is the report of this one.
-  init(
-    _ machine: MachineState, besides own: MachineState,
-    in configuration: Configuration
-  ) {
-    let label = configuration.node(own.nodeID)?.label ?? own.hostName
-    self.init(machine, others: [.init(label: label, state: own)], isHere: false)
+extension Diagnosis {
+  /// Diagnoses the cluster as it is at this moment; throws if this machine can't be read.
+  init(atAGlanceBy reach: NodeReach?, state: FilePath) throws(Objection) {
+    let surveyor = Surveyor(withoutPasswords: reach, state: state)
+    self.init(try surveyor.glance(), here: surveyor.here)
   }
 }
 
@@ -66,18 +63,11 @@ extension SafeEditor {
     let machine = MachineState.here()
     let live = try rethrowing(store.read())
     guard machine.file.map({ Array($0) }) == live.bytes, !machine.isRunning else { return nil }
-    let configuration = configuration(live.bytes)
-    let own = machine.facts().node(in: configuration)
-    let nodes = configuration.nodes.filter { $0.id?.value != own?.id?.value }
-    var others: [MachineCheckInput.OtherMachine] = []
-    var missing: [UnreachableNode] = []
-    for (node, answer) in zip(nodes, reports(of: nodes)) {
-      switch answer {
-      case .success(let report) where report.hostName == machine.hostName && own == nil: break
-      case .success(let report): others.append(.init(label: node.label, state: report))
-      case .failure(let failure): missing.append(failure)
-      }
-    }
-    return JoinFailureReasons(machine, others: others, notAsked: missing, isHere: true)
+    let alone = SurveyedMachine(alone: machine)
+    // A program that links the library can check its own machine without `corosync-edit`.
+    let diagnosis =
+      (try? Diagnosis(atAGlanceBy: options.reach, state: store.journal.directory.path))
+      ?? Diagnosis(Survey(machines: [], unreachable: [], partlyRead: [alone]), here: alone.label)
+    return diagnosis.here.flatMap { JoinFailureReasons(of: $0, in: diagnosis) }
   }
 }

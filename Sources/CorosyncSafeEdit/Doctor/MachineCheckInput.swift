@@ -1,83 +1,71 @@
 import CorosyncConf
-import Glibc
 
-/// A machine whose corosync does not start or join, with the known facts about it and the others.
+/// A machine as the checks see it: with the file and the key that the plan has chosen.
+///
+/// So no check compares these with other machines, or advises anything for the sake of a wrong file.
 struct MachineCheckInput {
-  /// Another machine of the cluster.
-  struct OtherMachine {
-    let label: String
-    let state: MachineState
-
-    /// The diagnostics of ``state``; without them, the checks that need them are skipped.
-    var diagnostics: MachineDiagnostics? { state.diagnostics.value }
-  }
-
   let state: MachineState
+  let others: [SurveyedMachine]
 
-  /// The diagnostics of ``state``; without them, the checks that need them are skipped.
-  var diagnostics: MachineDiagnostics? { state.diagnostics.value }
+  /// The file that the cluster should run; nil if none was chosen.
+  let target: RepairTarget?
 
-  let others: [OtherMachine]
-
-  /// What the plan for the cluster has decided for this machine; nil if there is no plan.
-  var verdict: SurveyAndPlan.Verdict?
-
-  /// The member with which differences are described; nil if there is none.
-  ///
-  /// It is one that has quorum, or else one of the largest partition. Only a plan decides who is right.
-  let member: OtherMachine?
+  /// What the plan does on this machine.
+  let steps: RepairPlan.MachineSteps
 
   /// True if the machine is the one on which this program runs.
   let isHere: Bool
 
-  /// The word before "file" in messages: "this machine's" or "its".
-  var own: String { isHere ? "this machine's" : "its" }
-
-  /// True if the machine's files count as more correct than those of ``member``.
-  let outweighsMember: Bool
-
-  /// The configuration in the machine's file; nil if there is none.
+  /// The chosen file, or else the machine's own; nil if there is neither.
   let configuration: Configuration?
 
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
-  init(_ machine: MachineState, others: [OtherMachine], isHere: Bool) {
-    state = machine
-    self.others = others
+  /// True if the machine's file, or its key file, is not the chosen one.
+  let hasOtherFile: Bool
+  let hasOtherKey: Bool
+
+  /// True if the files and keys of the machines differ, and the user has to choose.
+  let isChoiceOpen: Bool
+
+  /// True if an earlier repair has decided not to start Pacemaker.
+  let isPacemakerHeldBack: Bool
+
+  /// The addresses of host names as the machine resolves them; nil if they are unknown.
+  let names: [String: [String]]?
+
+  init(_ machine: SurveyedMachine, in survey: Survey, _ plan: RepairPlan, isHere: Bool) {
+    state = machine.state
+    others = (survey.machines + survey.partlyRead).filter { $0.label != machine.label }
     self.isHere = isHere
-    let running = others.filter {
-      $0.state.cluster != nil && $0.state.file != nil && !$0.state.runsExample
-    }
-    // If one member has another file or key file than the rest, the files of the rest count as
-    // correct; in a tie, the later content does.
-    var states = running.map(\.state)
-    if machine.cluster != nil { states.append(machine) }
-    func weight(_ state: MachineState) -> (Int, Int, Int, UInt64) {
-      let alike = states.count {
-        $0.file == state.file && $0.keyFile?.checksum == state.keyFile?.checksum
-      }
-      let quorum = state.cluster?.isQuorate == true && !state.runsExample ? 1 : 0
-      return (quorum, state.cluster?.members.count ?? 0, alike, state.cluster?.version ?? 0)
-    }
-    member = running.max { weight($0.state) < weight($1.state) }
-    outweighsMember = member.map { weight(machine) > weight($0.state) } ?? false
-    let diagnostics = machine.diagnostics.value
-    let release = diagnostics?.release.flatMap { Release($0) } ?? .newest
-    let configuration = machine.configuration(for: release)
-    self.configuration = configuration
-    let facts = machine.facts(names: diagnostics?.names)
-    node = configuration.flatMap { facts.node(in: $0) ?? $0.node(machine.nodeID) }
+    let isPlanned = survey[machine.label] != nil
+    let target = isPlanned ? plan.target : nil
+    self.target = target
+    steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
+    isChoiceOpen = plan.question != nil
+    isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
+    names = machine.names
+
+    let chosen = target.map { $0.original ?? $0.file }
+    hasOtherFile = chosen.map { $0.document.bytes != machine.state.bytes } ?? false
+    let key = chosen.flatMap { file in plan.keyHolder.flatMap { survey[$0]?.key(for: file) } }
+    hasOtherKey = key != nil && chosen.flatMap(machine.key)?.checksum != key?.checksum
+
+    let release = machine.diagnostics?.release.flatMap { Release($0) } ?? .newest
+    configuration = hasOtherFile ? chosen : state.configuration(for: release)
+    let facts = state.facts(names: names)
+    node = configuration.flatMap { facts.node(in: $0) ?? $0.node(machine.state.nodeID) }
   }
+
+  /// The diagnostics of ``state``; without them, the checks that need them are skipped.
+  var diagnostics: MachineDiagnostics? { state.diagnostics.value }
+
+  /// The word before "file" in messages: "this machine's" or "its".
+  var own: String { isHere ? "this machine's" : "its" }
 
   /// The facts about the machine, in the form that the rules need.
-  var facts: RuleOptions.Machine { state.facts(names: diagnostics?.names) }
-
-  /// Returns a problem of this machine that a repair corrects.
-  func repairable(_ kind: Cause.Kind, _ message: String) -> Cause {
-    let knowsCluster = !isHere || configuration?.describesCluster == true
-    return .repairable(kind, message, from: knowsCluster ? nil : member?.label)
-  }
+  var facts: RuleOptions.Machine { state.facts(names: names) }
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
@@ -87,9 +75,9 @@ struct MachineCheckInput {
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
-  func address(_ text: String) -> IPAddress? { (diagnostics?.names ?? [:]).address(of: text) }
+  func address(_ text: String) -> IPAddress? { (names ?? [:]).address(of: text) }
 
-  /// True if the running corosync has loaded another `config_version` than the machine's file has.
+  /// True if the running corosync has another `config_version` than the ``configuration``.
   var hasOtherVersion: Bool {
     guard let cluster = state.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
@@ -97,21 +85,30 @@ struct MachineCheckInput {
 
   /// True if the machine is a member that may run services: with other nodes, or with quorum.
   var isWorkingMember: Bool {
-    guard isMember, !state.runsExample, let cluster = state.cluster else { return false }
+    guard !state.runsExample, let cluster = state.cluster else { return false }
     return cluster.members.count > 1 || cluster.isQuorate == true
   }
+}
 
-  /// True if the machine is in the largest known part of the cluster.
-  var isMember: Bool {
-    guard let cluster = state.cluster else { return false }
-    guard let member, let other = member.state.cluster else { return true }
-    return cluster.members.contains(other.node) || cluster.members.count > other.members.count
+extension SurveyedMachine {
+  /// The addresses of the host names in all files, and of its own; nil if they are unknown.
+  var names: [String: [String]]? {
+    guard let own = diagnostics?.names else { return facts.names.isEmpty ? nil : facts.names }
+    return own.merging(facts.names) { _, later in later }
   }
 }
 
 extension MachineState {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
+
+  /// Returns what is wrong with the key file at a path, after its name; nil if nothing is known to be.
+  func keyFault(at path: String) -> String? {
+    guard let key = keyFile else { return path == Configuration.usualKeyPath ? "is missing" : nil }
+    guard key.path == path else { return nil }
+    if key.checksum != nil { return key.facts.fault }
+    return key.fault.map { "can't be read: \(escaped($0))" } ?? "is missing"
+  }
 
   /// True if the host name is the name of a node, apart from the domain.
   func hasName(of node: Node) -> Bool {

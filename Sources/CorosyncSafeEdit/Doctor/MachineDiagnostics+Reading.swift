@@ -15,17 +15,20 @@ extension MachineDiagnostics {
   }
 
   /// Returns the state of this machine, after watching its links for some seconds.
-  static func examineThisMachine(_ request: DoctorMachineState.Request) -> MachineState {
+  static func examineThisMachine(logAge: Double) -> MachineState {
+    let requestTime = LocalDateTime.now.seconds
     let process = DaemonProcess.running()?.processID
     let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
     var machine = MachineState.here(askingDaemon: false)
     let file = machine.configuration
     let names = names(in: file, besides: machine.hostName)
     let own = file.flatMap { machine.facts(names: names).node(in: $0) }
-    let ownID = own?.id?.value
     let isRunning = process != nil && !isStopped
+    let loaded = isRunning ? loadedConfiguration(insteadOf: file) : file
+    let ownID = loaded.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
+    let log = isRunning ? loaded.map { DaemonLogReader($0.logging.settings) } : nil
     let watch = BackgroundResult(onThread: true) {
-      isRunning ? file.flatMap { Self.watch($0, from: ownID, names ?? [:]) } : nil
+      isRunning ? loaded.flatMap { Self.watch($0, from: ownID, names ?? [:]) } : nil
     }
     let services = SystemdUnitState.all()
     let proxmox = PmxcfsState.here()
@@ -46,7 +49,7 @@ extension MachineDiagnostics {
       hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
       openSeries: live.flatMap(Self.openSeries),
       hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
-      packetFilter: .here(lookingFor: file?.portsAndAddresses ?? []))
+      packetFilter: .here(lookingFor: loaded?.portsAndAddresses ?? []))
     diagnostics.unreadableRecords = live.flatMap { unreadableRecords(in: $0.store) }
     do {
       // The rules describe most errors better than corosync does.
@@ -61,18 +64,34 @@ extension MachineDiagnostics {
     if isRunning {
       if diagnostics.watch?.isHeldUp != true { machine = .here() }
       if machine.cluster != nil {
-        diagnostics.readQuorum(file)
+        diagnostics.readQuorum(loaded)
         machine.workloads = .known(.here())
         diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
         diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
       }
     }
     diagnostics.readLogs(
-      since: LocalDateTime(seconds: LocalDateTime.now.seconds - request.logAge), file,
-      live?.store.journal)
+      since: LocalDateTime(seconds: LocalDateTime.now.seconds - logAge), loaded?.logging.settings,
+      hidingSecretsOf: file, live?.store.journal)
+    if diagnostics.eventLog.hasCorosync {
+      diagnostics.decryptionErrors = log.map { DecryptionErrors(in: $0.faults()) }
+    }
+    diagnostics.requestTime = requestTime
     diagnostics.time = LocalDateTime.now.seconds
     machine.diagnostics = .known(diagnostics)
     return machine
+  }
+
+  /// Returns the configuration of the running corosync; that is the file, unless it says otherwise.
+  private static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
+    #if Runtime
+    let running = try? RunningConfiguration(
+      of: LocalCluster(), release: .newest, within: .seconds(2))
+    if let running, file.map(running.match) ?? .different == .different {
+      return running.configuration
+    }
+    #endif
+    return file
   }
 
   private static func watch(
@@ -99,12 +118,16 @@ extension MachineDiagnostics {
     deviceHost =
       address.map { ReachabilityProbe.answers(of: [($0, port)], within: .seconds(1))[0] }
       ?? ReachabilityProbe.Answer.none
+    guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
+    isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
   }
 
   /// Reads the events of the logs, and adds the changes and stops that this program has made.
-  private mutating func readLogs(since: LocalDateTime, _ file: Configuration?, _ journal: Journal?)
-  {
-    eventLog = .here(since: since, file?.logging.settings)
+  private mutating func readLogs(
+    since: LocalDateTime, _ settings: LogSettings?, hidingSecretsOf file: Configuration?,
+    _ journal: Journal?
+  ) {
+    eventLog = .here(since: since, settings)
     guard let journal else { return }
     func event(_ kind: LogEvent.Kind, at time: Int64, by command: String) -> LogEvent {
       let command = String(command.prefix(120))

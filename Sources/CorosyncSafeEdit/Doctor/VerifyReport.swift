@@ -174,23 +174,23 @@ extension SafeEditor {
   /// Returns a problem for each node that is offline, with the reasons if its machine can be asked.
   private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
     let nodes = running.configuration.nodes(awayFrom: running.state)
-    let answers = reports(of: nodes)
-    lazy var here = MachineState.here()
-    let checks = answers.map {
-      $0.map { JoinFailureReasons($0, besides: here, in: running.configuration) }
+    let reach = nodes.isEmpty ? nil : options.reach
+    // The nodes are reported as offline even if no reason can be found.
+    let diagnosis = reach.flatMap {
+      try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path)
     }
-    return nodes.indices.map { index in
-      let label = nodes[index].label
-      let check = checks.isEmpty ? nil : checks[index]
+    return nodes.map(\.label).map { label in
+      let check = diagnosis.flatMap { JoinFailureReasons(of: label, in: $0) }
       let reason =
-        switch check {
-        case .success(let check): ": " + check.problems.joined(separator: "; ")
-        case .failure(let node): ", and \(node.problem)"
-        case nil: ""
+        if let check {
+          ": " + check.problems.joined(separator: "; ")
+        } else if let failure = diagnosis?.survey.unreachable.first(where: { $0.label == label }) {
+          ", and \(failure.problem)"
+        } else {
+          ""
         }
       return VerifyReport.Problem(
-        kind: .nodeAway, node: label, description: "\(label) is offline\(reason)",
-        joinCheck: try? check?.get())
+        kind: .nodeAway, node: label, description: "\(label) is offline\(reason)", joinCheck: check)
     }
   }
 }

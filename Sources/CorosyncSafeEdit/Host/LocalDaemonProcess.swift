@@ -33,10 +33,7 @@ package struct LocalDaemonProcess: Sendable {
 
   /// True if a file is known to be as it was when the daemon started.
   func startedWithFile(at path: String) -> Bool {
-    var status = stat()
-    guard stat(path, &status) == 0, let startTime else { return false }
-    // Unlike the time of modification, this one can't be kept by `cp -p`.
-    let changed = Duration.seconds(status.st_ctim.tv_sec) + .nanoseconds(status.st_ctim.tv_nsec)
+    guard let changed = statusChangeTime(of: path), let startTime else { return false }
     // The start is known only to a clock tick.
     return changed <= startTime + .milliseconds(10)
   }
@@ -97,4 +94,11 @@ package struct LocalDaemonProcess: Sendable {
   static func isStopped(_ daemon: LocalDaemonProcess?) -> Bool {
     daemon == nil && !DaemonProcess.isHidden()
   }
+}
+
+/// Returns the ctime of a file; unlike the time of modification, `cp -p` can't preserve it.
+func statusChangeTime(of path: String) -> Duration? {
+  var status = stat()
+  guard stat(path, &status) == 0 else { return nil }
+  return .seconds(status.st_ctim.tv_sec) + .nanoseconds(status.st_ctim.tv_nsec)
 }

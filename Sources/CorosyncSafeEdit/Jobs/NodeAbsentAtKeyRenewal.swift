@@ -65,13 +65,15 @@ struct NodeAbsentAtKeyRenewal {
         guard (try? machine.answer(to: .machine(task))) != nil else { break }
       }
     }
-    guard let state = try? machine?.state() else {
+    guard machine != nil,
+      let diagnosis = try? Diagnosis(atAGlanceBy: runner.reach, state: runner.state.path),
+      let check = JoinFailureReasons(of: node.label, in: diagnosis)
+    else {
       return Objection(
         node: node.label, message: "it can't join without the new key",
         advice: "once ssh can reach that node, run: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let check = JoinFailureReasons(state, besides: runner.machine.report(), in: live)
     let verb = check.isRepairable ? "run" : "run there"
     return Objection(
       node: node.label, message: "it is offline: \(check.problems.joined(separator: "; "))",

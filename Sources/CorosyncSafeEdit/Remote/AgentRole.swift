@@ -4,6 +4,4 @@ enum AgentRole: String, Sendable {
   case node = ""
   /// It carries out requests, whatever cluster the machine is in.
   case machine = " --machine"
-  /// It reports the state of the machine, and ends.
-  case state = " --machine --health"
 }

@@ -93,6 +93,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The answer of the quorum device's host; nil if the device votes or if there is none.
   var deviceHost: ReachabilityProbe.Answer?
 
+  /// True if corosync-qdevice has a session with that host; nil unless the host accepts connections.
+  var isDeviceConnected: Bool?
+
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
   var proxmox: PmxcfsState?
@@ -124,9 +127,13 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The reason why the records of changes and jobs can't be read; nil if they can.
   var unreadableRecords: Objection?
 
-  /// The times of the request and the answer on the clock of the machine that asked, in seconds
-  /// since 1970; nil for that machine's own state.
-  var asked: ClosedRange<Double>?
+  /// The packets that corosync failed to decrypt during the ``watch``; nil if its log can't be read.
+  var decryptionErrors: DecryptionErrors?
+
+  /// The time at which the request arrived, in seconds since 1970.
+  ///
+  /// All machines get it at once, so the differences between these times are those of the clocks.
+  var requestTime = 0.0
 
   /// The names in the protocol; a property that is missing here is not sent.
   private enum CodingKeys: String, CodingKey {
@@ -134,7 +141,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
-    case unreadableRecords, boundPorts
+    case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
   }
 }

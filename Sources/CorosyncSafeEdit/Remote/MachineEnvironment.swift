@@ -16,6 +16,9 @@ protocol MachineEnvironment: Sendable {
   /// Tests if other machines answer; returns the results in the order of the paths.
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
 
+  /// Returns those of the addresses at which a machine answers within a second.
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
+
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
@@ -68,6 +71,10 @@ struct RealMachineEnvironment: MachineEnvironment {
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
+
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
+    ReachabilityProbe.answering(addresses, within: .seconds(1))
+  }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 

@@ -23,6 +23,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Return the stored ``PacemakerSnapshot``, or null, as JSON.
   case readPacemakerSnapshot
 
+  /// Watch the links, read the logs of the last seconds, and return a ``DoctorMachineState`` as JSON.
+  case examine(logAge: Double)
+
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
   /// Return the ``DependentUnits`` as JSON.

@@ -141,14 +141,10 @@ final class NodeConnection: Sendable {
 // MARK: Beginning
 
 extension NodeConnection {
-  /// The first message of a program that reports the state of its machine.
-  struct StateAgentGreeting: Codable { var isThere = true }
-
   /// The first message of the program on a machine.
   enum AgentGreeting: Sendable {
     case node(NodeGreeting)
     case machine(MachineState)
-    case state
 
     /// Returns the greeting in a line; nil if the line has none for this role.
     fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> AgentGreeting? {
@@ -156,7 +152,6 @@ extension NodeConnection {
       case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
       case .machine:
         JSONLineChannel.decode(MachineState.self, from: line).map { .machine($0) }
-      case .state: JSONLineChannel.decode(StateAgentGreeting.self, from: line).map { _ in .state }
       }
     }
   }

@@ -72,6 +72,7 @@ extension NodeTask {
       SystemService.answerLimit + .seconds(service.extraSeconds(for: action))
     case .machine(.restoreFiles, _), .machine(.device, _), .machine(.pacemaker, _):
       SystemService.answerLimit
+    case .machine(.examine, _): .seconds(90)
     default: .seconds(60)
     }
   }

@@ -6,7 +6,7 @@ extension JobReporter {
   func repair(from node: String?) throws {
     let console = printer.console
     let repair = try refusing(runner.prepareRepair(from: node))
-    let faults = repair.plan.hasWork ? repair.plan.faults : []
+    let faults = repair.plan.hasWork ? repair.faults : []
     let lines = faults + repair.plan.lines(showsDifferences: true)
     if asks, repair.plan.hasWork {
       console.complain(lines)
@@ -34,7 +34,7 @@ extension RepairOutcome {
   }
 
   fileprivate var lines: [String] {
-    var lines = remaining.flatMap(\.lines)
+    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines)
     for (node, paths) in backups.sorted(by: { $0.key < $1.key }) {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }
     }

@@ -44,7 +44,8 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   @Option(
     help: ArgumentHelp(
-      "With --fix: the node whose configuration wins, if there is a choice.", valueName: "node"))
+      "With --fix: the node whose configuration or key wins, if there is a choice.",
+      valueName: "node"))
   var from: String?
 
   @Flag(help: "With --fix: show the plan, and change nothing.")

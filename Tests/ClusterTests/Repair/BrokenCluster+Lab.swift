@@ -20,11 +20,15 @@ extension BrokenCluster {
 
     /// True if Pacemaker runs, or the repair starts corosync on a machine that was a node before.
     var needsPacemakerAfterRepair: Bool {
-      machine.keepsRunning || machine.runs == nil && machine.file != .example
+      if machine.disabledService != nil { return false }
+      return machine.keepsRunning || machine.runs == nil && machine.file != .example
     }
 
     /// True if nothing on this machine is beyond the reach of a repair.
-    var isRepairable: Bool { machine.hasSSH && hasWorkingLinks && !isForeign }
+    var isRepairable: Bool {
+      machine.hasSSH && hasWorkingLinks && !isForeign && machine.cloneOf == nil
+        && machine.disabledService != .corosync
+    }
   }
 
   /// The states that meet a condition, from a seed on.
@@ -34,7 +38,7 @@ extension BrokenCluster {
     var states: [BrokenCluster] = []
     for seed in seed... {
       let state = BrokenCluster(seed: seed)
-      if state.operatorNode != nil, isWanted(state) { states.append(state) }
+      if state.operatorNode != nil, state.comesToRest, isWanted(state) { states.append(state) }
       if states.count == count { break }
     }
     return states
@@ -43,10 +47,31 @@ extension BrokenCluster {
   /// True if nothing runs on top of corosync.
   var isPlain: Bool { !hasPacemaker && !isOnPmxcfs }
 
-  var nodes: [Node] { machines.enumerated().map { Node(index: $0, machine: $1) } }
+  /// False if a running daemon reaches only some others: real ones then form memberships without end.
+  var comesToRest: Bool {
+    let running = nodes.filter { $0.machine.runs != nil }.map(\.index)
+    return running.count < 3
+      || filters.allSatisfy {
+        $0.passesPings || !running.contains($0.source) || !running.contains($0.target)
+      }
+  }
+
+  /// The nodes, without the one that was removed.
+  var nodes: [Node] { allNodes.filter { !$0.machine.isRemoved } }
+  var removedNode: Node? { allNodes.first(where: \.machine.isRemoved) }
+  private var allNodes: [Node] { machines.enumerated().map { Node(index: $0, machine: $1) } }
+
+  /// True if a file with a node that can't join may be the newest one, or the user's choice.
+  var mayListAbsentNode: Bool {
+    nodes.flatMap { [$0.machine.file, $0.machine.runs] }.contains { content in
+      content == .moreNodes || content == .ancestor && past == .nodeRemoved
+    }
+  }
 
   /// The nodes of this cluster that ssh reaches.
-  var reachableNodes: [Node] { nodes.filter { $0.machine.hasSSH && !$0.isForeign } }
+  var reachableNodes: [Node] {
+    nodes.filter { $0.machine.hasSSH && !$0.isForeign && $0.machine.cloneOf == nil }
+  }
 
   /// The node on which the repair is started; nil if there is none.
   var operatorNode: Node? {
@@ -58,30 +83,42 @@ extension BrokenCluster {
   var hasUsableFile: Bool {
     reachableNodes.flatMap { [$0.machine.file, sharedFile] }.contains { content in
       switch content {
-      case .current, .older, .newer, .edited, .unversioned: addresses != .new
+      case .current, .older, .newer, .edited, .unversioned, .ancestor, .moreNodes, .moreVotes,
+        .fewerLinks:
+        addresses != .new
       case .renumbered: addresses != .old
       case .broken, .foreign, .example, nil: false
       }
     }
   }
 
-  var hasKey: Bool { reachableNodes.contains { $0.machine.key != .missing } }
+  var hasKey: Bool { usesUdpu || reachableNodes.contains { $0.machine.key != .missing } }
 
   /// True if no outside cause keeps the cluster from becoming whole.
-  var isRepairable: Bool { hasUsableFile && hasKey && nodes.allSatisfy(\.isRepairable) }
+  var isRepairable: Bool {
+    hasUsableFile && hasKey && nodes.allSatisfy(\.isRepairable) && filters.isEmpty
+      && !isDeviceHostDown && !mayListAbsentNode
+  }
 
   /// True if a cause is a fact of this state that no repair can change.
   func isOutsideCause(_ cause: RepairAnswer.Cause) -> Bool {
     let named = nodes.filter { $0.name == cause.node }
     let suspects = named.isEmpty ? nodes : named
     return switch cause.cause {
-    case "machine-away", "not-asked": suspects.contains { !$0.machine.hasSSH }
+    case "machine-away", "not-asked":
+      cause.node == "spare" ? mayListAbsentNode : suspects.contains { !$0.machine.hasSSH }
+    case "corosync-not-started":
+      cause.node == removedNode?.name
+        ? mayListAbsentNode : suspects.contains { $0.machine.disabledService == .corosync }
+    case "port-filtered": !filters.isEmpty
+    case "device-host-away": isDeviceHostDown
     case "cable-out", "interface-down": suspects.contains { $0.machine.links.contains(.cableCut) }
-    case "network-cut": nodes.contains { !$0.hasWorkingLinks }
+    case "network-cut": !filters.isEmpty || nodes.contains { !$0.hasWorkingLinks }
     case "address-missing":
       !hasUsableFile || suspects.contains { $0.machine.links.contains(.addressLost) }
     case "network-renumbered": addresses == .new
-    case "node-separated", "node-unknown": suspects.contains(where: \.isForeign)
+    case "node-separated", "node-unknown":
+      suspects.contains { $0.isForeign || $0.machine.cloneOf != nil }
     case "file-missing", "file-refused", "example-runs": !hasUsableFile
     case "key-missing": !hasKey
     default: false

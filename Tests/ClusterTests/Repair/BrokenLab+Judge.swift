@@ -16,9 +16,24 @@ extension BrokenLab {
     let working = try nodesWithWorkingPacemaker()
     let disturbances = try working.map(lab.disturbances)
 
+    let rings = try names.map { try lab.partition(of: $0) }
+    let quorate = state.nodes.filter {
+      $0.machine.keepsRunning && rings[$0.index]?.isQuorate == true
+    }
+
     let (answer, result) = try repairAndAnswer(on: node)
     let comment: Comment = "\(state)\non \(node): \(result)"
     try expectWholeOrOutsideCause(answer, status: result.status, comment)
+    if Set(quorate.map { rings[$0.index]?.ring }).count == 1 {
+      for member in quorate {
+        #expect(try lab.partition(of: member.name)?.isQuorate == true, comment)
+      }
+    }
+    for node in state.nodes.filter({ $0.machine.disabledService == .corosync })
+      + [state.removedNode].compactMap(\.self)
+    {
+      #expect(try lab.daemon(of: node.name).isEmpty, comment)
+    }
     for (name, before) in zip(names, contents) {
       #expect(Set(try lab.keptChecksums(on: name)).isSuperset(of: before), "\(name): \(comment)")
     }
@@ -39,16 +54,22 @@ extension BrokenLab {
   private func repairAndAnswer(
     on node: String
   ) throws -> (answer: RepairAnswer, result: CommandResult) {
-    var run = try lab.repair(on: node)
+    // In a split brain, or if they are frozen, resources run on nodes that have to restart.
+    let working = try nodesWithWorkingPacemaker()
+    var accepted =
+      state.freezesResources || working.isEmpty ? ["--force", "resources-disrupted"] : []
+    // With two_node, daemons that have lost their addresses are still quorate.
+    if state.hasTwoNode, state.addresses == .new { accepted += ["--force", "quorum"] }
+    var run = try lab.repair(on: node, accepted)
     let knowsNoPeer = run.answer.remaining.contains {
       ["file-missing", "example-runs"].contains($0.cause)
     }
     if knowsNoPeer, let peer = state.reachableNodes.first(where: \.knowsItsPeers) {
-      run = try lab.repair(on: node, ["--from", peer.name])
+      run = try lab.repair(on: node, accepted + ["--from", peer.name])
     }
     if run.answer.result == "needs-choice" {
       let choice = try #require(run.answer.choices.first, "\(state)\n\(run.result)")
-      run = try lab.repair(on: node, ["--from", choice])
+      run = try lab.repair(on: node, accepted + ["--from", choice])
     }
     return run
   }
@@ -66,7 +87,9 @@ extension BrokenLab {
     #expect(answer.result == "incomplete" && !state.isRepairable, comment)
     #expect(answer.remaining.first.map(state.isOutsideCause) == true, comment)
     let repairable = state.nodes.filter(\.isRepairable).map(\.name)
-    if state.hasUsableFile, state.hasKey, 2 * repairable.count > state.nodes.count {
+    if state.hasUsableFile, state.hasKey, state.filters.isEmpty, !state.mayListAbsentNode,
+      2 * repairable.count > state.nodes.count
+    {
       try lab.expectOneCluster(repairable, comment)
     }
   }

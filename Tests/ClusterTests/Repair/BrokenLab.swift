@@ -10,21 +10,28 @@ struct BrokenLab {
   let state: BrokenCluster
 
   private let texts: BrokenCluster.Texts
-  private let rightKey: [UInt8]
+  private let firstKey: [UInt8]
+  private var rightKey: [UInt8]
 
   init(_ state: BrokenCluster) throws {
     self.state = state
     let size = ["--nodes", "\(state.machines.count)", "--networks", "3"]
     let base = try LabCluster.configuration(size + ["--links", "\(state.linkCount)"])
     texts = state.texts(
-      from: base.replacing("10.10.1.", with: "10.10.2."), deviceHost: "10.10.1.100")
+      from: base.replacing("10.10.1.", with: "10.10.2."), deviceHost: "10.10.1.100",
+      formerNetwork: "10.10.1.")
     var options = size
     if state.hasDevice { options.append("--qnetd") }
     if state.hasPacemaker { options.append("--pacemaker") }
     if state.isOnPmxcfs { options.append("--pmxcfs") }
-    lab = try LabCluster.withSSH(options, file: texts.text(of: .older, on: 0))
-    rightKey = try CommandFile.read(lab.keyFile(of: "uno"))
+    lab = try LabCluster.withSSH(
+      options, file: texts.text(of: state.past == nil ? .older : .ancestor, on: 0))
+    firstKey = try CommandFile.read(lab.keyFile(of: "uno"))
+    rightKey = firstKey
     try lab.resolveNamesToNetwork1()
+    if state.hasDevice { for node in state.nodes { try lab.device("start", node.name) } }
+    if state.freezesResources { try lab.require("crm_attribute -n no-quorum-policy -v freeze") }
+    if let past = state.past { try live(through: past) }
     if let content = state.sharedFile { try restartPmxcfs(with: content, on: state.nodes) }
     try loadLastChange()
     try stopDaemons()
@@ -34,6 +41,22 @@ struct BrokenLab {
     if state.isOnPmxcfs { try waitUntilStable() }
     try damageFilesAndServices()
     try waitUntilStable()
+  }
+
+  /// Runs the command of a past; without `config_version`, the next reload makes the change.
+  private mutating func live(through past: BrokenCluster.Past) throws {
+    switch past {
+    case .keyRenewed:
+      try lab.require("corosync-edit key renew --yes")
+      rightKey = try CommandFile.read(lab.keyFile(of: "uno"))
+    case .linkMoved:
+      try lab.require("corosync-edit link move 0 --network 10.10.0.0/24 --yes")
+    case .nodeRemoved:
+      let name = try #require(state.removedNode).name
+      try lab.require("systemctl disable --now corosync", on: name)
+      try lab.waitForMembership()
+      if state.hasVersions { try lab.require("corosync-edit node remove \(name) --yes") }
+    }
   }
 
   /// Gives pmxcfs a new database with a shared file; a write to `/etc/pve` would cause a reload.
@@ -59,7 +82,6 @@ struct BrokenLab {
   private func loadLastChange() throws {
     for node in state.nodes {
       try put(node.machine.reloadedContent, on: node)
-      if state.hasDevice { try lab.device("start", node.name) }
     }
     try lab.require("corosync-cfgtool -R")
     for node in state.nodes {
@@ -78,6 +100,12 @@ struct BrokenLab {
   }
 
   private func damageNetwork() throws {
+    let rules = state.filters.flatMap { filter in
+      let (source, target) = (state.nodes[filter.source].name, state.nodes[filter.target].name)
+      let packets = filter.passesPings ? "udp dport 5405-5412" : ""
+      return [0, 2].map { "iifname \(source)-\($0) oifname \(target)-\($0) \(packets) drop" }
+    }
+    if !rules.isEmpty { try lab.filter(rules) }
     for node in state.nodes {
       for (link, condition) in node.machine.links.enumerated() {
         let network = 2 * link
@@ -115,14 +143,25 @@ struct BrokenLab {
       if node.machine.isDeviceStopped {
         try lab.require("systemctl stop corosync-qdevice", on: node.name)
       }
+      if state.areKeysTouched, node.machine.key != .missing {
+        try lab.require("chmod 0400 /etc/corosync/authkey", on: node.name)
+      }
+      if let service = node.machine.disabledService {
+        try lab.require("systemctl disable \(service)", on: node.name)
+      }
+      if let original = node.machine.cloneOf {
+        try lab.require("hostname \(state.nodes[original].name)", on: node.name)
+      }
       if !node.machine.hasSSH { try lab.ssh("stop", node.name) }
     }
+    if state.isDeviceHostDown { try lab.stopDaemon("qnetd") }
   }
 
   /// Waits until no membership has changed for longer than a change takes, and Pacemaker is idle.
   private func waitUntilStable() throws {
     let losesNodes =
-      state.addresses == .new || state.nodes.contains { !$0.hasWorkingLinks }
+      state.addresses == .new || !state.filters.isEmpty
+      || state.nodes.contains { !$0.hasWorkingLinks }
     let quietTime = Duration.seconds(losesNodes ? 14 : 4)
     var last: [Partition?] = []
     var lastChange = ContinuousClock.now
@@ -158,6 +197,8 @@ struct BrokenLab {
       switch key {
       case .right: rightKey
       case .other: rightKey.map { $0 ^ UInt8(node.index + 1) }
+      case .retired: firstKey
+      case .new: rightKey.map { ~$0 }
       case .missing: nil
       }
     try put(bytes, at: lab.keyFile(of: node.name), isSecret: true)

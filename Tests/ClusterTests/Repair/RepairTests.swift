@@ -17,7 +17,7 @@ struct RepairTests {
   /// Small clusters with several mishaps, in which no timeout has to pass.
   private static let quick = BrokenCluster.states(2, from: seed + 1000) {
     $0.machines.count == 3 && $0.history.count > 1 && $0.isPlain && $0.isRepairable
-      && $0.addresses == .old
+      && $0.addresses == .old && $0.past == nil
   }
 
   struct QuickStates {

@@ -39,7 +39,9 @@ extension World.State {
 }
 
 extension SimulatedProgram: JobMachineEnvironment {
-  var identity: (host: String, process: Int32) { ("node\(node + 1)", process) }
+  var identity: (host: String, process: Int32) {
+    (world.state.withLock { $0.site?.hostName(of: node) } ?? Site.name(of: node), process)
+  }
 
   func stateDirectory(at path: FilePath?) -> StateDirectory {
     StateDirectory(path: Node.state, user: 0, fileSystem: SimulatedFiles(program: self))
@@ -55,6 +57,7 @@ extension SimulatedProgram: JobMachineEnvironment {
 
   func report() -> MachineState {
     let addresses = addresses
+    let hostName = identity.host
     let state = try? self.state(within: .seconds(10))
     if world.state.withLock({ $0.site != nil }) { return reportOfSite(state) }
     return world.state.withLock { world in
@@ -67,7 +70,7 @@ extension SimulatedProgram: JobMachineEnvironment {
           isQuorate: state.quorum?.isQuorate)
       }
       return MachineState(
-        hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
+        hostName: hostName, addresses: addresses.map(\.description), unplugged: [],
         path: Node.file.string, file: own.files.bytes(at: Node.file).map { Data($0) },
         keyFile: own.files.bytes(at: path).map { KeyFileReport(path.string, bytes: $0) },
         hasCorosync: true, isRunning: own.corosync.isRunning, cluster: cluster, diskFault: nil,

@@ -79,7 +79,7 @@ import Testing
       $0.machines.count == 3 && $0.hasPacemaker
     }
     var state = suffer(cluster).state
-    _ = state.beginWatch()
+    state.beginWatch()
     try state.perform(.stop, .corosync, on: 1)
     #expect(state.site?.witness.lost == [[0, 1]])
     #expect(state.site?.witness.disrupted == [1])
@@ -97,9 +97,10 @@ import Testing
 extension BrokenCluster {
   /// Returns the first generated cluster that has had exactly these mishaps.
   static func first(
-    after mishaps: String..., where condition: (BrokenCluster) -> Bool = { $0.machines.count == 3 }
+    after mishaps: String..., in variety: Variety = .basic,
+    where condition: (BrokenCluster) -> Bool = { $0.machines.count == 3 }
   ) throws -> BrokenCluster {
-    let clusters = (0..<200_000).lazy.map { BrokenCluster(seed: $0) }
+    let clusters = (0..<200_000).lazy.map { BrokenCluster(seed: $0, variety) }
     return try #require(clusters.first { $0.history == mishaps && condition($0) })
   }
 }

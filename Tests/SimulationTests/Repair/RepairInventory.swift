@@ -30,7 +30,8 @@ struct RepairInventory {
     }
     services = state.nodes.map { node in
       Services(
-        start: node.corosync.isRunning ? node.corosync.start : nil, reloads: node.corosync.reloads,
+        start: node.corosync.isRunning ? node.corosync.start : nil,
+        reloads: node.corosync.isRunning ? node.corosync.reloads : 0,
         isEnabled: node.isEnabled, device: node.device, pacemaker: node.pacemaker)
     }
   }

@@ -1,3 +1,4 @@
+import CorosyncConf
 import MemoryFiles
 import TestSupport
 
@@ -20,6 +21,16 @@ struct RepairProspects {
   let keys: [[UInt8]]
 
   private var nodes: [Node] { state.nodes }
+
+  /// The machines on which corosync may run.
+  private var usable: [Int] { own.filter { nodes[$0].isEnabled || nodes[$0].corosync.isRunning } }
+
+  /// The contents in the files and daemons of the cluster's machines.
+  private var allContents: [Loaded] {
+    contents + own.filter(state.runsCluster).compactMap { nodes[$0].corosync.loaded }
+  }
+
+  private var lacksKey: Bool { keys.isEmpty && allContents.contains { $0.keyPath != nil } }
   private var unreached: [Int] { nodes.indices.filter { !reached.contains($0) } }
 
   init(_ state: World.State, from desk: Int) {
@@ -34,15 +45,46 @@ struct RepairProspects {
 
   /// The machines that must end as members of one quorate partition; empty if none must.
   var promised: Set<Int> {
-    let largest = contents.map { connected(by: $0) }.max { $0.count < $1.count } ?? []
-    if largest.count == nodes.count, !keys.isEmpty { return largest }
-    let partitions = state.quoratePartitions
-    if let partition = partitions.first {
-      return partitions.count == 1 ? machines(thatCanJoin: partition) : []
+    // With other nodes or votes, the end depends on the file that the user chooses.
+    let current = own.filter { state.site?.machines[$0].isRemoved == false }
+    let candidates =
+      current.flatMap(state.contentsOfCluster)
+      + own.filter(state.runsCluster).compactMap { nodes[$0].corosync.loaded }
+    let listed = nodes.indices.filter { state.site?.machines[$0].isRemoved == false }
+    let hasUsualVotes = candidates.allSatisfy {
+      $0.votes == Dictionary(keepingFirst: listed.map { ($0, 1) })
     }
-    let isMajority = largest.count * 2 > nodes.count
-    return isMajority && !keys.isEmpty && !unreached.contains(where: state.runsCluster)
+    let isOutcomeFixed = hasUsualVotes && !lacksKey && state.site?.filters.isEmpty == true
+    let largest =
+      current.flatMap(state.contentsOfCluster).map { connected(by: $0) }.max { $0.count < $1.count }
+      ?? []
+    let partitions = state.quoratePartitions
+    if isOutcomeFixed, largest.count == listed.count,
+      partitions.allSatisfy({ !hasAddress(in: $0) || runningLinksConnectAll })
+    {
+      return largest
+    }
+    if let partition = partitions.first {
+      return partitions.count == 1 && hasUsualVotes ? machines(thatCanJoin: partition) : []
+    }
+    let isMajority = largest.count * 2 > listed.count
+    return isOutcomeFixed && isMajority && !unreached.contains(where: state.runsCluster)
       ? largest : []
+  }
+
+  private func hasAddress(in partition: Set<Int>) -> Bool {
+    partition.contains { node in
+      (nodes[node].corosync.loaded?.links.values.map { $0.addresses[node] } ?? []).contains {
+        address in
+        state.site?.machines[node].addresses.contains { $0 == address } == true
+      }
+    }
+  }
+
+  /// True if whatever a quorate daemon runs connects all usable machines.
+  private var runningLinksConnectAll: Bool {
+    state.quoratePartitions.joined().compactMap { nodes[$0].corosync.loaded }
+      .allSatisfy { connected(by: $0).count == usable.count }
   }
 
   /// Returns the largest set of machines that one link of a content connects, along with `members`.
@@ -51,7 +93,7 @@ struct RepairProspects {
       func isOnLink(_ node: Int) -> Bool {
         state.site?.carries(link.addresses[node], at: node) == true
       }
-      return members.allSatisfy(isOnLink) ? Set(own.filter(isOnLink)) : nil
+      return members.allSatisfy(isOnLink) ? Set(usable.filter(isOnLink)) : nil
     }
     return groups.max { $0.count < $1.count } ?? []
   }
@@ -61,9 +103,16 @@ struct RepairProspects {
     guard partition.contains(where: own.contains), let running = daemons.first?.loaded,
       contents.contains(where: { $0.bytes == running.bytes }),
       daemons.allSatisfy({ $0.loaded?.bytes == running.bytes }),
-      partition.subtracting(own).allSatisfy({ nodes[$0].runsItsFiles })
+      partition.subtracting(own).allSatisfy(state.runsItsFiles)
     else { return [] }
-    let joining = connected(by: running, with: partition)
+    let onLink = connected(by: running, with: partition)
+    let joining = onLink.filter { node in
+      partition.contains(node)
+        || !nodes.indices.contains {
+          state.site?.separates(node, $0) == true && (onLink.contains($0) || state.runsCluster($0))
+        }
+    }
+    if running.keyPath == nil { return joining }
     // A daemon does not reveal its key. Only a reload settles it, and that needs all members.
     let holders = partition.isSubset(of: reached) ? joining : joining.intersection(partition)
     let hasKey = holders.contains { nodes[$0].files.bytes(at: Node.key) == daemons.first?.key }
@@ -72,11 +121,14 @@ struct RepairProspects {
 
   // MARK: Questions
 
-  /// True if more than one file could be meant, so that only the user can choose.
+  /// True if more than one file or key could be meant, so that only the user can choose.
   var isChoiceOpen: Bool {
     let partitions = state.quoratePartitions.filter { !$0.isDisjoint(with: reached) }
-    if partitions.count > 1 { return true }
-    if let partition = partitions.first { return !isContentClear(in: partition) }
+    if partitions.count > 1 || Set(allContents.map(\.votes)).count > 1 { return true }
+    if let partition = partitions.first, hasAddress(in: partition) {
+      return !isUnanimous(partition)
+    }
+    if Set(keys).count > 1 { return true }
     let running = own.filter(state.runsCluster).compactMap { nodes[$0].corosync.loaded }
     // A newer file that no daemon has loaded does not settle a tie between those that run.
     return [contents + running, running].contains { candidates in
@@ -87,26 +139,20 @@ struct RepairProspects {
     }
   }
 
-  /// True if a file has what a partition runs, apart from members that have missed a reload.
-  private func isContentClear(in partition: Set<Int>) -> Bool {
-    let members = partition.intersection(reached).map { nodes[$0] }
-    let running = members.compactMap(\.corosync.loaded)
-    guard let newest = running.max(by: { $0.version < $1.version }),
-      contents.contains(where: { $0.bytes == newest.bytes })
-    else { return false }
-    let others = running.filter { $0.bytes != newest.bytes }
-    if others.isEmpty { return true }
-    let isMajority = (running.count - others.count) * 2 > partition.count
-    return others.allSatisfy { $0.version < newest.version }
-      && (isMajority || members.allSatisfy { $0.content == newest.bytes })
+  /// True if the members run the same settings, and no other key than theirs could be meant.
+  private func isUnanimous(_ partition: Set<Int>) -> Bool {
+    guard Set(partition.map(state.settings)).count == 1 else { return false }
+    return Set(keys).count < 2
+      || partition.allSatisfy { nodes[$0].files.bytes(at: Node.key) == nodes[$0].corosync.key }
   }
 
   /// True if the risk of an objection exists, as far as the repair can know.
   func hasRisk(_ id: String) -> Bool {
     switch id {
-    case "members": own.count < nodes.count
-    case "resources-disrupted":
-      own.contains { nodes[$0].pacemaker?.isRunning == true && state.hasQuorum($0) }
+    case "members": own.count < nodes.count || Set(allContents.map(\.votes)).count > 1
+    case "resources-disrupted": own.contains(where: state.runsResource)
+    case "quorum": !state.quoratePartitions.isEmpty
+    case "quorum-lost", "member-removed": Set(allContents.map(\.votes)).count > 1
     default: false
     }
   }
@@ -121,16 +167,45 @@ struct RepairProspects {
   /// True if a cause is true of a machine, and is nothing that a repair could correct.
   func isOutsideCause(_ id: String, on node: Int?) -> Bool {
     switch id {
-    case "machine-away", "not-asked": node.map { !reached.contains($0) } ?? false
-    case "node-separated", "node-unknown": node.map { state.allegiance(of: $0) != .own } ?? false
+    case "machine-away", "not-asked":
+      node.map { !reached.contains($0) || isCloned($0) }
+        ?? allContents.contains { $0.places["spare"] != nil }
+    case "node-separated", "node-unknown":
+      node.map { state.allegiance(of: $0) != .own || isCloned($0) }
+        ?? nodes.indices.contains(where: isCloned)
+    case "corosync-not-started": node.map { !nodes[$0].isEnabled } ?? false
+    case "port-filtered": state.site?.filters.isEmpty == false
+    case "device-host-away": state.site?.isDeviceHostDown == true
+    case "address-missing" where node.map(isCloned) == true,
+      "address-taken" where node.map(isCloned) == true:
+      true
     case "address-missing": node.map(lacksAddress) ?? false
     case "cable-out", "interface-down": node.map(hasCutCable) ?? false
     case "network-renumbered": reached.allSatisfy(lacksAddress)
-    case "network-cut": nodes.indices.contains { hasCutCable($0) || lacksAddress($0) }
+    case "network-cut":
+      state.site?.filters.isEmpty == false
+        || nodes.indices.contains { hasCutCable($0) || lacksAddress($0) }
     case "file-missing", "file-refused", "example-runs": contents.isEmpty
-    case "key-missing": keys.isEmpty
+    case "key-missing": lacksKey
     default: false
     }
+  }
+
+  /// True if a filter separates two reached daemons that have the same settings and key.
+  var hasMeasurableNetworkFault: Bool {
+    let running = own.filter(state.runsCluster)
+    return (state.site?.filters ?? []).contains { filter in
+      let ends = [filter.source, filter.target]
+      return ends.allSatisfy { running.contains($0) && state.runsItsFiles($0) }
+        && Set(ends.map(state.settings)).count == 1
+        && Set(ends.map { nodes[$0].corosync.key }).count == 1
+    }
+  }
+
+  /// True if a machine shares its host name with another one.
+  private func isCloned(_ node: Int) -> Bool {
+    let machines = state.site?.machines ?? []
+    return machines[node].cloneOf != nil || machines.contains { $0.cloneOf == node }
   }
 
   private func hasCutCable(_ node: Int) -> Bool {
@@ -157,17 +232,16 @@ extension World.State {
   func knowsCluster(_ node: Int) -> Bool {
     runsCluster(node) || !contentsOfCluster(on: node).isEmpty
   }
-}
 
-extension Node {
-  /// True if the daemon runs the file and the key that are on the disk.
-  ///
-  /// A file that was restored from the daemon's map may have its lines in another order.
-  var runsItsFiles: Bool {
-    func lines(_ bytes: [UInt8]?) -> [Substring]? {
-      bytes.map { String(decoding: $0, as: UTF8.self).split(separator: "\n").sorted() }
-    }
-    return corosync.isRunning && lines(corosync.loaded?.bytes) == lines(content)
-      && corosync.key == files.bytes(at: Self.key)
+  /// True if the map of the daemon is that of the file on the disk.
+  func runsItsFile(_ node: Int) -> Bool {
+    nodes[node].corosync.isRunning
+      && nodes[node].corosync.loaded?.map == load(nodes[node].content)?.map
   }
+
+  func usesItsKeyFile(_ node: Int) -> Bool {
+    nodes[node].corosync.key.map { $0 == nodes[node].files.bytes(at: Node.key) } ?? true
+  }
+
+  func runsItsFiles(_ node: Int) -> Bool { runsItsFile(node) && usesItsKeyFile(node) }
 }

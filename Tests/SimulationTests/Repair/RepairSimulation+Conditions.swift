@@ -17,12 +17,16 @@ extension RepairSimulation {
   /// Mostly two nodes are compared, because each survey takes time.
   func comparePlans(from desk: Int) {
     let informed = informedPeers(of: desk)
-    guard informed.count > 1 else { return }
     let desks = world.state.withLock { state in
       informed.shuffled(using: &state.random).prefix(state.random.chance(20) ? informed.count : 2)
     }
     let before = RepairInventory(state)
-    let plans = desks.map { run(Command(desk: $0, isDryRun: true)).plan }
+    let endings = desks.map { run(Command(desk: $0, isDryRun: true)) }
+    let plans = endings.map(\.plan)
+    if let desk = desks.first, let ending = endings.first {
+      let decision = Decision(ending, from: desk, in: state)
+      result.withLock { $0.decision = decision }
+    }
     if let change = RepairInventory(state).change(since: before) {
       fail("a dry run changed something", change)
     }
@@ -32,42 +36,48 @@ extension RepairSimulation {
   }
 
   /// The machines that reach the same ones as a machine, and know the cluster.
-  private func informedPeers(of desk: Int) -> [Int] {
+  func informedPeers(of desk: Int) -> [Int] {
     let state = state
-    return RepairProspects(state, from: desk).own.filter(state.knowsCluster)
+    return RepairProspects(state, from: desk).own.filter { node in
+      state.knowsCluster(node) && state.site?.machines[node].isRemoved == false
+    }
   }
 
   // MARK: During
 
-  /// Judges what has happened during a command; `partitions` had quorum when it began.
-  func judgeCourse(
-    of command: Command, partitions: [Set<Int>], warnedOfQuorum: Bool, faults: [Fault]
-  ) {
-    guard let witness = state.site?.witness else { return }
-    if witness.mostPartitions > max(partitions.count, 1) {
-      fail("a second partition got quorum")
+  /// Judges what a command has done to the cluster, and that it has admitted a loss of quorum.
+  func judgeCourse(_ judge: HarmJudge, _ ending: Ending, faults: [Fault]) {
+    guard let witness = judge.after.site?.witness else { return }
+    var harm: [Failure] = []
+    let hasLostDaemon = !Set(faults).isDisjoint(with: Self.daemonLosses)
+    if witness.mostPartitions > max(judge.before.quoratePartitions.count, 1) {
+      harm.append(Failure(kind: "a second partition got quorum"))
     }
-    if !Set(faults).isDisjoint(with: Self.daemonLosses) { return }
-    if let lost = witness.lost.first, !warnedOfQuorum {
-      fail("quorum was lost without a warning", names(lost))
+    if !hasLostDaemon { harm += judge.harmAtAnyMoment }
+    if faults.isEmpty { harm += judge.harmInTheEnd }
+    for failure in harm { fail("harm: \(failure.kind)", failure.details) }
+
+    guard faults.isEmpty, case .outcome(let outcome) = ending, outcome.losses.isEmpty else {
+      return
     }
-    // In a split brain the user has chosen the partition that keeps working.
-    let chosen = partitions.first { $0.contains { Site.name(of: $0) == command.source } }
-    let disrupted = chosen.map(witness.disrupted.intersection) ?? witness.disrupted
-    if !disrupted.isEmpty, !command.forced.contains("resources-disrupted") {
-      fail("Pacemaker was stopped on a working member", names(disrupted))
+    let losers = judge.after.nodes.indices.filter { node in
+      judge.hasLostQuorum(node)
+        && outcome.machines.contains { $0.isReached && $0.name == Site.name(of: node) }
     }
+    if !losers.isEmpty { fail("a loss of quorum was not reported", "\(ending)") }
   }
 
   // MARK: After
 
   /// Judges the cluster after the last command, and what that command has said about it.
-  func judgeEnd(_ ending: Ending, from desk: Int, promised: Set<Int>) {
+  func judgeEnd(_ ending: Ending, from desk: Int, promised: Set<Int>, since before: RepairInventory)
+  {
     let state = state
     let prospects = RepairProspects(state, from: desk)
-    let isWhole = state.quoratePartitions == [Set(state.nodes.indices)]
+    let members = state.quoratePartitions.first ?? []
+    let isWhole = state.quoratePartitions.count == 1 && members.allSatisfy(state.seesAllNodes)
     result.withLock { $0.isWhole = isWhole }
-    if let flaw = state.flaw(of: promised) {
+    if let flaw = state.flaw(of: promised, since: before) {
       return fail("not repaired: \(flaw.kind)", "\(flaw.details); \(ending)")
     }
     switch ending {
@@ -77,10 +87,21 @@ extension RepairSimulation {
     case .outcome(let outcome) where outcome.result == .incomplete:
       let first = outcome.remaining.first
       let node = state.nodes.indices.first { Site.name(of: $0) == first?.node }
+      let ofNetwork = [
+        "port-filtered", "network-cut", "cable-out", "address-missing", "address-taken",
+        "network-renumbered",
+      ]
+      if prospects.hasMeasurableNetworkFault, !ofNetwork.contains(first?.id ?? "") {
+        fail("a network fault is not the first cause", "\(ending)")
+      }
       guard !prospects.isOutsideCause(first?.id ?? "", on: node) else { return }
       fail("the first cause is no true outside one: \(first?.id ?? "none")", "\(ending)")
     case .outcome(let outcome) where [.healthy, .repaired].contains(outcome.result):
-      let flaw = isWhole ? state.flaw(of: prospects.reached) : Failure(kind: "a node is no member")
+      let flaw =
+        isWhole ? state.flaw(of: members, since: before) : Failure(kind: "a node is no member")
+      if state.site?.isDeviceHostDown == true {
+        fail("success was reported without the device's vote")
+      }
       if let flaw { fail("success was reported, but \(flaw.kind)", "\(flaw.details); \(ending)") }
     case .outcome: fail("the answer was not accepted", "\(ending)")
     }
@@ -123,10 +144,6 @@ extension RepairSimulation {
       }
     }
   }
-
-  private func names(_ nodes: Set<Int>) -> String {
-    nodes.sorted().map(Site.name).joined(separator: ", ")
-  }
 }
 
 extension RepairSimulation.Ending {
@@ -141,17 +158,27 @@ extension RepairSimulation.Ending {
 }
 
 extension World.State {
+  fileprivate func seesAllNodes(_ node: Int) -> Bool {
+    nodes[node].corosync.members.count == nodes[node].corosync.loaded?.votes.count
+  }
+
   /// Returns the first reason why machines are not a working cluster; nil if they are.
-  fileprivate func flaw(of group: Set<Int>) -> RepairSimulation.Failure? {
+  fileprivate func flaw(of group: Set<Int>, since before: RepairInventory) -> RepairSimulation
+    .Failure?
+  {
     let members = group.sorted().map { nodes[$0] }
     guard let first = members.first else { return nil }
-    let isEveryone = first.corosync.members.count == nodes.count
+    let isEveryone = seesAllNodes(first.number)
+    // If somebody has given all members a new key file, nothing shows that until a daemon starts.
+    let hadOneKeyFile =
+      Set(group.map { before.machines[$0].key }) == [first.files.bytes(at: Node.key) ?? []]
     let started = site?.witness.started ?? []
     let conditions: [(flaw: String, holds: (Node) -> Bool)] = [
       ("corosync is not running", { runsCluster($0.number) }),
       ("a node is no member", { $0.corosync.members.isSuperset(of: group) }),
       ("a node has no quorum", { hasQuorum($0.number) }),
-      ("a daemon does not run its files", \.runsItsFiles),
+      ("a daemon does not run its file", { runsItsFile($0.number) }),
+      ("a daemon does not use its key file", { hadOneKeyFile || usesItsKeyFile($0.number) }),
       ("the files differ", { $0.content == first.content }),
       ("the shared file differs", { $0.pmxcfs == nil || $0.pmxcfs?.content == first.content }),
       ("corosync-qdevice is stopped", { $0.device.isRunning || !$0.device.isEnabled }),
@@ -159,7 +186,10 @@ extension World.State {
       // Pacemaker would fence an absent node, and one that somebody else has stopped is not ours.
       (
         "Pacemaker is stopped",
-        { !isEveryone || !started.contains($0.number) || $0.pacemaker?.isRunning != false }
+        {
+          !isEveryone || !started.contains($0.number)
+            || $0.pacemaker?.isRunning == $0.pacemaker?.isEnabled
+        }
       ),
       ("a record is left", { !isEveryone || !$0.hasJobRecord && !$0.hasOpenChange }),
     ]

@@ -17,7 +17,7 @@ final class RepairSimulation: Sendable {
 
   /// What the user had to do besides running the command.
   enum Question: String, CaseIterable {
-    case choice = "asked for --from, to choose a file"
+    case choice = "asked for --from, to choose a file or key"
     case peer = "asked for --from, to find the cluster"
     case risk = "asked for --force"
   }
@@ -29,6 +29,10 @@ final class RepairSimulation: Sendable {
 
     /// True if all nodes were members of one quorate partition in the end.
     var isWhole = false
+
+    /// The result of the last command, or `refused`.
+    var verdict = "none"
+    var decision: Decision?
     var mark: UInt64 = 0
     var story: [String] = []
   }
@@ -74,17 +78,30 @@ final class RepairSimulation: Sendable {
 
   var state: World.State { world.state.withLock { $0 } }
 
-  /// Makes a run; the same seed always leads to the same one.
-  static func run(seed: UInt64, tellsStory: Bool = false, results: KnownResults) -> Result {
-    let cluster = BrokenCluster(seed: seed)
-    let world = World(
-      seed: seed, nodes: cluster.machines.count, content: [], tellsStory: tellsStory,
-      results: results)
-    let run = RepairSimulation(world)
-    world.run("the simulation") { director in
-      world.suffer(cluster, director: director)
-      run.repairAndJudge()
-      run.simulation.end(director)
+  /// Makes a run; the same cluster always leads to the same one.
+  static func run(_ cluster: BrokenCluster, tellsStory: Bool = false, results: KnownResults)
+    -> Result
+  {
+    func play(isReversed: Bool, _ body: (RepairSimulation) -> Void) -> RepairSimulation {
+      let world = World(
+        seed: cluster.seed, nodes: cluster.machines.count, content: [], tellsStory: tellsStory,
+        results: results)
+      let run = RepairSimulation(world)
+      world.run("the simulation") { director in
+        world.suffer(cluster, isReversed: isReversed, director: director)
+        body(run)
+        run.simulation.end(director)
+      }
+      return run
+    }
+    let run = play(isReversed: false) { $0.repairAndJudge() }
+    if let decision = run.result.withLock({ $0.decision }) {
+      _ = play(isReversed: true) { twin in
+        twin.world.state.withLock { $0.oversleep = .seconds(2) }
+        let ending = twin.run(Command(desk: decision.desk, isDryRun: true))
+        let other = Decision(ending, from: decision.desk, in: twin.state)
+        if other != decision { run.fail("names or order decide", "\(decision)\n\(other)") }
+      }
     }
     var result = run.result.withLock { $0 }
     let state = run.state
@@ -121,7 +138,11 @@ final class RepairSimulation: Sendable {
       last = converse(on: desk)
     }
     pause(seconds: 20)
-    judgeEnd(last, from: desk, promised: promised)
+    result.withLock { result in
+      result.verdict =
+        if case .outcome(let outcome) = last { outcome.result.rawValue } else { "refused" }
+    }
+    judgeEnd(last, from: desk, promised: promised, since: before)
     judgeFurtherRun(after: last, from: desk)
     judgeLosses(since: before, reached: prospects.reached)
   }
@@ -142,7 +163,9 @@ final class RepairSimulation: Sendable {
   /// Picks the machine on which the user works, mostly one with ssh; nil if none is the cluster's.
   private func chooseDesk() -> Int? {
     let state = state
-    let own = state.nodes.indices.filter { state.allegiance(of: $0) == .own }
+    let own = state.nodes.indices.filter {
+      state.allegiance(of: $0) == .own && state.site?.machines[$0].isRemoved == false
+    }
     return pick(own.flatMap { repeatElement($0, count: state.hasSSH(from: $0, to: $0) ? 4 : 1) })
   }
 
@@ -175,7 +198,7 @@ final class RepairSimulation: Sendable {
       let state = state
       guard command.source == nil, outcome.result == .incomplete,
         ["file-missing", "example-runs"].contains(outcome.remaining.first?.id),
-        !state.knowsCluster(command.desk), let peer = pick(prospects.own.filter(state.knowsCluster))
+        !state.knowsCluster(command.desk), let peer = pick(informedPeers(of: command.desk))
       else { return nil }
       note(.peer)
       next.source = Site.name(of: peer)
@@ -200,31 +223,30 @@ final class RepairSimulation: Sendable {
 
   /// Runs a command to its end, and judges what has happened to the cluster meanwhile.
   func run(_ command: Command) -> Ending {
-    let partitions = world.state.withLock { $0.beginWatch() }
+    world.state.withLock { $0.beginWatch() }
+    let before = state
+    let files = RepairInventory(before)
     let faultsBefore = result.withLock { $0.faults.count }
-    let screen = Screen()
+    let told = Mutex(Ending.silent)
     world.start("\(command)", on: command.desk) { [self] number in
-      let ending = perform(command, as: number, screen)
+      let ending = perform(command, as: number)
       guard world.state.withLock({ !$0.programs[number].isDead }) else { return }
       world.state.withLock { $0.tell("TOLD: \(ending)") }
-      screen.ending.withLock { $0 = ending }
+      told.withLock { $0 = ending }
     }
     simulation.wait(director, most: .seconds(900))
     // A key that a reload has changed takes effect only after the token timeout.
     if !command.isDryRun { pause(seconds: 12) }
-    judgeCourse(
-      of: command, partitions: partitions, warnedOfQuorum: screen.warnsOfQuorum.withLock { $0 },
-      faults: result.withLock { Array($0.faults.dropFirst(faultsBefore)) })
-    return screen.ending.withLock { $0 }
+    let ending = told.withLock { $0 }
+    let judge = HarmJudge(
+      before: before, files: files, after: state,
+      chosen: before.nodes.indices.first { Site.name(of: $0) == command.source },
+      forced: command.forced)
+    judgeCourse(judge, ending, faults: result.withLock { Array($0.faults.dropFirst(faultsBefore)) })
+    return ending
   }
 
-  /// What a command has printed.
-  private final class Screen: Sendable {
-    let warnsOfQuorum = Mutex(false)
-    let ending = Mutex(Ending.silent)
-  }
-
-  private func perform(_ command: Command, as number: Int, _ screen: Screen) -> Ending {
+  private func perform(_ command: Command, as number: Int) -> Ending {
     let program = SimulatedProgram(world: world, number: number, node: command.desk)
     var options = EditOptions(reachingFrom: program)
     options.forced = command.forced
@@ -233,9 +255,7 @@ final class RepairSimulation: Sendable {
     let start = world.state.withLock { $0.steps }
     do {
       let runner = try JobRunner(on: program, for: request, options, Person(world: world))
-      // The question is on the screen even if the program is killed after it.
       let repair = try runner.prepareRepair(from: command.source)
-      screen.warnsOfQuorum.withLock { $0 = repair.plan.interruptsQuorum }
       if !command.isDryRun {
         world.state.withLock { state in
           guard state.story != nil else { return }

@@ -7,6 +7,8 @@ struct RepairTally: CustomStringConvertible {
   private var failed = 0
   private var whole = 0
   private var withFaults = 0
+  private var harmed = 0
+  private var verdicts: [String: Int] = [:]
   private var questions: [RepairSimulation.Question: Int] = [:]
 
   mutating func add(_ result: RepairSimulation.Result, of seed: UInt64) {
@@ -14,12 +16,15 @@ struct RepairTally: CustomStringConvertible {
     if result.isWhole { whole += 1 }
     if !result.faults.isEmpty { withFaults += 1 }
     if !result.failures.isEmpty { failed += 1 }
+    if result.failures.contains(where: { $0.kind.hasPrefix("harm") }) { harmed += 1 }
+    verdicts[result.verdict, default: 0] += 1
     for question in result.questions { questions[question, default: 0] += 1 }
     for kind in Set(result.failures.map(\.kind)) { failures[kind, default: []].append(seed) }
   }
 
   var description: String {
-    var lines = ["\(runs) runs, \(failed) failed"]
+    var lines = ["\(runs) runs, \(failed) failed, \(harmed) with harm"]
+    lines += verdicts.sorted { $0.key < $1.key }.map { row($1, "ended as \($0)") }
     lines.append(row(whole, "ended with all nodes in one quorate partition"))
     lines.append(row(withFaults, "had faults during the repair"))
     lines += RepairSimulation.Question.allCases.map { row(questions[$0] ?? 0, $0.rawValue) }

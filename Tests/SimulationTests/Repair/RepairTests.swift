@@ -11,7 +11,7 @@ import Testing
     let results = KnownResults()
     var tally = RepairTally()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(400)) {
-      tally.add(RepairSimulation.run(seed: seed, results: results), of: seed)
+      tally.add(RepairSimulation.run(BrokenCluster(seed: seed), results: results), of: seed)
     }
     if let seed = SimulatedRuns.chosen {
       print(Self.story(of: seed))
@@ -54,12 +54,25 @@ import Testing
 
   @Test(arguments: formerFailures)
   func repairsThatOnceEndedBadly(seed: UInt64) {
-    #expect(RepairSimulation.run(seed: seed, results: KnownResults()).failures.map(\.kind) == [])
+    #expect(
+      RepairSimulation.run(BrokenCluster(seed: seed, .basic), results: KnownResults()).failures.map(
+        \.kind) == [])
+  }
+
+  private static let formerHarm: [UInt64] = [
+    407  // a quorate node without its address, which can't join after a restart
+  ]
+
+  @Test(arguments: formerHarm)
+  func repairsThatOnceDidHarm(seed: UInt64) {
+    #expect(
+      RepairSimulation.run(BrokenCluster(seed: seed), results: KnownResults()).failures.map(\.kind)
+        == [])
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {
     let cluster = try BrokenCluster.first(after: "reloadMissed 1")
-    let result = RepairSimulation.run(seed: cluster.seed, results: KnownResults())
+    let result = RepairSimulation.run(cluster, results: KnownResults())
     #expect(result.failures.isEmpty && result.questions.isEmpty)
   }
 
@@ -68,7 +81,7 @@ import Testing
       cluster.hasTwoNode && cluster.hasPacemaker
         && cluster.machines.allSatisfy { $0.keepsRunning && $0.file == .renumbered }
     }
-    let result = RepairSimulation.run(seed: cluster.seed, results: KnownResults())
+    let result = RepairSimulation.run(cluster, results: KnownResults())
     #expect(result.failures.isEmpty && result.questions == [.risk])
   }
 
@@ -76,19 +89,23 @@ import Testing
     let cluster = try BrokenCluster.first(after: "keyDeleted 1", "keyDeleted 2") {
       $0.machines.count == 2 && $0.machines.allSatisfy(\.keepsRunning)
     }
-    #expect(RepairSimulation.run(seed: cluster.seed, results: KnownResults()).failures.isEmpty)
+    #expect(RepairSimulation.run(cluster, results: KnownResults()).failures.isEmpty)
   }
 
   @Test func aSeedAlwaysGivesTheSameRepair() {
     for seed in 1...UInt64(TestRun.rounds(20)) {
-      let mark = RepairSimulation.run(seed: seed, results: .none).mark
-      #expect(RepairSimulation.run(seed: seed, results: KnownResults()).mark == mark, "\(seed)")
+      let mark = RepairSimulation.run(BrokenCluster(seed: seed), results: .none).mark
+      #expect(
+        RepairSimulation.run(BrokenCluster(seed: seed), results: KnownResults()).mark == mark,
+        "\(seed)")
     }
   }
 
   /// The state of a run, and what happened in it, without the starts and ends of agents.
   private static func story(of seed: UInt64) -> String {
-    let events = RepairSimulation.run(seed: seed, tellsStory: true, results: KnownResults()).story
+    let events = RepairSimulation.run(
+      BrokenCluster(seed: seed), tellsStory: true, results: KnownResults()
+    ).story
       .filter { !$0.contains(" agent ") || $0.contains(" is ") }
     return (["\(BrokenCluster(seed: seed))"] + events).joined(separator: "\n")
   }

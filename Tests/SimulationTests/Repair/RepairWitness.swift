@@ -12,11 +12,14 @@ struct RepairWitness {
   /// The highest number of partitions that had quorum at the same time.
   var mostPartitions = 0
 
-  /// The members with quorum on which Pacemaker was stopped.
+  /// The machines on which Pacemaker was stopped while it ran a resource.
   var disrupted: Set<Int> = []
 
   /// The machines on which a program has started corosync.
   var started: Set<Int> = []
+
+  /// The machines on which this command has stopped corosync.
+  var stopped: Set<Int> = []
 
   /// The machines on which a program has started, stopped, enabled or disabled a service.
   var served: Set<Int> = []
@@ -41,20 +44,21 @@ extension World.State {
     site?.witness.secrets = keys.map { Array(Data($0.prefix(48)).base64EncodedString().utf8) }
   }
 
-  /// Begins the record of a command; returns the partitions that have quorum.
-  mutating func beginWatch() -> [Set<Int>] {
+  /// Begins the record of a command.
+  mutating func beginWatch() {
     let partitions = quoratePartitions
     site?.witness.protected = partitions
     site?.witness.lost = []
     site?.witness.mostPartitions = partitions.count
     site?.witness.disrupted = []
-    return partitions
+    site?.witness.stopped = []
   }
 
   /// Updates the vote of the device, and records who has quorum.
   mutating func observeQuorum() {
     guard var witness = site?.witness else { return }
     chooseDevicePartition()
+    for node in nodes.indices where runsResource(node) { nodes[node].pacemaker?.hadQuorum = true }
     let partitions = quoratePartitions
     witness.mostPartitions = max(witness.mostPartitions, partitions.count)
     for former in witness.protected where partitions.allSatisfy(former.isDisjoint) {

@@ -2,11 +2,14 @@ import FoundationEssentials
 
 @testable import CorosyncSafeEdit
 
-/// The Pacemaker of a node; it is taken to run resources whenever its node has quorum.
+/// The Pacemaker of a node; it runs one resource while its node has quorum, or is frozen.
 struct SimulatedPacemaker: Equatable {
   var isRunning = false
   var isEnabled = true
   var isInMaintenance = false
+
+  /// True if it has had quorum since its start.
+  var hadQuorum = false
 }
 
 extension World.State {
@@ -18,8 +21,16 @@ extension World.State {
 
   mutating func stopPacemaker(_ node: Int) {
     guard nodes[node].pacemaker?.isRunning == true else { return }
-    if runsCluster(node), hasQuorum(node) { site?.witness.disrupted.insert(node) }
+    if runsResource(node) { site?.witness.disrupted.insert(node) }
     nodes[node].pacemaker?.isRunning = false
+    nodes[node].pacemaker?.hadQuorum = false
+  }
+
+  func runsResource(_ node: Int) -> Bool {
+    guard let pacemaker = nodes[node].pacemaker, pacemaker.isRunning, runsCluster(node) else {
+      return false
+    }
+    return hasQuorum(node) || pacemaker.hadQuorum && site?.freezesResources == true
   }
 
   /// The members of a node's partition on which Pacemaker runs.
@@ -42,12 +53,21 @@ extension World.State {
     var xml = """
       <current_dc name="\(Site.name(of: peers.first ?? node))"/>
       <cluster_options maintenance-mode="\(pacemaker.isInMaintenance)"/>
+
       """
     for other in nodes.indices {
       let isUnclean = !hasQuorum(node) && !nodes[node].corosync.members.contains(other)
       xml += """
         <node name="\(Site.name(of: other))" id="\(other + 1)" type="member" \
         online="\(peers.contains(other))" unclean="\(isUnclean)"/>
+
+        """
+    }
+    for peer in peers where runsResource(peer) {
+      xml += """
+        <resource id="service\(peer + 1)" resource_agent="ocf:pacemaker:Dummy">
+        <node name="\(Site.name(of: peer))" cached="true"/>
+
         """
     }
     return PacemakerStatus(xml: Array(xml.utf8))

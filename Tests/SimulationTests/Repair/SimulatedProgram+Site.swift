@@ -20,7 +20,14 @@ extension SimulatedProgram {
     return status.modified > .seconds(own.corosync.diskTimeAtStart)
   }
 
-  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] { [] }
+  func changeTime(of path: String) -> Duration? {
+    try? world.state.withLock { $0.nodes[node].files }.status(at: FilePath(path)).modified
+  }
+
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
+    let site = world.state.withLock { $0.site }
+    return Set(addresses.filter { site?.machine(at: $0.description, from: node) != nil })
+  }
 
   /// Returns the machine that ssh reaches, or this one without a target; nil if none answers.
   func machine(at target: SSHTarget?) -> Int? {
@@ -33,11 +40,13 @@ extension SimulatedProgram {
     let folder = JobFolder(in: stateDirectory(at: nil), clock: self)
     let job = try? folder.unfinishedJob(besides: nil)
     let addresses = addresses
+    let hostName = identity.host
     return world.state.withLock { world in
       let own = world.nodes[node]
       let unplugged = world.site?.machines[node].nics.filter { !$0.hasCable }.flatMap(\.addresses)
       return MachineState(
-        hostName: identity.host, addresses: addresses.map(\.description),
+        hostName: hostName,
+        addresses: addresses.map(\.description),
         unplugged: (unplugged ?? []).map(\.description), path: Node.file.string,
         file: own.files.bytes(at: Node.file).map { Data($0) }, keyFile: world.keyReport(of: own),
         hasCorosync: true, isRunning: own.corosync.isRunning,

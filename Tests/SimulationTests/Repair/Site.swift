@@ -26,6 +26,12 @@ struct Site {
     /// False if ssh to and from the machine fails for good.
     var hasSSH = true
 
+    /// The position of the machine whose host name it has; nil if it has its own.
+    var cloneOf: Int?
+
+    /// True if its node was removed from the cluster.
+    var isRemoved = false
+
     var addresses: [IPAddress] {
       [IPAddress("127.0.0.1"), managementAddress].compactMap(\.self) + nics.flatMap(\.addresses)
     }
@@ -36,9 +42,35 @@ struct Site {
   /// The members of the partition to which corosync-qnetd gives its vote.
   var deviceChoice: Set<Int> = []
 
+  var isDeviceHostDown = false
+  var filters: [BrokenCluster.Filter] = []
+
+  /// True if Pacemaker keeps resources running without quorum.
+  var freezesResources = false
+
+  /// True if the names of the nodes sort in the opposite order, and so does the nodelist.
+  var isReversed = false
+
   var witness = RepairWitness()
 
   static func name(of machine: Int) -> String { "node\(machine + 1)" }
+
+  static func name(of machine: Int, isReversed: Bool) -> String {
+    isReversed ? "host\(9 - machine)" : name(of: machine)
+  }
+
+  func nodeName(of machine: Int) -> String { Self.name(of: machine, isReversed: isReversed) }
+  func hostName(of machine: Int) -> String { nodeName(of: machines[machine].cloneOf ?? machine) }
+
+  /// True if a filter drops corosync's packets from one machine to another.
+  func drops(from source: Int, to target: Int) -> Bool {
+    filters.contains { $0.source == source && $0.target == target }
+  }
+
+  /// True if a filter keeps the daemons of two machines apart.
+  func separates(_ first: Int, _ second: Int) -> Bool {
+    drops(from: first, to: second) || drops(from: second, to: first)
+  }
 
   /// True if a machine has an address on a NIC with a cable.
   func carries(_ address: IPAddress?, at machine: Int) -> Bool {
@@ -49,7 +81,7 @@ struct Site {
   /// Returns the machine that answers at a name or an address; nil if none does.
   func machine(at host: String, from source: Int) -> Int? {
     guard let address = IPAddress(host) else {
-      return machines.indices.first { Self.name(of: $0) == host }
+      return machines.indices.first { nodeName(of: $0) == host }
     }
     if machines[source].addresses.contains(address) { return source }
     return machines.indices.first { target in
@@ -73,8 +105,9 @@ extension World.State {
 
   /// Finds a machine in a nodelist as corosync does: by its name, or else by an address of link 0.
   func place(of node: Int, in loaded: Loaded) -> Int? {
-    guard let own = site?.machines[node] else { return loaded.votes[node] == nil ? nil : node }
-    return loaded.places[Site.name(of: node)]
+    guard let site else { return loaded.votes[node] == nil ? nil : node }
+    let own = site.machines[node]
+    return loaded.places[site.hostName(of: node)]
       ?? loaded.links[0]?.addresses.filter { own.addresses.contains($0.value) }.keys.min()
   }
 

@@ -14,6 +14,7 @@ enum Allegiance {
 
 extension World.State {
   func allegiance(of node: Int) -> Allegiance {
+    if site?.machines[node].cloneOf != nil { return .unclear }
     let corosync = nodes[node].corosync
     let hasForeignFile = load(nodes[node].content)?.name == "other"
     let runsForeignFile = corosync.isRunning && corosync.loaded?.name == "other"
@@ -22,6 +23,6 @@ extension World.State {
     }
     guard hasForeignFile else { return runsForeignFile ? .unclear : .own }
     let key = nodes[node].files.bytes(at: Node.key)
-    return key == BrokenCluster.rightKey ? .unclear : .stranger
+    return key != nil && key != BrokenCluster.otherKey(of: node) ? .unclear : .stranger
   }
 }

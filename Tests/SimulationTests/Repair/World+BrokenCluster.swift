@@ -4,14 +4,21 @@ import Synchronization
 import SystemPackage
 import TestSupport
 
+@testable import CorosyncSafeEdit
 @testable import CorosyncStore
 
 /// The steps that bring the simulated machines into the state of a ``BrokenCluster``.
 extension World {
   /// Lets the mishaps happen, and waits until the daemons have formed their memberships.
-  func suffer(_ cluster: BrokenCluster, director: Int) {
-    let files = BrokenFiles(cluster)
+  func suffer(_ cluster: BrokenCluster, isReversed: Bool = false, director: Int) {
+    var files = BrokenFiles(cluster, isReversed: isReversed)
     state.withLock { $0.startHealthy(cluster, files) }
+    if let past = cluster.past {
+      wait(director, for: .time(now + .seconds(10)))
+      live(through: past, cluster, files, director: director)
+      files.rightKey = state.withLock { $0.nodes[0].files.bytes(at: Node.key) ?? [] }
+      state.withLock { $0.loadLastChange(cluster, files) }
+    }
     wait(director, for: .time(now + .seconds(10)))
     state.withLock { $0.damageNetworkAndStop(cluster) }
     wait(director, for: .time(now + .seconds(10)))
@@ -19,22 +26,69 @@ extension World {
     wait(director, for: .time(now + .seconds(20)))
     state.withLock { $0.damageFiles(cluster, files) }
   }
+
+  /// Runs the real command of a past; without `config_version`, the next reload makes the change.
+  private func live(
+    through past: BrokenCluster.Past, _ cluster: BrokenCluster, _ files: BrokenFiles, director: Int
+  ) {
+    state.withLock { state in
+      state.isPunctual = true
+      state.oversleep = .seconds(2)
+      if past == .nodeRemoved { state.stopCorosync(state.nodes.count - 1, "it is removed") }
+    }
+    wait(director, for: .time(now + .seconds(10)))
+    guard cluster.hasVersions else { return }
+    start("\(past)", on: 0) { [self] number in
+      let program = SimulatedProgram(world: self, number: number, node: 0)
+      guard past == .keyRenewed else {
+        let commands = SimulatedCommands(
+          program: program, offered: Array(files.texts.afterPast.utf8))
+        let reply = commands.run(["edit", "--in-steps"])
+        return precondition(reply.kind == .verified, "\(reply.output) in \(cluster)")
+      }
+      let request = EditRequest(.operations([]), command: "corosync-edit key renew", user: 0)
+      let options = EditOptions(reachingFrom: program)
+      let outcome = Result {
+        try JobRunner(on: program, for: request, options, SilentObserver()).prepare(.renewKey).run()
+      }
+      precondition((try? outcome.get())?.result == .done, "\(outcome) in \(cluster)")
+    }
+    wait(director, for: .quiet(until: now + .seconds(900)))
+  }
 }
 
 /// The bytes of the files and keys of a broken cluster.
 private struct BrokenFiles {
-  private let texts: BrokenCluster.Texts
+  let texts: BrokenCluster.Texts
+  let isReversed: Bool
+  var rightKey = BrokenCluster.rightKey
 
-  init(_ cluster: BrokenCluster) {
-    var base = Simulation.content(nodes: cluster.machines.count)
-      .replacing("  token: 3000\n", with: "")
-      .replacing("cipher: none", with: "cipher: aes256")
-      .replacing("hash: none", with: "hash: sha256")
-    for node in cluster.machines.indices where cluster.linkCount > 1 {
-      let first = "ring0_addr: \(Networks.address(of: node, in: 0))\n"
-      base.replace(first, with: "\(first)    ring1_addr: \(Networks.address(of: node, in: 1))\n")
+  init(_ cluster: BrokenCluster, isReversed: Bool) {
+    self.isReversed = isReversed
+    let nodes = cluster.machines.indices.map { node in
+      let keys =
+        ["name: \(Site.name(of: node, isReversed: isReversed))", "nodeid: \(node + 1)"]
+        + (0..<cluster.linkCount).map { "ring\($0)_addr: \(Networks.address(of: node, in: $0))" }
+      return "  node {\n\(keys.map { "    \($0)\n" }.joined())  }\n"
     }
-    texts = cluster.texts(from: base, deviceHost: Site.deviceHost)
+    let base = """
+      totem {
+        version: 2
+        cluster_name: \(Site.clusterName)
+        transport: knet
+        config_version: 1
+        crypto_cipher: aes256
+        crypto_hash: sha256
+      }
+      quorum {
+        provider: corosync_votequorum
+      }
+      nodelist {
+      \((isReversed ? nodes.reversed() : nodes).joined())}
+
+      """
+    texts = cluster.texts(
+      from: base, deviceHost: Site.deviceHost, formerNetwork: "10.0.\(Networks.new).")
   }
 
   func bytes(of content: BrokenCluster.Content?, on node: Int) -> [UInt8]? {
@@ -44,8 +98,10 @@ private struct BrokenFiles {
   /// The bytes are chosen so that their Base64 has no slash, which JSON would escape.
   func bytes(of key: BrokenCluster.Key, on node: Int) -> [UInt8]? {
     switch key {
-    case .right: BrokenCluster.rightKey
-    case .other: Array(repeating: 0x41 + UInt8(node), count: 256)
+    case .right: rightKey
+    case .other: BrokenCluster.otherKey(of: node)
+    case .retired: BrokenCluster.rightKey
+    case .new: Array(repeating: 0x61, count: 256)
     case .missing: nil
     }
   }
@@ -54,14 +110,18 @@ private struct BrokenFiles {
 extension World.State {
   fileprivate mutating func startHealthy(_ cluster: BrokenCluster, _ files: BrokenFiles) {
     networks = Networks()
+    let used = Array(0..<cluster.linkCount) + (cluster.past == .linkMoved ? [Networks.new] : [])
     site = Site(
       machines: nodes.indices.map { node in
         Site.Machine(
           managementAddress: IPAddress("192.168.0.\(node + 1)"),
-          nics: (0..<cluster.linkCount).map { Site.NIC(addresses: .of(node, on: $0, .old)) })
-      })
+          nics: used.map { Site.NIC(addresses: .of(node, on: $0, .old)) },
+          isRemoved: cluster.machines[node].isRemoved)
+      }, freezesResources: cluster.freezesResources, isReversed: files.isReversed)
     for (node, machine) in cluster.machines.enumerated() {
-      put(files.bytes(of: machine.reloadedContent, on: node), at: Node.file, on: node)
+      put(
+        files.bytes(of: cluster.past == nil ? machine.reloadedContent : .ancestor, on: node),
+        at: Node.file, on: node)
       put(files.bytes(of: .right, on: node), at: Node.key, on: node)
       startCorosync(node)
       // The versions have come apart in a reload, after the nodes had met.
@@ -72,11 +132,30 @@ extension World.State {
     }
   }
 
+  fileprivate mutating func loadLastChange(_ cluster: BrokenCluster, _ files: BrokenFiles) {
+    // What follows must not depend on the number of calls in the past.
+    random = SplitMix64(seed: cluster.seed)
+    for (node, machine) in cluster.machines.enumerated() where !machine.isRemoved {
+      put(files.bytes(of: machine.reloadedContent, on: node), at: Node.file, on: node)
+    }
+    reload(from: 0)
+  }
+
   fileprivate mutating func damageNetworkAndStop(_ cluster: BrokenCluster) {
+    site?.filters = cluster.filters
+    site?.isDeviceHostDown = cluster.isDeviceHostDown
+    if cluster.isDeviceHostDown { site?.deviceChoice = [] }
     for (node, machine) in cluster.machines.enumerated() {
       site?.machines[node].hasSSH = machine.hasSSH
-      site?.machines[node].nics = machine.links.enumerated().map { link, state in
-        Site.NIC(
+      site?.machines[node].cloneOf = machine.cloneOf
+      if machine.disabledService == .corosync || machine.cloneOf != nil || machine.isRemoved {
+        nodes[node].isEnabled = false
+      }
+      if !nodes[node].isEnabled || machine.disabledService == .pacemaker {
+        nodes[node].pacemaker?.isEnabled = false
+      }
+      for (link, state) in machine.links.enumerated() {
+        site?.machines[node].nics[link] = Site.NIC(
           addresses: state == .addressLost ? [] : .of(node, on: link, cluster.addresses),
           hasCable: state != .cableCut)
       }
@@ -99,8 +178,12 @@ extension World.State {
     for (node, machine) in cluster.machines.enumerated() {
       put(files.bytes(of: machine.file, on: node), at: Node.file, on: node)
       put(files.bytes(of: machine.key, on: node), at: Node.key, on: node)
+      if cluster.areKeysTouched, let key = nodes[node].files.bytes(at: Node.key) {
+        nodes[node].files.put(Node.key, key, permissions: 0o400)
+      }
       if machine.isDeviceStopped { nodes[node].device.isRunning = false }
-      let shared = allegiance(of: node) == .stranger ? .foreign : cluster.sharedFile
+      var shared = machine.isRemoved ? .ancestor : cluster.sharedFile
+      if allegiance(of: node) == .stranger { shared = .foreign }
       if cluster.isOnPmxcfs, let shared = files.bytes(of: shared, on: node) {
         nodes[node].pmxcfs = SimulatedPmxcfs(on: nodes[node])
         nodes[node].pmxcfs?.files.put(SimulatedPmxcfs.file, shared)
@@ -135,4 +218,6 @@ extension [IPAddress] {
 
 extension BrokenCluster {
   static let rightKey = [UInt8](repeating: 0xAA, count: 256)
+
+  static func otherKey(of node: Int) -> [UInt8] { Array(repeating: 0x41 + UInt8(node), count: 256) }
 }

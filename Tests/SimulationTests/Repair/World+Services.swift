@@ -45,6 +45,7 @@ extension World.State {
   private mutating func stop(_ service: SystemService, on node: Int) {
     switch service {
     case .corosync:
+      site?.witness.stopped.insert(node)
       stopCorosync(node, "stopped")
       // A daemon that is stopped sends a leave message, so the others need no timeout.
       for other in nodes.indices where other != node && areConnected(node, other) {

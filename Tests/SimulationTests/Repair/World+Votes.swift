@@ -27,7 +27,7 @@ extension World.State {
   /// It needs half of the nodes. In a tie the one with more clients wins, then the one that had the
   /// vote, then the one with the lowest nodeid.
   mutating func chooseDevicePartition() {
-    guard let former = site?.deviceChoice else { return }
+    guard let former = site?.deviceChoice, site?.isDeviceHostDown == false else { return }
     let clients = nodes.indices.filter { nodes[$0].device.isRunning && runsCluster($0) }
     func rank(_ members: Set<Int>) -> [Int] {
       let hadVote = members.isDisjoint(with: former) ? 0 : 1

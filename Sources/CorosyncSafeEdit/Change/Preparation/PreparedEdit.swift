@@ -82,8 +82,7 @@ public struct PreparedEdit: Sendable {
   /// The change without the objections that don't apply if all nodes are stopped for it.
   var whileStopped: PreparedEdit {
     var edit = self
-    let ids = Hazard.ID.ofReload.union(Hazard.ID.harmlessTogether)
-    edit.objections.hazards.removeAll { ids.contains($0.id) }
+    edit.objections.hazards.removeAll { Hazard.ID.avoidedByStop.contains($0.id) }
     return edit
   }
 
@@ -146,6 +145,9 @@ extension PreparedEdit {
 }
 
 extension Hazard.ID {
+  /// The hazards that don't apply if corosync is stopped for the change.
+  static let avoidedByStop = ofReload.union(harmlessTogether)
+
   /// The hazards of a reload, which don't concern nodes that all start with the new file.
   static let ofReload: Set<Hazard.ID> = [
     "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",

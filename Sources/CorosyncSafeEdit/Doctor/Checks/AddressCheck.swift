@@ -13,16 +13,22 @@ enum AddressCheck: MachineCheck {
         var cause = fault(of: address, on: link, machine.state)
       else { return nil }
       if cause.kind == .addressMissing {
-        // corosync has not loaded this file, so its addresses are no reason to change the machine.
-        if machine.hasOtherVersion { return nil }
+        // The addresses of a file that may be wrong are no reason to change the machine.
+        if machine.isChoiceOpen || machine.target == nil && machine.hasOtherVersion { return nil }
         if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
           return Cause(
             kind: .addressTaken,
             message: "the link \(link) address \(address) is in use on \(escaped(other.label))",
             advice: "give each node its own address, in corosync.conf and on its interface")
         }
+        if machine.others.contains(where: { $0.getsAnswer(from: address) }) {
+          return Cause(
+            kind: .addressTaken,
+            message: "the link \(link) address \(address) is in use on another machine",
+            advice: "assign a different address to that machine, then restore it here")
+        }
         var advice = "assign the address to an interface in the network configuration"
-        if machine.others.isEmpty {
+        if machine.others.isEmpty || machine.target?.working == nil {
           advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
         }
         cause.advice = advice
@@ -60,27 +66,41 @@ enum AddressCheck: MachineCheck {
   }
 
   /// Returns the command that gives an interface the address; empty if the interface is not clear.
-  ///
-  /// The prefix length and the interface name are taken from another machine in the same network,
-  /// because nodes usually have the same interface names.
   private static func addition(of address: IPAddress, to machine: MachineCheckInput)
     -> [ShellCommand]
   {
-    for other in machine.others.lazy.compactMap({ $0.diagnostics?.interfaces }).joined() {
-      for own in other.addresses {
-        guard own.address?.family == address.family, !other.isLoopback, let network = own.network,
-          IPNetwork(containing: address, prefixLength: own.prefixLength) == network
-        else { continue }
-        let candidates = machine.diagnostics?.interfaces.filter { !$0.isLoopback } ?? []
-        guard
-          let interface = candidates.first(where: { $0.name == other.name })
-            ?? (candidates.count == 1 ? candidates.first : nil)
-        else { continue }
-        let name = interface.name
-        let addition: ShellCommand = "ip addr add \(address)/\(own.prefixLength) dev \(name)"
-        return interface.isUp ? [addition] : [addition, "ip link set \(name) up"]
-      }
+    let ofOthers = machine.others.flatMap { $0.diagnostics?.interfaces ?? [] }
+    let own = machine.diagnostics?.interfaces.filter { !$0.isLoopback } ?? []
+    guard let prefix = (own + ofOthers).compactMap({ $0.neighbor(of: address) }).first?.prefixLength
+    else { return [] }
+    // Nodes usually have the same interface names. But an interface with an address of another
+    // network is plugged into that one.
+    let usualNames = Set(ofOthers.filter { $0.neighbor(of: address) != nil }.map(\.name))
+    let unused = own.filter { interface in
+      (usualNames.contains(interface.name) || own.count == 1)
+        && interface.addresses.compactMap(\.address)
+          .allSatisfy { $0.isLinkLocal || $0.family != address.family }
     }
-    return []
+    guard let interface = own.first(where: { $0.neighbor(of: address) != nil }) ?? unused.first
+    else { return [] }
+    let addition: ShellCommand = "ip addr add \(address)/\(prefix) dev \(interface.name)"
+    return interface.isUp ? [addition] : [addition, "ip link set \(interface.name) up"]
+  }
+}
+
+extension NetworkInterface {
+  /// Returns its own address in the network of an address; nil if it has none there.
+  fileprivate func neighbor(of address: IPAddress) -> Address? {
+    isLoopback ? nil : addresses.first { $0.network?.contains(address) == true }
+  }
+}
+
+extension SurveyedMachine {
+  /// True if something has answered all of its pings to an address.
+  fileprivate func getsAnswer(from address: IPAddress) -> Bool {
+    (diagnostics?.watch?.paths ?? []).contains { path in
+      guard let echo = path.echo, path.remoteAddress == address.description else { return false }
+      return echo.answered > 0 && echo.lost == 0
+    }
   }
 }

@@ -9,7 +9,9 @@ enum ClockCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let own = machine.diagnostics else { return .skipped }
-    let differences = machine.others.compactMap(\.diagnostics).map { own.clockLead - $0.clockLead }
+    let differences = machine.others.compactMap(\.diagnostics).map {
+      own.requestTime - $0.requestTime
+    }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.
     let wrong = differences.filter { abs($0) > tolerance }
     if differences.isEmpty { return .skipped }
@@ -21,13 +23,5 @@ enum ClockCheck: MachineCheck {
       "the clock is \(seconds) s \(direction) the other nodes",
       commands: own.manager == .systemd ? ["timedatectl set-ntp true"] : [],
       advice: "synchronize the clock with NTP, for example with chrony")
-  }
-}
-
-extension MachineDiagnostics {
-  /// The seconds by which the clock is at least ahead of this machine's; negative if behind.
-  fileprivate var clockLead: Double {
-    guard let asked else { return 0 }
-    return time < asked.lowerBound ? time - asked.lowerBound : max(0, time - asked.upperBound)
   }
 }

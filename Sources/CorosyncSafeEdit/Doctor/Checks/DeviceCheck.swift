@@ -7,7 +7,7 @@ enum DeviceCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics,
-      let vote = diagnostics.daemon?.quorum?.device
+      let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync
     else { return .skipped }
     let service = "corosync-qdevice"
     let isDisabled = diagnostics.services?[service]?.file == "disabled"
@@ -17,15 +17,20 @@ enum DeviceCheck: MachineCheck {
         .notAtBoot, "\(service) is not enabled at boot, although corosync is",
         commands: ["systemctl enable \(service)"])
     }
+    let usesTLS = !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
+    let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
     if vote == "missing" {
-      let encryption = device.net.tls?.value.lowercased()
-      if !diagnostics.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
+      if !diagnostics.hasDeviceCertificates, usesTLS {
         return .problem(
           .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
-          commands: ["corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"])
+          commands: [setup])
+      }
+      let message = "corosync-qdevice is not running, so the device is not voting"
+      if machine.steps.startedServices.contains(.device), !isDisabled {
+        return .found([.repairable(.deviceStopped, message)])
       }
       return .problem(
-        .deviceStopped, "corosync-qdevice is not running, so the device is not voting",
+        .deviceStopped, message,
         commands: [
           isDisabled ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
         ])
@@ -38,6 +43,15 @@ enum DeviceCheck: MachineCheck {
         commands: [diagnostics.manager.start("corosync-qnetd")], place: host)
     case .accepted:
       let logged = diagnostics.lastKnownError(of: service)
+      // corosync-qnetd answers wrong settings with an error, but a wrong certificate only hangs up.
+      let isRefused = diagnostics.logged[service]?.suffix(5).contains { $0.contains("Received") }
+      if usesTLS, diagnostics.isDeviceConnected == false, isRefused != true {
+        return .problem(
+          .deviceSilent,
+          "corosync-qnetd is reachable, but corosync-qdevice can't connect: probably the "
+            + "certificates don't match, or it still holds old ones",
+          commands: [setup])
+      }
       return .problem(
         .deviceSilent,
         "the quorum device is not voting for this node"

@@ -19,7 +19,7 @@ enum FormerTransportCheck {
 
   private static func isOutdated(_ machine: MachineCheckInput) -> Bool {
     guard let diagnostics = machine.diagnostics, let file = machine.configuration,
-      !machine.hasOtherVersion
+      !machine.hasOtherVersion, !machine.steps.startsCorosync
     else { return false }
     if diagnostics.keysForRestart?.contains("totem.transport") == true { return true }
     let wanted = Set(file.links.map(file.port))

@@ -8,7 +8,7 @@ enum HostNameCheck: MachineCheck {
   static let rules: Set<RuleID> = ["address-invalid", "interface-address-invalid"]
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let known = machine.diagnostics?.names, let file = machine.configuration else {
+    guard let known = machine.names, let file = machine.configuration else {
       return .skipped
     }
     let written = file.nodes.flatMap { node in
@@ -17,7 +17,7 @@ enum HostNameCheck: MachineCheck {
     if written.isEmpty { return .skipped }
     let causes: [Cause] = written.compactMap { name, isOwn in
       let quoted = "\"\(redacted(name))\""
-      let elsewhere = machine.others.lazy.compactMap { $0.diagnostics?.names?.address(of: name) }
+      let elsewhere = machine.others.lazy.compactMap { $0.names?.address(of: name) }
         .first { !$0.isLoopback }
       guard let address = known.address(of: name) else {
         return Cause(
@@ -55,7 +55,7 @@ enum HostNameCheck: MachineCheck {
       IPAddress(address)?.isLoopback == false && states.contains { $0.addresses.contains(address) }
     }
     let answers = machine.others.compactMap { other in
-      other.diagnostics?.names?[name]?.first.map { (other: other, address: $0) }
+      other.names?[name]?.first.map { (other: other, address: $0) }
     }.filter { IPAddress($0.address)?.isLoopback == false }
     let differing = answers.filter { !own.contains($0.address) }
     let byOwner = differing.first { $0.other.state.addresses.contains($0.address) }

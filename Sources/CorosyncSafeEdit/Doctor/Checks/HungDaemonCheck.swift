@@ -6,7 +6,7 @@ enum HungDaemonCheck: MachineCheck {
 
   /// Returns the cause if the checks need the answer of a corosync that this program can't ask.
   static func missingAnswer(_ machine: MachineCheckInput) -> Cause? {
-    let other = machine.member == nil ? machine.others.first(where: \.state.isUnasked) : nil
+    let other = machine.isWorkingMember ? nil : machine.others.first(where: \.state.isUnasked)
     guard machine.state.isUnasked || other != nil else { return nil }
     let place = machine.state.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
     return Cause(

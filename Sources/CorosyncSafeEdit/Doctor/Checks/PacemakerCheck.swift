@@ -7,6 +7,16 @@ enum PacemakerCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
     if let status = machine.state.workloads.value?.pacemaker { return .found(causes(in: status)) }
+    if machine.steps.startsCorosync { return .skipped }
+    if machine.steps.startedServices.contains(.pacemaker) {
+      return .found([.repairable(.pacemakerStopped, "an earlier repair has left Pacemaker stopped")]
+      )
+    }
+    if machine.isPacemakerHeldBack, machine.state.cluster != nil {
+      return .problem(
+        .pacemakerStopped, "Pacemaker is stopped, because it would fence absent nodes",
+        advice: "repair again when they are back, or else run there: systemctl start pacemaker")
+    }
     guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return .skipped }
@@ -54,13 +64,16 @@ enum PacemakerCheck: MachineCheck {
   /// The advice is given only while a member runs Pacemaker, which then has the right one.
   private static func otherCluster(_ machine: MachineCheckInput) -> Cause? {
     guard let own = machine.state.pacemaker, !own.isRunning, let name = own.clusterName,
-      let other = machine.member?.state.pacemaker, other.isRunning,
+      let other = machine.others.filter(\.isQuorate).compactMap(\.state.pacemaker).first(
+        where: \.isRunning),
       let otherName = other.clusterName, otherName != name
     else { return nil }
+    let message =
+      "\(machine.own) Pacemaker has the CIB of cluster \"\(escaped(name))\", "
+      + "which could overwrite the members' CIB"
+    if machine.steps.putsPacemakerAside { return .repairable(.pacemakerOfOtherCluster, message) }
     return Cause(
-      kind: .pacemakerOfOtherCluster,
-      message: "\(machine.own) Pacemaker has the CIB of cluster \"\(escaped(name))\", "
-        + "which could overwrite the members' CIB",
+      kind: .pacemakerOfOtherCluster, message: message,
       commands: [PacemakerFacts.commandToPutAside])
   }
 }

@@ -6,7 +6,7 @@ enum PendingRestartCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let keys = machine.diagnostics?.keysForRestart, let file = machine.configuration,
-      !machine.hasOtherVersion
+      !machine.hasOtherVersion, !machine.hasOtherFile, !machine.steps.startsCorosync
     else { return .skipped }
     return .problem(
       .restartNeeded,

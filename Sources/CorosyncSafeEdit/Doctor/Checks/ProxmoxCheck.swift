@@ -21,7 +21,9 @@ enum ProxmoxCheck: MachineCheck {
       return .problem(
         .pmxcfsDead, "pmxcfs does not respond, so /etc/pve is inaccessible", commands: [restart])
     }
+    let loopback = loopbackName(machine, proxmox, start: start)
     if !proxmox.isMounted {
+      if let loopback { return .found([loopback]) }
       return .problem(
         .pmxcfsStopped, "pmxcfs is not running, so /etc/pve is empty", commands: [start])
     }
@@ -30,7 +32,8 @@ enum ProxmoxCheck: MachineCheck {
         .pmxcfsLocal, "pmxcfs is running in local mode (pmxcfs -l)",
         commands: [InitSystem.ending(process), start])
     }
-    return .found(identityFaults(machine, proxmox) + fileFaults(machine, proxmox))
+    let ofIdentity = loopback.map { [$0] } ?? identityFaults(machine, proxmox)
+    return .found(ofIdentity + fileFaults(machine, proxmox))
   }
 
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
@@ -38,15 +41,27 @@ enum ProxmoxCheck: MachineCheck {
     guard machine.diagnostics?.daemon?.quorum?.isQuorate != false, let file = proxmox.file else {
       return []
     }
-    let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
+    return Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
-    // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, machine.state.fileFault == nil, file != machine.state.file else {
-      return unreadable
+  }
+
+  /// Returns the cause if the host name has only loopback addresses, with which pmxcfs can't start.
+  private static func loopbackName(
+    _ machine: MachineCheckInput, _ proxmox: PmxcfsState, start: ShellCommand
+  ) -> Cause? {
+    let addresses = (machine.names?[machine.state.hostName] ?? []).compactMap { IPAddress($0) }
+    guard let address = addresses.first, addresses.allSatisfy(\.isLoopback) else { return nil }
+    let problem = "the host name resolves to the loopback address \(address)"
+    let advice = "map it to the node's real address in /etc/hosts"
+    if proxmox.isMounted {
+      return Cause(
+        kind: .managementAddressMissing,
+        message: "\(problem), so pmxcfs won't start after a reboot", advice: advice)
     }
-    let message = "\(machine.own) /etc/corosync/corosync.conf differs from /etc/pve/corosync.conf"
-    return unreadable + [machine.repairable(.copyOutdated, message)]
+    return Cause(
+      kind: .pmxcfsStopped, message: "\(problem), so pmxcfs can't start, and /etc/pve is empty",
+      advice: "\(advice), then run: \(machine.state.line(start))")
   }
 
   /// Returns the faults of the host name and of its address, by which Proxmox VE finds a node.

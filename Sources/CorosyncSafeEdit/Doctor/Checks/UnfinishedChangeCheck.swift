@@ -19,7 +19,11 @@ enum UnfinishedChangeCheck: MachineCheck {
         .changeUnfinished, "change \(open.id) can't complete\(open.place): \(escaped(fault))",
         advice: "repair that disk, and the nodes will finish the change automatically")
     }
-    if let cause = job(machine) ?? series(machine) { return .found([cause]) }
+    if let cause = job(machine) ?? series(machine) {
+      // Only running daemons can tell how it has ended, so `recover` comes after the repair.
+      let needsRepair = machine.steps.daemon == .start && !cause.commands.isEmpty
+      return .found([needsRepair ? .repairable(cause.kind, cause.message) : cause])
+    }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
@@ -56,16 +60,6 @@ enum UnfinishedChangeCheck: MachineCheck {
       commands: series.isWorkedOn ? [] : ["corosync-edit recover"],
       advice: "try again when it has finished", place: series.isWorkedOn ? nil : node)
   }
-
-  /// Returns the cause of differences between files while a program works on a change.
-  static func progress(_ machine: MachineCheckInput) -> Cause? {
-    machine.openChanges.first.map { open in
-      Cause(
-        kind: .changeUnfinished, message: "change \(open.id) is in progress\(open.place)",
-        advice:
-          "try again when it has finished, or check its progress there: corosync-edit status")
-    }
-  }
 }
 
 /// An unfinished change on one machine.
@@ -82,7 +76,7 @@ private struct DiagnosedOpenChange {
 extension MachineCheckInput {
   /// The states, each with the name of its machine; the name is nil for the examined one.
   fileprivate var states: [(node: String?, state: MachineState)] {
-    [(nil, state)] + others.map { ($0.label, $0.state) }
+    [(nil, state)] + others.filter { $0.kinship != .foreign }.map { ($0.label, $0.state) }
   }
 
   /// The unfinished changes of the machines whose corosync runs.

@@ -5,7 +5,10 @@ enum WritableFolderCheck: MachineCheck {
   static let subject = "disk"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let diagnostics = machine.diagnostics else { return .skipped }
+    // The machine has looked at the folders that its own file names.
+    guard let diagnostics = machine.diagnostics, machine.steps.replacedFile == nil else {
+      return .skipped
+    }
     let causes: [Cause] = diagnostics.folderFaults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {

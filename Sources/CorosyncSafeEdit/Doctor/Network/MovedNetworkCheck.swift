@@ -4,7 +4,7 @@ import CorosyncConf
 enum MovedNetworkCheck {
   /// Returns the cause if one of the files has a link on which no machine has its address.
   ///
-  /// `machines` are those that could be asked. The file of another one may have been corrected.
+  /// `machines` are those that could be asked, first the one on which the user will run the command.
   static func cause(_ machines: [(label: String, input: MachineCheckInput)]) -> Cause? {
     guard machines.count > 1, let here = machines.first?.input else { return nil }
     let files = machines.filter { !$0.input.hasOtherVersion }.compactMap(\.input.configuration)
@@ -48,7 +48,7 @@ enum MovedNetworkCheck {
       return Set(hosts).count == machines.count && !taken.contains(where: network.contains)
     }.sorted { $0.description < $1.description }
     // A file that was corrected by hand shows which network is meant.
-    let written = machines.flatMap { addresses(in: $0.configuration) { $0 == link } }
+    let written = machines.flatMap { addresses(in: $0.state.configuration) { $0 == link } }
     let meant = shared.filter { written.contains(where: $0.contains) }
     return meant.isEmpty ? shared : meant
   }

@@ -1,44 +1,85 @@
 import CorosyncConf
 
-/// The key file that all nodes should have.
+/// A key file that all nodes could get.
 ///
-/// corosync does not reveal its key, so the choice rests on the key files of the machines.
+/// corosync does not reveal its key, so the choice rests on the key files and the journals.
 struct KeyChoice {
   let checksum: String
 
   /// A machine that has the key file.
   let holder: String
 
-  /// True if the working partition is known to use this key; otherwise a reload makes it do so.
+  /// True if the working partition is known to use this key.
   let isInUse: Bool
 
-  /// Returns nil if the file needs no key file, or if no machine of the cluster has one.
-  init?(for target: RepairTarget, in survey: Survey) {
+  /// The machines that have the key file.
+  private let holders: [SurveyedMachine]
+
+  /// The `config_version` of the last change that was verified with this key; nil if none is known.
+  private let verifiedVersion: UInt64?
+
+  func isHeld(by label: String?) -> Bool { holders.contains { $0.label == label } }
+
+  /// Returns the keys with the best evidence, sorted by checksum; of several, the user has to choose.
+  ///
+  /// The result is empty if the file needs no key file, or if no machine of the cluster has one.
+  static func candidates(for target: RepairTarget, in survey: Survey) -> [KeyChoice] {
+    let all = all(for: target, in: survey)
+    if all.count < 2 { return all }
+    if let used = all.first(where: \.isInUse) { return [used] }
+
+    var best = all
+    best.keepHighest { $0.holders.count(where: target.hasMember) }
+    best.keepHighest { $0.peersUsingIt(with: target.file, in: survey) }
+    // The key of the cluster's last change is certainly not one that was retired before it.
+    if let last = survey.lastVerifiedVersion,
+      let verified = all.first(where: { $0.verifiedVersion == last })
+    {
+      let isBest = best.contains { $0.checksum == verified.checksum }
+      return isBest ? [verified] : (best + [verified]).sorted { $0.checksum < $1.checksum }
+    }
+    best.keepHighest(\.holders.count)
+    return best
+  }
+
+  private static func all(for target: RepairTarget, in survey: Survey) -> [KeyChoice] {
     let file = target.file
-    let nodes = survey.possibleNodes
-    var holders = nodes.filter { $0.kinship == .own && $0.key(for: file) != nil }
-    if holders.isEmpty {
-      // A node that has lost its file counts only if it could also be given the key.
-      holders = nodes.filter { $0.key(for: file) != nil && $0.hasNameAndAddress(in: file) }
+    let holders = survey.possibleNodes.filter { $0.key(for: file) != nil }
+    var sources = holders.filter { $0.kinship == .own }
+    // A node that has lost its file counts only if it could also be given the key.
+    if sources.isEmpty { sources = holders.filter { $0.hasNameAndAddress(in: file) } }
+    // A machine that was removed may have missed a renewal.
+    sources.prefer { $0.node(in: file) != nil }
+    let inUse = target.working?.keyInUse(for: file)
+    let keys = sources.compactMap { source -> KeyChoice? in
+      guard let checksum = source.key(for: file)?.checksum else { return nil }
+      let alike = holders.filter { $0.key(for: file)?.checksum == checksum }
+      return KeyChoice(
+        checksum: checksum, holder: source.label, isInUse: checksum == inUse, holders: alike,
+        verifiedVersion: alike.compactMap { $0.key(for: file)?.verifiedVersion }.max())
     }
-    func isProven(_ machine: SurveyedMachine) -> Bool {
-      target.hasMember(machine) && machine.key(for: file)?.isInUse == true
-    }
-    // The key that disturbs the fewest nodes wins, and those that run count most.
-    func weight(_ machine: SurveyedMachine) -> [Int] {
-      let alike = nodes.filter { $0.key(for: file)?.checksum == machine.key(for: file)?.checksum }
-      let peers = alike.filter { $0.key(for: file)?.isInUse == true && $0.runsOwnCluster }
-        .map { ($0.state.cluster?.members.count ?? 1) - 1 }
-      return [
-        isProven(machine) ? 1 : 0, alike.count(where: target.hasMember), peers.max() ?? 0,
-        alike.count, machine.label == target.source ? 1 : 0,
-      ]
-    }
-    guard let best = holders.max(by: { weight($0).lexicographicallyPrecedes(weight($1)) }),
-      let key = best.key(for: file)
-    else { return nil }
-    checksum = key.checksum
-    holder = best.label
-    isInUse = isProven(best)
+    return keys.uniqued(on: \.checksum).sorted { $0.checksum < $1.checksum }
+  }
+
+  /// Returns the highest number of other daemons to which one is known to talk with this key.
+  private func peersUsingIt(with file: Configuration, in survey: Survey) -> Int {
+    holders.filter(\.runsOwnCluster).map(survey.partition(of:))
+      .filter { $0.keyInUse(for: file) == checksum }
+      .map { $0.ids.count - 1 }.max() ?? 0
+  }
+}
+
+extension Survey {
+  /// The highest `config_version` that any journal has as verified; nil if there is none.
+  fileprivate var lastVerifiedVersion: UInt64? {
+    possibleNodes.compactMap { $0.facts.changes.first { $0.result == .verified } }
+      .map { Configuration(ofClusterNode: $0.new).version }.max()
+  }
+}
+
+extension [KeyChoice] {
+  fileprivate mutating func keepHighest(_ score: (KeyChoice) -> Int) {
+    let highest = map(score).max()
+    removeAll { score($0) != highest }
   }
 }

@@ -4,81 +4,77 @@ import CorosyncConf
 struct MachineStepPlanner {
   typealias Steps = RepairPlan.MachineSteps
 
-  let target: RepairTarget
-  let key: KeyChoice?
-  let machines: [SurveyedMachine]
-  let restartsAll: Bool
+  let daemons: DaemonPlanner
   let isSplitBrain: Bool
 
+  private var target: RepairTarget { daemons.target }
   private var file: Configuration { target.file }
+  private var machines: [SurveyedMachine] { daemons.machines }
 
-  /// The steps of all machines, even if they are empty.
-  var steps: [Steps] {
-    var all = machines.map(steps(for:))
-    // A reload reaches all members, and makes them read their key files again.
-    // An interrupted repair may have handed out the key without that reload.
-    let spreadsKey =
-      all.contains { $0.startsCorosync || $0.replacesKey }
-      || machines.contains(where: \.hasInterruptedRepair)
-    let needsProvenKey = key?.isInUse == false && spreadsKey
-    if needsProvenKey || all.contains(where: { $0.daemon == .reload }) {
-      for index in all.indices where target.hasMember(machines[index]) && all[index].daemon == nil {
-        all[index].daemon = .reload
+  func addSteps(to plan: inout RepairPlan) {
+    let decisions = machines.map(daemons.decision(for:))
+    // A reload reaches all members.
+    let membersReload = decisions.contains { $0.action == .reload }
+    let touchesDaemons = decisions.contains { $0.action != nil }
+    let startsDaemons = decisions.contains { $0.action == .start || $0.action == .restart }
+
+    for (machine, decision) in zip(machines, decisions) {
+      var steps = fileSteps(for: machine)
+      steps.daemon = decision.action
+      switch decision {
+      case .cutOff: plan.cutOff.insert(machine.label)
+      case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
+      case .reload(let objections), .restart(let objections): plan.objections += objections
+      case .keep where membersReload && target.hasMember(machine): steps.daemon = .reload
+      case .keep where startsDaemons && daemons.canReloadUnknownKey(on: machine):
+        plan.mayReloadKey.append(machine.label)
+      case .keep, .start: break
       }
-    }
-    // Unless nodes join, the reason for which Pacemaker was held back may still apply.
-    if all.allSatisfy({ $0.daemon == nil }) {
-      for index in all.indices where isStillHeldBack(on: machines[index]) {
-        all[index].startedServices.removeAll { $0 != .device }
+      steps.savesDatabase =
+        isSplitBrain && touchesDaemons && machine.isQuorate && machine.facts.proxmox != nil
+      if decision.joins {
+        plan.expectedMembers.append(machine.label)
+        addServices(to: &steps, on: machine)
+        if steps.startsCorosync { plan.warnings += warningsOfDisabledPacemaker(on: machine) }
+        // Unless nodes join, the reason for which Pacemaker was held back may still apply.
+        if !touchesDaemons, isStillHeldBack(on: machine) {
+          steps.startedServices.removeAll { $0 != .device }
+        }
       }
+      steps.causes =
+        RepairedFaults(machine: machine, steps: steps, action: decision.action, target: target)
+        .causes
+      if !steps.isEmpty { plan.machines.append(steps) }
     }
-    for index in all.indices { all[index].cause = cause(of: all[index], on: machines[index]) }
-    return all
   }
 
-  private func steps(for machine: SurveyedMachine) -> Steps {
+  private func fileSteps(for machine: SurveyedMachine) -> Steps {
     var steps = Steps(label: machine.label)
     if machine.state.bytes != file.document.bytes { steps.replacedFile = machine.state.bytes }
-    steps.replacesKey = key != nil && machine.key(for: file)?.checksum != key?.checksum
+    if let key = daemons.key {
+      steps.replacesKey = machine.key(for: file)?.checksum != key.checksum
+    }
     steps.closesChanges = machine.facts.openChange != nil
-    steps.daemon = daemonAction(on: machine, replacesKey: steps.replacesKey)
-    steps.savesDatabase = isSplitBrain && machine.isQuorate && machine.facts.proxmox != nil
+    return steps
+  }
+
+  // MARK: Services
+
+  private func addServices(to steps: inout Steps, on machine: SurveyedMachine) {
     if steps.daemon == .restart {
       steps.stoppedServices = [.pacemaker, .device].filter { machine.state[$0].isRunning }
     }
     steps.putsPacemakerAside = steps.startsCorosync && hasForeignCIB(machine)
     steps.startedServices = services(toStartOn: machine, steps)
-    return steps
   }
-
-  // MARK: corosync
-
-  private func daemonAction(on machine: SurveyedMachine, replacesKey: Bool) -> Steps.DaemonAction? {
-    guard let running = machine.running else { return .start }
-    if restartsAll { return .restart }
-    if target.hasMember(machine) {
-      if machine.runs(file) { return nil }
-      return running.match(file) != .different || canReload(running) ? .reload : .restart
-    }
-    let hasOtherKey = key != nil && (replacesKey || machine.key(for: file)?.isInUse != true)
-    let isWithAll = machine.state.cluster?.members.count ?? 0 >= file.nodes.count
-    let mayBeOutdated = (hasOtherKey || machine.facts.usesOldAddresses) && !isWithAll
-    let isRight = machine.runs(file) && !machine.isQuorate && !mayBeOutdated
-    return isRight ? nil : .restart
-  }
-
-  /// True if a daemon loads the file without any risk.
-  private func canReload(_ running: RunningConfiguration) -> Bool {
-    Plan(from: running.configuration, to: file).isHarmless
-  }
-
-  // MARK: Services
 
   private func services(toStartOn machine: SurveyedMachine, _ steps: Steps) -> [SystemService] {
     let state = machine.state
     func canStart(_ service: SystemService) -> Bool {
       let own = state[service]
-      return own.isInstalled && !own.isMasked && (!own.isRunning || steps.daemon == .restart)
+      guard own.isInstalled, !own.isMasked else { return false }
+      if own.isRunning { return steps.daemon == .restart }
+      return !daemons.isDisabledOnPurpose(service, on: machine)
     }
     let pending = machine.pendingServices
     var services: [SystemService] = []
@@ -102,6 +98,16 @@ struct MachineStepPlanner {
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
 
+  private func warningsOfDisabledPacemaker(on machine: SurveyedMachine) -> [String] {
+    guard machine.state[.pacemaker].isInstalled,
+      daemons.isDisabledOnPurpose(.pacemaker, on: machine)
+    else { return [] }
+    return [
+      "Pacemaker is disabled on \(escaped(machine.label)), and stays stopped; to start it, run "
+        + "there: \(machine.state.line("systemctl start pacemaker"))"
+    ]
+  }
+
   /// True if an earlier repair has held Pacemaker back, and it would still fence an absent node.
   private func isStillHeldBack(on machine: SurveyedMachine) -> Bool {
     guard machine.isPacemakerHeldBack else { return false }
@@ -120,46 +126,29 @@ struct MachineStepPlanner {
     }
   }
 
-  // MARK: The reason
+  private func disabledCorosync(on machine: SurveyedMachine) -> Cause {
+    Cause(
+      kind: .corosyncNotStarted,
+      message: "corosync is not running, and is disabled, so a repair does not start it",
+      commands: [machine.state.systemctl(.start)])
+  }
+}
 
-  /// True if the machine is a member, and runs the file as it was before the repair raised its version.
-  private func hasLoadedFile(_ machine: SurveyedMachine) -> Bool {
-    target.hasMember(machine)
-      && (target.isRaised ? machine.running?.match(file) == .exact : machine.runs(file))
+extension DaemonPlanner.Decision {
+  fileprivate var action: RepairPlan.MachineSteps.DaemonAction? {
+    switch self {
+    case .start: .start
+    case .reload: .reload
+    case .restart: .restart
+    case .keep, .cutOff, .disabled: nil
+    }
   }
 
-  private func cause(of steps: Steps, on machine: SurveyedMachine) -> Cause? {
-    let source = escaped(target.source)
-    let (kind, message): (Cause.Kind, String)
-    if machine.runsExample {
-      (kind, message) = (.exampleRuns, "corosync runs the package's example configuration")
-    } else if machine.isQuorate, !target.hasMember(machine), target.working != nil {
-      (kind, message) = (
-        .fileDiffers, "split brain: it is quorate in a partition without \(source)"
-      )
-    } else if machine.state.file == nil {
-      (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
-    } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {
-      kind = target.hasMember(machine) ? .fileNotLoaded : .fileDiffers
-      let right = target.working == nil ? "configuration of \(source)" : "running configuration"
-      message = "corosync.conf differs from the \(right)"
-    } else if steps.replacesKey, machine.key(for: file) == nil {
-      (kind, message) = (.keyMissing, "the authkey is missing, or is too short")
-    } else if steps.replacesKey {
-      kind = .keyDiffers
-      message = "the authkey differs from that of \(escaped(key?.holder ?? target.source))"
-    } else if steps.daemon == .start {
-      (kind, message) = (.corosyncNotStarted, "corosync is not running")
-    } else if steps.daemon != nil, !hasLoadedFile(machine) {
-      kind = target.hasMember(machine) ? .versionNotLoaded : .fileOutdated
-      message = "corosync has not loaded the cluster's configuration and key"
-    } else if steps.startedServices.contains(.device), steps.daemon == nil {
-      (kind, message) = (.deviceStopped, "corosync-qdevice is not running")
-    } else if steps.startedServices.contains(.pacemaker), steps.daemon == nil {
-      (kind, message) = (.pacemakerStopped, "an earlier repair has left Pacemaker stopped")
-    } else {
-      return nil
+  /// True if the machine should be a member after the repair.
+  fileprivate var joins: Bool {
+    switch self {
+    case .keep, .start, .reload, .restart: true
+    case .cutOff, .disabled: false
     }
-    return .repairable(kind, message)
   }
 }

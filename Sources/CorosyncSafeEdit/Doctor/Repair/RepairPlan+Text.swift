@@ -7,7 +7,7 @@ extension RepairPlan {
   ///
   /// `showsDifferences` adds the lines that each replaced file loses and gains.
   package func lines(showsDifferences: Bool) -> [String] {
-    if let question { return Self.lines(asking: question.candidates, question.reason) }
+    if let question { return Self.lines(asking: question) }
     guard hasWork else { return [] }
     var lines: [String] = []
     if let target {
@@ -27,19 +27,15 @@ extension RepairPlan {
         lines += entry.difference.map { "      \($0)" }
       }
     }
+    if !mayReloadKey.isEmpty {
+      let names = list(mayReloadKey.map { escaped($0) })
+      lines.append("note: if decryption errors occur, corosync reloads its key file on \(names)")
+    }
     if !edits.isEmpty {
       lines.append(
         "note: \(counted(edits.count, "edit")) that the cluster has not loaded will be saved")
     }
     return lines + warnings.map { "warning: \($0)" }
-  }
-
-  /// The faults that the plan corrects, and those for which it leaves nodes out; one line each.
-  package var faults: [String] {
-    let obstacles = causes.filter { $0.node.map(expectedMembers.contains) == false }
-    return (findings + obstacles).map { finding in
-      (finding.node.map { "\(escaped($0)): " } ?? "") + finding.cause.message
-    }
   }
 
   private static func name(of target: RepairTarget) -> String {
@@ -50,13 +46,21 @@ extension RepairPlan {
     return "the \(kind) of \(escaped(target.source))\(version ?? "")"
   }
 
-  private static func lines(asking candidates: [RepairTarget], _ reason: String) -> [String] {
-    var lines = ["cannot choose a configuration: \(reason)"]
+  private static func lines(asking question: Question) -> [String] {
+    let candidates = question.candidates
+    let isSplit = Set(candidates.map(\.working?.ids)).count > 1
+    var lines = ["cannot choose a \(question.subject.rawValue): \(question.reason)"]
     for candidate in candidates {
       let command: ShellCommand = "corosync-edit doctor --fix --from \(candidate.source)"
-      let kept = candidate.working.map { "the partition of \($0.names)" }
-      let isSplit = Set(candidates.map(\.working?.ids)).count > 1
-      lines.append("  to keep \(isSplit ? kept ?? "" : name(of: candidate)): \(here: command)")
+      let kept =
+        if question.subject == .key {
+          "the key of \(escaped(candidate.source))"
+        } else if isSplit, let partition = candidate.working {
+          "the partition of \(partition.names)"
+        } else {
+          name(of: candidate)
+        }
+      lines.append("  to keep \(kept): \(here: command)")
     }
     guard let first = candidates.first else { return lines }
     for other in candidates.dropFirst() {

@@ -12,8 +12,8 @@ package struct RepairPlan: Sendable {
 
     let label: String
 
-    /// The fault that the steps correct; nil if they are only needed for the sake of other machines.
-    var cause: Cause?
+    /// The faults that the steps correct; empty if they are only needed for other machines.
+    var causes: [Cause] = []
 
     /// The bytes of the file that is replaced, empty if it is missing; nil if the file stays.
     var replacedFile: [UInt8]?
@@ -29,7 +29,7 @@ package struct RepairPlan: Sendable {
     /// The services that are started after corosync, in this order.
     var startedServices: [SystemService] = []
 
-    var isEmpty: Bool { self == MachineSteps(label: label, cause: cause) }
+    var isEmpty: Bool { self == MachineSteps(label: label, causes: causes) }
     var startsCorosync: Bool { daemon == .start || daemon == .restart }
   }
 
@@ -39,11 +39,23 @@ package struct RepairPlan: Sendable {
     let file: Configuration
   }
 
+  /// A choice that the evidence leaves to the user.
+  struct Question {
+    enum Subject: String { case configuration, key }
+
+    var subject = Subject.configuration
+
+    /// The answers; the source of each is the node that `--from` names for it.
+    let candidates: [RepairTarget]
+
+    /// The reason, as one clause.
+    let reason: String
+  }
+
   /// The file that the cluster should run; nil if there is none, or if the user has to choose.
   var target: RepairTarget?
 
-  /// The files between which the user has to choose, with the reason as one clause.
-  var question: (candidates: [RepairTarget], reason: String)?
+  var question: Question?
 
   /// The machine whose key file the others get; nil if the cluster has none.
   var keyHolder: String?
@@ -54,7 +66,13 @@ package struct RepairPlan: Sendable {
   /// The labels of all machines that should be members at the end.
   var expectedMembers: [String] = []
 
-  /// True if no more daemons may start once one has failed to join.
+  /// The labels of the machines whose daemons are left as they are, for a fault of the network.
+  var cutOff: Set<String> = []
+
+  /// The labels of the machines that reload their key file if it turns out that they use another key.
+  var mayReloadKey: [String] = []
+
+  /// True if each daemon must have joined, or be stopped again, before the next one starts.
   var startsOneByOne = false
 
   /// The machine that writes `/etc/pve/corosync.conf`, with what it has now; nil if that file stays.
@@ -64,8 +82,14 @@ package struct RepairPlan: Sendable {
   var staleRecords: [String] = []
   var edits: [UnloadedEdit] = []
 
-  /// The faults that the repair does not touch.
-  var causes: [DoctorReport.Finding] = []
+  /// The reasons why machines don't belong to the cluster, by their labels.
+  var exclusions: [String: Cause] = [:]
+
+  /// The faults of files, keys and daemons that the repair leaves, by the labels of their machines.
+  var obstacles: [String: Cause] = [:]
+
+  /// The change that has to end before a repair can be planned; nil if there is none.
+  var awaitedChange: DoctorReport.Finding?
 
   /// The risks that only the user can accept.
   var objections: [Objection] = []
@@ -88,7 +112,7 @@ package struct RepairPlan: Sendable {
   func isCovered(by other: RepairPlan) -> Bool {
     func withoutCause(_ steps: MachineSteps) -> MachineSteps {
       var steps = steps
-      steps.cause = nil
+      steps.causes = []
       return steps
     }
     let agreed = other.machines.map(withoutCause)
@@ -96,6 +120,7 @@ package struct RepairPlan: Sendable {
       && expectedMembers == other.expectedMembers
       && machines.map(withoutCause).allSatisfy(agreed.contains)
       && (sharedFile == nil || sharedFile?.bytes == other.sharedFile?.bytes)
+      && Set(mayReloadKey).isSubset(of: other.mayReloadKey)
       && (other.interruptsQuorum || !interruptsQuorum)
   }
 }

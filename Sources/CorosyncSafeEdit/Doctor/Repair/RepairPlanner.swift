@@ -3,7 +3,7 @@ import CorosyncStore
 
 /// What the user wants of a repair besides a whole cluster.
 struct RepairGoal {
-  /// The label of the machine whose configuration wins; nil to find that out.
+  /// The label of the machine whose configuration or key wins; nil to find that out.
   var choice: String?
 
   /// The file that all nodes should start with; nil to choose one of theirs.
@@ -14,9 +14,19 @@ struct RepairGoal {
 
   /// The names of the objections that the user overrides.
   var forced: Set<String> = []
+
+  /// True if the user has asked for something that restarts every daemon.
+  var startsCold: Bool { restartsAll || file != nil }
+
+  /// True if the user has chosen the target's partition, and so given up any other quorate one.
+  func keepsOnlyPartition(of target: RepairTarget) -> Bool {
+    target.working?.machines.contains { $0.label == choice } ?? false
+  }
 }
 
 /// Makes the plan for a surveyed cluster; it asks no machine, and does not know where it runs.
+///
+/// It is the only judge of which files and keys are right, and of which daemons have to load them.
 struct RepairPlanner {
   private let survey: Survey
   private let goal: RepairGoal
@@ -26,19 +36,25 @@ struct RepairPlanner {
   static func plan(for survey: Survey, _ goal: RepairGoal = RepairGoal()) -> RepairPlan {
     var planner = RepairPlanner(survey: survey, goal: goal, contents: KnownContents(survey))
     planner.makePlan()
-    planner.plan.causes.sort { $0.cause.kind < $1.cause.kind }
     return planner.plan
   }
 
   private mutating func makePlan() {
-    if let finding = survey.unaskedDaemon ?? survey.workInProgress {
-      plan.causes = [finding]
-      return
-    }
+    // A corosync that this build of the program can't ask may have quorum.
+    if survey.machines.contains(where: \.state.isUnasked) { return }
+    plan.awaitedChange = survey.changeInProgress
+    if plan.awaitedChange != nil { return }
+
     switch chooseTarget() {
-    case .target(let target): planSteps(towards: target)
-    case .ambiguous(let candidates, let reason): plan.question = (candidates, reason)
-    case .none: plan.causes = survey.causesWithoutFile
+    case .target(let target): chooseKey(for: target)
+    case .ambiguous(let candidates, let reason):
+      plan.question = .init(candidates: candidates, reason: reason)
+    case .none: break
+    }
+    if plan.target == nil {
+      for machine in survey.machines {
+        plan.exclusions[machine.label] = machine.separation(from: nil)
+      }
     }
     if plan.question == nil {
       plan.staleRecords = survey.machines.filter(hasStaleRecord).map(\.label)
@@ -51,60 +67,87 @@ struct RepairPlanner {
     return machine.repairRecord != nil && (startsPacemaker || !machine.isPacemakerHeldBack)
   }
 
+  // MARK: The file and the key
+
   private func chooseTarget() -> RepairTargetChooser.Answer {
-    guard let file = goal.file else {
-      return RepairTargetChooser(survey: survey, contents: contents, choice: goal.choice).choose()
+    if let file = goal.file {
+      return .target(RepairTarget(file: file, source: goal.choice ?? "", reason: "as requested"))
     }
-    return .target(RepairTarget(file: file, source: goal.choice ?? "", reason: "as requested"))
+    let evident = RepairTargetChooser(survey: survey, contents: contents, choice: nil).choose()
+    guard let choice = goal.choice else { return evident }
+    // The answer to a question about the key is no reason to take another file.
+    if case .target(let target) = evident, KeyChoice.candidates(for: target, in: survey).count > 1 {
+      return evident
+    }
+    return RepairTargetChooser(survey: survey, contents: contents, choice: choice).choose()
   }
 
-  private mutating func planSteps(towards chosen: RepairTarget) {
-    var target = chosen
-    if goal.restartsAll { target.working = nil }
-    let key = KeyChoice(for: target, in: survey)
-    if let finding = survey.memberThatMustBeAsked(for: target, key) {
-      plan.causes = [finding]
+  private mutating func chooseKey(for target: RepairTarget) {
+    var keys = KeyChoice.candidates(for: target, in: survey)
+    if let (member, cause) = survey.memberThatMustBeAsked(for: target, keys.first) {
+      plan.obstacles[member] = cause
       return
     }
-    let sorting = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
-    let machines = sorting.machines
-    target.file = raisingVersion(of: target)
-    target.isRaised = target.file.version != chosen.file.version
+    keys.prefer { $0.isHeld(by: goal.choice) }
+    // `--from` names one node. If the choice of the file has used it up, any of these keys will do.
+    if keys.count < 2 || target.isChosenByUser || isSplitBrain {
+      return planSteps(towards: target, keys.first)
+    }
+    let candidates = keys.map(\.holder).sorted().map { holder in
+      var candidate = target
+      candidate.source = holder
+      return candidate
+    }
+    plan.question = .init(
+      subject: .key, candidates: candidates,
+      reason: "the nodes have different key files, and nothing shows which one is current")
+  }
+
+  private var isSplitBrain: Bool { survey.quoratePartitions.count > 1 }
+
+  // MARK: The steps
+
+  private mutating func planSteps(towards chosen: RepairTarget, _ key: KeyChoice?) {
+    let repairable = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
+    var target = chosen
+    if goal.restartsAll { target.working = nil }
+    if let raised = raisingVersion(of: target) {
+      target.original = target.file
+      target.file = raised
+    }
     plan.target = target
     plan.keyHolder = key?.holder
-    plan.causes = sorting.causes
-    plan.expectedMembers = machines.map(\.label)
+    plan.exclusions = repairable.exclusions
+    plan.obstacles = repairable.obstacles
 
-    let stepPlanner = MachineStepPlanner(
-      target: target, key: key, machines: machines,
-      restartsAll: goal.restartsAll || goal.file != nil,
-      isSplitBrain: survey.quoratePartitions.count > 1)
-    plan.machines = stepPlanner.steps.filter { !$0.isEmpty }
-    planSharedFile(target, machines)
+    let daemons = DaemonPlanner(
+      survey: survey, contents: contents, target: target, key: key, goal: goal,
+      machines: repairable.machines)
+    MachineStepPlanner(daemons: daemons, isSplitBrain: isSplitBrain).addSteps(to: &plan)
+    planSharedFile(target, plan.expectedMembers.compactMap { survey[$0] })
     plan.edits = unloadedEdits(besides: chosen.file)
-    plan.causes += survey.remainingCauses(after: plan, target, machines)
     if contents.mayLackKeys(chosen) { plan.warnings.append(UnloadedEdit.warningOfLostKeys) }
-    RepairRisks(survey: survey, target: target).assess(&plan)
+    RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
     plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
   }
 
-  /// Returns the file with a `config_version` above all others if another content could displace it.
+  /// Returns the file with a `config_version` above all others; nil unless another content could
+  /// displace it.
   ///
   /// pmxcfs overwrites a node's file with any shared file that is not older, and a joining node
   /// exits if a member runs a higher version.
-  private func raisingVersion(of target: RepairTarget) -> Configuration {
+  private func raisingVersion(of target: RepairTarget) -> Configuration? {
     let file = target.file
     let own = survey.possibleNodes
     let shared = own.compactMap(\.sharedFile).filter { $0.document.bytes != file.document.bytes }
       .map { max($0.version, ProxmoxVersion(firstIn: $0.document.bytes)?.value ?? 0) }
     let isDisplaced =
       shared.contains { $0 >= file.version } || target.working?.version ?? 0 > file.version
-    guard isDisplaced || target.isContested && file.configVersion != nil else { return file }
+    guard isDisplaced || target.isContested && file.configVersion != nil else { return nil }
     let inUse =
       shared + own.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
       + contents.ofFiles.map(\.file.version) + [file.version]
     return (try? SetConfigVersion.after(inUse).apply(to: file.document)).map { Configuration($0) }
-      ?? file
   }
 
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
@@ -132,7 +175,8 @@ struct RepairPlanner {
       let isShared = plan.sharedFile?.bytes == content.bytes
       let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
       guard let holder = holder ?? (isShared ? plan.sharedFile?.writer : nil), goal.file == nil,
-        file.version >= base.version, !file.runsLike(base), !survey.isRunWithQuorum(file),
+        file.version >= base.version, !file.runsLike(base),
+        !(isSplitBrain && survey.isRunWithQuorum(file)),
         !contents.wasRolledBack(file), contents.machinesConnected(by: file) >= connected
       else { return nil }
       return RepairPlan.UnloadedEdit(holder: holder, file: file)

@@ -4,6 +4,7 @@ import CorosyncConf
 struct RepairRisks {
   let survey: Survey
   let target: RepairTarget
+  let goal: RepairGoal
 
   private var settings: QuorumSettings { QuorumSettings(target.file) }
 
@@ -20,33 +21,58 @@ struct RepairRisks {
   }
 
   private func assessStops(_ plan: inout RepairPlan) {
-    let stopped = plan.machines.filter { $0.daemon == .restart }
-      .compactMap { survey[$0.label] }
-      .filter { $0.isQuorate || target.hasMember($0) }
-    guard !stopped.isEmpty else { return }
+    let stopped = plan.machines.filter { $0.daemon == .restart }.compactMap { survey[$0.label] }
+    let costsQuorum = costsQuorum(stopping: stopped)
+    for machine in stopped where machine.runsOwnCluster || !machine.activeResources.isEmpty {
+      plan.objections += objections(toStopping: machine, costsQuorum).map { $0.on(machine.label) }
+    }
+    let stopsOtherPartition = stopped.contains { $0.isQuorate && !target.hasMember($0) }
+    let isRequested = goal.startsCold || goal.keepsOnlyPartition(of: target)
+    if costsQuorum || stopsOtherPartition && !isRequested {
+      plan.objections.append(
+        Objection(
+          forcedBy: Preflight.Check.quorum,
+          "a partition loses quorum while its members restart to load this configuration",
+          advice: "choose a time at which it may be down for a moment"))
+    }
+    let quorate = stopped.filter { $0.isQuorate || target.hasMember($0) }
+    guard !quorate.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(
-      "\(list(stopped.map { escaped($0.label) })) will lose quorum while corosync restarts")
-    for machine in stopped {
-      let workloads =
-        machine.state.workloads.value
-        ?? Workloads(readFailures: machine.state.workloads.failure.map { [$0.message] })
-      var objections = workloads.objectionsToStop(costsQuorum: false)
-      // Only in a split brain has the user already given up the resources of a partition.
-      if target.working?.contains(machine) != false, machine.state[.pacemaker].isRunning {
-        objections.append(
-          Objection(
-            forcedBy: Workloads.CheckID.resourcesDisrupted,
-            "corosync has to restart on this member, which stops Pacemaker and its resources",
-            advice: "move the resources away first"))
-      }
-      plan.objections += objections.map { $0.on(machine.label) }
-    }
+      "\(list(quorate.map { escaped($0.label) })) will lose quorum while corosync restarts")
     if plan.machines.contains(where: \.savesDatabase) {
       plan.warnings.append(
         "--from does not apply to /etc/pve: pmxcfs keeps the database with more writes, and the "
           + "changes of the other partition remain only in the backup of config.db")
     }
+  }
+
+  /// True if the rest of the working partition has no quorum without these machines.
+  private func costsQuorum(stopping stopped: [SurveyedMachine]) -> Bool {
+    guard let working = target.working, stopped.contains(where: working.contains) else {
+      return false
+    }
+    let rest = working.ids.subtracting(stopped.filter(working.contains).compactMap(\.state.nodeID))
+    return working.machines.contains { member in
+      let votes = QuorumSettings(member.running?.configuration ?? target.file)
+      return !votes.canBeQuorate(rest, withDevice: member.facts.votes?.device == "cast")
+    }
+  }
+
+  private func objections(toStopping machine: SurveyedMachine, _ costsQuorum: Bool) -> [Objection] {
+    let workloads = machine.workloads
+    // Without quorum, a watchdog or DLM has nothing left to lose. Resources may still be running.
+    var objections =
+      machine.isQuorate
+      ? workloads.objectionsToStop(costsQuorum: costsQuorum) : workloads.readObjections
+    let resources = machine.activeResources.sorted().map { escaped($0) }
+    guard !resources.isEmpty else { return objections }
+    objections.append(
+      Objection(
+        forcedBy: Workloads.CheckID.resourcesDisrupted,
+        "corosync has to restart, which stops Pacemaker and \(list(resources))",
+        advice: "move or stop the resources first"))
+    return objections
   }
 
   /// A member that the repair does not touch would load whatever file and key it has.
@@ -72,44 +98,46 @@ struct RepairRisks {
   private func assessStarts(_ plan: inout RepairPlan) {
     let starting = ids(plan.machines.filter(\.startsCorosync))
     guard !starting.isEmpty else { return }
-    let settings = settings
-    func becomeQuorate(_ ids: Set<NodeID>) -> Bool {
-      settings.canBeQuorate(ids, withDevice: false, after: .coldStart)
-    }
     let kept = target.working?.ids.subtracting(starting) ?? []
-    let absent = Set(survey.absentNodes(of: target.file).compactMap(\.id?.value))
-    let stopped = survey.machines.filter { !$0.runsOwnCluster }
-      .compactMap { $0.node(in: target.file)?.id?.value }
-    let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
-    let keepsPacemaker = survey.machines.contains { machine in
-      machine.runsOwnCluster && machine.state[.pacemaker].isRunning
-        && plan[machine.label]?.daemon != .restart
-    }
-    if kept.isEmpty, keepsPacemaker {
-      plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
-    }
-    let isRisky: Bool
-    if kept.isEmpty {
-      let mayHaveQuorum = settings.canBeQuorate(absent, withDevice: false)
-      let reached = settings.ids.subtracting(absent)
-      isRisky =
-        mayHaveQuorum && becomeQuorate(reached)
-        || reached.count > 1 && reached.count { becomeQuorate([$0]) } > 1
-    } else {
-      plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
-      isRisky = starting.contains { becomeQuorate(bystanders.union([$0])) }
-      // A joining node brings back the expected votes that were lowered by hand.
-      if !settings.canBeQuorate(kept, withDevice: true), !plan.interruptsQuorum {
-        plan.interruptsQuorum = true
-        plan.warnings.append("quorum is lost until enough nodes have joined")
-      }
-    }
+    let isRisky = kept.isEmpty ? assessColdStart(&plan) : assessJoin(of: starting, to: kept, &plan)
     guard isRisky else { return }
     plan.objections.append(
       Objection(
         forcedBy: Preflight.Check.members,
         "a node that starts and does not reach all others would form a second quorate partition",
         advice: "first make sure that the cluster network works, or that the other nodes are down"))
+  }
+
+  private func becomeQuorate(_ ids: Set<NodeID>) -> Bool {
+    settings.canBeQuorate(ids, withDevice: false, after: .coldStart)
+  }
+
+  /// Returns true if two partitions could become quorate.
+  private func assessColdStart(_ plan: inout RepairPlan) -> Bool {
+    let running = survey.machines.filter { $0.runsOwnCluster && plan[$0.label]?.daemon != .restart }
+    if running.contains(where: { $0.state[.pacemaker].isRunning }) {
+      plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
+    }
+    let absent = Set(survey.absentNodes(of: target.file).compactMap(\.id?.value))
+    let reached = settings.ids.subtracting(absent)
+    if settings.canBeQuorate(absent, withDevice: false), becomeQuorate(reached) { return true }
+    return reached.count { becomeQuorate([$0]) } > 1
+  }
+
+  /// Returns true if a starting node could become quorate with other outsiders.
+  private func assessJoin(of starting: Set<NodeID>, to kept: Set<NodeID>, _ plan: inout RepairPlan)
+    -> Bool
+  {
+    let stopped = survey.machines.filter { !$0.runsOwnCluster }
+      .compactMap { $0.node(in: target.file)?.id?.value }
+    let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
+    plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
+    // A joining node brings back the expected votes that were lowered by hand.
+    if !settings.canBeQuorate(kept, withDevice: true), !plan.interruptsQuorum {
+      plan.interruptsQuorum = true
+      plan.warnings.append("quorum is lost until enough nodes have joined")
+    }
+    return starting.contains { becomeQuorate(bystanders.union([$0])) }
   }
 
   /// Machines that the repair does not touch may have quorum, although no repairable one has.
@@ -123,7 +151,7 @@ struct RepairRisks {
           + "it may exit there")
     }
     // To regain quorum, people delete all other nodes from the file of the last one.
-    for machine in survey.machines where machine.kinship == .foreign {
+    for machine in survey.machines where [.foreign, .clone].contains(machine.kinship) {
       guard let cluster = machine.state.cluster, cluster.isQuorate == true,
         cluster.name == target.file.totem.clusterName?.value, machine.node(in: target.file) != nil
       else { continue }

@@ -31,6 +31,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// Its start then erases the node's transient attributes.
   private(set) var offlineRemoteNodes: [String]?
 
+  /// The ids of the active resources, without fence devices, by the names of their nodes.
+  private var resources: [String: Set<String>]?
+
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
@@ -42,13 +45,13 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   }
 
   init(xml: [UInt8]) {
-    var isUnmanaged = false
+    var resource: PacemakerXMLElement?
     for element in PacemakerXMLElement.all(in: xml) {
       switch element.name {
-      case "resource": isUnmanaged = element["managed"] == "false"
+      case "resource": resource = element
       // The place on which the last resource runs.
-      case "node" where isUnmanaged && element["cached"] != nil:
-        nodesWithUnmanaged.insert(element["name"] ?? "")
+      case "node" where element["cached"] != nil:
+        if let resource { add(resource, on: element["name"] ?? "") }
       case "current_dc": controller = element["name"]
       case "cluster_options": isInMaintenance = element["maintenance-mode"] == "true"
       case "node" where element["type"] == "member":
@@ -62,6 +65,20 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
       default: break
       }
     }
+  }
+
+  private mutating func add(_ resource: PacemakerXMLElement, on node: String) {
+    if resource["managed"] == "false" { nodesWithUnmanaged.insert(node) }
+    guard let id = resource["id"], resource["resource_agent"]?.hasPrefix("stonith:") != true else {
+      return
+    }
+    if resources == nil { resources = [:] }
+    resources?[node, default: []].insert(id)
+  }
+
+  /// Returns the ids of the resources that are active on a node, without fence devices.
+  func activeResources(on id: UInt32) -> Set<String> {
+    Set(nodes.filter { $0.id == id }.flatMap { resources?[$0.name] ?? [] })
   }
 
   /// The reasons why Pacemaker does not manage the cluster now, one clause each.

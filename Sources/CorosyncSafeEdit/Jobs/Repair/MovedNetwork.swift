@@ -55,10 +55,12 @@ struct MovedNetwork: UsesEditContext {
       JobRunner(on: machine, for: request, state: store.journal.directory.path, options, observer))
     let repair = try PreparedRepair(runner, RepairGoal(file: edit.candidate))
     // A node that is left out would keep the dead addresses.
-    let excluded = repair.plan.causes.filter { finding in
-      nodes.contains { $0.node.label == finding.node && repair.plan[$0.node.label] == nil }
+    let excluded = nodes.map(\.node.label).filter { repair.plan[$0] == nil }
+    guard excluded.isEmpty else {
+      let findings =
+        repair.plan.awaitedChange.map { [$0] } ?? repair.diagnosis.findings(on: excluded)
+      throw .objected(findings.map { Objection($0) })
     }
-    guard excluded.isEmpty else { throw .objected(excluded.map { Objection($0) }) }
     if options.isDryRun { return EditOutcome(.dryRun, edit, warnings: edit.delivery.warnings) }
     let labels = nodes.map(\.node.label)
     guard observer.confirm(edit, on: labels) else { throw .declined(edit) }

@@ -10,7 +10,7 @@ extension JobRunner {
   /// corosync where that is needed. It works on any node, even if corosync does not run there. It
   /// keeps a copy of everything that it replaces, and never forces quorum.
   ///
-  /// - Parameter node: The name, nodeid or address of the node whose configuration wins. It is needed
+  /// - Parameter node: The name, nodeid or address of the node whose file or key wins. It is needed
   ///   only if the result is ``RepairOutcome/Result/needsChoice``, or if this machine knows no other node.
   /// - Returns: The result, with the faults that remain.
   /// - Throws: ``SafeEditError`` if the repair is refused, and nothing was changed.
@@ -35,8 +35,15 @@ package struct PreparedRepair {
 
   /// The reasons why machines' `corosync -t` refuses the file, by their labels.
   private var refusals: [String: String] = [:]
-  private var survey: Survey
-  package private(set) var plan = RepairPlan()
+  private(set) var diagnosis: Diagnosis
+
+  package var plan: RepairPlan { diagnosis.plan }
+  private var survey: Survey { diagnosis.survey }
+
+  /// The faults that the plan corrects, and those for which it leaves nodes out; one line each.
+  package var faults: [String] {
+    diagnosis.repairFindings.filter { $0.cause.isRepairable || $0.isFatal }.map(\.problem)
+  }
 
   /// Throws if another job is running, or if the plan has a risk that the user has not accepted.
   init(_ runner: JobRunner, from node: String? = nil, _ goal: RepairGoal = RepairGoal())
@@ -47,20 +54,22 @@ package struct PreparedRepair {
     }
     self.runner = runner
     self.goal = goal
-    surveyor = Surveyor(
-      reach: runner.reach, state: runner.state.path, choice: node, proposal: goal.file)
+    let scope = Surveyor.Scope(named: node, followsNamed: true, proposal: goal.file)
+    surveyor = Surveyor(reach: runner.reach, state: runner.state.path, scope)
+    let survey: Survey
     do throws(Objection) {
       survey = try surveyor.survey()
+      if let failure = surveyor.failureHere { throw failure }
       try survey.refuseIfJobIsRunning()
-      if let node { self.goal.choice = try chosenMachine(node) }
+      if let label = surveyor.named { try survey.require(label) }
     } catch {
       throw .objected([error])
     }
     self.goal.forced = runner.options.forced
-    if goal.file != nil { self.goal.choice = surveyor.here }
-    plan = makePlan(survey, self.goal)
+    self.goal.choice = goal.file == nil ? surveyor.named : surveyor.here
+    diagnosis = Diagnosis(survey, self.goal)
     let refused = testFile()
-    if !refusals.isEmpty { plan = makePlan(survey, self.goal) }
+    if !refusals.isEmpty { diagnosis = Diagnosis(withRefusals(survey), self.goal) }
     let objections = plan.objections + refused
     guard objections.isEmpty else { throw .objected(objections) }
   }
@@ -71,22 +80,16 @@ package struct PreparedRepair {
     throw .objected([
       Objection(
         message: question.reason,
-        advice: "to choose a configuration: \(here: "corosync-edit doctor --fix")")
+        advice: "to choose a \(question.subject.rawValue): \(here: "corosync-edit doctor --fix")")
     ])
   }
 
-  private func chosenMachine(_ name: String) throws(Objection) -> String {
-    if let label = surveyor.chosen { return label }
-    throw survey.unreachable.first { $0.label == name }.map { Objection(unreachable: $0) }
-      ?? Objection(message: "no machine of the cluster answers as \"\(escaped(name))\"")
-  }
-
-  private func makePlan(_ survey: Survey, _ goal: RepairGoal) -> RepairPlan {
+  private func withRefusals(_ survey: Survey) -> Survey {
     var survey = survey
     for index in survey.machines.indices {
       survey.machines[index].refusal = refusals[survey.machines[index].label]
     }
-    return RepairPlanner.plan(for: survey, goal)
+    return survey
   }
 
   /// Runs `corosync -t` where corosync will load the file; returns the refusals that rule the repair
@@ -115,9 +118,14 @@ package struct PreparedRepair {
 
   /// Carries the plan out; throws if the cluster has changed since, and nothing was done.
   package func run() throws(SafeEditError) -> RepairOutcome {
-    if plan.question != nil { return outcome(.needsChoice, plan.causes, survey) }
-    if !plan.hasWork { return verdict(plan, survey, ifWhole: .healthy) }
-    if runner.options.isDryRun { return outcome(.dryRun, plan.causes, survey) }
+    let findings = diagnosis.repairFindings
+    if plan.question != nil || plan.hasWork && runner.options.isDryRun {
+      let left = findings.filter { !$0.cause.isRepairable }
+      return RepairOutcome(plan.question == nil ? .dryRun : .needsChoice, plan, left, survey)
+    }
+    guard plan.hasWork else {
+      return RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, findings, survey)
+    }
     let execution: RepairExecution
     do {
       let folder = JobFolder(in: runner.state, clock: runner.machine.clock)
@@ -133,9 +141,9 @@ package struct PreparedRepair {
 
   private func runAlone() throws(Objection) -> RepairExecution {
     // Of two runners at least one sees the other, because each has locked its own machine first.
-    let before = try surveyor.survey()
+    let before = try surveyor.settled()
     try before.refuseIfJobIsRunning(besides: surveyor.here)
-    let current = makePlan(before, goal)
+    let current = RepairPlanner.plan(for: withRefusals(before), goal)
     guard current.isCovered(by: plan), current.objections.isEmpty else {
       throw Objection(
         message: "the cluster has changed since the repair was planned",
@@ -147,67 +155,38 @@ package struct PreparedRepair {
     return execution
   }
 
-  /// Only a fresh survey, in which nothing is left to do, shows that the repair has worked.
+  /// The repair has worked if a fresh survey shows a whole cluster, which has lost nothing.
   private func outcome(of execution: RepairExecution) -> RepairOutcome {
     var outcome: RepairOutcome
     do {
-      let after = try surveyor.survey()
-      let rest = makePlan(after, RepairGoal(choice: plan.target?.source, forced: goal.forced))
-      outcome = verdict(rest, after, ifWhole: .repaired, hasFailed: !execution.failures.isEmpty)
+      let survey = withRefusals(try surveyor.survey())
+      let after = Diagnosis(survey, RepairGoal(choice: plan.target?.source, forced: goal.forced))
+      let losses = RepairLosses(from: execution.survey, to: survey).descriptions
+      let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
+      var findings = execution.causesOfFailedJoins + after.repairFindings
+      if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
+      outcome = RepairOutcome(
+        isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
+      outcome.losses = losses
     } catch {
-      outcome = self.outcome(.incomplete, [], execution.survey)
+      outcome = RepairOutcome(.incomplete, plan, [], execution.survey)
       outcome.reasons = [error]
     }
-    if outcome.result != .repaired { outcome.reasons += execution.failures }
+    outcome.reasons += execution.failures
     outcome.savedEdits = execution.savedEdits
     outcome.backups = execution.backups
-    return outcome
-  }
-
-  /// Judges a cluster by the plan that is left for it.
-  private func verdict(
-    _ rest: RepairPlan, _ survey: Survey, ifWhole result: RepairOutcome.Result,
-    hasFailed: Bool = false
-  ) -> RepairOutcome {
-    var findings = rest.causes + rest.findings
-    // A member whose files nobody has seen may fail at its next start.
-    let isWhole =
-      !findings.contains { $0.isFatal || $0.cause.kind == .notAsked } && !rest.hasWork
-      && rest.question == nil
-    if rest.target == nil { return outcome(.incomplete, findings, survey) }
-    // The diagnosis takes seconds, but it sees cables, firewalls and host names.
-    var diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
-    if isWhole, result == .repaired, !hasFailed {
-      // Links and Pacemaker are still coming up, which is no fault.
-      diagnosis.removeAll { ![.restartNeeded, .changeUnfinished].contains($0.cause.kind) }
-    }
-    findings = findings.refined(by: diagnosis.map { $0.placed(on: surveyor.here) })
-    let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
-    return outcome(isIncomplete ? .incomplete : result, findings, survey)
-  }
-
-  private func outcome(
-    _ result: RepairOutcome.Result, _ findings: [DoctorReport.Finding], _ survey: Survey
-  ) -> RepairOutcome {
-    func rank(_ finding: DoctorReport.Finding) -> Int {
-      // An absent node often follows from other faults, and so do a lack of quorum and files that
-      // were left as they are.
-      let kind = finding.cause.kind
-      if [.machineAway, .notAsked].contains(kind) { return 1 }
-      if !finding.isFatal { return 3 }
-      return finding.cause.isRepairable || !finding.isBlocking || kind == .fileDiffers ? 2 : 0
-    }
-    let sorted = findings.sorted { $0.cause.kind < $1.cause.kind }.sorted { rank($0) < rank($1) }
-    var outcome = RepairOutcome(result: result, remaining: sorted, plan: plan)
-    outcome.machines =
-      survey.machines.map {
-        .init(name: $0.label, isReached: true, configVersion: $0.state.cluster?.version)
-      } + survey.unreachable.map { .init(name: $0.label, isReached: false, configVersion: nil) }
     return outcome
   }
 }
 
 extension Survey {
+  /// Throws unless the machine with this label was read.
+  fileprivate func require(_ label: String) throws(Objection) {
+    guard self[label] == nil else { return }
+    throw unreachable.first { $0.label == label }.map { Objection(unreachable: $0) }
+      ?? Objection(message: "no machine of the cluster answers as \"\(escaped(label))\"")
+  }
+
   /// Throws if a program on another machine than `runner` is running a job.
   fileprivate func refuseIfJobIsRunning(besides runner: String? = nil) throws(Objection) {
     for machine in machines
@@ -218,30 +197,25 @@ extension Survey {
   }
 }
 
-extension [DoctorReport.Finding] {
-  /// Returns the findings of a plan with those of the ``Doctor``, so that each fault is named once.
-  fileprivate func refined(by diagnosis: Self) -> Self {
-    // Only a survey knows who else has an address, which file counts, and why Pacemaker is stopped.
-    let decided = filter { [.addressTaken, .nodeSeparated, .nodeRemoved].contains($0.cause.kind) }
-    var diagnosis = diagnosis.filter { finding in !decided.contains { $0.node == finding.node } }
-    diagnosis.removeAll { $0.cause.kind == .nodeRemoved }
-    diagnosis.removeAll { finding in
-      finding.cause.kind == .pacemakerStopped
-        && contains { $0.node == finding.node && $0.id == finding.id }
-    }
-    let explained = diagnosis.filter(\.isBlocking)
-    let kept = filter { finding in
-      let kind = finding.cause.kind
-      if kind == .networkCut, !explained.isEmpty { return false }
-      if kind.isLackOfQuorum { return !diagnosis.contains(where: \.cause.kind.isLackOfQuorum) }
-      if kind == .changeUnfinished { return !diagnosis.contains { $0.id == finding.id } }
-      return !diagnosis.contains { other in
-        other.node == finding.node && (other.id == finding.id || other.isBlocking)
-      }
-    }
-    if (kept + explained).contains(where: \.isBlocking) {
-      diagnosis.removeAll(where: \.cause.kind.isLackOfQuorum)
-    }
-    return kept + diagnosis
+extension Diagnosis {
+  /// The findings about all machines; a lack of quorum is left out if another one explains it.
+  fileprivate var repairFindings: [Finding] {
+    if let change = plan.awaitedChange { return [change] }
+    let findings = findings(onClusterWith: labels)
+    let isExplained = findings.contains { $0.isBlocking && !$0.cause.isNote }
+    return findings.filter { !(isExplained && $0.cause.kind.isLackOfQuorum) }
+  }
+
+  /// True if no fault remains that costs a member or a vote.
+  fileprivate var isHealthy: Bool {
+    isWhole && !repairFindings.contains { $0.isFatal || $0.cause.kind.costsVote }
+  }
+}
+
+extension DoctorReport.Finding {
+  /// True for what links and Pacemaker show while they settle.
+  fileprivate var isUsualAfterStart: Bool {
+    let isOfLinkQuality = !isBlocking && !concerned.isEmpty
+    return isOfLinkQuality || cause.kind == .pacemakerUnsettled
   }
 }

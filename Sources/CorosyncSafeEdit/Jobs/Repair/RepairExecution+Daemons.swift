@@ -1,6 +1,7 @@
 import CorosyncConf
+import FoundationEssentials
 
-/// The steps that stop, reload and start corosync and the services that need it.
+/// The steps that stop and reload corosync, and start the services that need it.
 extension RepairExecution {
   func stop() throws {
     perform(.repair(.saveDatabase(copies: copies)), on: labels(where: \.savesDatabase))
@@ -30,33 +31,7 @@ extension RepairExecution {
     wait { cluster(of: first).map { ids.isSubset(of: $0.members) } ?? false }
   }
 
-  func start() throws {
-    perform(.repair(.putPacemakerAside), on: labels(where: \.putsPacemakerAside))
-    let starting = labels(where: \.startsCorosync)
-    for group in plan.startsOneByOne ? starting.map({ [$0] }) : [starting] {
-      perform(.service(.corosync, .start), on: group)
-      startDevices(on: group)
-      let waiting = starting.drop { !group.contains($0) }.dropFirst(group.count)
-      let expected = plan.expectedMembers.filter { !failed.contains($0) && !waiting.contains($0) }
-      let started = group.filter { !failed.contains($0) }
-      let ids = Set(expected.compactMap(id))
-      let hasJoined = wait {
-        started.allSatisfy { cluster(of: $0).map { ids.isSubset(of: $0.members) } ?? false }
-      }
-      let anchor = plan.target?.working?.ids.map(\.rawValue) ?? []
-      let isApart = started.contains {
-        cluster(of: $0)?.members.contains(where: anchor.contains) != true
-      }
-      guard !hasJoined, isApart, !waiting.isEmpty else { continue }
-      for label in waiting {
-        let message = "corosync was not started, because it could form a second quorate partition"
-        fail(label, Objection(node: label, message: message))
-      }
-      return
-    }
-  }
-
-  private func startDevices(on group: [String]) {
+  func startDevices(on group: [String]) {
     let starting = labels { group.contains($0.label) && $0.startedServices.contains(.device) }
       .filter { devices.insert($0).inserted }
     failures += answers(of: starting, to: .service(.device, .start)).failures()
@@ -67,6 +42,10 @@ extension RepairExecution {
     let services = plan.machines.flatMap(\.startedServices).uniqued().filter { $0 != .device }
     let served = labels { !$0.startedServices.isEmpty }
     // The vote of a device arrives a moment after its start.
+    wait(within: .seconds(10)) {
+      answers(of: served.filter(devices.contains), to: .device(.readVote))
+        .allSatisfy { (try? $0.get())?.isEmpty ?? true }
+    }
     wait { served.allSatisfy { cluster(of: $0)?.isQuorate != false } }
     for service in services.filter({ $0 == .pacemaker }) + services.filter({ $0 != .pacemaker }) {
       var starting: [String] = []
@@ -78,6 +57,19 @@ extension RepairExecution {
         }
       }
       perform(.service(service, .start), on: starting)
+    }
+    awaitResources()
+  }
+
+  /// Gives Pacemaker the time to elect a DC, and to start what it has stopped or is moving.
+  private func awaitResources() {
+    guard survey.machines.contains(where: { !$0.activeResources.isEmpty }), failures.isEmpty else {
+      return
+    }
+    wait(within: runner.options.proofLimit + .seconds(60)) {
+      // The final survey reports a failure.
+      guard let now = try? surveyor.glance() else { return true }
+      return RepairLosses(from: survey, to: now).resources.isEmpty
     }
   }
 

@@ -29,6 +29,9 @@ final class RepairExecution {
   var devices: Set<String> = []
 
   var failures: [Objection] = []
+
+  /// The reasons why daemons have not joined, which no survey can see once they are stopped again.
+  var causesOfFailedJoins: [DoctorReport.Finding] = []
   var savedEdits: [RepairOutcome.SavedEdit] = []
   private(set) var backups: [String: [String]] = [:]
 
@@ -145,8 +148,6 @@ final class RepairExecution {
     throw Objection(message: "the repair was stopped, because a step failed on \(escaped(label))")
   }
 
-  private var limit: Duration { runner.options.proofLimit }
-
   func cluster(of label: String) -> MachineState.CurrentCluster? {
     (try? surveyor[label]?.state())?.cluster
   }
@@ -157,8 +158,9 @@ final class RepairExecution {
 
   /// Waits until a condition holds; returns false if the time limit passes first.
   @discardableResult
-  func wait(until condition: () -> Bool) -> Bool {
-    runner.machine.clock.poll(every: .milliseconds(300), within: limit) { condition() ? true : nil }
+  func wait(within limit: Duration? = nil, until condition: () -> Bool) -> Bool {
+    runner.machine.clock.poll(every: .milliseconds(300), within: limit ?? runner.options.proofLimit)
+    { condition() ? true : nil }
       ?? false
   }
 
@@ -166,7 +168,7 @@ final class RepairExecution {
 
   /// Records the repair, so that other changes are refused; the record of another job stays.
   private func writeRecords() {
-    for label in (plan.expectedMembers + plan.staleRecords).uniqued() {
+    for label in (plan.expectedMembers + plan.machines.map(\.label) + plan.staleRecords).uniqued() {
       guard let machine = survey[label],
         machine.state.record == nil || plan.staleRecords.contains(label)
       else { continue }

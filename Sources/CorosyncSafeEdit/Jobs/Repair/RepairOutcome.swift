@@ -36,6 +36,9 @@ public struct RepairOutcome: Sendable {
   /// The faults that the repair can't correct, the most important first.
   public internal(set) var remaining: [DoctorReport.Finding]
 
+  /// What worked before the repair and no longer does: quorum, members and resources; one clause each.
+  public internal(set) var losses: [String] = []
+
   /// The steps that failed.
   public internal(set) var reasons: [Objection] = []
 
@@ -70,6 +73,7 @@ public struct RepairOutcome: Sendable {
     return switch result {
     case .healthy: "nothing to repair: \(state)"
     case .repaired: "repaired: \(state)"
+    case .incomplete where !losses.isEmpty: "incomplete: \(losses.joined(separator: "; "))"
     case .incomplete where plan.hasWork: "incomplete: faults remain after the repair"
     case .incomplete: "nothing was changed: the remaining faults need manual work"
     case .needsChoice: "nothing was changed: choose a node with --from"
@@ -84,15 +88,41 @@ extension RepairOutcome: Encodable {
     let json: JSONObject = [
       "result": result, "summary": summary, "plan": plan, "choices": choices,
       "remaining": remaining, "reasons": reasons.map(\.description), "savedEdits": savedEdits,
-      "backups": backups,
+      "backups": backups, "losses": losses,
     ]
     try json.encode(to: encoder)
   }
 }
 
 extension RepairOutcome {
+  init(_ result: Result, _ plan: RepairPlan, _ findings: [DoctorReport.Finding], _ survey: Survey) {
+    let byKind = findings.sorted { $0.cause.kind < $1.cause.kind }
+    self.init(result: result, remaining: byKind.sorted { $0.priority < $1.priority }, plan: plan)
+    machines =
+      survey.machines.map {
+        .init(name: $0.label, isReached: true, configVersion: $0.state.cluster?.version)
+      } + survey.unreachable.map { .init(name: $0.label, isReached: false, configVersion: nil) }
+  }
+
   /// The failed steps and the faults that keep the cluster from being whole.
-  var objections: [Objection] { reasons + remaining.filter(\.isFatal).map { Objection($0) } }
+  var objections: [Objection] {
+    losses.map { Objection(message: $0) } + reasons
+      + remaining.filter(\.isFatal).map { Objection($0) }
+  }
+}
+
+extension DoctorReport.Finding {
+  /// The order in which to deal with remaining faults; later ones often follow from earlier ones.
+  fileprivate enum Priority: Comparable {
+    case network, machine, absence, consequence, warning
+  }
+
+  fileprivate var priority: Priority {
+    if cause.kind.isOfNetwork || cause.kind == .addressTaken { return .network }
+    if [.machineAway, .notAsked].contains(cause.kind) { return .absence }
+    guard isFatal || cause.kind.costsVote else { return .warning }
+    return cause.isRepairable || !isBlocking || cause.kind == .fileDiffers ? .consequence : .machine
+  }
 }
 
 extension Objection {
@@ -122,7 +152,8 @@ extension JobOutcome {
     }
     self.init(
       result: result, summary: repair.summary, steps: steps, machines: repair.machines,
-      reasons: repair.objections,
+      reasons: repair.objections
+        + repair.remaining.filter(\.cause.kind.costsVote).map { Objection($0) },
       warnings: repair.savedEdits.map { edit in
         Objection(
           node: edit.node, message: "an edit that the cluster had not loaded is saved",

@@ -26,8 +26,15 @@ protocol JobMachineEnvironment: MachineEnvironment {
   /// Returns true unless a file is known to be as it was when the running corosync started.
   func hasChangedSinceDaemonStart(_ path: String) -> Bool
 
-  /// Returns the problems that the ``Doctor`` finds on all nodes.
-  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding]
+  /// Returns the nodes of a file to which corosync has a connected link, whether they are members or
+  /// not; empty if it does not say so at once.
+  func connectedPeers(in file: Configuration) -> [NodeID]
+
+  /// Returns the ctime of a file, which `cp -p` can't preserve; nil if it can't be read.
+  func changeTime(of path: String) -> Duration?
+
+  /// Returns the state with its ``MachineDiagnostics``, whose logs cover `logAge` seconds.
+  func examine(logAge: Double) -> MachineState
 
   func report() -> MachineState
   func randomBytes(_ count: Int) -> [UInt8]
@@ -74,8 +81,15 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     LocalDaemonProcess.find()?.startedWithFile(at: path) != true
   }
 
-  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] {
-    Doctor(reach: reach).findingsOnAllNodes()
+  func connectedPeers(in file: Configuration) -> [NodeID] {
+    let links = daemon?.linkCounters(of: file, waiting: .seconds(1)).map(\.link) ?? []
+    return links.filter(\.isConnected).map(\.peer)
+  }
+
+  func changeTime(of path: String) -> Duration? { statusChangeTime(of: path) }
+
+  func examine(logAge: Double) -> MachineState {
+    MachineDiagnostics.examineThisMachine(logAge: logAge)
   }
 
   var daemonFile: String {

@@ -11,8 +11,14 @@ struct RepairFacts: Codable, Hashable, Sendable {
   struct Key: Codable, Hashable, Sendable {
     let checksum: String
 
-    /// True if corosync runs and the file has not changed since its start, so that it uses this key.
+    /// True if corosync runs, and has read the file since it last changed.
+    ///
+    /// False proves nothing, because `chmod` counts as a change too.
     let isInUse: Bool
+
+    /// The `config_version` of the last verified change, such as `key renew`, if the file has not
+    /// changed since; otherwise nil.
+    var verifiedVersion: UInt64?
   }
 
   /// A change in the machine's journal.
@@ -35,6 +41,15 @@ struct RepairFacts: Codable, Hashable, Sendable {
     case stalled
   }
 
+  struct Votes: Codable, Hashable, Sendable {
+    let total: UInt32
+    let expected: UInt32
+    let needed: UInt32
+
+    /// The raw value of the quorum device's vote; nil if there is no device.
+    let device: String?
+  }
+
   struct Proxmox: Codable, Hashable, Sendable {
     /// True if pmxcfs is mounted and answers.
     let isMounted: Bool
@@ -51,6 +66,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// The highest `config_version` that a member of its partition runs; nil if none is known.
   var highestMemberVersion: UInt64?
+
+  /// The votes as corosync counts them; nil if no corosync answers, or if it has no votequorum.
+  var votes: Votes?
 
   /// Those of the requested key files that corosync could use, by their paths.
   var keys: [String: Key] = [:]
@@ -72,6 +90,17 @@ struct RepairFacts: Codable, Hashable, Sendable {
   var hasRemovedFile = false
 }
 
+/// How far a daemon has got with joining; it is read within a second or two, even if corosync stalls.
+struct JoinProgress: Codable, Hashable, Sendable {
+  var isRunning = false
+
+  /// The nodeids of its members; nil if it gives no answer.
+  var members: Set<UInt32>?
+
+  /// The nodeids to which a link is connected; empty without knet, or without an answer.
+  var connected: Set<UInt32> = []
+}
+
 /// A request of a repair to a machine.
 ///
 /// A request that replaces something first copies it to the directory `replaced/COPIES` in the state
@@ -79,6 +108,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 enum RepairTask: Codable, Hashable, Sendable {
   /// Return the ``RepairFacts`` as JSON.
   case readFacts(RepairFacts.Request)
+
+  /// Return the ``JoinProgress`` towards the nodes of this file, as JSON.
+  case readJoinProgress(Data)
 
   /// Close the journal's unfinished changes, which ends their guards.
   case closeChanges

@@ -7,11 +7,38 @@ import SystemPackage
 /// A machine is known by its name and its addresses. Its nodeid proves nothing: the example of the
 /// package runs as node 1 on any machine.
 final class Surveyor {
+  /// The machines that are looked for, besides the nodes in the files.
+  struct Scope {
+    /// False to read only this machine.
+    var asksOthers = true
+
+    /// The name, nodeid or address of a node that the user has given; nil for none.
+    var named: String?
+
+    /// True if the cluster of that node is meant, even if this machine knows another one.
+    var followsNamed = false
+
+    /// A file with addresses that no machine's file has yet; nil if there is none.
+    var proposal: Configuration?
+  }
+
   /// A machine that has answered.
   private struct Contact {
     let connection: ReachedMachine
+
+    /// The names that have led to it.
+    var names: [String] = []
     var machine: SurveyedMachine?
+
+    /// Its answer to the last measurement.
+    var examined = Fetched<MachineState>.notAsked
+
+    /// The reason why it could be read only in part, or not at all.
+    var failure: Objection?
   }
+
+  /// The seconds for which the logs are read, unless more are asked for.
+  static let usualLogAge = 3600.0
 
   private static let parts = MachineState.Request(
     services: SystemService.stack, extras: [.workloads, .dependents])
@@ -21,30 +48,40 @@ final class Surveyor {
 
   private let reach: NodeReach
   private let state: FilePath
-
-  /// The node whose cluster is meant, as the user has named it; nil for that of this machine.
-  private let choice: String?
-
-  /// A file with addresses that no machine's file has yet; nil if there is none.
-  private let proposal: Configuration?
+  private let scope: Scope
 
   private var contacts: [Contact] = []
   private var tried: [String: Set<SSHTarget>] = [:]
   private var failures: [String: UnreachableNode] = [:]
+  private var answeringAddresses: Set<IPAddress> = []
   private var request = RepairFacts.Request(keyPaths: [Configuration.usualKeyPath])
 
-  init(reach: NodeReach, state: FilePath, choice: String? = nil, proposal: Configuration? = nil) {
+  init(reach: NodeReach, state: FilePath, _ scope: Scope = Scope()) {
     self.reach = reach
     self.state = state
-    self.choice = choice
-    self.proposal = proposal
+    self.scope = scope
   }
+
+  /// Creates a surveyor that never prompts; with nil it reads only this machine.
+  convenience init(withoutPasswords reach: NodeReach?, state: FilePath, named: String? = nil) {
+    var silent = reach ?? NodeReach()
+    silent.isInteractive = false
+    self.init(reach: silent, state: state, Scope(asksOthers: reach != nil, named: named))
+  }
+
+  /// The reason why this machine could be read only in part; nil if there is none.
+  var failureHere: Objection? { contacts.first?.failure?.on("") }
 
   /// The label of this machine in the last survey.
   var here: String { contacts.first?.machine?.label ?? "" }
 
-  /// The label of the machine that the user has named; nil if it was not found.
-  var chosen: String? { chosenContact?.machine?.label }
+  /// The label of the machine or node that the user has named; nil if none was named.
+  var named: String? {
+    guard let name = scope.named else { return nil }
+    if let node = files.lazy.compactMap({ $0.node(nameOrID: name) }).first { return node.label }
+    return contacts.first { $0.names.contains(name) || $0.connection.report.hostName == name }?
+      .machine?.label ?? name
+  }
 
   /// The connection to a machine of the last survey.
   ///
@@ -53,61 +90,120 @@ final class Surveyor {
     contacts.first { $0.machine?.label == label }?.connection
   }
 
-  /// Returns the state of the cluster once the daemons agree on it; throws if that of this machine
-  /// can't be read.
-  func survey() throws(Objection) -> Survey {
-    var last = try glance()
-    let settled = try reach.machine.clock.poll(every: .milliseconds(500), within: Self.settleLimit)
-    {
-      () throws(Objection) -> Survey? in
-      if !last.isSettled { last = try glance() }
-      return last.isSettled ? last : nil
-    }
-    return settled ?? last
+  /// Measures the network and reads the logs, which takes seconds, and returns the ``settled()``
+  /// state with these diagnostics.
+  func survey(logAge: Double = usualLogAge) throws(Objection) -> Survey {
+    let first = try measure(logAge: logAge)
+    if first.isSettled { return first }
+    let later = try settled()
+    return later.isSettled ? try measure(logAge: logAge) : later
   }
 
-  /// Returns the state of the cluster at this moment.
+  /// Returns the state once the daemons agree on their members, with the last diagnostics.
+  func settled() throws(Objection) -> Survey {
+    let clock = reach.machine.clock
+    let settled = try clock.poll(every: .milliseconds(500), within: Self.settleLimit) {
+      () throws(Objection) -> Survey? in
+      let survey = try glance()
+      return survey.isSettled ? survey : nil
+    }
+    if let settled { return settled }
+    return try glance()
+  }
+
+  /// Returns the state at this moment, with the last diagnostics; throws if nothing can be read on
+  /// this machine.
   func glance() throws(Objection) -> Survey {
-    if contacts.isEmpty { try connectHere() }
-    try read()
-    while connectToMoreMachines() || extendRequest() { try read() }
-    let machines = contacts.compactMap(\.machine)
+    if contacts.isEmpty { try connectToKnownNodes() }
+    repeat { try read() } while connectToMoreMachines() || extendRequest()
+    let sorted = contacts.sorted { $0.machine?.label ?? "" < $1.machine?.label ?? "" }
+    let machines = sorted.filter { $0.failure == nil }.compactMap(\.machine)
     let found = Set(machines.map(\.label))
     return Survey(
-      machines: machines.sorted { $0.label < $1.label },
+      machines: machines,
       unreachable: failures.values.filter { !found.contains($0.label) }
-        .sorted { $0.label < $1.label })
+        .sorted { $0.label < $1.label },
+      partlyRead: sorted.filter { $0.failure != nil }.compactMap(\.machine),
+      answeringAddresses: answeringAddresses)
+  }
+
+  /// Returns the state at this moment, with new diagnostics.
+  ///
+  /// All machines measure at the same time, so that they see the same moment of the network.
+  func measure(logAge: Double = usualLogAge) throws(Objection) -> Survey {
+    if contacts.isEmpty { try connectToKnownNodes() }
+    var survey: Survey
+    repeat {
+      let answers = contacts.map(\.connection)
+        .values(DoctorMachineState.self, of: .examine(logAge: logAge), in: nil)
+      for (index, answer) in answers.enumerated() {
+        contacts[index].examined = Fetched(answer.map(\.state))
+      }
+      survey = try glance()
+    } while contacts.contains { $0.examined == .notAsked }
+
+    let names = contacts.first?.machine?.facts.names ?? [:]
+    let missing = files.flatMap(survey.absentNodes).filter { !survey.isMember($0) }
+    answeringAddresses = reach.machine.answering(
+      missing.flatMap(\.addresses.texts).compactMap(names.address).uniqued())
+    survey.answeringAddresses = answeringAddresses
+    return survey
   }
 
   // MARK: Reading
 
-  private func connectHere() throws(Objection) {
+  /// Connects to this machine, and to the nodes that it and their files name.
+  private func connectToKnownNodes() throws(Objection) {
     let id = NodeID(rawValue: 0)
     let destination = MachineToReach(label: "this machine", id: id, targets: [])
     let (machines, missing) = reach.machines(at: [destination], from: id, state: state)
     if let failure = missing.first { throw Objection(message: escaped(failure.reason)) }
     contacts = machines.map { Contact(connection: $0) }
+    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(request)), in: nil)
+    // A failure shows again when the machine is read in full.
+    contacts[0].machine = SurveyedMachine(
+      machines[0].report, (try? facts[0].get()) ?? RepairFacts())
+    identify()
+    while connectToMoreMachines() {
+      for index in contacts.indices where contacts[index].machine == nil {
+        contacts[index].machine = SurveyedMachine(contacts[index].connection.report, RepairFacts())
+      }
+      identify()
+    }
+    extendRequest()
   }
 
   private func read() throws(Objection) {
     let connections = contacts.map(\.connection)
     let states = connections.states(Self.parts)
     let facts = connections.values(RepairFacts.self, of: .repair(.readFacts(request)), in: nil)
+    let formerLabels = contacts.map { $0.machine?.label ?? $0.connection.label }
     for index in contacts.indices {
+      let examined = contacts[index].examined
       do throws(Objection) {
-        contacts[index].machine = SurveyedMachine(try states[index].get(), try facts[index].get())
+        var state = try states[index].get()
+        if let failure = examined.failure { throw failure }
+        state.diagnostics = examined.value?.diagnostics ?? .notAsked
+        contacts[index].machine = SurveyedMachine(state, try facts[index].get())
+        contacts[index].failure = nil
       } catch {
-        if index == 0 { throw error.on("") }
-        let label = contacts[index].machine?.label ?? connections[index].label
-        failures[label] = UnreachableNode(
-          label: label, reason: error.message, advice: nil, isReached: true)
-        contacts[index].machine = nil
+        let part = connections[index].isAlive ? examined.value ?? connections[index].report : nil
+        if index == 0, part == nil { throw error.on("") }
+        contacts[index].machine = part.map { SurveyedMachine($0, RepairFacts()) }
+        contacts[index].failure = error
       }
     }
     identify()
+    for (contact, formerLabel) in zip(contacts, formerLabels) {
+      guard let failure = contact.failure else { continue }
+      let label = contact.machine?.label ?? formerLabel
+      failures[label] = UnreachableNode(
+        label: label, reason: failure.message, advice: nil, isReached: true)
+    }
   }
 
   /// Adds the key files and host names of the cluster's files; returns true if some are new.
+  @discardableResult
   private func extendRequest() -> Bool {
     let before = request
     for file in files {
@@ -120,20 +216,13 @@ final class Surveyor {
 
   // MARK: Who is who
 
-  private var chosenContact: Contact? {
-    guard let choice else { return nil }
-    let label = files.lazy.compactMap { $0.node(nameOrID: choice) }.first?.label ?? choice
-    return contacts.first { $0.machine?.label == label }
-      ?? contacts.first { $0.connection.label == choice && !isKnownNode(choice) }
-  }
-
   private func isKnownNode(_ name: String) -> Bool {
     files.contains { $0.node(nameOrID: name) != nil }
   }
 
   /// The machine and configuration that say which cluster is surveyed; nil if no machine knows one.
   private var reference: (machine: SurveyedMachine, file: Configuration)? {
-    let named = contacts.filter { $0.connection.label == choice }
+    let named = contacts.filter { scope.followsNamed && $0.connection.label == scope.named }
     for machine in (named + contacts).compactMap(\.machine) where !machine.isSeparated {
       let file =
         machine.configurations.first
@@ -148,7 +237,8 @@ final class Surveyor {
   private var files: [Configuration] {
     let own = contacts.compactMap(\.machine).filter { $0.kinship == .own }.flatMap(\.configurations)
     guard let reference = reference?.file else { return [] }
-    let all = [proposal, reference].compactMap(\.self) + own.filter(reference.isOfSameCluster)
+    let all =
+      [scope.proposal, reference].compactMap(\.self) + own.filter(reference.isOfSameCluster)
     return all.uniqued(on: \.document.bytes)
   }
 
@@ -170,9 +260,17 @@ final class Surveyor {
       machine.label = files.lazy.compactMap(machine.node).first?.label ?? machine.state.hostName
       if !labels.insert(machine.label).inserted {
         machine.label += " (\(contacts[index].connection.target?.host ?? "here"))"
-        machine.kinship = .foreign
+        machine.kinship = .clone
       }
       contacts[index].machine = machine
+    }
+    // A node that has lost its host name and its addresses keeps the name that has led to it.
+    for (index, contact) in contacts.enumerated() {
+      guard let machine = contact.machine, machine.kinship == .own, !isKnownNode(machine.label),
+        let name = contact.names.first(where: { isKnownNode($0) && !labels.contains($0) })
+      else { continue }
+      labels.insert(name)
+      contacts[index].machine?.label = name
     }
   }
 
@@ -180,6 +278,7 @@ final class Surveyor {
 
   /// Tries the untried addresses of nodes that were not found; returns false if there are none.
   private func connectToMoreMachines() -> Bool {
+    guard scope.asksOthers else { return false }
     let found = Set(contacts.compactMap(\.machine?.label))
     let destinations = wanted.filter { !found.contains($0.label) }.compactMap { wanted in
       let targets = wanted.targets.filter { tried[wanted.label]?.contains($0) != true }
@@ -211,11 +310,15 @@ final class Surveyor {
       // This counts only if the machine turns out not to be the node.
       failures[label] = UnreachableNode(
         label: label, reason: "its address leads to \(report.hostName)", advice: nil)
-      let isKnown = contacts.contains { contact in
+      let position = contacts.firstIndex { contact in
         let known = contact.connection.report
         return known.hostName == report.hostName && known.addresses == report.addresses
       }
-      if !isKnown { contacts.append(Contact(connection: connection)) }
+      if let position {
+        contacts[position].names.append(label)
+      } else {
+        contacts.append(Contact(connection: connection, names: [label]))
+      }
       if !isKnownNode(label) { failures[label] = nil }
     }
   }
@@ -229,7 +332,7 @@ final class Surveyor {
         label: node.label, id: node.id?.value, name: node.name?.value,
         addresses: nodes.filter { $0.label == node.label }.flatMap(\.addresses.texts))
     }
-    var names = [choice].compactMap(\.self)
+    var names = [scope.named].compactMap(\.self)
     if nodes.isEmpty {
       names += reach.targets.keys.sorted()
       names += contacts.first?.machine.map { Self.hostsMentioned(in: $0.state.bytes) } ?? []
@@ -250,42 +353,5 @@ final class Surveyor {
       return String(words[1])
     }
     return Array(addresses.prefix(NodeReach.atOnce))
-  }
-}
-
-extension SurveyedMachine {
-  /// True if the machine has no file because somebody has taken it out of its cluster.
-  fileprivate var isSeparated: Bool {
-    guard configurations.isEmpty, state.file == nil, state.fileFault == nil else { return false }
-    return facts.hasRemovedFile || facts.proxmox?.isMounted == true
-  }
-
-  /// The addresses of all nodes in the files that the machine has, runs or had lately.
-  private var knownAddresses: Set<String> {
-    let former = journalContents.map(Configuration.init(ofClusterNode:)).filter(\.describesCluster)
-    return Set((configurations + former).flatMap(\.nodes).flatMap(\.addresses.texts))
-  }
-
-  fileprivate func kinship(to reference: (machine: SurveyedMachine, file: Configuration)?)
-    -> Kinship
-  {
-    if isSeparated { return .separated }
-    guard let own = configurations.first, let (other, file) = reference else { return .blank }
-    guard own.isOfSameCluster(as: file) else { return .foreign }
-    // A test cluster may have the names of the real one, or its private addresses, but not both.
-    let hasName = own.totem.clusterName?.value == file.totem.clusterName?.value
-    // After a renumbering the files share no address, but one still has that of the other machine.
-    let hasAddress =
-      !knownAddresses.isDisjoint(with: other.knownAddresses)
-      || ([file] + other.configurations).contains { !links(in: $0).isEmpty }
-      || configurations.contains { !other.links(in: $0).isEmpty }
-    let key = key(for: own)?.checksum
-    let hasKey = key != nil && key == other.key(for: file)?.checksum
-    // Without a key file to tell them apart, such daemons join each other whatever their names are.
-    let isCompatible =
-      file.keyPath == nil && own.totem.crypto.key?.value == file.totem.crypto.key?.value
-      && hasNameAndAddress(in: file)
-    return hasName && (hasAddress || file.keyPath == nil) || hasKey || isCompatible
-      ? .own : .foreign
   }
 }

@@ -1,35 +1,6 @@
 import CorosyncConf
 import FoundationEssentials
 
-/// The machines of a cluster that ssh reaches, whether they are members or not.
-///
-/// It does not say from which of them it was made, so all nodes make the same plan from it.
-struct Survey {
-  /// The machines that have answered, sorted by their labels.
-  var machines: [SurveyedMachine]
-
-  /// The nodes whose machines were not found.
-  var unreachable: [UnreachableNode]
-
-  subscript(label: String) -> SurveyedMachine? { machines.first { $0.label == label } }
-
-  /// The machines that neither have left the cluster nor belong to another one.
-  var possibleNodes: [SurveyedMachine] { machines.filter { [.own, .blank].contains($0.kinship) } }
-
-  /// False while the daemons disagree about their members, as they do for seconds after a failure.
-  var isSettled: Bool {
-    let own = machines.filter { $0.kinship == .own }
-    return own.allSatisfy { machine in
-      guard machine.runsOwnCluster, let cluster = machine.state.cluster else { return true }
-      return cluster.members.allSatisfy { id in
-        let label = machine.running?.configuration.node(NodeID(rawValue: id))?.label
-        guard let other = own.first(where: { $0.label == label }) else { return true }
-        return other.state.cluster?.members == cluster.members
-      }
-    }
-  }
-}
-
 /// A machine in a ``Survey``.
 struct SurveyedMachine {
   /// The relation of a machine to the surveyed cluster.
@@ -42,13 +13,15 @@ struct SurveyedMachine {
     case separated
     /// It has or runs the file of another cluster.
     case foreign
+    /// It claims a node that is another machine.
+    case clone
   }
 
   /// The name of its node, or else its host name.
   var label: String
   var kinship = Kinship.blank
 
-  let state: MachineState
+  var state: MachineState
   let facts: RepairFacts
 
   /// The file with which its corosync starts; nil if there is none.
@@ -72,6 +45,13 @@ struct SurveyedMachine {
     }
   }
 
+  /// Takes a machine of which only the state is known, as the only one of its cluster.
+  init(alone state: MachineState) {
+    self.init(state, RepairFacts(names: state.diagnostics.value?.names ?? [:]))
+    kinship = .own
+    label = file.flatMap(node)?.label ?? label
+  }
+
   /// True if its corosync runs the example of the package, whatever the file says by now.
   var runsExample: Bool { running?.configuration.describesCluster == false }
 
@@ -79,6 +59,30 @@ struct SurveyedMachine {
   var runsOwnCluster: Bool { kinship == .own && running != nil && !runsExample }
 
   var isQuorate: Bool { runsOwnCluster && state.cluster?.isQuorate == true }
+
+  /// The `config_version` that its corosync runs; 0 if there is none.
+  var runningVersion: UInt64 { state.cluster?.version ?? 0 }
+
+  /// The members that its corosync sees; empty if none answers.
+  var memberIDs: Set<NodeID> { Set((state.cluster?.members ?? []).map { NodeID(rawValue: $0) }) }
+
+  /// Nil unless the survey has measured.
+  var diagnostics: MachineDiagnostics? { state.diagnostics.value }
+
+  /// The workloads; a failure to read them is one of their `readFailures`.
+  var workloads: Workloads {
+    state.workloads.value ?? Workloads(readFailures: state.workloads.failure.map { [$0.message] })
+  }
+
+  /// The ids of the resources that Pacemaker runs on the machine.
+  var activeResources: Set<String> {
+    state.cluster.flatMap { workloads.pacemaker?.activeResources(on: $0.node) } ?? []
+  }
+
+  /// True if its corosync runs a file, with its `config_version`.
+  func runs(_ file: Configuration) -> Bool {
+    runsOwnCluster && runningVersion == file.version && running?.match(file) == .exact
+  }
 
   /// The configurations that may name the machine's cluster, the most reliable first.
   var configurations: [Configuration] {

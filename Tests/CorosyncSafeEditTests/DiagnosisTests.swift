@@ -15,7 +15,7 @@ extension PathSample {
 }
 
 /// The report on a cluster of uno, dos and tres, made from their answers.
-struct DoctorReportBuilderTests {
+struct DiagnosisTests {
   /// The answers of the nodes by their ids; a node without one can't be asked.
   struct Answers {
     var states = Dictionary(uniqueKeysWithValues: (1...3).map { ($0, DoctorTests.state($0)) })
@@ -68,17 +68,11 @@ struct DoctorReportBuilderTests {
 
     /// Returns the report that uno makes.
     var report: DoctorReport {
-      let file = Configuration(Document(Array(Bench.old.utf8)))
-      let machines = zip(1..., file.nodes).map { (id: UInt32, node) in
-        DoctorMachineAnswers.Machine(
-          label: node.label, node: node, state: states[id]?.state,
-          failure: states[id] == nil
-            ? UnreachableNode(label: node.label, reason: "timed out", advice: nil) : nil)
+      let unreachable = zip(UInt32(1)..., ["uno", "dos", "tres"]).compactMap { id, name in
+        states[id] == nil ? UnreachableNode(label: name, reason: "timed out", advice: nil) : nil
       }
-      var picture = DoctorMachineAnswers(
-        here: machines[0], others: Array(machines[1...]), file: file)
-      picture.tryAddresses { _ in [] }
-      return DoctorReportBuilder(picture).report()
+      let answered = (1...3).compactMap { states[$0]?.state }
+      return Diagnosis(of: answered, here: "uno", unreachable: unreachable).report()
     }
   }
 
@@ -255,6 +249,7 @@ struct DoctorReportBuilderTests {
       let old = DoctorTests.state(id).report
       let text =
         isCorrected && id == 1 ? Bench.old.replacing("10.0.0.", with: "10.7.0.") : Bench.old
+      answers.cut(id, id % 3 + 1)
       answers.states[id]?.interfaces[0].addresses = [.init(text: "10.7.0.\(id)", prefixLength: 24)]
       answers.states[id]?.report = MachineState(
         hostName: old.hostName, addresses: ["10.7.0.\(id)"], unplugged: [], path: old.path,
@@ -262,9 +257,9 @@ struct DoctorReportBuilderTests {
         cluster: .init(name: "demo", node: id, version: 7, members: [id]), diskFault: nil,
         needsSudo: false)
     }
-    #expect(
-      answers.report.causes.map(\.commands) == [["corosync-edit link move 0 --network 10.7.0.0/24"]]
-    )
+    let command = isCorrected ? "doctor --fix" : "link move 0 --network 10.7.0.0/24"
+    #expect(Set(answers.report.causes.map(\.commands)) == [["corosync-edit \(command)"]])
+    #expect(answers.report.plan?.target?.source == (isCorrected ? "uno" : nil))
   }
 
   @Test func aSplitHasTwoSides() {

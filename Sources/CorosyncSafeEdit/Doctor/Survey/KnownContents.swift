@@ -8,9 +8,17 @@ struct KnownContents {
     let file: Configuration
 
     /// The machines that have it as their file or as the shared file; empty if only a journal does.
-    let holders: [String]
+    var holders: [String]
 
     var bytes: [UInt8] { file.document.bytes }
+
+    /// The order of equivalent contents, which does not depend on the order of the machines: first
+    /// the more common one, then the one with more comments.
+    func precedes(_ other: Content) -> Bool {
+      if holders.count != other.holders.count { return holders.count > other.holders.count }
+      if bytes.count != other.bytes.count { return bytes.count > other.bytes.count }
+      return bytes.lexicographicallyPrecedes(other.bytes)
+    }
   }
 
   /// The machines of the cluster.
@@ -26,16 +34,19 @@ struct KnownContents {
     machines = survey.possibleNodes
     let sample = machines.first { $0.kinship == .own }?.configurations.first
     self.sample = sample
+    let release = machines.compactMap { $0.diagnostics?.release.flatMap { Release($0) } }.max()
     let files = machines.flatMap { machine in
-      [machine.file, machine.sharedFile].compactMap(\.self).map { (machine.label, $0) }
-    }
-    ofFiles = files.map(\.1).uniqued(on: \.document.bytes)
-      .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
-      .map { file in
-        let holders = files.filter { $0.1.document.bytes == file.document.bytes }.map(\.0)
-        return Content(file: file, holders: holders)
+      [machine.file, machine.sharedFile].compactMap(\.self).map {
+        (holder: machine.label, file: $0)
       }
-      .sorted { $0.holders.count > $1.holders.count }
+    }
+    ofFiles = files.map(\.file).uniqued(on: \.document.bytes)
+      .filter { $0.isUsable(with: release) && sample.map($0.isOfSameCluster) != false }
+      .map { file in
+        let copies = files.filter { $0.file.document.bytes == file.document.bytes }
+        return Content(file: file, holders: copies.map(\.holder))
+      }
+      .sorted { $0.precedes($1) }
   }
 
   /// The contents that only journals have, the highest `config_version` first.
@@ -44,22 +55,36 @@ struct KnownContents {
       .filter { bytes in !ofFiles.contains { $0.bytes.elementsEqual(bytes) } }
       .map(Configuration.init(ofClusterNode:))
       .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
-      .sorted { $0.version > $1.version }
       .map { Content(file: $0, holders: []) }
+      .sorted { $0.precedes($1) }
+      .sorted { $0.file.version > $1.file.version }
   }
 
-  /// Returns the file that a machine's corosync runs; nil if it is lost.
+  /// Returns the file that a machine's corosync runs; nil if that can't be established.
   ///
   /// If every copy was edited, the file is rebuilt from the keys of the daemon.
   func content(runBy machine: SurveyedMachine) -> Configuration? {
     guard let running = machine.running else { return nil }
-    let version = machine.state.cluster?.version ?? 0
-    let stored = (ofFiles + ofJournals).map(\.file)
-    // A broken cluster may have had several files since the one that its corosync has refused.
-    if let file = running.file(among: stored, version: version, refused: nil) { return file }
-    let members = Set((machine.state.cluster?.members ?? []).map { NodeID(rawValue: $0) })
-    return (machine.file ?? ofFiles.first?.file).flatMap { running.rebuiltFile(from: $0) }
-      .flatMap { members.isSubset(of: $0.nodeIDs) ? $0 : nil }
+    func match(among contents: [Content], refused: Configuration?) -> Configuration? {
+      running.file(among: contents.map(\.file), version: machine.runningVersion, refused: refused)
+    }
+    guard running.isDamaged else {
+      return match(among: ofFiles, refused: nil) ?? match(among: ofJournals, refused: nil)
+        ?? rebuiltFile(of: machine)
+    }
+    // A file with more keys than the map may be what ran before the refused reload, or an edit. It
+    // counts only if it is known to have run, or if the refused file lacks just these keys.
+    let stored = ofFiles + ofJournals
+    if let file = match(among: stored.filter { hasRun($0.file) }, refused: nil) { return file }
+    if let refused = machine.file, let file = match(among: stored, refused: refused) { return file }
+    return match(among: stored, refused: nil) == nil ? rebuiltFile(of: machine) : nil
+  }
+
+  private func rebuiltFile(of machine: SurveyedMachine) -> Configuration? {
+    guard let edited = machine.file ?? ofFiles.first?.file,
+      let file = machine.running?.rebuiltFile(from: edited)
+    else { return nil }
+    return machine.memberIDs.isSubset(of: file.nodeIDs) ? file : nil
   }
 
   /// True if the target's file was rebuilt from the keys of a daemon that has refused a reload.
@@ -95,7 +120,7 @@ struct KnownContents {
     !hasRun(content.file)
       && machines.contains { machine in
         content.holders.contains(machine.label) && machine.runsOwnCluster
-          && machine.state.cluster?.version ?? 0 <= content.file.version
+          && machine.runningVersion <= content.file.version
       }
   }
 
@@ -120,9 +145,11 @@ struct KnownContents {
   }
 }
 
-extension SurveyedMachine {
-  /// True if its corosync runs a file, with its `config_version`.
-  func runs(_ file: Configuration) -> Bool {
-    runsOwnCluster && state.cluster?.version ?? 0 == file.version && running?.match(file) == .exact
+extension Configuration {
+  /// True if the installed corosync starts with the file; it may ignore keys that a later one refuses.
+  fileprivate func isUsable(with release: Release?) -> Bool {
+    if isUsable { return true }
+    guard let release else { return false }
+    return Configuration(Document(ofClusterNode: document.bytes, release: release)).isUsable
   }
 }

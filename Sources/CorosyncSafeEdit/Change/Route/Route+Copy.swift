@@ -1,0 +1,27 @@
+import CorosyncConf
+
+extension Route {
+  /// The way in which a member can take the file of another node.
+  struct CopyVerdict {
+    /// True if no single reload can load the file.
+    let needsRestart: Bool
+
+    /// The objections that remain in that way.
+    let objections: [Objection]
+  }
+
+  /// Judges a file that a repair gives to a member of a quorate partition.
+  ///
+  /// The file must arrive byte for byte, which rules steps out. The member may have no file at all, so
+  /// there is only the plan from what it runs, and no ``ChangeSurvey``.
+  static func verdict(onCopy plan: Plan) -> CopyVerdict {
+    let hazards = plan.hazards.filter { $0.kind != .notice }
+    let remaining = hazards.filter {
+      $0.kind == .accepted && !Hazard.ID.avoidedByStop.contains($0.id)
+    }
+    let isRenumbered = hazards.contains { $0.id == "node-id-changed" }
+    return CopyVerdict(
+      needsRestart: plan.isRefused || isRenumbered || remaining.count < hazards.count,
+      objections: remaining.map { Objection($0) })
+  }
+}

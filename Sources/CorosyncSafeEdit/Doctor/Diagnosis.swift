@@ -1,0 +1,161 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// All that one ``Survey`` shows: the plan for a repair, and the causes; it asks no machine.
+///
+/// 1. ``RepairPlanner`` judges the files, keys and daemons.
+/// 2. Each machine is checked for outside causes, with the file and key that the plan has chosen.
+/// 3. The network is judged between the machines that have no such cause, so that an unplugged cable
+///    is not reported as a dead link, too.
+struct Diagnosis {
+  typealias Finding = DoctorReport.Finding
+
+  let survey: Survey
+  let plan: RepairPlan
+
+  /// The label of the machine that messages call "this machine"; nil to name all machines.
+  let here: String?
+
+  /// The machines that have answered: this one, and then the others in the order of the file.
+  let machines: [SurveyedMachine]
+
+  /// The nodes that have not answered, and the named host if it has not.
+  let missing: [MissingMachine]
+
+  /// The results of the machines, by their labels.
+  let results: [String: MachineCheckResults]
+  let network: NetworkDiagnosis
+  let incidents: [Incident]
+
+  /// The cause if all nodes have moved to another network, and no file has the new addresses.
+  let renumbering: Cause?
+  private let formerTransport: Cause?
+
+  init(
+    _ survey: Survey, _ goal: RepairGoal = RepairGoal(), here: String? = nil, named: String? = nil
+  ) {
+    let plan = RepairPlanner.plan(for: survey, goal)
+    self.survey = survey
+    self.plan = plan
+    self.here = here
+    let all = survey.machines + survey.partlyRead
+    let ownFiles = all.filter { $0.kinship == .own }.flatMap(\.configurations)
+    let file = plan.target?.file ?? ownFiles.max { $0.version < $1.version }
+    let order = [here] + (file?.nodes.map(\.label) ?? []) + all.map(\.label)
+    let byLabel = all.keyed(by: \.label)
+    machines = order.compactMap(\.self).uniqued().compactMap { byLabel[$0] }
+
+    var missing = (file.map(survey.unseenNodes) ?? []).map {
+      MissingMachine(label: $0.label, node: $0, survey: survey)
+    }
+    if let named, !order.contains(named) {
+      missing.append(MissingMachine(label: named, node: nil, survey: survey))
+    }
+    self.missing = missing
+
+    let nodes = machines.filter { plan.exclusions[$0.label] == nil }
+    let inputs = nodes.map { machine in
+      let input = MachineCheckInput(machine, in: survey, plan, isHere: machine.label == here)
+      return (label: machine.label, input: input)
+    }
+    var results = plan.exclusions.mapValues(MachineCheckResults.init(only:))
+    for (label, input) in inputs {
+      let unread = survey.unreachable.first { $0.label == label }.map(Cause.init(notAsked:))
+      results[label] =
+        HungDaemonCheck.missingAnswer(input).map(MachineCheckResults.init(only:))
+        ?? MachineCheckResults(input, obstacle: plan.obstacles[label] ?? unread)
+    }
+    self.results = results
+    renumbering = plan.machines.isEmpty ? MovedNetworkCheck.cause(inputs) : nil
+    formerTransport = FormerTransportCheck.cause(inputs)
+
+    let reference = machines.first?.diagnostics
+    incidents = IncidentTimeline(of: nodes, in: file, reference: reference).incidents
+    let able = nodes.filter { results[$0.label]?.hasOutsideCause == false }
+    var measurements = survey.network(of: able, with: file, here: here)
+    measurements.incidents = incidents
+    measurements.now = reference?.time ?? 0
+    network = NetworkDiagnosis(measurements)
+  }
+
+  /// The labels of the ``machines`` and of the ``missing`` ones.
+  var labels: [String] { machines.map(\.label) + missing.map(\.label) }
+
+  /// True if all nodes were read, are members of one quorate partition, and need no repair.
+  var isWhole: Bool {
+    guard let file = plan.target?.file, !plan.hasWork else { return false }
+    return file.nodes.allSatisfy { node in
+      guard let machine = survey[node.label] else { return false }
+      return machine.isQuorate && machine.memberIDs == file.nodeIDs
+    }
+  }
+
+  /// Returns the findings about some machines, and those about the whole cluster.
+  func findings(onClusterWith labels: [String]) -> [Finding] {
+    var findings = findings(on: labels)
+    if renumbering != nil { return findings }
+    if plan.machines.contains(where: \.startsCorosync) {
+      findings.removeAll(where: \.cause.kind.isLackOfQuorum)
+    }
+    return causesOfCluster.map { Finding(node: nil, cause: $0) } + findings
+  }
+
+  /// Returns the findings about some machines, and about their part of the network.
+  func findings(on labels: [String]) -> [Finding] {
+    // Until the file has the new addresses, all other advice would lead back to the old ones.
+    if let renumbering { return [Finding(node: nil, cause: renumbering)] }
+    var findings = networkFindings(on: labels)
+    for label in labels {
+      // A problem that all machines see is reported once.
+      let known = Set(findings.map(\.cause.kind).filter(\.isShared))
+      for cause in causes(on: label) where !known.contains(cause.kind) {
+        // What Pacemaker says about the cluster names its own nodes.
+        let needsName = label != here && cause.kind != .pacemakerUnsettled
+        findings.append(Finding(node: needsName ? label : nil, cause: cause))
+      }
+    }
+    return findings
+  }
+
+  /// Returns the problems of one machine, the most important first.
+  func causes(on label: String) -> [Cause] {
+    guard let causes = results[label]?.causes else {
+      let cause = plan.obstacles[label] ?? missing.first { $0.label == label }?.cause(in: network)
+      return cause.map { [$0] } ?? []
+    }
+    // A repair that is started on a machine without a file has to be told where the cluster is.
+    guard let here, survey[here]?.configurations.isEmpty == true, let source = plan.target?.source,
+      source != here
+    else { return causes }
+    return causes.map { cause in
+      var cause = cause
+      if cause.isRepairable {
+        cause.commands = cause.commands.map { $0.appending(["--from", source]) }
+      }
+      return cause
+    }
+  }
+
+  private var causesOfCluster: [Cause] {
+    if let question = plan.question {
+      return [.repairable(question.subject == .key ? .keyDiffers : .fileDiffers, question.reason)]
+    }
+    guard plan.sharedFile != nil else { return [] }
+    let message = "\(Pmxcfs().sharedFile) is not the configuration that the cluster should run"
+    return [.repairable(.copyOutdated, message)]
+  }
+
+  private func networkFindings(on labels: [String]) -> [Finding] {
+    var findings = network.findings.filter { !$0.concerned.isDisjoint(with: labels) }
+    if let formerTransport, findings.contains(where: { $0.cause.kind == .portFiltered }) {
+      findings.removeAll { $0.cause.kind == .portFiltered }
+      findings.append(Finding(node: nil, cause: formerTransport))
+    }
+    // Different settings of the interfaces explain lost frames, and have a command that helps.
+    if results.values.flatMap(\.causes).contains(where: { $0.kind == .mtuDiffers }) {
+      findings.removeAll { $0.cause.kind == .bigFramesLost }
+    }
+    return findings
+  }
+}

@@ -1,0 +1,59 @@
+import CorosyncConf
+
+/// A node, or a host that the user has named, whose machine has not answered.
+struct MissingMachine {
+  let label: String
+
+  /// Its node; nil if the cluster has none of that name.
+  let node: Node?
+  let survey: Survey
+
+  /// The reason why it could not be asked; nil if it was not asked.
+  var failure: UnreachableNode? { survey.unreachable.first { $0.label == label } }
+
+  /// Returns what is known of it; nil if it was not asked, and the others hear it.
+  func cause(in network: NetworkDiagnosis) -> Cause? {
+    guard let node, let id = node.id?.value else { return silence }
+    if network.silentNodes.contains(id.rawValue), !survey.isMember(node) { return silence }
+    guard let failure else { return nil }
+    let offline = survey.machines.compactMap(\.diagnostics?.proxmox?.offlineNodes)
+    let isWithOthers = survey.machines.allSatisfy { machine in
+      machine.state.cluster == nil || machine.memberIDs.contains(id)
+    }
+    if isWithOthers, !offline.isEmpty, offline.allSatisfy({ $0.contains(label) }) {
+      // The keys with which root may log in are in /etc/pve, too.
+      return Cause(
+        kind: .pmxcfsStopped,
+        message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in",
+        commands: ["systemctl start pve-cluster"])
+    }
+    // A bad path also keeps ssh out, which is no problem of its own.
+    if network.findings.contains(where: { $0.concerned.contains(label) }) { return nil }
+    return Cause(notAsked: failure)
+  }
+
+  /// The cause for a machine that is no member, and whose corosync nobody hears.
+  private var silence: Cause {
+    let names = survey.machines.first?.names ?? [:]
+    let addresses = node?.addresses.texts.compactMap(names.address) ?? []
+    if !addresses.isEmpty, survey.answeringAddresses.isDisjoint(with: addresses) {
+      return Cause(
+        kind: .machineAway,
+        message: "no response from \(list(addresses.map(\.description), "or")): "
+          + "the machine is down or unreachable",
+        advice: "check its console, power, NIC, cable and switch port")
+    }
+    let log = "read its log there: journalctl -b -u corosync"
+    return Cause(
+      kind: .machineAway,
+      message: failure?.failure
+        ?? "no node receives packets from its corosync, which is stopped or firewalled",
+      advice: failure.map { "\($0.solution), or \(log)" } ?? log)
+  }
+}
+
+extension Cause {
+  init(notAsked node: UnreachableNode) {
+    self.init(kind: .notAsked, message: node.failure, advice: node.solution)
+  }
+}

@@ -1,0 +1,50 @@
+import CorosyncConf
+
+extension Survey {
+  /// Returns the network between some machines and the nodes of a file that were not found.
+  ///
+  /// A path that is dead because its daemons have different files or keys is left out. `here` is the
+  /// label of the machine that messages call "this machine".
+  func network(
+    of machines: [SurveyedMachine], with file: Configuration?, here: String? = nil
+  ) -> NetworkMeasurements {
+    guard let file else { return NetworkMeasurements(nodes: []) }
+    var byID: [UInt32: SurveyedMachine] = [:]
+    for machine in machines where machine.state.isRunning && !machine.runsExample {
+      let id = machine.state.nodeID ?? machine.node(in: file)?.id?.value
+      if let id, byID[id.rawValue] == nil { byID[id.rawValue] = machine }
+    }
+    let measured = byID.map { id, machine in
+      let diagnostics = machine.diagnostics
+      var watch = diagnostics?.watch
+      watch?.paths.removeAll { path in
+        let link = LinkNumber(rawValue: path.link)
+        // Nobody needs a path at addresses that the file does not have.
+        guard file.links.contains(link), path.works || machine.hasLoaded(link, of: file) else {
+          return true
+        }
+        guard !path.works, let peer = byID[path.peer] else { return false }
+        return !machine.shouldConnect(to: peer, on: link)
+      }
+      return NetworkMeasurements.Node(
+        id: id, label: machine.label, isHere: machine.label == here, watch: watch,
+        members: machine.state.cluster?.members, interfaces: diagnostics?.interfaces ?? [],
+        packetFilter: diagnostics?.packetFilter ?? PacketFilterEvidence(),
+        firewall: diagnostics?.firewall)
+    }
+    let unmeasured = unseenNodes(of: file).compactMap { node in
+      node.id.map { NetworkMeasurements.Node(id: $0.value.rawValue, label: node.label) }
+    }
+    var network = NetworkMeasurements(nodes: (measured + unmeasured).sorted { $0.id < $1.id })
+    for link in file.links { network.ports[link.rawValue] = file.port(of: link) }
+    network.isKnet = file.totem.transport == .knet
+    network.latencyLimit = file.latencyLimit(
+      isProxmox: machines.contains { $0.diagnostics?.proxmox != nil })
+    return network
+  }
+
+  /// Returns the nodes of a file of whose machines nothing was read.
+  func unseenNodes(of file: Configuration) -> [Node] {
+    absentNodes(of: file).filter { node in !partlyRead.contains { $0.label == node.label } }
+  }
+}

@@ -1,0 +1,147 @@
+import CorosyncConf
+
+/// Decides what becomes of the corosync of each repairable machine.
+///
+/// Only an observation stops or reloads a daemon: it runs another configuration, or it is seen to use
+/// another key. A key file that is merely newer than the daemon is none.
+struct DaemonPlanner {
+  enum Decision {
+    case keep, start
+
+    /// With the objections of ``Route``, if a member of the working partition gets other settings.
+    case reload([Objection] = [])
+    case restart([Objection] = [])
+
+    /// A fault of the network keeps the machine out, so a start or restart would not help.
+    case cutOff
+
+    /// corosync is stopped and disabled on purpose.
+    case disabled
+  }
+
+  let survey: Survey
+  let contents: KnownContents
+  let target: RepairTarget
+  let key: KeyChoice?
+  let goal: RepairGoal
+  let machines: [SurveyedMachine]
+
+  private var file: Configuration { target.file }
+
+  func decision(for machine: SurveyedMachine) -> Decision {
+    guard let running = machine.running else {
+      if isDisabledOnPurpose(.corosync, on: machine) { return .disabled }
+      // Without a quorate partition to disturb, the daemon can wait for the network.
+      return target.working != nil && isCutOff(machine) ? .cutOff : .start
+    }
+    if goal.startsCold { return .restart() }
+    if target.hasMember(machine) { return decision(forMember: machine, running) }
+    if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
+    if isCutOff(machine) { return .cutOff }
+    guard machine.runs(file), !machine.isQuorate else { return .restart() }
+    let isWithAll = machine.memberIDs.count >= file.nodes.count
+    if machine.facts.usesOldAddresses, !isWithAll { return .restart() }
+    return usesOtherKey(machine) ? .restart() : .keep
+  }
+
+  // MARK: Members
+
+  private func decision(forMember machine: SurveyedMachine, _ running: RunningConfiguration)
+    -> Decision
+  {
+    if machine.runs(file) { return mustReloadKey(machine) ? .reload() : .keep }
+    let change = HazardSubject(
+      from: contents.content(runBy: machine) ?? running.configuration, to: file,
+      cluster: machine.clusterState, host: machine.hostFacts)
+    let verdict = Route.verdict(onCopy: Plan(change))
+    let objections = verdict.objections.map { $0.on(machine.label) }
+    return verdict.needsRestart ? .restart(objections) : .reload(objections)
+  }
+
+  private func mustReloadKey(_ member: SurveyedMachine) -> Bool {
+    guard let key, !key.isInUse else { return false }
+    // Members use one key, so of two different key files at least one is not loaded. An interrupted
+    // repair may have made the files equal without the reload.
+    if member.key(for: file)?.checksum != key.checksum || member.hasInterruptedRepair {
+      return true
+    }
+    return machines.contains { keyInUse(on: $0) == key.checksum && $0.hasKeyMismatch(with: member) }
+  }
+
+  // MARK: Keys
+
+  private func keyInUse(on machine: SurveyedMachine) -> String? {
+    machine.runsOwnCluster ? survey.partition(of: machine).keyInUse(for: file) : nil
+  }
+
+  /// True if the daemon of an outsider is seen to use another key than the cluster should.
+  private func usesOtherKey(_ machine: SurveyedMachine) -> Bool {
+    if let own = keyInUse(on: machine) { return own != key?.checksum }
+    return peers(of: machine).contains { peer in
+      // A peer with a wrong key explains the errors by itself.
+      if let theirs = keyInUse(on: peer), theirs != key?.checksum { return false }
+      if machine.hasKeyMismatch(with: peer) { return true }
+      // Without a log, the key files of the two sides are the only evidence.
+      return machine.diagnostics?.decryptionErrors == nil && peer.memberIDs != machine.memberIDs
+        && machine.key(for: file)?.checksum != key?.checksum
+    }
+  }
+
+  /// True if the key of a daemon is unknown, and a reload would reach only repaired machines.
+  func canReloadUnknownKey(on machine: SurveyedMachine) -> Bool {
+    guard key != nil, keyInUse(on: machine) == nil else { return false }
+    let partition = survey.partition(of: machine)
+    return machines.count(where: partition.contains) == partition.ids.count
+  }
+
+  // MARK: Outside causes
+
+  /// Returns the machines that a machine has to join.
+  private func peers(of machine: SurveyedMachine) -> [SurveyedMachine] {
+    (target.working?.machines ?? machines).filter { $0.label != machine.label }
+  }
+
+  private func isCutOff(_ machine: SurveyedMachine) -> Bool {
+    let peers = peers(of: machine)
+    let lost = peers.count { machine.isCutOff(from: $0, with: file) }
+    // A node can join a partition only if it reaches every member.
+    return lost > 0 && (target.working != nil || lost == peers.count)
+  }
+
+  /// True if a service is stopped and disabled on a machine, but enabled on most of the others.
+  func isDisabledOnPurpose(_ service: SystemService, on machine: SurveyedMachine) -> Bool {
+    let own = machine.state[service]
+    if own.isRunning || own.isEnabled || machine.pendingServices.contains(service) { return false }
+    let peers = peers(of: machine)
+    return peers.count { $0.state[service].isEnabled } * 2 > peers.count
+  }
+}
+
+extension SurveyedMachine {
+  /// The members and votes as its corosync sees them.
+  fileprivate var clusterState: ClusterState? {
+    guard let id = state.nodeID else { return nil }
+    let quorum = facts.votes.map { votes in
+      ClusterState.QuorumState(
+        isQuorate: isQuorate, totalVotes: votes.total, expectedVotes: votes.expected,
+        quorum: votes.needed, device: votes.device.flatMap(ClusterState.DeviceVote.init(rawValue:)))
+    }
+    let links = (diagnostics?.watch?.paths ?? []).map { path in
+      ClusterState.Link(
+        peer: NodeID(rawValue: path.peer), number: LinkNumber(rawValue: path.link),
+        isConnected: path.works)
+    }
+    return ClusterState(
+      localNode: id, loadedVersion: state.cluster?.version,
+      members: memberIDs.sorted().map { .init(id: $0, isJoined: true, configVersion: nil) },
+      links: links, quorum: quorum)
+  }
+
+  fileprivate var hostFacts: HostFacts? {
+    guard let id = state.nodeID else { return nil }
+    var machine = HostFacts.Machine(node: id, addresses: state.ipAddresses)
+    machine.hostName = state.hostName
+    machine.watchdog = workloads.watchdog
+    return HostFacts(machine: machine)
+  }
+}

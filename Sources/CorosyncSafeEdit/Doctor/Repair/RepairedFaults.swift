@@ -1,0 +1,86 @@
+import CorosyncConf
+
+/// The words for the faults that the steps of one machine correct.
+struct RepairedFaults {
+  let machine: SurveyedMachine
+  let steps: RepairPlan.MachineSteps
+
+  /// What its daemon needs for its own sake, without a reload that only other members need.
+  let action: RepairPlan.MachineSteps.DaemonAction?
+  let target: RepairTarget
+
+  private var file: Configuration { target.original ?? target.file }
+  private var isMember: Bool { target.hasMember(machine) }
+
+  var causes: [Cause] {
+    if machine.runsExample, !steps.isEmpty {
+      return [.repairable(.exampleRuns, "corosync runs the package's example configuration")]
+    }
+    if machine.isQuorate, !isMember, target.working != nil, action == .restart {
+      return [.repairable(.fileDiffers, "split brain: it is quorate in a partition of its own")]
+    }
+    let ofFiles = [fileFault, keyFault].compactMap(\.self)
+    return ofFiles.isEmpty ? [daemonFault].compactMap(\.self) : ofFiles
+  }
+
+  private var fileFault: Cause? {
+    guard steps.replacedFile != nil else { return nil }
+    guard machine.state.file != nil else {
+      return .repairable(.fileMissing, "\(escaped(machine.state.path)) is missing")
+    }
+    guard let own = machine.file, own.isUsable else {
+      return .repairable(
+        isMember ? .fileNotLoaded : .fileDiffers, "corosync.conf is not a valid file of the cluster"
+      )
+    }
+    if own.runsLike(file, isExact: true) { return nil }
+    if isMember, machine.runs(file) {
+      guard machine.sharedFile?.document.bytes != file.document.bytes else {
+        return .repairable(
+          .copyOutdated, "/etc/corosync/corosync.conf differs from /etc/pve/corosync.conf")
+      }
+      return .repairable(.fileNotLoaded, "corosync.conf differs from the running configuration")
+    }
+    guard own.version != file.version else {
+      let version = own.configVersion == nil ? "" : ", but has the same config_version"
+      return .repairable(.fileDiffers, "corosync.conf differs from that of the cluster\(version)")
+    }
+    return .repairable(
+      .fileOutdated,
+      "corosync.conf has config_version \(versionText(own.configVersion)), but \(versionOfCluster)")
+  }
+
+  private var versionOfCluster: String {
+    let verb = target.working == nil ? "has" : "runs"
+    return "the cluster \(verb) config_version \(versionText(file.configVersion))"
+  }
+
+  private var keyFault: Cause? {
+    guard steps.replacesKey, let path = file.keyPath else { return nil }
+    let name = "the key file \(redacted(path))"
+    guard machine.key(for: file) == nil else {
+      return .repairable(.keyDiffers, "\(name) differs from that of the cluster")
+    }
+    return .repairable(.keyMissing, "\(name) \(machine.state.keyFault(at: path) ?? "is missing")")
+  }
+
+  private var daemonFault: Cause? {
+    // Why a daemon is stopped is for the checks of the machine to say.
+    guard action == .reload || action == .restart else { return nil }
+    let kind: Cause.Kind = isMember ? .versionNotLoaded : .fileOutdated
+    if machine.runningVersion != file.version {
+      let version = versionText(machine.state.cluster?.version)
+      return .repairable(kind, "corosync runs config_version \(version), but \(versionOfCluster)")
+    }
+    guard machine.runs(file) else {
+      return .repairable(kind, "corosync has not loaded the cluster's configuration")
+    }
+    if machine.facts.usesOldAddresses, !isMember {
+      return .repairable(kind, "corosync uses addresses that the host names no longer resolve to")
+    }
+    guard machine.diagnostics?.decryptionErrors?.count ?? 0 > 0, !(isMember && target.isRaised)
+    else { return nil }
+    return .repairable(
+      .keyDiffers, "corosync has not loaded its key file, and can't decrypt packets")
+  }
+}

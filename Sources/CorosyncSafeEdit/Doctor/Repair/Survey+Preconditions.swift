@@ -1,0 +1,46 @@
+import CorosyncConf
+
+/// The situations in which no repair can be planned.
+extension Survey {
+  /// A change that must end before a repair may begin; nil if there is none.
+  var changeInProgress: DoctorReport.Finding? {
+    // A change that has cost the quorum is about to be rolled back by its guards.
+    for machine in machines where machine.runsOwnCluster {
+      let cause: Cause
+      switch machine.facts.openChange {
+      case .inProgress:
+        cause = Cause(
+          kind: .changeUnfinished,
+          message: "a change is in progress, or is waiting for confirmation",
+          advice: "try again when it has finished: see \(here: "corosync-edit status")")
+      case .unconfirmed where machine.isQuorate:
+        cause = Cause(
+          kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
+          commands: [machine.state.line("corosync-edit recover")])
+      case .unconfirmed, .stalled, nil: continue
+      }
+      return DoctorReport.Finding(node: machine.label, cause: cause)
+    }
+    return nil
+  }
+
+  /// Returns a member without ssh if only that could tell the right file or key; nil otherwise.
+  func memberThatMustBeAsked(for target: RepairTarget, _ key: KeyChoice?)
+    -> (label: String, cause: Cause)?
+  {
+    guard let working = target.working,
+      let member = unreachable.first(where: { working.unreachedMembers.contains($0.label) })
+    else { return nil }
+    let runsNewerFile = working.machines.contains {
+      $0.facts.highestMemberVersion ?? 0 > working.version
+    }
+    let keys = machines.filter { $0.kinship == .own }.compactMap { $0.key(for: target.file) }
+    let isKeyDisputed = key?.isInUse == false && Set(keys.map(\.checksum)).count > 1
+    guard runsNewerFile || isKeyDisputed else { return nil }
+    let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"
+    let cause = Cause(
+      kind: .machineAway,
+      message: "only this member can tell \(needed): \(member.failure)", advice: member.solution)
+    return (member.label, cause)
+  }
+}

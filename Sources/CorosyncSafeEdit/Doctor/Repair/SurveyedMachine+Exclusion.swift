@@ -1,0 +1,84 @@
+import CorosyncConf
+
+/// The reasons why a machine is not a node that may get the cluster's files.
+///
+/// Such a machine lacks them on purpose, and may run services of its own by now.
+extension SurveyedMachine {
+  /// Returns nil if the machine belongs to the cluster.
+  func exclusion(from target: RepairTarget, _ key: KeyChoice?) -> Cause? {
+    let file = target.file
+    if let cause = separation(from: file) { return cause }
+    guard let node = node(in: file) else { return absence(from: file) }
+    let hasKey = key != nil && self.key(for: file)?.checksum == key?.checksum
+    guard kinship == .blank, !hasKey, node.name != nil, !state.hasName(of: node) else { return nil }
+    return Cause(
+      kind: .nodeUnknown,
+      message: "the machine at its address has neither the cluster's files nor its host name",
+      advice: "if \"\(escaped(state.hostName))\" is this node, correct its host name")
+  }
+
+  /// Returns the cause if the machine has left the cluster; `file` is nil if none was chosen.
+  func separation(from file: Configuration?) -> Cause? {
+    let isProxmox = facts.proxmox != nil
+    let sign: String
+    switch kinship {
+    case .own, .blank: return nil
+    case .clone:
+      return Cause(
+        kind: .nodeUnknown,
+        message: "it has the host name or address of another node, and is left alone",
+        advice: "if it is a node, restore its own host name and address")
+    case .separated where isProxmox: sign = "it is not in a cluster (/etc/pve has no corosync.conf)"
+    case .separated: sign = "it is not in a cluster (corosync.conf was renamed to *.removed)"
+    case .foreign where configurations.first?.nodes.count == 1:
+      sign = "it is configured as a cluster of its own"
+    case .foreign: sign = "it belongs to another cluster"
+    }
+    guard let node = file.flatMap(node) else {
+      let joining =
+        if isProxmox {
+          "run on that machine: pvecm add ADDRESS"
+        } else {
+          "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
+        }
+      return Cause(
+        kind: .nodeSeparated, message: sign, advice: "to join a cluster, \(joining)",
+        isNote: file != nil)
+    }
+    let name = node.nameOrID ?? node.label
+    let removal: ShellCommand =
+      isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)"
+    var advice = "to leave it out, run on a member: \(command: removal)"
+    if kinship == .foreign, !isProxmox {
+      advice =
+        "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
+        + advice
+    }
+    return Cause(
+      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist", advice: advice)
+  }
+
+  /// Returns the reason why a file has no node for the machine; nil if its own file has none either,
+  /// which the checks of the machine explain.
+  private func absence(from file: Configuration) -> Cause? {
+    guard let own = configurations.first else {
+      return Cause(
+        kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
+        advice: "if it is a node, restore its host name and address")
+    }
+    guard let node = node(in: own) else { return nil }
+    if own.version > file.version {
+      return Cause(
+        kind: .nodeUnknown,
+        message: "it is a node only in an edit that the members have not loaded",
+        advice: "apply that edit on a member, then repair again")
+    }
+    let options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
+    return Cause(
+      kind: .nodeRemoved,
+      message: "node \"\(escaped(node.label))\" is no longer in the nodelist, and is left alone",
+      advice: "to add it again, run on a member: "
+        + "\(command: "corosync-edit node add \(node.label) \(options) --start")",
+      isNote: true)
+  }
+}

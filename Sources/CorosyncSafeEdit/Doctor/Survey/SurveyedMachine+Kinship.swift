@@ -1,0 +1,40 @@
+import CorosyncConf
+
+extension SurveyedMachine {
+  /// True if the machine has no file because somebody has taken it out of its cluster.
+  var isSeparated: Bool {
+    guard configurations.isEmpty, state.file == nil, state.fileFault == nil else { return false }
+    return facts.hasRemovedFile || facts.proxmox?.isMounted == true
+  }
+
+  /// The addresses of all nodes in the files that the machine has, runs or had lately.
+  private var knownAddresses: Set<String> {
+    let former = journalContents.map(Configuration.init(ofClusterNode:)).filter(\.describesCluster)
+    return Set((configurations + former).flatMap(\.nodes).flatMap(\.addresses.texts))
+  }
+
+  func kinship(to reference: (machine: SurveyedMachine, file: Configuration)?)
+    -> Kinship
+  {
+    if isSeparated { return .separated }
+    guard let own = configurations.first, let (other, file) = reference else { return .blank }
+    guard own.isOfSameCluster(as: file) else { return .foreign }
+    if let key = key(for: own), key.checksum == other.key(for: file)?.checksum { return .own }
+    let hasClusterName = own.totem.clusterName?.value == file.totem.clusterName?.value
+    if file.keyPath != nil {
+      // A test cluster may have the names of the real one, or its private addresses, but not both.
+      return hasClusterName && sharesAddresses(with: other, having: file) ? .own : .foreign
+    }
+    if hasClusterName { return .own }
+    // Without a key file to tell them apart, such daemons join each other whatever their names are.
+    let hasSameInlineKey = own.totem.crypto.key?.value == file.totem.crypto.key?.value
+    return hasSameInlineKey && hasNameAndAddress(in: file) ? .own : .foreign
+  }
+
+  private func sharesAddresses(with other: SurveyedMachine, having file: Configuration) -> Bool {
+    if !knownAddresses.isDisjoint(with: other.knownAddresses) { return true }
+    // After a renumbering the files share no address, but one still has that of the other machine.
+    return ([file] + other.configurations).contains { !links(in: $0).isEmpty }
+      || configurations.contains { !other.links(in: $0).isEmpty }
+  }
+}

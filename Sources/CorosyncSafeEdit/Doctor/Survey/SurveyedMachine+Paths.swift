@@ -1,0 +1,71 @@
+import CorosyncConf
+
+/// What the measurements say about the paths between two machines.
+///
+/// To corosync, a peer with another key or address looks the same as one behind a firewall. So a dead
+/// path counts against the network only if both daemons are set up for it.
+extension SurveyedMachine {
+  /// True if a fault of the network separates two machines on every link of a file.
+  func isCutOff(from other: SurveyedMachine, with file: Configuration) -> Bool {
+    workingLinks(in: file).intersection(other.workingLinks(in: file)).allSatisfy { link in
+      [self, other].allSatisfy { $0.hasLoaded(link, of: file) && !$0.facts.usesOldAddresses }
+        && isDead(link, to: other) && shouldConnect(to: other, on: link)
+    }
+  }
+
+  /// True if nothing but the network could keep two daemons apart on a link.
+  func shouldConnect(to other: SurveyedMachine, on link: LinkNumber) -> Bool {
+    guard let own = loaded, let theirs = other.loaded,
+      own.totem.transport == theirs.totem.transport,
+      own.port(of: link) == theirs.port(of: link), !own.encryptsDifferently(than: theirs)
+    else { return false }
+    for machine in [self, other] {
+      guard let address = machine.node(in: own)?.addresses[link]?.value,
+        address == machine.node(in: theirs)?.addresses[link]?.value
+      else { return false }
+    }
+    // If packets arrive in both directions, the keys are all that is wrong.
+    let differentKeyFiles = key(for: own)?.checksum != other.key(for: theirs)?.checksum
+    let forth = failsToDecrypt(other, on: link) ?? differentKeyFiles
+    let back = other.failsToDecrypt(self, on: link) ?? differentKeyFiles
+    return !(forth && back)
+  }
+
+  /// True if the log of either daemon shows that they use different keys.
+  func hasKeyMismatch(with other: SurveyedMachine) -> Bool {
+    guard let own = loaded, let theirs = other.loaded, !own.encryptsDifferently(than: theirs),
+      other.state.nodeID.map(memberIDs.contains) != true
+    else { return false }
+    return own.links.contains { link in
+      let logs = [failsToDecrypt(other, on: link), other.failsToDecrypt(self, on: link)]
+      return logs.contains(true) && !logs.contains(false)
+    }
+  }
+
+  /// The configuration of the running corosync, or its file if it gives no answer.
+  var loaded: Configuration? { state.isRunning ? running?.configuration ?? file : nil }
+
+  private func address(on link: LinkNumber, in file: Configuration?) -> IPAddress? {
+    file.flatMap(node)?.addresses[link].flatMap { facts.names.address(of: $0.value) }
+  }
+
+  /// True if its corosync has the address and the port that a file gives it on a link.
+  func hasLoaded(_ link: LinkNumber, of file: Configuration) -> Bool {
+    address(on: link, in: loaded) == address(on: link, in: file)
+      && loaded?.port(of: link) == file.port(of: link)
+  }
+
+  private func isDead(_ link: LinkNumber, to other: SurveyedMachine) -> Bool {
+    let path = diagnostics?.watch?.paths.first { path in
+      path.link == link.rawValue && path.peer == other.state.cluster?.node
+    }
+    // A link that is just coming up has answers, but is not connected yet.
+    return path.map { !$0.works && $0.pongsReceived == 0 } ?? false
+  }
+
+  /// Returns nil if the log can't be read.
+  private func failsToDecrypt(_ other: SurveyedMachine, on link: LinkNumber) -> Bool? {
+    guard let errors = diagnostics?.decryptionErrors else { return nil }
+    return other.address(on: link, in: other.loaded).map(errors.include) ?? false
+  }
+}

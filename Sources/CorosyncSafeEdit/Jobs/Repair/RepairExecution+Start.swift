@@ -1,0 +1,126 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// The step that starts corosync, and leaves nothing half started.
+///
+/// A daemon that reaches only some members makes them form new memberships without end. So beside a
+/// working partition, one that does not join is stopped again. After a cold start all keep running.
+extension RepairExecution {
+  func start() throws {
+    guard let file = plan.target?.file else { return }
+    perform(.repair(.putPacemakerAside), on: labels(where: \.putsPacemakerAside))
+    var waiting = labels(where: \.startsCorosync)
+    while !waiting.isEmpty {
+      let group = plan.startsOneByOne ? Array(waiting.prefix(1)) : waiting
+      waiting.removeFirst(group.count)
+      perform(.service(.corosync, .start), on: group)
+      startDevices(on: group)
+      let started = group.filter { !failed.contains($0) }
+      let expected = plan.expectedMembers.filter { !failed.contains($0) && !waiting.contains($0) }
+      try supervise(JoinWatch(of: started, with: expected, file, plan), file)
+    }
+  }
+
+  /// Waits for the started daemons, and stops those that stay outside of the working partition.
+  private func supervise(_ join: JoinWatch, _ file: Configuration) throws {
+    var join = join
+    while !join.started.isEmpty {
+      let measured = wait(for: &join, file)
+      let outsiders = outsiders(in: join, file)
+      let disturbing = outsiders.filter(join.halfConnected.contains)
+      if disturbing.isEmpty { return try stop(outsiders, after: join, measured, file) }
+      // A half-connected daemon also keeps the other ones from joining, so these get more time.
+      try stop(disturbing, after: join, measured, file)
+      join.leaveOut(disturbing)
+    }
+  }
+
+  /// Returns how far the daemons of machines have got; a machine that can't be asked is left out.
+  private func progress(of labels: [String], _ file: Configuration) -> [String: JoinProgress] {
+    let task = MachineTask.repair(.readJoinProgress(Data(file.document.bytes)))
+    var progress: [String: JoinProgress] = [:]
+    for case (let label, .success(let json)) in zip(labels, answers(of: labels, to: task)) {
+      progress[label] = try? JSONDecoder().decode(JoinProgress.self, from: json)
+    }
+    return progress
+  }
+
+  /// Waits until the started daemons have joined, or can't; returns the measurement that is made if
+  /// that takes unusually long.
+  private func wait(for join: inout JoinWatch, _ file: Configuration) -> Survey? {
+    func isDecided() -> Bool {
+      join.note(progress(of: join.started, file), at: runner.machine.clock.uptime())
+      return join.isComplete || !join.halfConnected.isEmpty
+    }
+    let usualTime = join.usualTime
+    if wait(within: usualTime, until: isDecided) { return nil }
+
+    // Daemons that are still negotiating give no answer, so measuring them would only take long.
+    let measured = join.isNegotiating ? nil : try? surveyor.measure()
+    let machines = join.expected.compactMap { measured?[$0] }
+    reloadRejectedKeys(among: machines)
+    let isCut = machines.contains { machine in
+      machines.contains { $0.label != machine.label && machine.isCutOff(from: $0, with: file) }
+    }
+    wait(within: isCut ? usualTime : nil, until: isDecided)
+    return measured
+  }
+
+  /// Makes the daemons that turn out to use another key read their key files.
+  private func reloadRejectedKeys(among machines: [SurveyedMachine]) {
+    // A member whose files were not repaired would load them.
+    guard failed.isDisjoint(with: plan.mayReloadKey) else { return }
+    let outdated = machines.filter { machine in
+      plan.mayReloadKey.contains(machine.label) && machines.contains(where: machine.hasKeyMismatch)
+    }
+    let onePerPartition = outdated.uniqued(on: \.memberIDs).map(\.label)
+    failures += answers(of: onePerPartition, to: .repair(.reload)).failures()
+  }
+
+  /// Returns the started machines whose daemons don't see all members of the working partition.
+  private func outsiders(in join: JoinWatch, _ file: Configuration) -> [String] {
+    let apart = join.started.filter { !join.sees(join.members, on: $0) }
+    guard !apart.isEmpty, let working = plan.target?.working else { return [] }
+    // A member that has failed meanwhile is no reason to stop a node that the others now need.
+    let ofMembers = progress(of: working.machines.map(\.label), file)
+    let gone = working.machines.filter { ofMembers[$0.label]?.isRunning != true }
+    let members = join.members.subtracting(gone.compactMap(\.state.cluster?.node))
+    return apart.filter { !join.sees(members, on: $0) }
+  }
+
+  private func stop(
+    _ outsiders: [String], after join: JoinWatch, _ measured: Survey?, _ file: Configuration
+  ) throws {
+    if outsiders.isEmpty { return }
+    perform(.service(.device, .stop), on: outsiders.filter(devices.contains))
+    let stops = answers(of: outsiders, to: .service(.corosync, .stop))
+    for case (let label, .success) in zip(outsiders, stops) {
+      let message = "corosync did not join all members, and was stopped again"
+      fail(label, Objection(node: label, message: message))
+    }
+    causesOfFailedJoins +=
+      measured?.causes(keepingOut: outsiders, with: file)
+      ?? outsiders.compactMap { join.missingLinks(of: $0, in: survey) }
+    // The next daemon could form a second quorate partition with one that runs on.
+    if let failure = stops.failures().first { throw failure }
+  }
+}
+
+extension Survey {
+  /// Returns the faults of the network and of keys for which running daemons have not joined.
+  fileprivate func causes(keepingOut labels: [String], with file: Configuration)
+    -> [DoctorReport.Finding]
+  {
+    let ofNetwork = NetworkDiagnosis(network(of: possibleNodes, with: file)).findings
+      .filter { !$0.concerned.isDisjoint(with: labels) }
+    let unloadedKey = Cause(
+      kind: .keyDiffers,
+      message: "the members can't decrypt its packets, though it has their key file",
+      advice: "make ssh work on all members, so that a repair can reload their key files")
+    let rejected = labels.compactMap { self[$0] }.filter { machine in
+      ofNetwork.isEmpty && machines.contains { $0.isQuorate && $0.hasKeyMismatch(with: machine) }
+    }
+    return ofNetwork + rejected.map { .init(node: $0.label, cause: unloadedKey) }
+  }
+}
