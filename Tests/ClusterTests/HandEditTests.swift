@@ -58,6 +58,18 @@ import Testing
       #expect(try unversioned(cluster.lab.commonFile()) == unversioned(wanted))
     }
 
+    /// Neither this node's daemon nor the `config_version`s show that the others lack the link.
+    @Test func linkAddFinishesAnEditThatOnlyThisNodeHasLoaded() throws {
+      let cluster = try EditedLab(onPmxcfs: false)
+      defer { cluster.lab.takeDown() }
+      let wanted = cluster.texts.applying(.link, to: cluster.texts.running)
+      try cluster.write(wanted, on: [0], reloading: true)
+      let result = try cluster.run(["link", "add", "1", "--network", "10.10.2.0/24"], on: 0)
+      #expect(result.isSuccess, "\(result)")
+      #expect(try unversioned(cluster.lab.commonFile()) == unversioned(wanted))
+      #expect(try cluster.lab.value("nodelist.node.0.ring1_addr", on: "tres") == "10.10.2.1")
+    }
+
     @Test func doctorVerifyAndReloadNameTheSameCommand() throws {
       let cluster = try EditedLab(onPmxcfs: false)
       defer { cluster.lab.takeDown() }

@@ -56,6 +56,19 @@ import Testing
     }
   }
 
+  /// This node's file and daemon may already have the link, so only the others show what is missing.
+  @Test func aLinkIsAddedAfterItWasAddedByHandAndReloaded() {
+    let results = KnownResults()
+    for scenario in EditScenario.all where scenario.change == .link {
+      guard scenario.command == .operation, let edit = scenario.handEdit, edit.content == .wanted,
+        edit.isReloaded, !edit.raisesVersion
+      else { continue }
+      let run = EditSimulation.run(
+        scenario, seed: 1, hasFaults: false, tellsStory: false, results: results)
+      #expect(run.failures == [])
+    }
+  }
+
   @Test(arguments: SimulatedRuns.starts)
   func aChangeAfterAHandEditEndsAtWhatRanWhateverFails(from start: UInt64) {
     let accepted = EditScenario.all.filter { $0.handEdit != nil && $0.isAcceptedAtOnce == true }

@@ -88,15 +88,19 @@ struct RouteRunner: UsesEditContext {
   ) throws(SafeEditError) -> FileOutcome? {
     var mode = mode
     mode.refusesDifferentCopies = true
+    let finder = RunningFileFinder(context: context, mode: mode)
     do throws(SafeEditError) {
       let outcome = try runFromFile(request, mode)
       guard case .single(let single) = outcome, single.result == .unchanged,
         !store.backend.distributes, context.members.changesAllNodes(single.state)
       else { return outcome }
       // Somebody may have edited and reloaded only this node's file.
-      let finder = RunningFileFinder(context: context, mode: mode)
       return finder.isVerifiedOnAllNodes(single.edit.live) ? outcome : nil
     } catch .differentFiles {
+      return nil
+    } catch let error where error.dependsOnLiveFile {
+      // If the members can't be compared, the refusal is still the best answer.
+      guard (try? finder.runsOwnEdit()) == true else { throw error }
       return nil
     }
   }
@@ -260,5 +264,16 @@ struct RouteRunner: UsesEditContext {
     return EditOutcome(
       reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), edit,
       state: reloaded.state, warnings: [warning])
+  }
+}
+
+extension SafeEditError {
+  /// True for refusals that may not apply if the change is planned from another file.
+  fileprivate var dependsOnLiveFile: Bool {
+    switch self {
+    case .edit(.refused), .edit(.noSuchKey), .edit(.noSuchSection), .edit(.notMade): true
+    case .refused(let edit): edit.objections.concernCluster
+    default: false
+    }
   }
 }

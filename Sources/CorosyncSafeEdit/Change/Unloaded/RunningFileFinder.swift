@@ -39,6 +39,17 @@ struct RunningFileFinder: UsesEditContext {
     throw .outrun(tries: SingleChange.tries)
   }
 
+  /// True if this node has reloaded a file of its own, while the cluster runs another one.
+  ///
+  /// With an unchanged `config_version`, only the other members can tell. They are asked if another
+  /// program has written the file since corosync started.
+  func runsOwnEdit() throws(SafeEditError) -> Bool {
+    guard !store.backend.distributes, !isVerifiedOnAllNodes(try liveConfiguration()),
+      localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) != false
+    else { return false }
+    return try find(asksAll: true)?.ownEdit != nil
+  }
+
   /// True if the journal says that all members have run this node's file.
   func isVerifiedOnAllNodes(_ file: Configuration) -> Bool {
     guard let last = try? store.entries().first, last.stage == .verified else { return false }
