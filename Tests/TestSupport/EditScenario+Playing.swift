@@ -38,12 +38,10 @@ extension EditScenario {
   public func words(for cluster: some EditedCluster) throws -> [String] {
     let path = try cluster.offer(cluster.texts.applying(change, to: cluster.texts.running))
     let steps = allowsSteps ? ["--in-steps"] : []
-    // Without this option, it is an error to add a link that the cluster has.
-    let ifNeeded = change == .link && isAlreadyMade ? ["--if-needed"] : []
     return switch command {
     case .edit: ["edit"] + steps
     case .apply: ["apply", path] + steps
-    case .operation: (cluster.texts.operation(for: change) ?? []) + ifNeeded
+    case .operation: cluster.texts.operation(for: change) ?? []
     case .reload: ["reload"]
     case .verify: ["verify"]
     }
@@ -107,7 +105,9 @@ extension EditScenario {
       let line = output.split(separator: "\n").first { $0.contains(start) }
       return line?.split(separator: start).last?.split(separator: " ").map(String.init)
     }
-    if output.contains("add --in-steps") { return ([words + ["--in-steps"]], false) }
+    for option in ["--in-steps", "--if-needed"] where output.contains("add \(option)") {
+      return ([words + [option]], false)
+    }
     guard isObstructed else { return (advised(to: "apply").map { [$0] } ?? [], false) }
     // Each way out is taken by some scenarios.
     if command == .operation, desk == 0, let finish = advised(to: "apply") {

@@ -86,10 +86,12 @@ public struct EditScenario: Sendable {
     }
   }
 
-  /// True if the user's own reload has already made the change on all nodes.
-  public var isAlreadyMade: Bool {
-    guard let handEdit, handEdit.content == .wanted else { return false }
-    return handEdit.place == .all && handEdit.isReloaded && !change.needsSteps
+  /// True if `link add` asks for a link that the user's own reload has added on all nodes.
+  ///
+  /// That is refused, as on any cluster that has the link.
+  private var addsExistingLink: Bool {
+    guard change == .link, command == .operation, let handEdit else { return false }
+    return handEdit.content == .wanted && handEdit.place == .all && handEdit.isReloaded
   }
 
   /// True if somebody's work is in the way; a user of `edit` has seen what is in the edited file.
@@ -102,6 +104,7 @@ public struct EditScenario: Sendable {
   /// True if the first command must bring the wanted file into effect; nil if it may, or may not.
   public var isAcceptedAtOnce: Bool? {
     if command == .reload || command == .verify { return nil }
+    if addsExistingLink { return false }
     let hasSteps = allowsSteps || command == .operation
     return change != .nodeIDs && !isObstructed && (hasSteps || !change.needsSteps)
   }

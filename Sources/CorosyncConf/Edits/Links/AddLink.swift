@@ -60,6 +60,11 @@ public struct AddLink: EditOperation {
     }
     let present = nodes.configuration.links
     if let node = nodes.nodes.first(where: { $0.addresses[link] != nil }) {
+      if isMade(in: nodes.index) {
+        throw .refused(
+          "link \(link) already exists with these addresses",
+          instead: "to treat that as success, add --if-needed")
+      }
       let free = LinkNumber.all.first { !present.contains($0) }
       let advice = free.map { "link \($0) is free" } ?? "remove a link first"
       throw .refused(
