@@ -35,6 +35,20 @@ extension MovingClusterTests {
       #expect(try lab.reloads(of: "uno") == 0)
     }
 
+    /// Logins take most of the time until a refusal.
+    @Test func aRefusalTakesOneLoginOnEachNode() throws {
+      let lab = try LabCluster.withSSH()
+      let log = "\(try lab.labFolder)/nodes/dos/sshd.out"
+      func logins() throws -> Int { try CommandFile.text(log).ranges(of: "Accepted ").count }
+      try lab.split(1, ["tres"])
+      for command in [move, ["link", "add", "--network", "10.10.1.0/24", "--yes"]] {
+        let before = try logins()
+        let result = try lab.edit(command)
+        #expect(result.status == 1 && result.errors.contains("[links]"), "\(result)")
+        #expect(try logins() == before + 1, "\(command)")
+      }
+    }
+
     /// Only neighbor resolution tells these two networks apart.
     @Test(arguments: ["10.10.1.0/24", "fd00:10:1::/64"])
     func aFirewallIsNotTakenForADeadNetwork(network: String) throws {

@@ -183,6 +183,8 @@ package final class NodeAgent {
         throw NodeRefusal("corosync is not running there")
       }
       return .sight(NodeSight(proof))
+    case .machine(.look(_, _, onlyTurn: true), _):
+      if TurnLock.isHeld(in: store.journal.directory) { return .busy }
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))

@@ -14,12 +14,11 @@ final class CommandTurn {
   private static let limit = Duration.seconds(3600)
 
   private struct Rival {
-    let machine: ReachedMachine
+    let connection: NodeConnection
     let hasPriority: Bool
   }
 
   private let state: StateDirectory
-  private let rivals: [Rival]
   private var lock: TurnLock?
 
   /// Waits for the turn; returns nil if the editor changes no cluster.
@@ -29,40 +28,64 @@ final class CommandTurn {
       editor.cluster != nil || options.isFileOfStoppedDaemon
     else { return nil }
     state = editor.store.journal.directory
-    rivals = try Self.rivals(of: editor, by: reach)
-    try wait(editor.clock, editor.observer)
+    let (members, outsiders) = try Self.rivals(of: editor, by: reach)
+    let hasWaited = try wait(for: members + outsiders, editor.clock, editor.observer)
+    // The change needs the same agents, but another command may have restarted their daemons.
+    if !hasWaited { reach.keep(members.map(\.connection)) }
   }
 
   func end() { lock = nil }
 
   /// Connects to the other members, and to the machines of a job, which may have stopped some.
   private static func rivals(of editor: SafeEditor, by reach: NodeReach) throws(SafeEditError)
-    -> [Rival]
+    -> (members: [Rival], outsiders: [Rival])
   {
     // The checks of the change report it if these reads fail again.
     let cluster = try? editor.clusterState()
     let job = try? editor.jobFolder.record()
-    let ofJob = job?.machines.map { NodeID(rawValue: $0.id) } ?? []
     let live = try editor.liveConfiguration()
     guard let own = editor.context.members.thisMachine(in: cluster).node(in: live)?.id?.value
-    else { return [] }
-    let others = Set(ofJob).union(cluster?.joinedIDs ?? []).subtracting([own])
-    let destinations = live.nodes(in: others).map { reach.destination(of: $0) }
+    else { return ([], []) }
+    let joined = cluster?.joinedIDs ?? []
+    let ofJob = Set(job?.machines.map { NodeID(rawValue: $0.id) } ?? [])
+    var outsiders = live.nodes(in: ofJob.subtracting(joined).subtracting([own]))
+    var members: [Rival] = []
+    let others = live.nodes(in: joined.subtracting([own]))
+    for (node, result) in zip(others, reach.connectWithoutPassword(to: others)) {
+      switch result {
+      case .success(let connection):
+        members.append(Rival(connection: connection, hasPriority: connection.node < own))
+      case .failure(let failure):
+        // Its corosync may have been stopped just now.
+        if failure.isReached { outsiders.append(node) }
+      }
+    }
+    return (members, rivals(onMachinesOf: outsiders, besides: own, by: reach))
+  }
+
+  /// Connects to nodes on which corosync may not be running.
+  private static func rivals(onMachinesOf nodes: [Node], besides own: NodeID, by reach: NodeReach)
+    -> [Rival]
+  {
+    let destinations = nodes.map { reach.destination(of: $0) }
     var rivals: [Rival] = []
     for case (let destination, .success(let machine)) in zip(
       destinations, reach.machinesWithoutPassword(at: destinations))
     {
       // With an address that leads back to this machine, the command would wait for itself.
       guard let id = destination.id, machine.report.cluster?.node != own.rawValue else { continue }
-      rivals.append(Rival(machine: machine, hasPriority: id < own))
+      rivals.append(Rival(connection: machine.connection, hasPriority: id < own))
     }
     return rivals
   }
 
-  private func wait(_ clock: any StoreClock, _ observer: any EditObserver) throws(SafeEditError) {
+  /// Takes the turn; returns true if another command had it or wanted it.
+  private func wait(
+    for rivals: [Rival], _ clock: any StoreClock, _ observer: any EditObserver
+  ) throws(SafeEditError) -> Bool {
     let deadline = clock.uptime() + Self.limit
     var attempts = 0
-    while let machine = attempt() {
+    while let machine = attempt(against: rivals) {
       if let reason = observer.interruption { throw .interrupted(reason) }
       guard clock.uptime() < deadline else {
         throw .nodeRefused(machine, reason: "another command has been running there for an hour")
@@ -72,13 +95,14 @@ final class CommandTurn {
       if attempts == 3 { observer.willWait(forCommandOn: machine) }
       clock.sleep(for: .milliseconds(500))
     }
+    return attempts > 0
   }
 
   /// Returns the name of a machine for whose command this one has to wait; nil if it has the turn.
-  private func attempt() -> String? {
+  private func attempt(against rivals: [Rival]) -> String? {
     if lock == nil {
       if let rival = contenders(among: rivals.filter(\.hasPriority)).first {
-        return rival.machine.label
+        return rival.connection.label
       }
       do {
         lock = try TurnLock(in: state)
@@ -90,13 +114,14 @@ final class CommandTurn {
     }
     let contenders = contenders(among: rivals)
     if contenders.contains(where: \.hasPriority) { lock = nil }
-    return contenders.first?.machine.label
+    return contenders.first?.connection.label
   }
 
   private func contenders(among rivals: [Rival]) -> [Rival] {
-    let answers = rivals.map(\.machine).answers(to: .machine(.look(onlyTurn: true)))
-    return zip(rivals, answers).compactMap { rival, answer in
-      if case .success(.busy) = answer { rival } else { nil }
+    let replies = rivals.map(\.connection)
+      .ask(.machine(.look(onlyTurn: true)), within: .seconds(60))
+    return zip(rivals, replies).compactMap { rival, reply in
+      if case .busy = reply.answer { rival } else { nil }
     }
   }
 }

@@ -33,22 +33,37 @@ public struct NodeReach: Sendable {
   func connect(
     to nodes: [Node], from local: NodeID, state: FilePath
   ) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
-    let kept = self.kept.take()
     let ordered = nodes.filter { $0.id?.value == local } + nodes.filter { $0.id?.value != local }
-    let destinations = ordered.map { destination(of: $0) }
-    func open(_ destination: MachineToReach) -> NodeConnection? {
-      kept.first { $0.node == destination.id && $0.label == destination.label }
-    }
-    let missing = destinations.filter { open($0) == nil }
-    var started = connect(to: missing, from: local, state: state)[...]
-    let (group, unreachable) = destinations.map { destination in
-      let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
-      return connection.mapError { UnreachableNode(destination, $0) }
+    let (group, unreachable) = connections(to: ordered) { missing in
+      connect(to: missing, from: local, state: state)
     }.valuesAndErrors()
     return (group, unreachable)
   }
 
-  /// Keeps the connections of a closed change open for the next one.
+  /// Starts the program on other members without asking the user for passwords.
+  func connectWithoutPassword(to nodes: [Node]) -> [Result<NodeConnection, UnreachableNode>] {
+    connections(to: nodes) { missing in
+      inParts(missing) { attempts(by: plan(for: $0, .optional)) }
+    }
+  }
+
+  /// Returns a result for each node: its kept connection, or else the one that `start` makes.
+  private func connections(
+    to nodes: [Node], start: ([MachineToReach]) -> [Connecting]
+  ) -> [Result<NodeConnection, UnreachableNode>] {
+    let kept = self.kept.take()
+    let destinations = nodes.map { destination(of: $0) }
+    func open(_ destination: MachineToReach) -> NodeConnection? {
+      kept.first { $0.node == destination.id && $0.label == destination.label }
+    }
+    var started = start(destinations.filter { open($0) == nil })[...]
+    return destinations.map { destination in
+      let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
+      return connection.mapError { UnreachableNode(destination, $0) }
+    }
+  }
+
+  /// Keeps connections on which no change is open for their next use.
   func keep(_ group: [NodeConnection]) { kept.put(group) }
 
   /// Returns the destination of a node; with an `identity`, only that machine may answer there.

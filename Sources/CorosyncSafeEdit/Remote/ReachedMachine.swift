@@ -8,7 +8,7 @@ package struct ReachedMachine: Sendable {
   /// The basic facts that the machine sent when the connection began.
   package let report: MachineState
 
-  fileprivate let connection: NodeConnection
+  let connection: NodeConnection
 
   /// The name of the machine for messages.
   package var label: String { connection.label }

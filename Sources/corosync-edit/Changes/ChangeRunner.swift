@@ -8,6 +8,9 @@ struct ChangeRunner {
   let workspace: TargetFile
   let options: ChangeOptions
 
+  /// The way to the other nodes; whoever asks them through it saves the change its ssh logins.
+  let reach: NodeReach?
+
   /// Notes for the user about a change that passes all checks.
   ///
   /// They are shown before the change is made, and before the question if there is one.
@@ -46,6 +49,7 @@ struct ChangeRunner {
     self.workspace = workspace
     self.options = options
     self.beforehand = beforehand
+    reach = options.nodes.reach(for: workspace.console)
   }
 
   /// The editor of the file; it does not use the daemon if `--no-reload` is given.
@@ -53,7 +57,7 @@ struct ChangeRunner {
 
   private var editOptions: EditOptions {
     var editOptions = EditOptions(
-      reach: options.nodes.reach(for: console), forced: options.overridden.force,
+      reach: reach, forced: options.overridden.force,
       limit: options.proof.limit, isDryRun: options.dryRun || options.output != nil)
     editOptions.isPreview = options.output != nil
     editOptions.isLoaded = !options.noReload

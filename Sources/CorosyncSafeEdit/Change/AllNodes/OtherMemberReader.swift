@@ -58,6 +58,7 @@ struct OtherMemberReader: ReadsLocalNode {
     let own = try liveConfiguration()
     let views = group.ask(.look(isDryRun: !seesCluster), within: .seconds(30))
     let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
+    reach?.keep(group)
     let nodes = views.enumerated().compactMap { index, view -> OtherNode? in
       guard case .view(let seen) = view.answer else { return nil }
       var sight: NodeSight?

@@ -45,7 +45,7 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: TargetFile, _ nodes: HereOrSSHOptions
+    _ workspace: TargetFile, by reach: NodeReach?
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
@@ -53,7 +53,7 @@ struct AddressOptions: ParsableArguments {
     }
     var notes: [String] = []
     if let network {
-      if let reach = nodes.reach(for: workspace.console), workspace.cluster != nil {
+      if let reach, workspace.cluster != nil {
         let configuration = try workspace.configuration()
         let ids = given.keys.compactMap { try? configuration.nodeID(of: $0) }
         let found = try AddressesInNetwork(network, workspace.editor(EditOptions(reach: reach)))

@@ -74,7 +74,8 @@ struct LinkAddCommand: ChangingCommand {
 
   func run() throws {
     let workspace = try TargetFile(files, console)
-    let (source, notes) = try addresses.source(workspace, change.nodes)
+    var runner = ChangeRunner(workspace, change)
+    let (source, notes) = try addresses.source(workspace, by: runner.reach)
     let networks = addresses.knownNetworks
     let link = link
     let settings = settings.settings
@@ -94,7 +95,8 @@ struct LinkAddCommand: ChangingCommand {
       let number = if let present { present } else { try configuration.freeLink() }
       return try ifNeeded.applied(to: adding(number)).edits(in: index)
     }
-    try ChangeRunner(workspace, change, beforehand: notes).run(.operations([addition]))
+    runner.beforehand = notes
+    try runner.run(.operations([addition]))
   }
 }
 
@@ -215,7 +217,7 @@ struct LinkMoveCommand: ChangingCommand {
     let link = link
     let keepNames = addresses.keepNames
     if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
-    let (source, notes) = try addresses.source(workspace, change.nodes)
+    let (source, notes) = try addresses.source(workspace, by: runner.reach)
     let networks = addresses.knownNetworks
     let move = LazyEditOperation("move link \(link)") { index throws(EditError) in
       let new = try source.addresses(in: Configuration(index.document))
