@@ -181,6 +181,26 @@ import Testing
     #expect(try bench.run("get", "totem.token").output == "5000\n")
   }
 
+  /// The program gets no CPU time when the signal arrives, so it could see it after the editor ends.
+  @Test func keepsNoCtrlCFromTheEditorForLater() throws {
+    let editor = try bench.folder.write(
+      "editor",
+      """
+      #!/bin/sh
+      read -r _ _ _ _ _ program _ </proc/$$/stat
+      kill -STOP $program
+      while grep -q '^State:.[^T]' /proc/$program/task/*/status; do sleep 0.1; done
+      kill -INT $program
+      grep ShdPnd /proc/$program/status
+      sed -i s/3000/5000/ "$1"
+      kill -CONT $program
+
+      """, mode: 0o755)
+    let terminal = try terminal("edit", "-y", editor: editor)
+    #expect(try terminal.end() == 0, "\(terminal.screen)")
+    #expect(terminal.screen.contains(/ShdPnd:\s+0{16}/), "\(terminal.screen)")
+  }
+
   @Test func takesANoForAnAnswer() throws {
     let terminal = try terminal("set", "totem.token", "5000")
     try terminal.expect("[y/N]")

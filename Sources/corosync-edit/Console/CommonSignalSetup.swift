@@ -37,7 +37,10 @@ enum CommonSignalSetup {
     signal(SIGHUP, SIG_IGN)
   }
 
-  /// Ignores some signals during `work`.
+  /// Ignores some signals during `work`; call this on the main thread.
+  ///
+  /// They are also unblocked, because Linux queues an ignored signal that the main thread blocks.
+  /// ``StopSignals`` could then receive it after `work` has ended.
   static func ignoring<Value>(_ numbers: [Int32], _ work: () throws -> Value) rethrows -> Value {
     let former = numbers.map { number in
       var ignoring = sigaction()
@@ -46,7 +49,13 @@ enum CommonSignalSetup {
       sigaction(number, &ignoring, &former)
       return (number, former)
     }
+    var signals = sigset_t()
+    var formerMask = sigset_t()
+    sigemptyset(&signals)
+    for number in numbers { sigaddset(&signals, number) }
+    pthread_sigmask(SIG_UNBLOCK, &signals, &formerMask)
     defer {
+      pthread_sigmask(SIG_SETMASK, &formerMask, nil)
       for (number, action) in former {
         var action = action
         sigaction(number, &action, nil)
