@@ -123,7 +123,7 @@ struct CarryingClusterTests {
     }
     // Another test moves link 0 to network 1.
     let address = try lab.commonFile().contains("10.10.1.3") ? "10.10.1.3" : "10.10.0.3"
-    try loseRequestsToForget(8)
+    try loseRequestsToForget(12)
     try unnoticed(leaving: "tres") { try done("node remove tres --stop --with-files") }
     for node in ["uno", "dos"] {
       let known = try lab.run(["crm_node", "--list"], on: node).output

@@ -8,7 +8,7 @@ enum PacemakerTask: Codable, Hashable, Sendable {
   case settle
   /// Remove the node with this name from the configuration and from all caches.
   ///
-  /// crm_node does not wait for the controller, which misses every second request on a busy machine.
+  /// This can fail silently on a busy machine, so the caller has to check the result.
   case forget(String)
   /// Print the nodes in the cache of the controller, in lines such as `3 tres lost`.
   case listNodes
@@ -28,9 +28,10 @@ enum PacemakerTask: Codable, Hashable, Sendable {
       let timeout = "--timeout=\(PacemakerTool.limit - 10)s"
       return try PacemakerTool("crm_resource", ["--wait", timeout]).run()
     case .forget(let name):
-      return try PacemakerTool.forget(name).run()
+      try Self.forget(name) { tool in try tool.run() }
+      return []
     case .listNodes:
-      return try PacemakerTool("crm_node", ["--list"]).run()
+      return try PacemakerTool.listNodes.run()
     case .readAttributes:
       let attributes = PacemakerNodeAttribute.all(inCIB: try PacemakerTool.queryCIB.run())
       return Array(try JSONEncoder().encode(attributes))
@@ -39,6 +40,19 @@ enum PacemakerTask: Codable, Hashable, Sendable {
       return []
     case .forecast(let standby):
       return Array(try JSONEncoder().encode(PacemakerForecast.simulate(standby: standby)))
+    }
+  }
+
+  /// Removes a node, up to ten times while this machine's controller still lists it.
+  ///
+  /// The crm_node of Pacemaker 2.1.5 disconnects without waiting for the controller, which then drops
+  /// the request unless it has read it already. On a busy machine, five of six requests get lost.
+  static func forget(_ name: String, run: (PacemakerTool) throws -> [UInt8]) rethrows {
+    for _ in 1...10 {
+      _ = try run(.forget(name))
+      let lines = String(decoding: try run(.listNodes), as: UTF8.self).split(separator: "\n")
+      let names = lines.compactMap { $0.split(separator: " ").dropFirst().first }
+      if !names.contains(name[...]) { return }
     }
   }
 }

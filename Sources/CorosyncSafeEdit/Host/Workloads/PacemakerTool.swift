@@ -20,6 +20,8 @@ struct PacemakerTool {
     PacemakerTool("crm_attribute", ["-n", "maintenance-mode"] + (isOn ? ["-v", "true"] : ["-D"]))
   }
 
+  static let listNodes = PacemakerTool("crm_node", ["--list"])
+
   static func forget(_ node: String) -> PacemakerTool {
     PacemakerTool("crm_node", ["--remove=\(node)", "--force"])
   }
