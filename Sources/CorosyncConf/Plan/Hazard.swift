@@ -103,7 +103,7 @@ public struct HazardRuleSet: Sendable {
     KeyFileUnusableHazard.self, UidgidFileInvalidHazard.self, AddressNotHereHazard.self,
     NodeIDChangedHazard.self, NodeListRemovedHazard.self, NodeUnrecognisableHazard.self,
     NodeNameRepeatedHazard.self, NodeRenamedHazard.self, LocalNodeRemovedHazard.self,
-    MemberRemovedHazard.self,
+    MemberRemovedHazard.self, NodeIdentityChangedHazard.self, KnetPluginMissingHazard.self,
     TieBreakerRemovedHazard.self, DeviceNodesChangedHazard.self, DeviceEndedHazard.self,
     DeviceCertificateOutdatedHazard.self, QuorumLostHazard.self, NeverQuorateHazard.self,
     SplitBrainHazard.self, AllLinksReplacedHazard.self, LastLinkRemovedHazard.self,

@@ -139,6 +139,9 @@ public struct HostFacts: Sendable, Hashable {
   /// The host as a node of the cluster; nil if the host is not a node, or if its node is unknown.
   public let machine: Machine?
 
+  /// The file names of the installed plugins of libknet; nil if they are unknown.
+  package var knetPlugins: [String]?
+
   /// This machine as a node of the running cluster.
   public struct Machine: Sendable, Hashable {
     /// The id of the node.

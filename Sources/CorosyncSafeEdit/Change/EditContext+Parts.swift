@@ -43,6 +43,14 @@ extension EditContext {
       forced: options.forced, leavesOthers: options.leavesOthers)
   }
 
+  func memberHostCheck(_ mode: PerChangeOptions) -> MemberHostCheck {
+    var check = MemberHostCheck(hazardRules: options.hazardRules, forced: mode.forced)
+    if let reach = options.reach, let reports = options.copyReader.reports {
+      check.reports = { reports($0, reach) }
+    }
+    return check
+  }
+
   func copies(highestOfOthers: UInt64 = 0) -> ProxmoxFileCopies {
     ProxmoxFileCopies(
       localNode: localNode, reach: options.reach, reader: options.copyReader, rules: options.rules,

@@ -28,6 +28,9 @@ public struct HostReader: Sendable {
 
   /// Returns true unless a file is known to be as it was when the daemon started.
   var hasChangedSinceDaemonStart: @Sendable (_ path: String) -> Bool = { _ in true }
+
+  /// Returns the file names of the installed plugins of libknet; nil if they are unknown.
+  var knetPlugins: @Sendable () -> [String]? = { nil }
 }
 
 extension HostReader {
@@ -39,9 +42,11 @@ extension HostReader {
     for configuration: Configuration, stateDirectory: () -> String? = { nil }
   ) -> HostFacts {
     let keyPath = configuration.keyPath { stateDirectory() }
-    return HostFacts(
+    var facts = HostFacts(
       keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
       uidgidFaults: uidgidFaults(configuration), machine: machine())
+    facts.knetPlugins = knetPlugins()
+    return facts
   }
 
   /// Returns the checksum of a configuration's key file; nil if it uses none or the file can't be
@@ -89,7 +94,8 @@ extension HostReader {
         return machine
       },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
-      hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true })
+      hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
+      knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

@@ -3,8 +3,8 @@ import CorosyncStore
 
 /// The problems of a machine that will become a node, found before its vote counts.
 package struct NewcomerPreflight {
-  /// The check that the user can override.
-  package static let forcible: Set<String> = [addressNotHere]
+  /// The checks that the user can override.
+  package static let forcible: Set<String> = [addressNotHere, Hazard.ID.knetPluginMissing.rawValue]
 
   /// The id of the finding that the machine runs a cluster which may not be stopped.
   static let otherCluster = "other-cluster"
@@ -81,6 +81,13 @@ package struct NewcomerPreflight {
         "rename that file: \(machine.line(move))")
     }
     addAddresses(addresses)
+    if let cluster, !isMember { addRequirements(of: cluster) }
+  }
+
+  /// Adds what the machine lacks to start with a file.
+  private mutating func addRequirements(of file: Configuration) {
+    let plugins = machine.report.missingPlugins(for: file).filter { !$0.isOverridden(by: forced) }
+    findings += plugins.map { $0.on(name) }
   }
 
   /// Returns a finding for a machine that should receive files but can't be reached.

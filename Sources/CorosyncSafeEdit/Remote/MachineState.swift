@@ -99,6 +99,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// True if the machine has the database of pmxcfs; nil from an earlier build.
   var isOfProxmox: Bool?
 
+  /// The file names of the installed plugins of libknet; nil if they are unknown.
+  var knetPlugins: [String]?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -119,7 +122,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox
+    case isOfProxmox, knetPlugins
   }
 }
 
@@ -169,7 +172,8 @@ extension MachineState {
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
-      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil)
+      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
+      knetPlugins: KnetPluginFinder.installed(for: daemon))
   }
 
   private static func runningCluster() -> CurrentCluster? {
@@ -209,6 +213,11 @@ extension MachineState {
     fileFault.map { fault in
       Objection(message: escaped(fault), advice: "check the file's type, permissions and disk")
     }
+  }
+
+  /// Returns an objection for each plugin of libknet that the machine lacks for a file.
+  func missingPlugins(for file: Configuration) -> [Objection] {
+    file.knetPlugins().hazards(installed: knetPlugins).map { Objection($0) }
   }
 
   /// The bytes of ``file``; empty if there is none.

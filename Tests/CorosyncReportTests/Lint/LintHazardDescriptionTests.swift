@@ -61,6 +61,10 @@ struct LintHazardDescriptionTests {
       "node-id-changed", to: goodFile.replacing("nodeid: 3", with: "nodeid: 9"), at: "nodeid: 9",
       "remove tres && corosync-edit node add tres --nodeid 9 --addr 0=10.0.0.3 --start"),
     Change(
+      "node-identity-changed",
+      to: goodFile.replacing("tres", with: "other").replacing("dos", with: "tres"), at: "tres",
+      "name each node after the host"),
+    Change(
       "node-unrecognisable", from: onLink1, to: onLink1.replacing("tres", with: "three"),
       at: "three", "keep its name"),
     Change(

@@ -49,6 +49,11 @@ package struct LintHazardDescription: Sendable {
       finds: "A changed nodeid. The other nodes lose the node at the reload.",
       fix: "Stop corosync on the node, remove the node, and add it with the new nodeid."),
     LintHazardDescription(
+      id: .nodeIdentityChanged, section: "nodelist",
+      finds: "A name that moves to another node. At its next start, the host of that name takes "
+        + "the nodeid and addresses of the other node, and can't rejoin.",
+      fix: "Name each node after the host that has its addresses."),
+    LintHazardDescription(
       id: "node-unrecognisable", section: "nodelist",
       finds: "A renamed node without link 0. Its corosync can no longer identify the local node.",
       fix: "Keep the name, or an address on link 0."),

@@ -50,6 +50,7 @@ struct ReloadWithoutChange: UsesEditContext {
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
+    _ = try context.memberHostCheck(mode).check(edit)
     return edit
   }
 

@@ -36,7 +36,8 @@ struct OneFile: FilesToChange, UsesEditContext {
     try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: true)
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
-    let warnings = try context.otherNodesPreflight.check(edit)
+    var warnings = try context.otherNodesPreflight.check(edit)
+    warnings += try context.memberHostCheck(mode).check(edit)
     if let node = edit.state?.localNode, let machine = options.machine {
       try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine)
     }

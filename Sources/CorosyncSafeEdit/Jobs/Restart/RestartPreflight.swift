@@ -117,6 +117,7 @@ struct RestartPreflight {
       if !state[.corosync].isRunning {
         object("its corosync was not started as a service", "stop it there, and start the service")
       }
+      objections += state.missingPlugins(for: file).map { $0.on(machine.name) }
       let own = state.addresses.compactMap { IPAddress($0) }
       let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
       for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {

@@ -137,8 +137,8 @@ struct NodeRenameCommand: ChangingCommand {
     commandName: "rename", abstract: "Rename a node.",
     discussion: """
       corosync finds its own node in the list by the host name of the machine, or by its address \
-      on link 0. If you rename this node, the name is refused if corosync would no longer find the \
-      node. This is not checked for other nodes.
+      on link 0. The name is refused if a machine would no longer find its node, or would find \
+      another one.
 
       The change is refused while Pacemaker runs on a node. The error lists the steps that keep \
       its resources running.
