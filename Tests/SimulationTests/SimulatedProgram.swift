@@ -88,6 +88,7 @@ extension SimulatedProgram: MachineEnvironment {
     }
   }
 
+  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?] { paths.map { _ in nil } }
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }

@@ -188,6 +188,8 @@ package final class NodeAgent {
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))
+    case .probeMTU(let ends, let size):
+      return .lowerMTUs(live.machine.lowerMTUs(of: ends, than: size))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):

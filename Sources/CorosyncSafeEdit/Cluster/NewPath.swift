@@ -12,9 +12,10 @@ struct NewPath: Hashable, Sendable {
 
   /// Returns the paths that a change brings into use, in both directions.
   ///
-  /// Nodes that are not members are left out: a new node need not be up yet.
+  /// Nodes that are not members are left out: a new node need not be up yet. Without `old`, all
+  /// paths count as new.
   static func all(
-    from old: Configuration, to new: Configuration, in state: ClusterState, resolver: Resolver?
+    from old: Configuration?, to new: Configuration, in state: ClusterState, resolver: Resolver?
   ) -> [NewPath] {
     let members = new.nodes(in: state.joinedIDs)
     return new.links.flatMap { link in
@@ -46,12 +47,16 @@ struct NewPath: Hashable, Sendable {
     /// The running links on which the member has this address already.
     let runningLinks: Set<LinkNumber>
 
-    init?(of member: Node, on link: LinkNumber, _ old: Configuration, _ state: ClusterState) {
+    init?(of member: Node, on link: LinkNumber, _ old: Configuration?, _ state: ClusterState) {
       guard let node = member.id?.value, let text = member.addresses[link]?.value else {
         return nil
       }
       self.node = node
       self.text = text
+      guard let old else {
+        runningLinks = []
+        return
+      }
       // Only knet reports its links.
       let running = Set(state.links.isEmpty ? old.links : state.links.map(\.number))
       let address = IPAddress(text)

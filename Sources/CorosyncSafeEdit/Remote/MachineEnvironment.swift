@@ -16,6 +16,9 @@ protocol MachineEnvironment: Sendable {
   /// Tests if other machines answer; returns the results in the order of the paths.
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
 
+  /// Returns the MTU of each path that is too narrow for a size, and nil for each other one.
+  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?]
+
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
@@ -68,6 +71,10 @@ struct RealMachineEnvironment: MachineEnvironment {
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
+
+  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?] {
+    PathMTUProbe(paths, size: size).run()
+  }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 

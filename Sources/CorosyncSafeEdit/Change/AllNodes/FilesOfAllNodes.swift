@@ -111,6 +111,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     }
     if !all.isEmpty { throw .objected(all) }
     try NewNetworkCheck(of: edit, options, mode)?.run(on: group)
+    try KnetMTUCheck(of: edit, options, mode)?.run(on: group)
     return []
   }
 

@@ -51,6 +51,9 @@ struct ReloadWithoutChange: UsesEditContext {
     let request = EditRequest(.operations([]), command: "", user: 0)
     _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
     _ = try context.memberHostCheck(mode).check(edit)
+    if let machine = options.machine {
+      try KnetMTUCheck(of: edit, options, mode)?.run(from: before.localNode, on: machine)
+    }
     return edit
   }
 

@@ -40,6 +40,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     warnings += try context.memberHostCheck(mode).check(edit)
     if let node = edit.state?.localNode, let machine = options.machine {
       try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine)
+      try KnetMTUCheck(of: edit, options, mode)?.run(from: node, on: machine)
     }
     if case .copy = request.content { return warnings }
     guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {

@@ -9,6 +9,7 @@ final class ICMPPingProbe {
   /// The packet sizes that are tried if the largest one gets lost, in bytes with the IP header.
   private static let usualSizes = [8000, 4000, 1500, 1492, 1450, 1400, 1280, 1000, 576]
   private static let smallSize = 84
+  static let largestSize = 65000
 
   /// The request of ioctl(2) for the time at which the kernel received the last packet.
   private static let receiptTime: UInt = 0x8906
@@ -60,9 +61,9 @@ final class ICMPPingProbe {
   }
 
   /// Sends a ping of the largest size that the route takes, and smaller ones if those get lost.
-  func sendBig() {
+  func sendBig(upTo limit: Int = .max) {
     if isDead { return }
-    let largest = routeMTU
+    let largest = min(routeMTU, max(limit, Self.smallSize + 1))
     let earlier = pings.filter { $0.size == largest }
     send(size: largest)
     guard earlier.count >= 3, earlier.allSatisfy({ $0.roundTrip == nil }) else { return }
@@ -106,11 +107,11 @@ final class ICMPPingProbe {
   private var level: Int32 { Int32(isIPv6 ? IPPROTO_IPV6 : IPPROTO_IP) }
 
   /// The size of the largest packet for the other address; it shrinks if a router asks for that.
-  private var routeMTU: Int {
+  var routeMTU: Int {
     var mtu: Int32 = 0
     var size = socklen_t(MemoryLayout<Int32>.size)
     getsockopt(socket, level, isIPv6 ? IPV6_MTU : IP_MTU, &mtu, &size)
-    return min(max(Int(mtu), Self.smallSize + 1), 65000)
+    return min(max(Int(mtu), Self.smallSize + 1), Self.largestSize)
   }
 
   private func send(size: Int) {

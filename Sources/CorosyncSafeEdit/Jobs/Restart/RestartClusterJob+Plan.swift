@@ -123,11 +123,14 @@ private struct RestartPlanner {
       .filter { $0.report.isOfProxmox == true }
     try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
       .refuse(edit, of: editor.store)
-    guard let check = NewNetworkCheck(of: edit, editor.options, editor.mode),
+    let networkCheck = NewNetworkCheck(of: edit, editor.options, editor.mode)
+    let mtuCheck = KnetMTUCheck(of: edit, editor.options, editor.mode)
+    guard networkCheck != nil || mtuCheck != nil,
       let (group, missing) = try editor.context.members.connect(in: state)
     else { return }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    try check.run(on: group)
+    try networkCheck?.run(on: group)
+    try mtuCheck?.run(on: group)
   }
 
   func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {

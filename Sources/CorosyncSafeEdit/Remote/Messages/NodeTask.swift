@@ -25,6 +25,8 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case check(CandidateForNode)
   /// Test paths from the node to others.
   case probe([PathProbe.Ends])
+  /// Test whether paths from the node to others carry packets of this size.
+  case probeMTU([PathProbe.Ends], size: Int)
   /// Record a change with all its contents, without changing the file.
   case stage(ChangeSentToNodes)
   /// Write the new content, which every node has recorded.
