@@ -240,7 +240,7 @@ extension Catalogue {
       .note(
         "If unset, compression is disabled. Since 3.1.3 the parser accepts only the models that "
           + "the local libknet provides, and so refuses the documented value none. Earlier "
-          + "versions accepted any value."
+          + "versions accepted any value. Turning compression off requires a restart."
       )
       .source("coroparse.c handle_compress_model; totemknet.c totemknet_configure_compression")
 

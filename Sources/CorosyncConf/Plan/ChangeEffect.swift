@@ -65,7 +65,7 @@ struct ReloadEffectPredictor {
   private func effect(of change: Change, _ key: CatalogueKey) -> ChangeEffect {
     switch key.effect(in: release) {
     case .live:
-      if isUnseenLimit(change, key) { return .restartShownAsNew }
+      if isUnseenLimit(change, key) || endsCompression(key) { return .restartShownAsNew }
       // The device is new, so corosync-qdevice reads the key only when it starts.
       if key.section == "quorum.device.heuristics", old.quorum.device == nil, hasOtherDevice {
         return .qdeviceRestart
@@ -95,6 +95,14 @@ struct ReloadEffectPredictor {
   /// daemon's `mon_key_changed_cb`.
   private func isUnseenLimit(_ change: Change, _ key: CatalogueKey) -> Bool {
     change.old == nil && key.name == "max" && key.section.hasPrefix("resources.system.")
+  }
+
+  /// Returns true if the key turns compression off, for which libknet keeps the former model.
+  ///
+  /// Source: libknet's `compress_cfg`.
+  private func endsCompression(_ key: CatalogueKey) -> Bool {
+    key.name == "knet_compression_model" && old.compressionModel != nil
+      && new.compressionModel == nil
   }
 
   /// Returns true if the key was removed from the file but stays in the running map.

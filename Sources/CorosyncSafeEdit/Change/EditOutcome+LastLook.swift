@@ -11,6 +11,17 @@ extension EditOutcome {
     return with(result, version: file.configVersion, state: state)
   }
 
+  /// The outcome with a warning if its rollback has left compression on.
+  var warningOfCompression: EditOutcome {
+    guard case .rolledBack = result, edit.live.compressionModel == nil,
+      edit.candidate.compressionModel != nil
+    else { return self }
+    return adding([
+      "nodes that loaded the change keep compressing until corosync is restarted: "
+        + "\(here: "corosync-edit restart --if-needed")"
+    ])
+  }
+
   /// Returns the outcome of a final change after which the cluster has lost quorum; nil if it has not.
   ///
   /// A network can die after the verification, when it is too late for a rollback.

@@ -128,6 +128,7 @@ struct SingleChange: UsesEditContext {
     }
     var outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
     outcome = outcome.withVersionOfFile(self)
+    if change.writeFailures.isEmpty { outcome = outcome.warningOfCompression }
     // A series takes this look after its last step.
     if outcome.result == .verified, mode.step == nil, !mode.acceptsLossOfQuorum {
       outcome = outcome.afterLossOfQuorum(in: outcome.state) ?? outcome

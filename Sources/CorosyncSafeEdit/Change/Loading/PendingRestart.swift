@@ -2,6 +2,7 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
+import Glibc
 import SystemPackage
 
 /// The values of a node's file that its corosync will use only after a restart.
@@ -39,7 +40,8 @@ extension ReadsLocalNode {
     if !waiting.isEmpty {
       running = Configuration(cmap: map, release: localNode.release, besides: file)
     }
-    let started = try rethrowing(contentAtStart()).flatMap {
+    let entries = try rethrowing(entriesSinceStart())
+    let started = contentAtStart(before: entries).flatMap {
       $0 == file.document.bytes ? nil : configuration($0)
     }
     func plan(from old: Configuration?) -> Plan? {
@@ -51,30 +53,51 @@ extension ReadsLocalNode {
       (recorded?.steps.filter(\.effect.isRestart) ?? [])
       + (seen?.steps.filter { waiting.contains($0.change.key) && $0.effect != .alreadyInEffect }
         ?? [])
-    guard !steps.isEmpty else { return nil }
+    var keys = Set(steps.map(\.change.key.description))
+    if file.compressionModel == nil, entries.contains(where: hadCompression) {
+      keys.insert("totem.knet_compression_model")
+    }
+    guard !keys.isEmpty else { return nil }
     let changes = steps.map(\.change).keyed(by: \.name)
     // Another transport takes other links and another encryption with it.
     let changesTransport = changes["totem.transport"] != nil
     let former = changesTransport ? started?.document : try? file.document.undoing(changes.values)
     return PendingRestart(
-      keys: changes.values.map(\.key.description).sorted(),
+      keys: keys.sorted(),
       needsAllStopped: [recorded, seen].contains { $0?.restart?.manner == .allStopped },
-      formerFile: former.map { Data($0.bytes) })
+      formerFile: steps.isEmpty ? nil : former.map { Data($0.bytes) })
   }
 
-  /// Returns the content that the first change after the daemon's start replaced; nil if there was
-  /// no such change.
-  private func contentAtStart() throws(StoreError) -> [UInt8]? {
-    guard let start = localNode.host?.daemonStart() else { return nil }
+  /// Returns the changes of the file since the daemon started, the latest first.
+  private func entriesSinceStart() throws(StoreError) -> [JournalEntry] {
+    guard let start = localNode.host?.daemonStart() else { return [] }
     let journal = store.journal
     // The id of an entry has only whole seconds, and a restart can follow a change sooner.
-    let later = try journal.list().entries.prefix { entry in
+    return try journal.list().entries.prefix { entry in
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
       return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
-    }
-    guard let first = later.last(where: store.isAbout) else { return nil }
-    // A repair replaces an edit that was never loaded with the content that the daemon runs.
-    let isRepair = first.change.job == JournalEntry.repairJob
-    return try? journal.content(isRepair ? .new : .old, of: first)
+    }.filter(store.isAbout)
   }
+
+  /// Returns the content that the earliest of these changes replaced; nil if there are none.
+  private func contentAtStart(before entries: [JournalEntry]) -> [UInt8]? {
+    entries.last.flatMap { try? store.journal.content($0.isRepair ? .new : .old, of: $0) }
+  }
+
+  /// Returns true if the daemon compressed before or after a change, and so does until it restarts.
+  private func hadCompression(_ entry: JournalEntry) -> Bool {
+    if entry.stage == .abandoned || entry.stage == .staged { return false }
+    let contents: [RecordedContent] = entry.isRepair ? [.new] : [.old, .new]
+    return contents.contains { content in
+      guard let bytes = try? store.journal.content(content, of: entry) else { return false }
+      // A search is much faster than parsing each content of a long history.
+      let hasKey = strstr(String(decoding: bytes, as: UTF8.self), "knet_compression_model") != nil
+      return hasKey && configuration(bytes).compressionModel != nil
+    }
+  }
+}
+
+extension JournalEntry {
+  /// True if the change replaced an edit that was never loaded with what the daemon runs.
+  fileprivate var isRepair: Bool { change.job == Self.repairJob }
 }
