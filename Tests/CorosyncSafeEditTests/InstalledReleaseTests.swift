@@ -18,6 +18,16 @@ struct InstalledReleaseTests {
     #expect(Release(compiledInto: Array(program.utf8)) == release)
   }
 
+  @Test(arguments: [
+    ("pie enforce_encryption without_udpu", Release.next),
+    ("unencrypted without_udpu", Release(3, 1, 10)), ("unencrypted udpu", Release(3, 1, 10)),
+  ])
+  func `the features tell a build that always encrypts`(features: String, release: Release) {
+    let line = "\nBuilt-in features: \(features)\n"
+    #expect(Release(compiledInto: Array("\0Bug\03.1.10\0\(line)\0".utf8)) == release)
+    #expect(Release(printed: "Corosync Cluster Engine, version '3.1.10.42-ab'\(line)") == release)
+  }
+
   private static let program = "/usr/sbin/corosync"
 
   @Test(.enabled(if: access(program, X_OK) == 0, "corosync is not installed"))

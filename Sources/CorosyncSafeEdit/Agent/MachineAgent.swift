@@ -218,7 +218,9 @@ extension MachineAgent {
   package static func put(
     key: [UInt8], for configuration: Configuration, in files: any FileSystem = BoundedFileSystem()
   ) throws -> String? {
-    guard let path = configuration.keyPath, try !holds(key, path, files) else { return nil }
+    guard let path = configuration.pathForReceivedKey, try !holds(key, path, files) else {
+      return nil
+    }
     try files.putKey(key, at: FilePath(path))
     return path
   }
@@ -247,7 +249,8 @@ extension MachineAgent {
   private func formerFiles(at path: FilePath, besides new: FilesForNewcomer) throws
     -> JobFolder.ReplacedFiles
   {
-    var keyPath = Configuration(Document(Array(new.configuration))).keyPath
+    let file = Configuration(Document(Array(new.configuration)))
+    var keyPath = new.key == nil ? file.keyPath : file.pathForReceivedKey
     if let path = keyPath, try Self.holds(Array(new.key ?? Data()), path, files) { keyPath = nil }
     return JobFolder.ReplacedFiles(
       configuration: try files.contentIfPresent(of: path).map { Data($0) },
@@ -310,5 +313,12 @@ extension MachineAgent {
       try putAside(path) { name throws(FileSystemError) in try files.place(FilePath(path), at: name)
       }
     }
+  }
+}
+
+extension Configuration {
+  /// The path for a key that a member has sent, which it does only if its corosync uses one.
+  fileprivate var pathForReceivedKey: String? {
+    keyPath ?? Configuration(Document(document.bytes, release: .next)).keyPath
   }
 }

@@ -164,7 +164,7 @@ package final class NodeAgent {
     switch task {
     case .look(let isDryRun): return .view(try look(isDryRun: isDryRun == true))
     case .sendKey:
-      guard let path = Configuration(Document(try store.read().bytes)).keyPath else {
+      guard let path = editor().configuration(try store.read().bytes).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
       }
       return .key(Data(try FileReader.read(path)))

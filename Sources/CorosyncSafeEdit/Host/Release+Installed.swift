@@ -25,6 +25,10 @@ extension Release {
   ///
   /// Nil if no string, or more than one, is a release.
   init?(compiledInto program: [UInt8]) {
+    if Self.enforcesEncryption(program) {
+      self = .next
+      return
+    }
     var found: Release?
     var end = 0
     // Two digits around a dot are rare, so most of the program is only searched for dots.
@@ -50,9 +54,34 @@ extension Release {
 
   /// Runs the program to read its release, which is needed for a build between two releases.
   private static func printed(by program: String) -> Release? {
-    let text = (try? ExternalProgram(program, ["-v"]).run())?.text
-    // The output is: Corosync Cluster Engine, version '3.1.7'
-    guard let text, let quote = text.firstIndex(of: "'") else { return nil }
-    return Release(text[text.index(after: quote)...])
+    (try? ExternalProgram(program, ["-v"]).run()).flatMap { Release(printed: $0.text) }
+  }
+
+  /// Reads the output of `corosync -v`: `Corosync Cluster Engine, version '3.1.7'`, and more lines.
+  init?(printed text: String) {
+    if Self.enforcesEncryption(Array(text.utf8)) {
+      self = .next
+    } else if let quote = text.firstIndex(of: "'") {
+      self.init(text[text.index(after: quote)...])
+    } else {
+      return nil
+    }
+  }
+
+  /// Returns true if the line with a build's features is among the bytes, and says so.
+  ///
+  /// Such a build has only knet too, and so follows the rules of ``next``, whatever its number is.
+  private static func enforcesEncryption(_ bytes: [UInt8]) -> Bool {
+    let heading = Array("Built-in features:".utf8)
+    var start = 0
+    while let place = bytes.firstIndex(of: heading[0], in: start..<bytes.count) {
+      start = place + 1
+      guard start < bytes.count, bytes[start] == heading[1], bytes[place...].starts(with: heading)
+      else { continue }
+      let line = bytes[place...].prefix { $0 != 0 && $0 != UInt8(ascii: "\n") }
+      let features = String(decoding: line, as: UTF8.self).split(separator: " ")
+      return features.contains("enforce_encryption")
+    }
+    return false
   }
 }

@@ -102,6 +102,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The file names of the installed plugins of libknet; nil if they are unknown.
   var knetPlugins: [String]?
 
+  /// True if the machine's corosync encrypts even if the file does not ask for it; nil means false.
+  var alwaysEncrypts: Bool?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -122,7 +125,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox, knetPlugins
+    case isOfProxmox, knetPlugins, alwaysEncrypts
   }
 }
 
@@ -145,7 +148,9 @@ extension MachineState {
     } catch {
       fileFault = "\(path) can't be read: \(error)"
     }
-    let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
+    let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
+    let release: Release = alwaysEncrypts ? .next : .newest
+    let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
     let keyPath = configuration?.keyPath
     var job: UnfinishedJob?
     var jobFault: Objection?
@@ -173,7 +178,7 @@ extension MachineState {
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
-      knetPlugins: KnetPluginFinder.installed(for: daemon))
+      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts)
   }
 
   private static func runningCluster() -> CurrentCluster? {
@@ -224,7 +229,9 @@ extension MachineState {
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
   /// The configuration in ``file``; nil if there is none, or if it is too large.
-  package var configuration: Configuration? { configuration(for: .newest) }
+  package var configuration: Configuration? {
+    configuration(for: alwaysEncrypts == true ? .next : .newest)
+  }
 
   func configuration(for release: Release) -> Configuration? {
     file.flatMap { Self.configuration(in: Array($0), release) }

@@ -55,7 +55,9 @@ struct GetCommand: CommandWithOutputOptions {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
       if document.bytes.isEmpty { throw CommandError(.refused, "\"\(escaped(file))\" is empty") }
-      if cause == nil, let value = Configuration(document).valueInEffect(ofUnsetKey: path) {
+      // Only the defaults depend on the installed corosync, which takes time to find.
+      let installed = Configuration(Document(document.bytes, release: input.files.target.release))
+      if cause == nil, let value = installed.valueInEffect(ofUnsetKey: path) {
         console.complain([
           "\(path.label) is not set; in effect: \(value)",
           hintLine("for its default: \(command: "corosync-edit explain \(path.names)")"),
