@@ -27,7 +27,8 @@ extension ClusterJob {
 
   /// Creates a cluster with a new key on the machines of a file, and enables and starts corosync.
   ///
-  /// This program can run on one of these machines or on any other.
+  /// This program can run on one of these machines or on any other. The log file goes into the
+  /// directory that their corosync packages provide; if these differ, they log only to syslog.
   public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {
     let file = Configuration(Document(configuration.bytes))
     let machines = file.nodes.map { Participant($0, isMember: false) }
@@ -35,7 +36,9 @@ extension ClusterJob {
       context throws(StepFailure) in
       try context.refuse(errors(in: file, for: configuration.profile))
       try context.reach(machines)
-      return try JoinClusterJob.plan([file.document], newcomer: nil, cluster: file, context)
+      let directories = machines.compactMap { context[$0]?.report.logDirectories }
+      let fitted = Configuration(Document(configuration.logging(toOneOf: directories).bytes))
+      return try JoinClusterJob.plan([fitted.document], newcomer: nil, cluster: fitted, context)
     }
   }
 
@@ -235,6 +238,9 @@ extension Configuration {
 }
 
 extension PreparedJob {
+  /// The file that this job gives to a new cluster; nil for other jobs.
+  package var clusterFile: [UInt8]? { (job as? JoinClusterJob)?.contents.last.map { Array($0) } }
+
   /// The key that this job gives to a new cluster; nil if it can't be read.
   package var clusterKey: [UInt8]? { try? (job as? JoinClusterJob)?.files(context).key }
 }

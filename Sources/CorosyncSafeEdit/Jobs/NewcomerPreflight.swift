@@ -88,6 +88,13 @@ package struct NewcomerPreflight {
   private mutating func addRequirements(of file: Configuration) {
     let plugins = machine.report.missingPlugins(for: file).filter { !$0.isOverridden(by: forced) }
     findings += plugins.map { $0.on(name) }
+    guard let log = file.logging.settings.logFile?.value,
+      let directory = NewConfiguration.logDirectories.first(where: { log.hasPrefix($0 + "/") }),
+      machine.report.logDirectories?.contains(directory) == false
+    else { return }
+    add(
+      "folder-missing", "it has no log directory \(directory), so corosync would not start",
+      "create it: \(machine.line("mkdir \(directory)"))")
   }
 
   /// Returns a finding for a machine that should receive files but can't be reached.

@@ -105,6 +105,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// True if the machine's corosync encrypts even if the file does not ask for it; nil means false.
   var alwaysEncrypts: Bool?
 
+  /// Those of the packages' log directories that exist; nil if they are unknown.
+  var logDirectories: [String]?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -125,7 +128,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox, knetPlugins, alwaysEncrypts
+    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories
   }
 }
 
@@ -178,7 +181,8 @@ extension MachineState {
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
-      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts)
+      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
+      logDirectories: NewConfiguration.logDirectoriesHere)
   }
 
   private static func runningCluster() -> CurrentCluster? {

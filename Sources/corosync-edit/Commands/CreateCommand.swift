@@ -88,10 +88,11 @@ struct CreateCommand: CommandWithConsole {
     try refuse(
       RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
     if start { return try start(new) }
-    if dryRun { return try console.print(json(new), ["dry run: nothing was written"]) }
-    try writingFiles(of: new, key: ClusterJob.makeKey()) {
+    let content = new.forThisSystem.bytes
+    if dryRun { return try console.print(json(new, content), ["dry run: nothing was written"]) }
+    try writingFiles(content, key: ClusterJob.makeKey()) {
       guard console.format == .json else { return }
-      try console.output(json: json(new))
+      try console.output(json: json(new, content))
       try StandardOutput.check()
     }
     console.note(nextSteps)
@@ -100,7 +101,7 @@ struct CreateCommand: CommandWithConsole {
   /// Writes the files that the user has asked for; if that or `body` fails, none of them is kept, so
   /// that the user can repeat the command.
   private func writingFiles<Value>(
-    of new: NewConfiguration, key bytes: [UInt8], _ body: () throws -> Value
+    _ content: [UInt8], key bytes: [UInt8], _ body: () throws -> Value
   ) throws -> Value {
     var made: [String] = []
     do {
@@ -110,7 +111,7 @@ struct CreateCommand: CommandWithConsole {
       }
       let defaultOutput = console.format == .text && !start ? "-" : nil
       if let path = output ?? defaultOutput {
-        try NewFileWriter.write(new.bytes, to: path, console)
+        try NewFileWriter.write(content, to: path, console)
         if path != "-" { made.append(path) }
       }
       let value = try body()
@@ -137,10 +138,13 @@ struct CreateCommand: CommandWithConsole {
       reach: ssh.reach(for: console), forced: force, limit: proof.limit, isDryRun: dryRun)
     let reporter = try JobReporter(options, nil, console, isConfirmed: yes)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
-    if dryRun { return try reporter.printer.show(try reporter.run(job), adding: [json(new)]) }
+    let content = job.clusterFile ?? new.bytes
+    if dryRun {
+      return try reporter.printer.show(try reporter.run(job), adding: [json(new, content)])
+    }
     guard let bytes = job.clusterKey else { throw CommandError(.files, "the key can't be read") }
-    let outcome = try writingFiles(of: new, key: bytes) { try reporter.run(job) }
-    try reporter.printer.show(outcome, adding: [json(new)])
+    let outcome = try writingFiles(content, key: bytes) { try reporter.run(job) }
+    try reporter.printer.show(outcome, adding: [json(new, content)])
   }
 
   func validate() throws {
@@ -157,13 +161,13 @@ struct CreateCommand: CommandWithConsole {
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }
   }
 
-  private func json(_ new: NewConfiguration) -> JSONObject {
+  private func json(_ new: NewConfiguration, _ content: [UInt8]) -> JSONObject {
     let nodes = new.nodes.map { node -> JSONObject in
       ["name": node.name, "nodeid": node.id?.rawValue, "addresses": node.addresses]
     }
     return [
       "file": output, "key": key, "clusterName": new.clusterName, "nodes": nodes,
-      "content": String(decoding: new.bytes, as: UTF8.self),
+      "content": String(decoding: content, as: UTF8.self),
     ]
   }
 

@@ -11,6 +11,12 @@ public struct NewConfiguration: Sendable, Hashable {
   /// The platform whose guide the file follows; nil for corosync alone.
   public let profile: Profile?
 
+  /// The log directories of Debian's package, and of those of RHEL, Fedora, SUSE and upstream.
+  package static let logDirectories = ["/var/log/corosync", "/var/log/cluster"]
+
+  /// The directory of the log file, without which corosync does not start; nil for syslog only.
+  package var logDirectory = logDirectories.first
+
   /// Creates a configuration after checking that it can work.
   ///
   /// Doesn't check for faults that the lint rules find, such as odd cluster names. Nodes without an

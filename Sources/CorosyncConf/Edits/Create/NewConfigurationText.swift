@@ -114,15 +114,15 @@ struct NewConfigurationText {
   }
 
   private var logging: String {
-    """
-    logging {
-    \tto_stderr: no
-    \tto_logfile: yes
-    \tlogfile: /var/log/corosync/corosync.log
-    \tto_syslog: yes
-    \tdebug: off
-    \ttimestamp: on
-    }
-    """
+    let file = configuration.logDirectory.map { "to_logfile: yes\n\tlogfile: \($0)/corosync.log" }
+    return """
+      logging {
+      \tto_stderr: no
+      \t\(file ?? "to_logfile: no")
+      \tto_syslog: yes
+      \tdebug: off
+      \ttimestamp: on
+      }
+      """
   }
 }
