@@ -9,11 +9,14 @@ extension FileSystem {
     try setPermissions(of: file, to: 0o600)
   }
 
-  /// Writes a key file that only its owner can read, and makes the folders that it lacks.
+  /// Writes a key file, and makes the folders that it lacks.
   ///
-  /// Anyone with the key can read and forge all traffic.
-  func putKey(_ key: [UInt8], at path: FilePath) throws(FileSystemError) {
+  /// Anyone with the key can read and forge all traffic. So only the owner can read the file,
+  /// unless it gets an `access` that keeps other users out.
+  func putKey(
+    _ key: [UInt8], at path: FilePath, access: FileAccess? = nil
+  ) throws(FileSystemError) {
     try makeFolders(above: path)
-    try putWhole(key, at: path, permissions: 0o400)
+    try putWhole(key, at: path, permissions: 0o400, access: access?.forSecret)
   }
 }

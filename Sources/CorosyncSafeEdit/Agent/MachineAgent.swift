@@ -108,7 +108,8 @@ package struct MachineAgent {
       }
       return .output(Data(key))
     case .putKey(let key, let path):
-      try files.putKey(Array(key), at: FilePath(path))
+      let replaced = FilePath(TemporaryKeyFilePath(path: path)?.place ?? path)
+      try files.putKey(Array(key), at: FilePath(path), access: files.fileAccess(at: replaced))
     case .dropNewKeys(let place): try dropNewKeys(of: place)
     case .putPacemakerKey(let key): try PacemakerFacts.putKey(Array(key))
     case .putFile(let new): return .done(doubts: try take(new))
@@ -210,18 +211,19 @@ package struct MachineAgent {
 // MARK: The files of a cluster
 
 extension MachineAgent {
-  /// Writes the key file that a configuration uses, readable only for its owner.
+  /// Writes the key file that a configuration uses, by default readable only for its owner.
   ///
   /// Returns its path; nil if the configuration uses no key or if the file already holds this key.
   /// Throws if it holds another key.
   @discardableResult
   package static func put(
-    key: [UInt8], for configuration: Configuration, in files: any FileSystem = BoundedFileSystem()
+    key: [UInt8], for configuration: Configuration, access: FileAccess? = nil,
+    in files: any FileSystem = BoundedFileSystem()
   ) throws -> String? {
     guard let path = configuration.pathForReceivedKey, try !holds(key, path, files) else {
       return nil
     }
-    try files.putKey(key, at: FilePath(path))
+    try files.putKey(key, at: FilePath(path), access: access)
     return path
   }
 
@@ -282,13 +284,22 @@ extension MachineAgent {
     let bytes = Array(new.configuration)
     let configuration = Configuration(Document(bytes))
     let hasKey = configuration.totem.crypto.key != nil
-    if let key = new.key { try Self.put(key: Array(key), for: configuration, in: files) }
+    if let key = new.key {
+      try Self.put(key: Array(key), for: configuration, access: new.keyAccess?.here, in: files)
+    }
+    let ofMember = new.configurationAccess?.here
+    let access = hasKey ? ofMember?.forSecret : ofMember
     guard let path = try resolveIfPresent(FilePath(LocalDaemonProcess.defaultFile)) else {
       try files.putWhole(
-        bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644)
+        bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644,
+        access: access)
       return []
     }
-    if hasKey { try files.makePrivate(path) }
+    if let access {
+      try files.setAccess(access, at: path)
+    } else if hasKey {
+      try files.makePrivate(path)
+    }
     // Only the sender knows what the user has forced, so it must check any content that the cluster
     // has never run: that of a new cluster, of a restart with a change, and of a moved network.
     var options = EditOptions()

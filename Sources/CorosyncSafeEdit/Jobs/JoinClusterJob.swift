@@ -198,9 +198,13 @@ private struct SendFilesToNewcomers: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let (file, key) = try job.files(context)
-    let files = FilesForNewcomer(
+    var files = FilesForNewcomer(
       configuration: Data(file.document.bytes), key: key.map { Data($0) },
       command: context.runner.command)
+    if job.newcomer != nil {
+      let store = try context.editor().store
+      files = try refusing(files.withAccess(of: file, in: store))
+    }
     let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
     try context.perform(.replaceFiles(files), on: machines)
   }

@@ -18,19 +18,36 @@ extension FileSystem {
   }
 
   /// Makes or replaces a file, and waits until it is on disk.
+  ///
+  /// The file gets `access`, or without that `permissions`, whatever the umask is.
   package func putWhole(
-    _ bytes: [UInt8], at path: FilePath, permissions: UInt32
+    _ bytes: [UInt8], at path: FilePath, permissions: UInt32, access: FileAccess? = nil
   ) throws(FileSystemError) {
     let temporary = temporary(for: path)
     try removeIfPresent(temporary)
     do throws(FileSystemError) {
-      try writeFile(temporary, bytes, for: .making(permissions: permissions))
+      try makeFile(temporary, bytes, permissions, access)
       try rename(temporary, to: path)
     } catch {
       try? removeFile(temporary)
       throw error
     }
     try synchronizeDirectory(path.removingLastComponent())
+  }
+
+  private func makeFile(
+    _ path: FilePath, _ bytes: [UInt8], _ permissions: UInt32, _ access: FileAccess?
+  ) throws(FileSystemError) {
+    let ofOwner = permissions & 0o700
+    let file = try open(path, for: .making(permissions: ofOwner))
+    defer { close(file) }
+    if let access {
+      try setAccess(access, of: file)
+    } else if permissions != ofOwner {
+      try setPermissions(of: file, to: permissions)
+    }
+    try writeAll(bytes, to: file)
+    try synchronize(file)
   }
 
   /// Makes the missing folders on the way to a path, and waits until they are on disk.

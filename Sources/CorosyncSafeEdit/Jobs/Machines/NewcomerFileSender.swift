@@ -1,6 +1,7 @@
 package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
+import SystemPackage
 
 /// Copies the configuration, and the key file if that is requested, to the machine of a new node.
 package struct NewcomerFileSender {
@@ -44,6 +45,26 @@ package struct NewcomerFileSender {
     let files = FilesForNewcomer(
       configuration: Data(live.document.bytes), key: key,
       command: editor.store.journal.process.command)
-    _ = try machine.get().answer(to: .join(files))
+    _ = try machine.get().answer(to: .join(files.withAccess(of: live, in: editor.store)))
+  }
+}
+
+extension FilesForNewcomer {
+  /// Returns the files with the owners and modes that they have on this member.
+  func withAccess(of live: Configuration, in store: ConfigurationStore) throws(SafeEditError)
+    -> FilesForNewcomer
+  {
+    let fileSystem = store.journal.directory.fileSystem
+    var files = self
+    do {
+      files.configurationAccess = try fileSystem.fileAccess(at: store.file.realPath)
+        .map(PortableFileAccess.init)
+      if let path = live.keyPath {
+        files.keyAccess = try fileSystem.fileAccess(at: FilePath(path)).map(PortableFileAccess.init)
+      }
+    } catch {
+      throw .store(.call(error))
+    }
+    return files
   }
 }

@@ -66,6 +66,10 @@ struct FilesForNewcomer: Codable, Hashable, Sendable {
 
   /// The command that adds the node, for the journal of the machine.
   let command: String
+
+  /// The owners and modes that the two files have on a member; nil for the defaults.
+  var configurationAccess: PortableFileAccess?
+  var keyAccess: PortableFileAccess?
 }
 
 struct CandidateForNode: Codable, Hashable, Sendable {
