@@ -111,7 +111,7 @@ public struct HazardRuleSet: Sendable {
     TransportChangedHazard.self, EncryptionSwitchedHazard.self, CryptoChangedHazard.self,
     LoadTestHazard.self, KeyNotReadHazard.self, VotesJumpHazard.self, WatchdogTooShortHazard.self,
     SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
-    DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self,
+    DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self, RenamedWithHAHazard.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

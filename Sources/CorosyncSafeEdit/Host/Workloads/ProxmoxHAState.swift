@@ -25,10 +25,6 @@ struct ProxmoxHAState {
     }
   }
 
-  static let wayToDisarm =
-    "run \"ha-manager crm-command disarm-ha freeze\" first, and \"ha-manager crm-command arm-ha\" "
-    + "afterwards; on versions without these, stop pve-ha-lrm on all nodes, then pve-ha-crm"
-
   /// True if a node resets itself after a minute without quorum.
   let isArmed: Bool
 

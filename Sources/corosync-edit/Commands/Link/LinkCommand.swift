@@ -226,7 +226,10 @@ struct LinkMoveCommand: ChangingCommand {
     }
     runner.beforehand = notes
     runner.movedLink = (link, source)
+    let steps = ManualNodeStepsPrinter(workspace, change)
+    let old = steps.configuration
     try runner.run(.operations([move]), inSteps: true)
+    steps.printAfterMoving(link, of: old, to: source)
   }
 
   /// Exchanges the addresses of two links; their settings stay with the numbers.

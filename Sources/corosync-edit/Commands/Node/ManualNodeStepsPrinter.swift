@@ -23,7 +23,7 @@ struct ManualNodeStepsPrinter {
   }
 
   /// The current file; empty if it can't be read.
-  private var configuration: Configuration {
+  var configuration: Configuration {
     (try? workspace.configuration()) ?? Configuration(Document([], release: workspace.release))
   }
 
@@ -168,6 +168,7 @@ struct ManualNodeStepsPrinter {
       steps.append(
         "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")")
     }
+    let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
     let old = escaped(old)
     let name = escaped(name)
     if workspace.store.isOfProxmox {
@@ -176,7 +177,20 @@ struct ManualNodeStepsPrinter {
       steps.append(
         "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
-    print(steps, at: " for \(name)")
+    print(steps + references, at: " for \(name)")
+  }
+
+  /// Prints what else has the addresses that a link had in `old`.
+  func printAfterMoving(_ link: LinkNumber, of old: Configuration, to source: LinkAddresses) {
+    guard let referenceFinder, let addresses = try? source.addresses(in: old) else { return }
+    print(
+      referenceFinder.tasks(afterMoving: link, of: old, to: addresses),
+      at: ", if the old addresses go away")
+  }
+
+  /// Nil if the file is not that of this machine's cluster.
+  private var referenceFinder: StaleReferenceFinder? {
+    workspace.cluster == nil ? nil : StaleReferenceFinder()
   }
 }
 

@@ -1,0 +1,116 @@
+package import CorosyncConf
+
+/// Finds what else has the old name or address of a node, in the files of this machine.
+///
+/// The results are tasks for the user, one clause each. Nothing is changed.
+package struct StaleReferenceFinder {
+  /// A file in which another program may refer to nodes.
+  private struct Place {
+    let subject: String
+    let path: String
+  }
+
+  private static let pmxcfsMembers = "/etc/pve/.members"
+  private static let pcsHosts = "/var/lib/pcsd/known-hosts"
+
+  private let files: WorkloadFileReader
+
+  package init() { self.init(in: WorkloadFileReader()) }
+  init(in files: WorkloadFileReader) { self.files = files }
+
+  package func tasks(afterRenaming old: String, to name: String) -> [String] {
+    let short = old.prefix { $0 != "." }
+    func isOld(_ word: Substring) -> Bool {
+      // A name can stand with a priority or a domain, or in a section of Ceph: `mon.NAME`.
+      word.split(separator: ":").contains { part in
+        part != name && (part.prefix { $0 != "." } == short || part.hasSuffix(".\(old)"))
+      }
+    }
+    var tasks = places.filter { words(in: $0.path).contains(where: isOld) }.map { place in
+      "replace \(escaped(old)) in \(place.subject): \(escaped(place.path))"
+    }
+    if files.exists(Self.pmxcfsMembers) {
+      tasks.append("then restart pmxcfs there: \(command: "systemctl restart pve-cluster")")
+    }
+    if words(in: Self.pcsHosts).contains(where: isOld) {
+      tasks.append("authenticate the new name with pcsd: \(command: "pcs host auth \(name)")")
+    }
+    return tasks + unreadableFiles
+  }
+
+  /// Returns the tasks after the nodes of `old` got these addresses on a link.
+  package func tasks(
+    afterMoving link: LinkNumber, of old: Configuration, to addresses: [NodeID: String]
+  ) -> [String] {
+    let moves = old.nodes.compactMap { node -> Move? in
+      guard let from = node.addresses[link].flatMap({ old.address(of: $0.value, .system) }),
+        let text = node.id.flatMap({ addresses[$0.value] }),
+        let to = old.address(of: text, .system), from != to
+      else { return nil }
+      return Move(node: node.label, from: from, to: to)
+    }
+    func found(in path: String) -> [Move] {
+      let words = words(in: path)
+      return moves.filter { words.contains(where: $0.isOutdated) }
+    }
+    var tasks = places.filter { !found(in: $0.path).isEmpty }.map { place in
+      "update \(place.subject): \(escaped(place.path))"
+    }
+    let managed = found(in: Self.pmxcfsMembers).map { escaped($0.node) }
+    if !managed.isEmpty {
+      tasks.append(
+        "then restart pmxcfs on \(list(managed)): \(command: "systemctl restart pve-cluster")")
+    }
+    let hosts = found(in: Self.pcsHosts).flatMap { [$0.node, "addr=\($0.to)"] }
+    if !hosts.isEmpty {
+      tasks.append("give pcsd the new addresses: \(command: "pcs host auth \(hosts)")")
+    }
+    return tasks + unreadableFiles
+  }
+
+  private struct Move {
+    let node: String
+    let from: IPAddress
+    let to: IPAddress
+
+    /// Returns true for the old address, and for a network that has only the old one.
+    func isOutdated(_ word: Substring) -> Bool {
+      if let network = IPNetwork(word) { return network.contains(from) && !network.contains(to) }
+      // Ceph writes `v2:10.0.0.1:3300/0`.
+      return ([word] + word.split(separator: ":")).contains { IPAddress($0) == from }
+    }
+  }
+
+  private var places: [Place] {
+    let firewall =
+      ["/etc/pve/firewall/cluster.fw"]
+      + files.names(in: "/etc/pve/nodes").map { "/etc/pve/nodes/\($0)/host.fw" }
+      + files.names(in: "/etc/firewalld/zones").filter { $0.hasSuffix(".xml") }
+      .map { "/etc/firewalld/zones/\($0)" }
+      + [
+        "/etc/nftables.conf", "/etc/sysconfig/nftables.conf", "/etc/sysconfig/iptables",
+        "/etc/iptables/rules.v4", "/etc/iptables/rules.v6", "/etc/ufw/user.rules",
+        "/etc/ufw/user6.rules",
+      ]
+    let ceph = files.exists("/etc/pve/ceph.conf") ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
+    return [
+      Place(subject: "the hosts file of each node", path: "/etc/hosts"),
+      Place(subject: "the HA rules", path: "/etc/pve/ha/rules.cfg"),
+      Place(subject: "the HA groups", path: "/etc/pve/ha/groups.cfg"),
+      Place(subject: "the replication jobs", path: "/etc/pve/replication.cfg"),
+      Place(subject: "the backup jobs", path: "/etc/pve/jobs.cfg"),
+      Place(subject: "the storage configuration", path: "/etc/pve/storage.cfg"),
+      Place(subject: "the datacenter options", path: "/etc/pve/datacenter.cfg"),
+      Place(subject: "the Ceph configuration", path: ceph),
+    ] + firewall.map { Place(subject: "the firewall rules", path: $0) }
+  }
+
+  /// Returns the names, addresses and networks in a file, without comments.
+  private func words(in path: String) -> [Substring] {
+    files.lines(of: path).flatMap { line in
+      line.prefix { $0 != "#" }.split { !$0.isLetter && !$0.isNumber && !".:/-_".contains($0) }
+    }
+  }
+
+  private var unreadableFiles: [String] { files.failures.map { "check by hand: \($0)" } }
+}
