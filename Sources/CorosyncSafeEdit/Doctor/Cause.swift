@@ -57,6 +57,7 @@ package struct Cause: Sendable, Hashable {
 
     // Problems with which the cluster works badly.
     case nodePaused = "node-paused"
+    case knetMTUTooHigh = "knet-mtu-too-high"
     case mtuDiffers = "mtu-differs"
     case bigFramesLost = "big-frames-lost"
     case linkFull = "link-full"
@@ -73,6 +74,7 @@ package struct Cause: Sendable, Hashable {
     case copyOutdated = "copy-outdated"
     case sharedFileUnreadable = "shared-file-unreadable"
     case hostNameDiffers = "host-name-differs"
+    case pmxcfsNameOutdated = "pmxcfs-name-outdated"
     case managementAddressMissing = "management-address-missing"
 
     // Votes.
@@ -120,7 +122,7 @@ package struct Cause: Sendable, Hashable {
       [
         .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
         .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
-        .pacemakerInMaintenance,
+        .pacemakerInMaintenance, .knetMTUTooHigh,
       ].contains(self)
     }
 

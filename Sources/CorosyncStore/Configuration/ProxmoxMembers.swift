@@ -14,6 +14,9 @@ package struct ProxmoxMembers: Decodable {
   private let cluster: Cluster?
   private let nodelist: [String: Member]?
 
+  /// The host name with which the pmxcfs of this machine was started.
+  package let nodename: String?
+
   /// Returns nil if the bytes are not those of such a file.
   init?(_ bytes: [UInt8]) {
     guard let members = try? JSONDecoder().decode(Self.self, from: Data(bytes)) else { return nil }

@@ -23,6 +23,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// The address at which the other nodes manage this one; nil if that is not known.
   var address: String?
 
+  /// The host name with which pmxcfs was started; nil if that is not known.
+  var nodeName: String?
+
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> PmxcfsState? {
     let files = BoundedFileSystem()
@@ -38,6 +41,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       state.file = file.map { Data($0) }
       let members = file == nil ? nil : ProxmoxMembers.here()
       state.offlineNodes = members?.offlineNodes
+      state.nodeName = members?.nodename
       state.address = members?.address(of: String(hostName().prefix { $0 != "." }))
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
