@@ -142,6 +142,9 @@ public struct HostFacts: Sendable, Hashable {
   /// The file names of the installed plugins of libknet; nil if they are unknown.
   package var knetPlugins: [String]?
 
+  /// The paths that the new configuration needs at a start, and that a reboot removes.
+  package var volatilePaths: [String] = []
+
   /// This machine as a node of the running cluster.
   public struct Machine: Sendable, Hashable {
     /// The id of the node.

@@ -31,6 +31,9 @@ public struct HostReader: Sendable {
 
   /// Returns the file names of the installed plugins of libknet; nil if they are unknown.
   var knetPlugins: @Sendable () -> [String]? = { nil }
+
+  /// Returns true if a reboot removes a file or directory.
+  var isVolatile: @Sendable (_ path: String) -> Bool = { _ in false }
 }
 
 extension HostReader {
@@ -46,6 +49,7 @@ extension HostReader {
       keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
       uidgidFaults: uidgidFaults(configuration), machine: machine())
     facts.knetPlugins = knetPlugins()
+    facts.volatilePaths = configuration.pathsNeededAtStart.filter(isVolatile)
     return facts
   }
 
@@ -95,7 +99,8 @@ extension HostReader {
       },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
       hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
-      knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) })
+      knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
+      isVolatile: { VolatilePathCheck().isVolatile($0) })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
