@@ -43,6 +43,9 @@ enum PacketSizeRule: Rule {
     return windows + sizes
   }
 
+  /// Returns the highest `netmtu` that works.
+  static func limit(with transport: Transport?) -> UInt32 { transport == .knet ? 65536 : 65535 }
+
   /// Returns the finding about packets that are too small for messages, or too large for knet or
   /// for the 16 bits of a datagram's size.
   private static func unusable(_ size: Sourced<UInt32>, _ subject: RuleSubject) -> Diagnostic? {
@@ -51,7 +54,7 @@ enum PacketSizeRule: Rule {
       return finding(
         at: size.range, "netmtu \"\(size.value)\" leaves no room for messages; remove it")
     }
-    let most: UInt32 = subject.transport == .knet ? 65536 : 65535
+    let most = limit(with: subject.transport)
     guard size.value > most else { return nil }
     return Diagnostic(
       "netmtu-too-high", .warning, at: size.range,

@@ -23,7 +23,7 @@ enum TimerTooHighRule: Rule {
   }
 
   /// A `merge` or `join` of this length or more is certainly a mistake.
-  private static let longWait = Milliseconds(rawValue: 60_000)
+  static let longWait = Milliseconds(rawValue: 60_000)
 
   private static func retransmission(_ subject: RuleSubject, _ timers: Timers) -> Diagnostic? {
     guard let written = subject.number("totem.token_retransmit"),

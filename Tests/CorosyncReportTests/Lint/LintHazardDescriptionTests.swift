@@ -101,6 +101,8 @@ struct LintHazardDescriptionTests {
     Change(
       "encryption-switched-on", from: plain, to: goodFile, at: "aes256", "corosync-edit apply"),
     Change("encryption-switched-off", to: plain, at: "totem", "keep crypto_cipher"),
+    Change(
+      "value-breaks-cluster", to: ExampleBuilder.totem("send_join: 20000"), at: "20000", "remove"),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 

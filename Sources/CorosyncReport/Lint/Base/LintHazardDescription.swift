@@ -65,11 +65,11 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: "never-quorate", section: "quorum",
       finds: "A change after which all nodes together have too few votes.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "split-brain", section: "quorum",
       finds: "A change that allows split brain: two partitions can both be quorate.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "votes-jump", section: "nodelist", severity: .warning,
       finds: "A change of so many votes that two partitions can be quorate if the network fails "
@@ -83,7 +83,7 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: "device-ended", section: "quorum.device",
       finds: "Values that make corosync-qdevice exit at the reload, so that its votes are lost.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "device-certificate-outdated", section: "totem",
       finds: "A changed name of a cluster with a quorum device, whose certificate has the old "
@@ -103,6 +103,11 @@ package struct LintHazardDescription: Sendable {
         + "messages.",
       fix: "Keep crypto_cipher and crypto_hash."),
     LintHazardDescription(
+      id: "value-breaks-cluster", section: "totem",
+      finds: "A new timer or packet size with which a restarted node does not rejoin within a "
+        + "minute, or large messages are lost.",
+      fix: namedSetting),
+    LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
         + "hazards.",
@@ -112,5 +117,5 @@ package struct LintHazardDescription: Sendable {
   private static let inSteps = "Make the change with \"corosync-edit apply FILE --in-steps\"."
   private static let atOnce = "Change all nodes at once, with \"corosync-edit apply FILE\"."
   private static let whileStopped = "Make the change while corosync is stopped on all nodes."
-  private static let quorumSetting = "Correct the setting that the finding names."
+  private static let namedSetting = "Correct the setting that the finding names."
 }

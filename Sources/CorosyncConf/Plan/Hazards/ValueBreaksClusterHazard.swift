@@ -1,0 +1,154 @@
+/// A timer or packet size with which nodes don't join within a minute, or large messages are lost.
+///
+/// The daemons accept it, and a reload hides it, because it keeps the links and the membership. A
+/// value that is as bad in the old file may stay, or become better.
+enum ValueBreaksClusterHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["value-breaks-cluster"]
+
+  private struct Fault {
+    /// The same text for the same kind of fault in both files.
+    let kind: String
+
+    /// A number that is higher for a worse value.
+    let degree: Int64
+    let message: String
+    var advice = "remove the key"
+    let range: Range<Int>?
+  }
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let found = faults(of: subject.new)
+    if found.isEmpty { return [] }
+    let former = faults(of: subject.old)
+    return found.filter { fault in
+      !former.contains { $0.kind == fault.kind && $0.degree >= fault.degree }
+    }.map { hazard($0.message, advice: $0.advice, at: $0.range) }
+  }
+
+  private static func faults(of file: Configuration) -> [Fault] {
+    var faults = [netMTU(of: file)]
+    if file.nodes.count != 1 {
+      faults += [
+        sendJoin(of: file), wait("merge", file.totem.merge), wait("join", file.totem.join),
+        slowLinks(of: file), deadLinks(of: file), knetMTU(of: file),
+      ]
+    }
+    return faults.compactMap(\.self)
+  }
+
+  // MARK: Membership
+
+  private static func sendJoin(of file: Configuration) -> Fault? {
+    let delay = TimerTooHighRule.longestDelay(sendJoin: file.timers.sendJoin)
+    guard let written = file.totem.sendJoin, delay >= file.timers.token else { return nil }
+    return Fault(
+      kind: "send_join", degree: Int64(delay.rawValue),
+      message: "send_join (\(delay)) is not below the token timeout (\(file.timers.token)), so a "
+        + "restarted node may never rejoin",
+      range: written.range)
+  }
+
+  private static func wait(_ key: String, _ written: Sourced<Milliseconds>?) -> Fault? {
+    guard let written, written.value >= TimerTooHighRule.longWait else { return nil }
+    return Fault(
+      kind: key, degree: Int64(written.value.rawValue),
+      message: "\(key) is \(written.value), so a restarted node can take that long to rejoin",
+      range: written.range)
+  }
+
+  // MARK: Links
+
+  private static func pings(of file: Configuration) -> [(link: LinkNumber, ping: Timers.Ping)] {
+    guard file.totem.transport == .knet else { return [] }
+    return file.links.compactMap { link in file.timers.pings[link].map { (link, $0) } }
+  }
+
+  /// Returns the fault if even the fastest link takes a minute to come up.
+  private static func slowLinks(of file: Configuration) -> Fault? {
+    guard let (link, ping) = pings(of: file).min(by: { $0.ping.startup < $1.ping.startup }),
+      ping.startup >= TimerTooHighRule.longWait.rawValue
+    else { return nil }
+    let interface = file.interfaces[link]
+    let own = interface?.pingInterval?.range ?? interface?.pongCount?.range
+    return Fault(
+      // Each new node lengthens a derived interval, which is no reason to refuse the node.
+      kind: "slow links", degree: own == nil ? 0 : ping.startup,
+      message: "with a ping every \(ping.interval), link \(link) takes \(ping.startup / 1000) s to "
+        + "come up, and a restarted node can't rejoin sooner",
+      advice: own == nil
+        ? "lower the token timeout, or set knet_ping_interval and knet_ping_timeout"
+        : "lower knet_ping_interval or knet_pong_count",
+      range: own ?? (file.totem.token ?? file.totem.tokenCoefficient)?.range)
+  }
+
+  /// Returns the fault if a link times out before its next ping.
+  private static func deadLinks(of file: Configuration) -> Fault? {
+    guard let (link, ping) = pings(of: file).first(where: \.ping.timesOutBetweenPings) else {
+      return nil
+    }
+    let interface = file.interfaces[link]
+    return Fault(
+      kind: "dead links", degree: 0,
+      message: "link \(link) times out (\(ping.timeout)) before its next ping "
+        + "(\(ping.period) ms), so it does not stay up",
+      advice: "set knet_ping_timeout to twice knet_ping_interval or more, and at least 400",
+      range: (interface?.pingTimeout ?? interface?.pingInterval)?.range)
+  }
+
+  // MARK: Packets
+
+  /// The highest `netmtu` that the headers of totem use up.
+  private static let totemHeaders: UInt32 = 101
+
+  private static func netMTU(of file: Configuration) -> Fault? {
+    // A value that ends the daemon is an error of the file.
+    guard let size = file.totem.netMTU, size.value != 0,
+      !ValueEndsDaemonRule.isFatal(netMTU: size.value),
+      size.value <= totemHeaders || size.value > PacketSizeRule.limit(with: file.totem.transport)
+    else { return nil }
+    return Fault(
+      kind: "netmtu", degree: 0,
+      message: "with a netmtu of \(size.value), large messages are lost, and block all others",
+      range: size.range)
+  }
+
+  /// Returns the fault if the largest packet of totem needs more fragments than knet can count.
+  ///
+  /// Source: libknet's `calc_max_data_outlen`.
+  private static func knetMTU(of file: Configuration) -> Fault? {
+    guard let size = file.knetMTU else { return nil }
+    let crypto = file.totem.crypto
+    let hashSizes = ["md5": 16, "sha1": 20, "sha256": 32, "sha384": 48, "sha512": 64]
+    let headers = (ipAndUDP: 28, knet: 26)
+    var payload = size - headers.ipAndUDP - hashSizes[crypto.effectiveHash, default: 0]
+    if crypto.effectiveCipher != "none" {
+      // One block is the salt, and the padding has at least one byte.
+      let block = 16
+      payload = (payload / block - 1) * block - 1
+    }
+    let packet = file.totem.netMTU.flatMap { $0.value == 0 ? nil : Int($0.value) } ?? 65536
+    guard (payload - headers.knet) * Int(UInt8.max) < min(packet, 65536) else { return nil }
+    return Fault(
+      kind: "knet_mtu", degree: Int64(-size),
+      message: "with a knet_mtu of \(size), large messages need more than 255 fragments, and are "
+        + "lost",
+      advice: "use at least 576, or remove the key",
+      range: file.projection["totem.knet_mtu"]?.origin.range)
+  }
+}
+
+extension Timers.Ping {
+  /// The milliseconds between two rounds of libknet's heartbeat thread.
+  private static let resolution: Int64 = 200
+
+  /// The milliseconds that really pass between two pings.
+  fileprivate var period: Int64 {
+    max(1, (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution) * Self.resolution
+  }
+
+  /// The milliseconds after which a link comes up at the earliest; libknet counts pongs in 8 bits.
+  fileprivate var startup: Int64 { period * Int64(pongCount % 256) }
+
+  /// True if the last pong is too old by the time of the next ping.
+  fileprivate var timesOutBetweenPings: Bool { timeout.rawValue <= period }
+}
