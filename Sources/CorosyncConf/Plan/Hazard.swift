@@ -112,7 +112,7 @@ public struct HazardRuleSet: Sendable {
     LoadTestHazard.self, KeyNotReadHazard.self, VotesJumpHazard.self, WatchdogTooShortHazard.self,
     SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
     DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self, RenamedWithHAHazard.self,
-    PathNotPersistentHazard.self, ValueBreaksClusterHazard.self,
+    PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

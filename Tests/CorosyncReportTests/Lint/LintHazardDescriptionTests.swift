@@ -103,6 +103,9 @@ struct LintHazardDescriptionTests {
     Change("encryption-switched-off", to: plain, at: "totem", "keep crypto_cipher"),
     Change(
       "value-breaks-cluster", to: ExampleBuilder.totem("send_join: 20000"), at: "20000", "remove"),
+    Change(
+      "cipher-switched-alone", to: goodFile.replacing("aes256", with: "none"), at: "none",
+      "crypto_hash"),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 

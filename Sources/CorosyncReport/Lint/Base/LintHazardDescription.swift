@@ -108,6 +108,11 @@ package struct LintHazardDescription: Sendable {
         + "minute, or large messages are lost.",
       fix: namedSetting),
     LintHazardDescription(
+      id: "cipher-switched-alone", section: "totem",
+      finds: "A cipher that is switched on or off with the same hash and key. The nodes lose each "
+        + "other during the reload.",
+      fix: "Change crypto_hash too. A second change can restore it."),
+    LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
         + "hazards.",

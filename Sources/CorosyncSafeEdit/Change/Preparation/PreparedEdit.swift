@@ -151,6 +151,7 @@ extension Hazard.ID {
     "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
     "refused-with-running-value", "all-links-replaced", "last-link-removed",
     "last-link-of-node-removed", "working-link-removed", "crypto-changed", "votes-jump",
+    "cipher-switched-alone",
   ]
 }
 
