@@ -54,6 +54,38 @@ struct LoginTests {
     #expect(node.solution.hasPrefix("check that sshd is running on dos, or "))
   }
 
+  private func node(after status: Int32, errors: String, output: String? = nil) -> UnreachableNode {
+    var failure = NodeConnection.Failure(
+      of: ExternalProgram.Result(status, errors: errors), loginMessage: output)
+    failure.target = SSHTarget("root@dos:2222")
+    return UnreachableNode(Self.dos, failure)
+  }
+
+  @Test func aLoginThatRunsNoCommandIsQuoted() {
+    let node = node(after: 142, errors: "stty: not a terminal\n", output: "Log in as alice.")
+    #expect(node.reason.contains("\"Log in as alice.\"") && !node.reason.contains("stty"))
+    #expect(node.solution.hasSuffix("--ssh dos=USER@dos:2222"))
+  }
+
+  @Test func noiseBeforeTheScriptIsNoCause() {
+    let errors = "sudo: unable to resolve host dos\n\(SSHCommand.startMark)\n"
+    let node = node(after: 137, errors: errors, output: "Welcome")
+    #expect(node.reason == "the remote command exited with status 137")
+  }
+
+  @Test(arguments: [
+    "Bad owner or permissions on /root/.ssh/config",
+    "Unable to negotiate with 10.0.0.2 port 22: no matching host key type found.",
+  ])
+  func anotherAddressIsNoAdviceForAFaultOfSSH(message: String) {
+    #expect(node(after: 255, errors: message).solution.hasPrefix("test the login: "))
+  }
+
+  @Test func aUserCanBelongToADomain() {
+    let target = SSHTarget("alice@example.org@dos:2222")
+    #expect(target?.arguments == ["-l", "alice@example.org", "-p", "2222", "--", "dos"])
+  }
+
   @Test func adviceNamesTheAddressThatRefusedTheLogin() {
     var plan = plan()
     _ = fail(&plan) { $0 == "10.0.1.2" ? Self.refused : Self.noRoute }

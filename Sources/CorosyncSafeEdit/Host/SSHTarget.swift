@@ -35,7 +35,7 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
       rest = rest[..<colon]
     }
     guard Self.isPlain(rest, besides: ".-_:%"),
-      user.map({ Self.isPlain($0, besides: ".-_") }) ?? true
+      user.map({ Self.isPlain($0, besides: ".-_@") }) ?? true
     else { return nil }
     self.user = user
     self.host = String(rest)
@@ -47,9 +47,12 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
     return text.utf8.allSatisfy { $0.isAlphanumeric || others.utf8.contains($0) }
   }
 
-  public var description: String {
+  public var description: String { (user.map { "\($0)@" } ?? "") + hostAndPort }
+
+  /// The target without its user.
+  package var hostAndPort: String {
     let host = port != nil && host.contains(":") ? "[\(host)]" : host
-    return (user.map { "\($0)@" } ?? "") + host + (port.map { ":\($0)" } ?? "")
+    return host + (port.map { ":\($0)" } ?? "")
   }
 
   /// The arguments for ssh that name the target, to be placed after all options.

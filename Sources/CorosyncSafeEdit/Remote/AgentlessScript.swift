@@ -38,7 +38,7 @@ struct AgentlessScript: Sendable {
     typealias Failure = NodeConnection.Failure
     // The script is sent as base64, so that no shell on the way interprets it.
     let code = Data(text.utf8).base64EncodedString()
-    let command = "echo \(SSHCommand.startMark); exec sh -c \"$(echo \(code) | base64 -d)\""
+    let command = "\(SSHCommand.markingStart); exec sh -c \"$(echo \(code) | base64 -d)\""
     let seconds = SSHCommand.loginSeconds + limit
     let arguments = route.arguments + [SSHCommand.asRoot(command)]
     let mark = Array("\(SSHCommand.startMark)\n".utf8)
@@ -55,12 +55,10 @@ struct AgentlessScript: Sendable {
     let start = result.output.firstRange(of: mark)?.upperBound
     let output = Array(result.output[(start ?? 0)...])
     if result.isSuccess { return .success(output) }
-    var failure = Failure(of: result)
-    if result.status != SSHCommand.ownFailure {
-      // Messages of sudo arrive on the error output.
-      let hasOutput = start != nil && !output.isEmpty
-      let text = hasOutput ? String(decoding: output, as: UTF8.self) : result.errors
-      failure.reason = RootShellScript.reason(text, result.status)
+    let lastLine = String(decoding: output, as: UTF8.self).lastLine
+    var failure = Failure(of: result, loginMessage: lastLine)
+    if start != nil, result.status != SSHCommand.ownFailure, let lastLine {
+      failure.reason = lastLine
     }
     // A script that has begun must not be tried again.
     if start != nil { failure.kind = .machine }

@@ -28,6 +28,12 @@ extension NodeConnection {
     /// True if sudo did not let the user of the login become root.
     var isOfSudo = false
 
+    /// True if the account has ended the session instead of running the command.
+    var isOfAccount = false
+
+    /// True if ssh has failed for a reason that does not depend on the address.
+    var isOfSSH = false
+
     /// True if the machine answers, but nothing listens on its ssh port.
     var isPortClosed = false
 
@@ -41,13 +47,14 @@ extension NodeConnection {
 
 extension NodeConnection.Failure {
   /// Recognizes a failure by the exit status of ssh, and by the last message of ssh or sudo.
-  init(of ssh: ExternalProgram.Result) {
+  ///
+  /// `loginMessage` is the last line on the standard output before the script started.
+  init(of ssh: ExternalProgram.Result, loginMessage: String? = nil) {
     guard ssh.status == SSHCommand.ownFailure else {
-      self.init(reason: ssh.lastError ?? "the remote command exited without a message")
-      isOfSudo = ssh.lastError?.contains("sudo:") ?? false
+      self.init(ofSession: ssh, loginMessage)
       return
     }
-    switch ssh.lastError {
+    switch ssh.lastErrorOfSession {
     case nil:
       // ssh prints nothing if sshd falls silent after the authentication.
       self.init(reason: "its sshd is too slow, or has stopped responding", kind: .slow)
@@ -61,6 +68,26 @@ extension NodeConnection.Failure {
       let isSlow = message.contains("timed out") && !message.contains("connect to host")
       self.init(reason: message, kind: isSlow ? .slow : .address)
       isPortClosed = message.contains("Connection refused")
+      isOfSSH = !["connect to host", "resolve hostname"].contains { message.contains($0) }
+    }
+  }
+
+  /// Recognizes a failure after sshd has accepted the login.
+  private init(ofSession ssh: ExternalProgram.Result, _ loginMessage: String?) {
+    let error = ssh.lastErrorOfSession
+    if ssh.hasStartedScript {
+      self.init(reason: error ?? "the remote command exited with status \(ssh.status)")
+    } else if let error, error.contains("sudo") || error.contains("is not allowed to execute") {
+      self.init(reason: error)
+      isOfSudo = true
+    } else {
+      // A forced command and nologin(8) explain themselves on the standard output, and a shell
+      // that can't run a command does so on the error output.
+      let isOfShell = [126, 127].contains(ssh.status) || error?.contains("exec") == true
+      let message = isOfShell ? error ?? loginMessage : loginMessage ?? error
+      let quote = message.map { " and the message \"\($0.prefix(200))\"" } ?? ""
+      self.init(reason: "the login ended with status \(ssh.status)\(quote)")
+      isOfAccount = true
     }
   }
 }

@@ -73,9 +73,12 @@ final class NodeConnection: Sendable {
       throw Failure(reason: "\(error)")
     }
     self.process = process
-    greeting = BackgroundResult(onThread: process.isReal) { [channel = process.channel] in
-      Result { () throws(JSONLineChannel.ConnectionLost) in
-        try SSHCommand.greeting(of: channel) { AgentGreeting.decode($0, as: destination.role) }
+    greeting = BackgroundResult(onThread: process.isReal) {
+      func keep(_ line: String) { process.loginMessage.withLock { $0 = line.lastLine ?? $0 } }
+      return Result { () throws(JSONLineChannel.ConnectionLost) in
+        try SSHCommand.greeting(of: process.channel, loginOutput: keep) { line in
+          AgentGreeting.decode(line, as: destination.role)
+        }
       }
     }
   }
@@ -133,7 +136,7 @@ final class NodeConnection: Sendable {
         return .refused("it has stopped responding")
       }
     }
-    let message = process.end(within: .milliseconds(200))?.lastError
+    let message = process.end(within: .milliseconds(200))?.lastErrorOfSession
     return .refused("the connection was lost" + (message.map { ": \($0)" } ?? ""))
   }
 }
@@ -206,7 +209,8 @@ extension NodeConnection {
       greeting = try self.greeting.value.get()
     } catch {
       guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
-      throw Failure(of: end)
+      if target == nil { throw Failure(reason: end.lastError ?? "it exited without a message") }
+      throw Failure(of: end, loginMessage: process.loginMessage.withLock { $0 })
     }
     guard let greeting else { throw Failure(reason: "no answer in time", kind: .address) }
     if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {

@@ -12,6 +12,9 @@ final class PipedProcess: Sendable {
   /// The way in which the program ended; nil while it runs.
   private let end = Mutex<ExternalProgram.Result?>(nil)
 
+  /// The last line that a login printed before the program started; nil if it printed none.
+  let loginMessage = Mutex<String?>(nil)
+
   /// False for a simulated program, which can be used by one thread only.
   let isReal: Bool
 

@@ -45,7 +45,10 @@ package enum SSHCommand {
   }
 
   /// The first line that a script prints; all text before it comes from the login shell.
-  static let startMark = "corosync-edit:start"
+  package static let startMark = "corosync-edit:start"
+
+  /// The commands that print ``startMark`` on the standard output and the error output.
+  static let markingStart = "echo \(startMark); echo \(startMark) >&2"
 
   /// Returns the options that make ssh use the host key that Proxmox VE stores for a node, at any
   /// address.
@@ -95,7 +98,7 @@ package enum SSHCommand {
     let condition = version.isEmpty ? "" : #"--if-version "$v""#
     return asRoot(
       """
-      PATH=$PATH:/usr/local/sbin:/usr/sbin; echo \(startMark); v="\(version)";
+      PATH=$PATH:/usr/local/sbin:/usr/sbin; \(markingStart); v="\(version)";
       if p=$(command -v corosync-edit); then
       "$p" \(arguments) \(condition); r=$?; [ $r = 64 ] || { rm -f \(copies); exit $r; }; fi;
       unfit() { echo "$1; install corosync-edit $v there$2" >&2; exit 1; };
@@ -126,9 +129,11 @@ package enum SSHCommand {
 
   /// Returns the first message of the program on the other machine; nil if none arrives in time.
   ///
-  /// Sends this program to the machine if the machine asks for it.
+  /// Sends this program to the machine if the machine asks for it. `loginOutput` gets the lines
+  /// that arrive before the script starts.
   static func greeting<Greeting>(
-    of channel: JSONLineChannel, decode: (_ line: [UInt8]) -> Greeting?
+    of channel: JSONLineChannel, loginOutput: (_ line: String) -> Void = { _ in },
+    decode: (_ line: [UInt8]) -> Greeting?
   ) throws(JSONLineChannel.ConnectionLost) -> Greeting? {
     let limit = Duration.seconds(loginSeconds)
     var deadline = channel.clock.uptime() + limit
@@ -142,6 +147,7 @@ package enum SSHCommand {
       } else {
         isStarted = text.hasSuffix(startMark)
         isStep = isStarted
+        if !isStarted { loginOutput(text) }
       }
       if isStep { deadline = channel.clock.uptime() + limit }
       if channel.clock.uptime() >= deadline { break }

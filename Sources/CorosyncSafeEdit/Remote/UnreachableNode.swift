@@ -21,6 +21,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if the machine answers, but nothing listens on its ssh port.
   var isPortClosed = false
 
+  /// The ``solution`` for a failure that neither a key nor another address corrects.
+  var remedy: String?
+
   /// What has failed and why, for a line that begins with the node's name and a colon.
   package var failure: String {
     if isReached { return "it \(problem): \(escaped(reason))" }
@@ -38,6 +41,7 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
 
   /// The thing that the user can do, as one clause.
   package var solution: String {
+    if let remedy { return remedy }
     if isReached { return "fix that first" }
     if let advice { return "try: \(advice)" }
     let address = "specify its ssh address: \(command: "--ssh \(label + "=HOST")")"
@@ -51,6 +55,7 @@ extension UnreachableNode {
     let target = failure.target
     var reason = failure.reason
     var advice: ShellCommand?
+    var remedy: String?
     switch (failure.kind, target) {
     case (.login, let target?):
       advice = target.lineToCopyKey
@@ -63,12 +68,18 @@ extension UnreachableNode {
       if target.host != label { reason = "at \(target) \(reason)" }
     case (.machine, _) where failure.isOfSudo:
       reason += "; a user other than root needs passwordless sudo there"
+    case (.machine, let target?) where failure.isOfAccount:
+      let option = "\(label)=USER@\(target.hostAndPort)"
+      remedy = "log in as a user with passwordless sudo: \(command: "--ssh \(option)")"
+    case (_, let target?) where failure.isOfSSH || failure.kind == .slow:
+      remedy = "test the login: \(target.line("true"))"
     default: break
     }
     self.init(
       label: label, reason: reason, advice: advice?.description,
-      isReached: failure.kind == .machine && target != nil,
-      refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed)
+      isReached: failure.kind == .machine && target != nil && !failure.isOfAccount,
+      refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed,
+      remedy: remedy)
   }
 }
 

@@ -44,8 +44,7 @@ struct RefusedLoginText {
   private var asOtherUser: String {
     let options = shown.flatMap { node -> [String] in
       guard let target = node.refusedLogin else { return [] }
-      let place = target.description.split(separator: "@").last ?? ""
-      return ["--ssh", "\(node.label)=\(sudoUser ?? "USER")@\(place)"]
+      return ["--ssh", "\(node.label)=\(sudoUser ?? "USER")@\(target.hostAndPort)"]
     }
     let added = ShellCommand(words: options)
     guard sudoUser != nil else {

@@ -84,8 +84,7 @@ struct GuardCommand: ParsableCommand {
 enum CommandRelayToMember {
   static let option = "--cluster"
 
-  /// Replaces this program with ssh, which runs the command on the member; returns if `--cluster`
-  /// is not given.
+  /// Runs the command on the member with ssh, and exits; returns if `--cluster` is not given.
   ///
   /// - Parameter arguments: The arguments of this program, without its name.
   /// - Throws: `ValidationError` if the host is not valid, ``CommandError`` if ssh can't be
@@ -97,8 +96,14 @@ enum CommandRelayToMember {
         "\(option) takes [USER@]HOST[:PORT], not \"\(escaped(host ?? ""))\"")
     }
     let terminal = Console().isInteractive ? ["-t"] : ["-T"]
-    let words = ["ssh"] + terminal + SSHCommand.session + target.arguments + [script(for: rest)]
-    try replaceProgram("ssh", words)
+    let options = terminal + SSHCommand.session + target.arguments
+    if Console().isTerminal { try replaceProgram("ssh", ["ssh"] + options + [script(for: rest)]) }
+    let marked = script(for: rest, after: "echo \(SSHCommand.startMark); ")
+    do {
+      exit(try LoginOutputFilter.runSSH(options + [marked]))
+    } catch {
+      throw CommandError(.files, "cannot run ssh: \(error)")
+    }
   }
 
   /// The host and the other arguments; nil without the option.
@@ -116,10 +121,10 @@ enum CommandRelayToMember {
   }
 
   /// The script for the member's shell, in which the arguments are encoded as hexadecimal digits.
-  private static func script(for arguments: [String]) -> String {
+  private static func script(for arguments: [String], after start: String = "") -> String {
     let digits = RelayCommand.encoded(arguments)
     return SSHCommand.asRoot(
-      "PATH=$PATH:/usr/local/sbin:/usr/sbin; exec corosync-edit relay \(digits)")
+      "\(start)PATH=$PATH:/usr/local/sbin:/usr/sbin; exec corosync-edit relay \(digits)")
   }
 
   /// Replaces this program with another one; throws if that can't be started.
