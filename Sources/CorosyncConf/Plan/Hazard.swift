@@ -103,7 +103,7 @@ public struct HazardRuleSet: Sendable {
     KeyFileUnusableHazard.self, UidgidFileInvalidHazard.self, AddressNotHereHazard.self,
     NodeIDChangedHazard.self, NodeListRemovedHazard.self, NodeUnrecognisableHazard.self,
     NodeNameRepeatedHazard.self, NodeRenamedHazard.self, LocalNodeRemovedHazard.self,
-    MemberRemovedHazard.self,
+    MemberRemovedHazard.self, NodeIdentityChangedHazard.self, KnetPluginMissingHazard.self,
     TieBreakerRemovedHazard.self, DeviceNodesChangedHazard.self, DeviceEndedHazard.self,
     DeviceCertificateOutdatedHazard.self, QuorumLostHazard.self, NeverQuorateHazard.self,
     SplitBrainHazard.self, AllLinksReplacedHazard.self, LastLinkRemovedHazard.self,
@@ -111,7 +111,8 @@ public struct HazardRuleSet: Sendable {
     TransportChangedHazard.self, EncryptionSwitchedHazard.self, CryptoChangedHazard.self,
     LoadTestHazard.self, KeyNotReadHazard.self, VotesJumpHazard.self, WatchdogTooShortHazard.self,
     SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
-    DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self,
+    DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self, RenamedWithHAHazard.self,
+    PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

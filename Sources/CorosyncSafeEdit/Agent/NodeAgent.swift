@@ -164,7 +164,7 @@ package final class NodeAgent {
     switch task {
     case .look(let isDryRun): return .view(try look(isDryRun: isDryRun == true))
     case .sendKey:
-      guard let path = Configuration(Document(try store.read().bytes)).keyPath else {
+      guard let path = editor().configuration(try store.read().bytes).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
       }
       return .key(Data(try FileReader.read(path)))
@@ -188,6 +188,8 @@ package final class NodeAgent {
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))
+    case .probeMTU(let ends, let size):
+      return .lowerMTUs(live.machine.lowerMTUs(of: ends, than: size))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):

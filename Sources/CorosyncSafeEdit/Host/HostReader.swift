@@ -28,6 +28,12 @@ public struct HostReader: Sendable {
 
   /// Returns true unless a file is known to be as it was when the daemon started.
   var hasChangedSinceDaemonStart: @Sendable (_ path: String) -> Bool = { _ in true }
+
+  /// Returns the file names of the installed plugins of libknet; nil if they are unknown.
+  var knetPlugins: @Sendable () -> [String]? = { nil }
+
+  /// Returns true if a reboot removes a file or directory.
+  var isVolatile: @Sendable (_ path: String) -> Bool = { _ in false }
 }
 
 extension HostReader {
@@ -39,9 +45,12 @@ extension HostReader {
     for configuration: Configuration, stateDirectory: () -> String? = { nil }
   ) -> HostFacts {
     let keyPath = configuration.keyPath { stateDirectory() }
-    return HostFacts(
+    var facts = HostFacts(
       keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
       uidgidFaults: uidgidFaults(configuration), machine: machine())
+    facts.knetPlugins = knetPlugins()
+    facts.volatilePaths = configuration.pathsNeededAtStart.filter(isVolatile)
+    return facts
   }
 
   /// Returns the checksum of a configuration's key file; nil if it uses none or the file can't be
@@ -89,7 +98,9 @@ extension HostReader {
         return machine
       },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
-      hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true })
+      hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
+      knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
+      isVolatile: { VolatilePathCheck().isVolatile($0) })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

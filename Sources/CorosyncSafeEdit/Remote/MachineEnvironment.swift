@@ -19,6 +19,9 @@ protocol MachineEnvironment: Sendable {
   /// Returns those of the addresses at which a machine answers within a second.
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
 
+  /// Returns the MTU of each path that is too narrow for a size, and nil for each other one.
+  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?]
+
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
@@ -74,6 +77,10 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
     ReachabilityProbe.answering(addresses, within: .seconds(1))
+  }
+
+  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?] {
+    PathMTUProbe(paths, size: size).run()
   }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }

@@ -99,6 +99,15 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// True if the machine has the database of pmxcfs; nil from an earlier build.
   var isOfProxmox: Bool?
 
+  /// The file names of the installed plugins of libknet; nil if they are unknown.
+  var knetPlugins: [String]?
+
+  /// True if the machine's corosync encrypts even if the file does not ask for it; nil means false.
+  var alwaysEncrypts: Bool?
+
+  /// Those of the packages' log directories that exist; nil if they are unknown.
+  var logDirectories: [String]?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -119,7 +128,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox
+    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories
   }
 }
 
@@ -142,7 +151,9 @@ extension MachineState {
     } catch {
       fileFault = "\(path) can't be read: \(error)"
     }
-    let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
+    let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
+    let release: Release = alwaysEncrypts ? .next : .newest
+    let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
     let keyPath = configuration?.keyPath
     var job: UnfinishedJob?
     var jobFault: Objection?
@@ -169,7 +180,9 @@ extension MachineState {
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
-      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil)
+      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
+      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
+      logDirectories: NewConfiguration.logDirectoriesHere)
   }
 
   private static func runningCluster() -> CurrentCluster? {
@@ -211,11 +224,18 @@ extension MachineState {
     }
   }
 
+  /// Returns an objection for each plugin of libknet that the machine lacks for a file.
+  func missingPlugins(for file: Configuration) -> [Objection] {
+    file.knetPlugins().hazards(installed: knetPlugins).map { Objection($0) }
+  }
+
   /// The bytes of ``file``; empty if there is none.
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
   /// The configuration in ``file``; nil if there is none, or if it is too large.
-  package var configuration: Configuration? { configuration(for: .newest) }
+  package var configuration: Configuration? {
+    configuration(for: alwaysEncrypts == true ? .next : .newest)
+  }
 
   func configuration(for release: Release) -> Configuration? {
     file.flatMap { Self.configuration(in: Array($0), release) }

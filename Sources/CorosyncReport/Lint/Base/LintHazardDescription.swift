@@ -49,6 +49,11 @@ package struct LintHazardDescription: Sendable {
       finds: "A changed nodeid. The other nodes lose the node at the reload.",
       fix: "Stop corosync on the node, remove the node, and add it with the new nodeid."),
     LintHazardDescription(
+      id: .nodeIdentityChanged, section: "nodelist",
+      finds: "A name that moves to another node. At its next start, the host of that name takes "
+        + "the nodeid and addresses of the other node, and can't rejoin.",
+      fix: "Name each node after the host that has its addresses."),
+    LintHazardDescription(
       id: "node-unrecognisable", section: "nodelist",
       finds: "A renamed node without link 0. Its corosync can no longer identify the local node.",
       fix: "Keep the name, or an address on link 0."),
@@ -60,11 +65,11 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: "never-quorate", section: "quorum",
       finds: "A change after which all nodes together have too few votes.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "split-brain", section: "quorum",
       finds: "A change that allows split brain: two partitions can both be quorate.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "votes-jump", section: "nodelist", severity: .warning,
       finds: "A change of so many votes that two partitions can be quorate if the network fails "
@@ -78,7 +83,7 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: "device-ended", section: "quorum.device",
       finds: "Values that make corosync-qdevice exit at the reload, so that its votes are lost.",
-      fix: quorumSetting),
+      fix: namedSetting),
     LintHazardDescription(
       id: "device-certificate-outdated", section: "totem",
       finds: "A changed name of a cluster with a quorum device, whose certificate has the old "
@@ -98,6 +103,16 @@ package struct LintHazardDescription: Sendable {
         + "messages.",
       fix: "Keep crypto_cipher and crypto_hash."),
     LintHazardDescription(
+      id: "value-breaks-cluster", section: "totem",
+      finds: "A new timer or packet size with which a restarted node does not rejoin within a "
+        + "minute, or large messages are lost.",
+      fix: namedSetting),
+    LintHazardDescription(
+      id: "cipher-switched-alone", section: "totem",
+      finds: "A cipher that is switched on or off with the same hash and key. The nodes lose each "
+        + "other during the reload.",
+      fix: "Change crypto_hash too. A second change can restore it."),
+    LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
         + "hazards.",
@@ -107,5 +122,5 @@ package struct LintHazardDescription: Sendable {
   private static let inSteps = "Make the change with \"corosync-edit apply FILE --in-steps\"."
   private static let atOnce = "Change all nodes at once, with \"corosync-edit apply FILE\"."
   private static let whileStopped = "Make the change while corosync is stopped on all nodes."
-  private static let quorumSetting = "Correct the setting that the finding names."
+  private static let namedSetting = "Correct the setting that the finding names."
 }

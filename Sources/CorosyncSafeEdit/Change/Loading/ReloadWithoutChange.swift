@@ -50,6 +50,10 @@ struct ReloadWithoutChange: UsesEditContext {
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
+    _ = try context.memberHostCheck(mode).check(edit)
+    if let machine = options.machine {
+      try KnetMTUCheck(of: edit, options, mode)?.run(from: before.localNode, on: machine)
+    }
     return edit
   }
 

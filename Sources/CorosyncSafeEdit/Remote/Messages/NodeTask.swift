@@ -25,6 +25,8 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case check(CandidateForNode)
   /// Test paths from the node to others.
   case probe([PathProbe.Ends])
+  /// Test whether paths from the node to others carry packets of this size.
+  case probeMTU([PathProbe.Ends], size: Int)
   /// Record a change with all its contents, without changing the file.
   case stage(ChangeSentToNodes)
   /// Write the new content, which every node has recorded.
@@ -64,6 +66,10 @@ struct FilesForNewcomer: Codable, Hashable, Sendable {
 
   /// The command that adds the node, for the journal of the machine.
   let command: String
+
+  /// The owners and modes that the two files have on a member; nil for the defaults.
+  var configurationAccess: PortableFileAccess?
+  var keyAccess: PortableFileAccess?
 }
 
 struct CandidateForNode: Codable, Hashable, Sendable {
