@@ -101,6 +101,7 @@ extension RenewKeyJob {
     let keys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: keys, context)
     var forced = Set(Hazard.ID.harmlessTogether.map(\.rawValue))
+      .union(ShortTimers.checksWaivedAtEnd)
     if !away.isEmpty, !editor.store.backend.distributes {
       forced.insert(Preflight.Check.members.rawValue)
     }

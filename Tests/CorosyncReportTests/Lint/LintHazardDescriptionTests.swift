@@ -105,7 +105,7 @@ struct LintHazardDescriptionTests {
       "value-breaks-cluster", to: ExampleBuilder.totem("send_join: 20000"), at: "20000", "remove"),
     Change(
       "cipher-switched-alone", to: goodFile.replacing("aes256", with: "none"), at: "none",
-      "crypto_hash"),
+      "keep the cipher"),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 

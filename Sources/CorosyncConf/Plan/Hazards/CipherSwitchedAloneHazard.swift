@@ -1,8 +1,9 @@
-/// A cipher that is switched on or off while the hash and the key stay the same.
+/// A cipher that is switched off while a hash stays on, or on with the same hash and key.
 ///
-/// During a reload, libknet tries its second configuration only if the first one fails. Without a
-/// cipher, an encrypted packet passes the check of the hash, and is then dropped as malformed.
-/// Source: libknet's `crypto_authenticate_and_decrypt`.
+/// With libknet 1.25 the nodes lose each other during such a reload: in about one of three attempts
+/// when it is switched off, and they don't find each other again. When it is switched on, a node
+/// that still has no cipher finds the hash of an encrypted packet valid, and so does not try its
+/// new configuration. Source: libknet's `crypto_authenticate_and_decrypt`.
 enum CipherSwitchedAloneHazard: HazardRule {
   static let ids: [Hazard.ID] = ["cipher-switched-alone"]
 
@@ -10,15 +11,21 @@ enum CipherSwitchedAloneHazard: HazardRule {
     let before = subject.old.totem.crypto
     let after = subject.new.totem.crypto
     let members = subject.cluster?.joined.count ?? subject.old.nodes.count
-    guard (before.effectiveCipher == "none") != (after.effectiveCipher == "none"), members > 1,
-      before.effectiveHash == after.effectiveHash, after.effectiveHash != "none",
-      subject.old.keyPath == subject.new.keyPath, before.key?.value == after.key?.value
+    let isOff = after.effectiveCipher == "none"
+    guard members > 1, before.effectiveHash != "none", after.effectiveHash != "none",
+      isOff != (before.effectiveCipher == "none")
     else { return [] }
+    let keepsAuthentication =
+      before.effectiveHash == after.effectiveHash && subject.old.keyPath == subject.new.keyPath
+      && before.key?.value == after.key?.value
+    guard isOff || keepsAuthentication else { return [] }
     return [
       hazard(
-        "the cipher is switched on or off while the hash stays the same, so the nodes lose each "
-          + "other during the reload",
-        advice: "change crypto_hash too; you can change it back afterwards",
+        "the cipher is switched \(isOff ? "off" : "on") while a hash stays in use, which can split "
+          + "the cluster during the reload",
+        advice: isOff
+          ? "keep the cipher, or make the change while corosync is stopped on all nodes"
+          : "change crypto_hash too; you can change it back afterwards",
         at: (after.cipher ?? after.hash ?? after.secauth)?.range)
     ]
   }

@@ -17,7 +17,13 @@ enum ValueBreaksClusterHazard: HazardRule {
   }
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let found = faults(of: subject.new)
+    var found = faults(of: subject.new)
+    // Each new node lengthens the derived ping interval, which is no reason to refuse the node.
+    if subject.new.nodes.count > subject.old.nodes.count,
+      subject.new.totem.token?.value == subject.old.totem.token?.value
+    {
+      found.removeAll { $0.kind == slowLinksKind }
+    }
     if found.isEmpty { return [] }
     let former = faults(of: subject.old)
     return found.filter { fault in
@@ -58,6 +64,8 @@ enum ValueBreaksClusterHazard: HazardRule {
 
   // MARK: Links
 
+  private static let slowLinksKind = "slow links"
+
   private static func pings(of file: Configuration) -> [(link: LinkNumber, ping: Timers.Ping)] {
     guard file.totem.transport == .knet else { return [] }
     return file.links.compactMap { link in file.timers.pings[link].map { (link, $0) } }
@@ -71,10 +79,9 @@ enum ValueBreaksClusterHazard: HazardRule {
     let interface = file.interfaces[link]
     let own = interface?.pingInterval?.range ?? interface?.pongCount?.range
     return Fault(
-      // Each new node lengthens a derived interval, which is no reason to refuse the node.
-      kind: "slow links", degree: own == nil ? 0 : ping.startup,
-      message: "with a ping every \(ping.interval), link \(link) takes \(ping.startup / 1000) s to "
-        + "come up, and a restarted node can't rejoin sooner",
+      kind: slowLinksKind, degree: ping.startup,
+      message: "with a ping every \(ping.interval), link \(link) can take \(ping.startup / 1000) s "
+        + "to come up after a restart",
       advice: own == nil
         ? "lower the token timeout, or set knet_ping_interval and knet_ping_timeout"
         : "lower knet_ping_interval or knet_pong_count",
@@ -146,8 +153,10 @@ extension Timers.Ping {
     max(1, (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution) * Self.resolution
   }
 
-  /// The milliseconds after which a link comes up at the earliest; libknet counts pongs in 8 bits.
-  fileprivate var startup: Int64 { period * Int64(pongCount % 256) }
+  /// The milliseconds after which a link is up if its first ping is lost, as at a cold start.
+  ///
+  /// libknet counts pongs in 8 bits.
+  fileprivate var startup: Int64 { period * Int64(pongCount % 256 + 1) }
 
   /// True if the last pong is too old by the time of the next ping.
   fileprivate var timesOutBetweenPings: Bool { timeout.rawValue <= period }

@@ -109,9 +109,9 @@ package struct LintHazardDescription: Sendable {
       fix: namedSetting),
     LintHazardDescription(
       id: "cipher-switched-alone", section: "totem",
-      finds: "A cipher that is switched on or off with the same hash and key. The nodes lose each "
-        + "other during the reload.",
-      fix: "Change crypto_hash too. A second change can restore it."),
+      finds: "A cipher that is switched off while a hash stays on, or on with the same hash and "
+        + "key. The cluster can split during the reload.",
+      fix: whileStopped),
     LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "

@@ -136,7 +136,7 @@ extension PreparedEdit {
   /// True if no reloads can make the change, but a stop of all nodes can.
   package var needsAllStopped: Bool {
     let ids = Set(plan.hazards.map(\.id))
-    if ids.contains("transport-changed") { return true }
+    if !ids.isDisjoint(with: ["transport-changed", "cipher-switched-alone"]) { return true }
     if case .success? = plan.migration { return false }
     return !ids.isDisjoint(with: [
       "link-address-changed", "link-transport-changed", "link-port-changed",

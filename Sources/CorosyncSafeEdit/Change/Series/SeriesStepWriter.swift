@@ -39,6 +39,7 @@ struct SeriesStepWriter: UsesEditContext {
       if operations.isEmpty { return first }
       let context = context.with(
         observer: AutoConfirmingObserver(base: observer, isPartOfChange: true))
+      let mode = mode.forcing(ShortTimers.checksWaivedAtEnd)
       let last = try SingleChange(context: context, mode: mode).run(
         origin.with(.operations(operations)))
       if last.result == .unchanged { return first }

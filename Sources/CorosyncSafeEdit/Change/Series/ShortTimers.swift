@@ -16,6 +16,9 @@ package import CorosyncStore
 /// Source: the daemon's `message_handler_req_exec_cfg_reconfig_crypto`, `orf_token_rtr` and
 /// `calc_knet_ping_timers`.
 struct ShortTimers {
+  /// The checks that would take the former timers for new ones when they are restored.
+  static let checksWaivedAtEnd: Set<String> = ["value-breaks-cluster"]
+
   private static let retransmit = Milliseconds(rawValue: 100)
 
   /// The shortest ping interval that libknet can keep to.

@@ -9,7 +9,7 @@ enum KnetPluginFinder {
     plugins(beside: daemon.flatMap(libraryDirectory).map { [$0] } ?? usualLibraryDirectories)
   }
 
-  static func plugins(beside directories: [FilePath]) -> [String]? {
+  private static func plugins(beside directories: [FilePath]) -> [String]? {
     let listings = directories.compactMap {
       try? LocalFileSystem().names(in: $0.appending("kronosnet"))
     }

@@ -35,7 +35,7 @@ struct NodeAddCommand: ChangingCommand {
 
   @Flag(
     help: """
-      Also copy the authkey to the new machine, with mode 0400. An existing, different authkey is \
+      Also copy the authkey to the new machine, with its owner and mode. An existing, different authkey is \
       not overwritten.
       """)
   var withKey = false
