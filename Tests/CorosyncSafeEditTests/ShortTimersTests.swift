@@ -78,6 +78,17 @@ import Testing
     #expect(try bench.text().contains("token_retransmit: 100"))
   }
 
+  @Test func aChangeIsNotDoneIfAMemberLeavesBeforeTheTimersAreRemoved() throws {
+    var bench = try Bench()
+    bench.options.forced = ["crypto-changed"]
+    bench.options.proofLimit = .milliseconds(300)
+    bench.cluster.whenReloaded { cluster in
+      cluster.facts.withLock { $0.nodes[2].isJoined = $0.reloads.count < 2 }
+    }
+    let outcome = try bench.run(.operations([SetKey("totem.crypto_cipher", to: "aes128")]))
+    #expect("\(outcome.result)".contains("has lost tres since"))
+  }
+
   @Test func aBrokenFileGetsNoTimers() {
     let broken = Configuration(Document(Bench.old.replacing("totem {", with: "totem\n{")))
     #expect(ShortTimers(insteadOf: broken).beginning.isEmpty)

@@ -37,6 +37,18 @@ extension EditOutcome {
     return outcome
   }
 
+  /// Returns the outcome of a verified change after which members have left; nil if none has.
+  func afterLossOfMembers(in now: ClusterState?) -> EditOutcome? {
+    guard result == .verified, let state, let now else { return nil }
+    let lost = edit.candidate.nodes(in: state.joinedIDs.subtracting(now.joinedIDs))
+    if lost.isEmpty { return nil }
+    let reason =
+      "the nodes have loaded config_version \(versionText(version)), but this node has lost "
+      + "\(list(lost.map { escaped($0.label) })) since; the change is final, and is not rolled back"
+    return afterLossOfQuorum(in: now)
+      ?? with(.uncertain(reasons: [reason]), version: version, state: now)
+  }
+
   private func with(_ result: Result, version: UInt64?, state: ClusterState?) -> EditOutcome {
     EditOutcome(
       result: result, edit: edit, entry: entry, version: version, nodes: nodes,

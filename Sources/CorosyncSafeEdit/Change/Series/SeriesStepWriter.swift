@@ -28,7 +28,14 @@ struct SeriesStepWriter: UsesEditContext {
     return remove(timers, after: first, origin)
   }
 
-  /// Returns the outcome of both changes together; a failure of the second one is a warning.
+  /// The new encryption can cut a node off just after its verification, and so make the next change
+  /// fail.
+  private func checkingMembers(of outcome: EditOutcome) -> EditOutcome {
+    outcome.afterLossOfMembers(in: try? clusterState())?.withVersionOfFile(self) ?? outcome
+  }
+
+  /// Returns the outcome of both changes together; a failure of the second one is a warning,
+  /// unless the cluster has lost members.
   private func remove(_ timers: ShortTimers, after first: EditOutcome, _ origin: EditRequest)
     -> EditOutcome
   {
@@ -44,7 +51,9 @@ struct SeriesStepWriter: UsesEditContext {
         origin.with(.operations(operations)))
       if last.result == .unchanged { return first }
       if last.quorumChange == .lostAfterwards { return last }
-      guard last.result == .verified else { return first.adding([timers.warning(about: live)]) }
+      guard last.result == .verified else {
+        return checkingMembers(of: first).adding([timers.warning(about: live)])
+      }
       var edit = first.edit
       if first.result == .verified {
         edit = context.contentCheck(mode).check(
@@ -54,7 +63,7 @@ struct SeriesStepWriter: UsesEditContext {
         result: first.result, edit: edit, entry: first.entry, version: last.version,
         nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
     } catch {
-      return first.adding([
+      return checkingMembers(of: first).adding([
         "the short timers could not be removed: \(error)", timers.warning(about: live),
       ])
     }
