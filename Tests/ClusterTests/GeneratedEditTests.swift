@@ -11,7 +11,7 @@ extension JobTests {
     }
 
     @Test func aSampleOfEditsDoesNoHarm() throws {
-      let seed = .seed(default: 1)
+      let seed = SplitMix64.seed(default: 1)
       let result = try run(["--sample", "8", "--seed", "\(seed)"])
       #expect(result.status == 0, "\(result)")
     }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import Synchronization
 import TestSupport
 import Testing
 
