@@ -23,7 +23,9 @@ struct ManPageTests {
       "device-program-missing",
       "qdevice", "add", "set",
     ]
-    let others = ["base", "hard-links", "link-quality", "daemon-refuses", "apply"] + devices
+    let others =
+      ["base", "hard-links", "link-quality", "knet-mtu-too-high", "daemon-refuses", "apply"]
+      + devices
     let known =
       hazards + Preflight.Check.allCases.map(\.rawValue) + others
       + Workloads.CheckID.allCases.map(\.rawValue)
