@@ -76,7 +76,7 @@ struct HazardTests {
     changed("a new node with the name of another", ["node-name-repeated"]) {
       $0.nodes.append("name: dos\nnodeid: 3\nring0_addr: 10.0.0.3")
     },
-    changed("names that change places", []) {
+    changed("names that change places", ["node-identity-changed", "node-identity-changed"]) {
       $0.nodes = [
         "name: dos\nnodeid: 1\nring0_addr: 10.0.0.1", "name: uno\nnodeid: 2\nring0_addr: 10.0.0.2",
       ]
