@@ -26,7 +26,7 @@ struct MachineCheckInput {
   let hasOtherFile: Bool
   let hasOtherKey: Bool
 
-  /// True if the files and keys of the machines differ, and the user has to choose.
+  /// True if only the user, or a member without ssh, can tell which file and key are right.
   let isChoiceOpen: Bool
 
   /// True if an earlier repair has decided not to start Pacemaker.
@@ -43,7 +43,7 @@ struct MachineCheckInput {
     let target = isPlanned ? plan.target : nil
     self.target = target
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
-    isChoiceOpen = plan.question != nil
+    isChoiceOpen = plan.question != nil || plan.target == nil && !plan.obstacles.isEmpty
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
     names = machine.names
 

@@ -59,12 +59,14 @@ import Testing
         \.kind) == [])
   }
 
-  private static let formerHarm: [UInt64] = [
-    407  // a quorate node without its address, which can't join after a restart
+  private static let formerFailuresOfFullVariety: [UInt64] = [
+    407,  // a quorate node without its address, which can't join after a restart
+    648,  // a member without ssh, whose key looks like a firewall
+    741,  // a broken file, while only a member without ssh has the right one
   ]
 
-  @Test(arguments: formerHarm)
-  func repairsThatOnceDidHarm(seed: UInt64) {
+  @Test(arguments: formerFailuresOfFullVariety)
+  func furtherRepairsThatOnceEndedBadly(seed: UInt64) {
     #expect(
       RepairSimulation.run(BrokenCluster(seed: seed), results: KnownResults()).failures.map(\.kind)
         == [])

@@ -23,8 +23,11 @@ extension Survey {
         guard file.links.contains(link), path.works || machine.hasLoaded(link, of: file) else {
           return true
         }
-        guard !path.works, let peer = byID[path.peer] else { return false }
-        return !machine.shouldConnect(to: peer, on: link)
+        if path.works { return false }
+        if let peer = byID[path.peer] { return !machine.shouldConnect(to: peer, on: link) }
+        // Of a peer without ssh, only the packets that arrive show that it has another key.
+        let sender = path.remoteAddress.flatMap { IPAddress($0) }
+        return sender.flatMap { diagnostics?.decryptionErrors?.include($0) } ?? false
       }
       return NetworkMeasurements.Node(
         id: id, label: machine.label, isHere: machine.label == here, watch: watch,
