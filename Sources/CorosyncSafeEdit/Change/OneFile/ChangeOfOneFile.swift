@@ -23,6 +23,16 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     return load.reasons
   }
 
+  /// Returns a warning unless the file is seen to still have the new content.
+  private func replacementWarning() -> String? {
+    do {
+      let file = try liveConfiguration()
+      return file.document.bytes == edit.bytes ? nil : file.noteOfReplacement
+    } catch {
+      return "the file could not be read again after the change: \(error)"
+    }
+  }
+
   mutating func keep() -> EditOutcome {
     defer { held.release() }
     // Without a state of the cluster nothing was verified.
@@ -31,8 +41,8 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
       warnings.append(
         "someone else changed the file since, and kept this change: it has config_version \(version)"
       )
-    } else if let file = try? liveConfiguration(), file.document.bytes != edit.bytes {
-      warnings.append(file.noteOfReplacement)
+    } else if let warning = replacementWarning() {
+      warnings.append(warning)
     }
     held.record(cluster == nil ? .completed : .verified, &warnings)
     if cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }
