@@ -42,6 +42,13 @@ struct NextStartHazardTests {
     #expect(ids(to: named("dos", "uno"), on: firstHost(named: host)).isEmpty)
   }
 
+  @Test func `without its host name, a machine is found by its first interface`() {
+    var machine = HostFacts.Machine(
+      node: NodeID(rawValue: 2), addresses: ["10.0.0.2", "10.0.1.2"].compactMap { IPAddress($0) })
+    machine.hostName = "unrelated"
+    #expect(ids(to: named("10.0.1.2", "dos"), on: HostFacts(machine: machine)).isEmpty)
+  }
+
   @Test func `a rename waits until HA is disarmed`() {
     let host = firstHost(named: "uno", watchdog: .proxmoxHA)
     #expect(ids(to: named("uno", "zwei"), on: host) == ["renamed-with-ha"])

@@ -40,13 +40,17 @@ enum NodeIdentityChangedHazard: HazardRule {
   private static func mix(
     of machine: HostFacts.Machine, named host: String, in subject: HazardSubject
   ) -> Mix? {
-    let options = RuleOptions(
-      resolver: subject.options.resolver, localNode: host, localAddresses: machine.addresses)
-    guard let entry = LocalNodeFinder.find(in: subject.new.nodes.inMapOrder, options),
-      entry.id?.value != machine.node
-    else { return nil }
-    let former = LocalNodeFinder.find(in: subject.old.nodes.inMapOrder, options)
-    return former?.id?.value == entry.id?.value
+    func node(in file: Configuration) -> Node? {
+      // After the host name, the daemon tries one interface after the other.
+      for addresses in [[]] + machine.addresses.map({ [$0] }) {
+        let options = RuleOptions(
+          resolver: subject.options.resolver, localNode: host, localAddresses: addresses)
+        if let node = LocalNodeFinder.find(in: file.nodes.inMapOrder, options) { return node }
+      }
+      return nil
+    }
+    guard let entry = node(in: subject.new), entry.id?.value != machine.node else { return nil }
+    return node(in: subject.old)?.id?.value == entry.id?.value
       ? nil : Mix(host: host, id: machine.node, entry: entry)
   }
 
