@@ -29,7 +29,7 @@ extension MovingClusterTests {
       let add = ["link", "add", "1", "--network", "10.10.1.0/24", "--yes"]
       try lab.filter(Self.faults[0].0)
       let refused = try lab.edit(add)
-      #expect(refused.status != 0 && refused.errors.contains("link 1 to dos loses"), "\(refused)")
+      #expect(refused.status == 4 && refused.errors.contains(/link 1 .*dos.* loses/), "\(refused)")
       let option = try #require(refused.errors.firstMatch(of: /add --force ([a-z-]+)/))
       let forced = try lab.edit(add + ["--force", String(option.1)])
       try #require(forced.status == 0, "\(forced)")
