@@ -3,7 +3,7 @@
 # Copy this file to .pre-commit-config.yaml, or add the hooks to yours.
 #
 # There is no release to download yet, so set "repo" to the path or URL of your clone of corosync-edit.
-# "pre-commit autoupdate" then pins "rev".
+# "pre-commit autoupdate --repo PATH-OR-URL" then pins "rev", and leaves your other hooks alone.
 #
 # These hooks use the corosync-edit in PATH. If there is none, their first run downloads or builds it.
 # To let pip install the program instead, use the hooks corosync-edit-fmt-wheel and

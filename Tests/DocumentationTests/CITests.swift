@@ -105,7 +105,13 @@ import Testing
     expect(try pipeline.run(), finds: nil)
     try pipeline.edit("s/^.version: 2/&\\n\\ttoken: 5000/")
     expect(try pipeline.run(), finds: "config-version-not-raised")
-    try pipeline.commit("corosync-edit lint --base main --fix --unsafe .")
+    // The command in the guide leaves other findings alone, although they have a fix.
+    let spans = try Repository.text("Documentation/ci.md").split(separator: "`")
+    let advice = String(try #require(spans.first(where: { $0.hasSuffix("--fix --unsafe .") })))
+    try pipeline.edit("s/^.version: 2/&\\n\\trrp_mode: passive/")
+    try pipeline.commit(advice.replacing("origin/main", with: "main"))
+    try pipeline.require("grep -q rrp_mode \(Pipeline.file)", in: "server")
+    try pipeline.edit("/rrp_mode/d")
     expect(try pipeline.run(), finds: nil)
   }
 
