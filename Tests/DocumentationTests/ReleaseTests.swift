@@ -67,6 +67,7 @@ import Testing
     }
     let placeholders = "(/path/to|[.][.]|actions)/corosync-edit|REGISTRY/|no release to download"
     try require("! grep -E '\(placeholders)' -r README.md Documentation Examples")
+    try require("! grep -r 'Until the first release' Documentation")
     try require("grep -q 'pipx run corosync-edit lint' README.md")
 
     #expect(try errors(of: "git tag 9.8.7; make release VERSION=9.8.7").contains("is released"))
