@@ -1,5 +1,5 @@
 # Alert rules for Prometheus. "corosync-edit verify --format prometheus" writes the metrics. The
-# manual shows how node_exporter collects them: man corosync-edit verify
+# guide Documentation/monitoring.md shows how node_exporter collects them.
 groups:
   - name: corosync
     rules:
@@ -50,8 +50,9 @@ groups:
           description: "Run: corosync-edit doctor --since 1h"
 
       # Pings also get lost while the other node is off, which other rules report.
+      # The lost pings fall when a pending answer arrives, which rate() would take for a reset.
       - alert: CorosyncLinkLosesPackets
-        expr: rate(corosync_link_pings_lost_total[15m]) / rate(corosync_link_pings_total[15m]) > 0.01 and corosync_link_connected == 1
+        expr: delta(corosync_link_pings_lost_total[15m]) / increase(corosync_link_pings_total[15m]) > 0.01 and corosync_link_connected == 1
         for: 20m
         labels: { severity: warning }
         annotations:

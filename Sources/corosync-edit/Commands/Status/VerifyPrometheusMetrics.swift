@@ -69,7 +69,9 @@ struct VerifyPrometheusMetrics {
     ) { "\(Double($0) / 1e6)" }
     add("link_mtu_bytes", "The largest message that fits into one packet.", samples(\.mtu))
     add("link_pings_total", "The pings that were sent over the link.", samples { $0.pingsSent })
-    add("link_pings_lost_total", "The pings that got no answer.", samples { $0.pingsLost })
+    add(
+      "link_pings_lost_total", "The pings without an answer so far; can fall, so use delta().",
+      samples { $0.pingsLost })
     add("link_down_total", "How often the link went down.", samples { $0.timesDown })
   }
 
