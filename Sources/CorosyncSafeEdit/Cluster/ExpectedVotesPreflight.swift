@@ -107,7 +107,7 @@ package struct ExpectedVotesPreflight {
       )
     }
     risks.append(
-      "this lasts until the next reload or restart of corosync, and does not change the file"
+      "the file is not changed: a reload undoes this, and so can a start of corosync on any node"
     )
     return risks
   }

@@ -5,7 +5,8 @@ import SystemPackage
 
 /// The search for the reasons why corosync does not start, a node does not join, or a link is bad.
 ///
-/// It changes nothing, and works on any node, even if corosync does not run there.
+/// It works on any node, even if corosync does not run there, and changes nothing apart from
+/// copying `corosync-edit` to nodes that lack it.
 /// ``JobRunner/repair(from:)`` corrects the faults of files, keys and daemons.
 public struct Doctor: Sendable {
   /// The reason why no machine can be examined.

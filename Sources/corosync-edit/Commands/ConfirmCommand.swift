@@ -9,7 +9,8 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     abstract: "Keep a change that was made with --confirm-within.",
     discussion: """
       Run this on any node. A change that is not confirmed in time is rolled back on all nodes. \
-      "corosync-edit rollback" rolls it back immediately.
+      "corosync-edit rollback" rolls it back immediately. On a node without the package, this \
+      program is /var/lib/corosync-edit/program/corosync-edit.
       """)
 
   @Option(

@@ -10,7 +10,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     discussion: """
       Prints the most likely cause first, with the command that fixes it. This works on any node, \
       even if corosync is not running there, and checks the other nodes over ssh. Without --fix it \
-      changes nothing.
+      changes nothing, apart from copying this program to nodes that lack it.
 
       --fix gives every node the cluster's corosync.conf and key, and starts or restarts corosync \
       where needed. It shows the plan first, and backs up everything that it replaces. It never \

@@ -9,9 +9,10 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     abstract: "Change the expected votes of the running cluster temporarily.",
     discussion: """
       Use this to make a partition quorate although most nodes are offline. The number lasts until \
-      the next reload or until a node starts. First make sure that the missing nodes are really \
-      off: fence them, or cut their power. Nodes that are only unreachable may have quorum among \
-      themselves, and the result is split brain, which can corrupt shared storage.
+      the next reload; a start of corosync on any node can end it sooner. First make sure that the \
+      missing nodes are really off: fence them, or cut their power. Nodes that are only \
+      unreachable may have quorum among themselves, and the result is split brain, which can \
+      corrupt shared storage.
 
         corosync-edit quorum expected 1 --force other-partition
       """)
