@@ -144,9 +144,13 @@ extension QuorumOverlapCheck {
     var rest = path[...]
     while true {
       let from = stages.last ?? old
-      if Self.jump(from: from, to: new, among: possible) == nil { return stages }
-      let safe = rest.prefix { Self.jump(from: from, to: $0, among: possible) == nil }
-      guard let farthest = safe.lastIndex(where: isUsable) else { return nil }
+      func isSafe(_ stage: QuorumSettings) -> Bool {
+        Self.jump(from: from, to: stage, among: possible) == nil
+      }
+      if isSafe(new) { return stages }
+      // Bisection may skip an unsafe stage, so the chosen one is checked again.
+      let near = rest.prefix(rest.prefixCount(where: isSafe))
+      guard let farthest = near.lastIndex(where: { isUsable($0) && isSafe($0) }) else { return nil }
       stages.append(rest[farthest])
       rest = rest[(farthest + 1)...]
     }
