@@ -15,6 +15,10 @@ enum KeyNewerThanReleaseRule: Rule {
       guard let known = key.ownEntry,
         let since = known.since.last, since > subject.release, !key.path.hasPrefix("quorum.device.")
       else { return nil }
+      // Some keys of corosync 2 were missing only in the first versions of corosync 3.
+      if subject.release.isBeforeKnet, known.since.contains(where: { $0 <= subject.release }) {
+        return nil
+      }
       return finding(
         at: key.nameRange,
         "key \"\(redacted(key.name))\" requires corosync \(since) or later, but the file is "

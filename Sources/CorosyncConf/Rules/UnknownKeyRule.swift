@@ -87,9 +87,20 @@ extension KeyInSection {
   }
 
   var nearestNames: [String] {
+    if let synonym { return [synonym] }
     let near = Catalogue.nearestKeys(to: name, inSection: path)
     let close = home.isFree ? near.filter { Catalogue.areClose(name, $0) } : near
     return close.isEmpty ? longerNames : close
+  }
+
+  /// The node's key that this one names in the words of pvecm, pcs or Pacemaker; nil for others.
+  private var synonym: String? {
+    guard path == "nodelist.node" else { return nil }
+    if name == "id" { return "nodeid" }
+    let link = (0...LinkNumber.highest.rawValue).first { link in
+      ["link\(link)_addr", "link\(link)", "ring\(link)"].contains(name)
+    }
+    return link.map { "ring\($0)_addr" }
   }
 
   /// The names of the section's keys that end with this key's name, with or without an added `s`.

@@ -225,6 +225,12 @@ extension CoverageTable {
       ExampleBuilder.with { $0.nodes[2].append("ringX_addr: 10.1.0.3") },
       ExampleBuilder.with { $0.nodes[2].append("ring1_addr: 10.1.0.3") }),
     CoverageRow(
+      of: "unknown-key", ExampleBuilder.with { $0.nodes[2].append("link1_addr: 10.1.0.3") },
+      ExampleBuilder.with { $0.nodes[2].append("ipmi_addr: 10.1.0.3") }),
+    CoverageRow(
+      of: "unknown-key", ExampleBuilder.with { $0.nodes[2].append("id: 3") },
+      ExampleBuilder.with { $0.nodes[2].append("rack: 3") }),
+    CoverageRow(
       of: "unknown-key", ExampleBuilder.with { $0.nodes[2].append("vote: 1") },
       ExampleBuilder.with { $0.nodes[2].append("weight: 1") }),
     CoverageRow(
