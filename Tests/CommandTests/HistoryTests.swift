@@ -21,6 +21,11 @@ import Testing
     #expect(result.lines[1].wholeMatch(of: newest) != nil, "\(result)")
   }
 
+  @Test func keepsWordsWithSpacesTogether() throws {
+    try #require(try bench.run("set", "logging.logfile", "/tmp/a -f b", "-y").status == 0)
+    #expect(try bench.run("history").output.contains("set logging.logfile '/tmp/a -f b'\n"))
+  }
+
   @Test func fitsATerminal() throws {
     let long = try bench.run("set", "totem.token=6000", "totem.join=60", "totem.merge=300", "-y")
     try #require(long.status == 0)

@@ -42,7 +42,7 @@ struct HistoryText {
 
   /// The command without the name of this program, and without options that don't affect the change.
   private static func shortened(_ command: String) -> String {
-    var words = command.split(separator: " ")[...]
+    var words = words(of: command)[...]
     guard words.popFirst() == "corosync-edit" else { return command }
     var kept: [Substring] = []
     while let word = words.popFirst() {
@@ -53,6 +53,17 @@ struct HistoryText {
       }
     }
     return kept.joined(separator: " ")
+  }
+
+  /// Splits a command at the spaces outside of single quotes.
+  private static func words(of command: String) -> [Substring] {
+    var isQuoted = false
+    var isEscaped = false
+    return command.split { character in
+      if character == "'", !isEscaped { isQuoted.toggle() }
+      isEscaped = character == "\\" && !isQuoted
+      return character == " " && !isQuoted
+    }
   }
 
   /// The facts of one change, its steps, and the lines that it has changed.

@@ -31,6 +31,7 @@ enum CurrentUser {
   /// The command as it was typed, without the values of secret keys.
   static var command: String {
     (["corosync-edit"] + Secrets.hidden(inCommand: Array(CommandLine.arguments.dropFirst())))
+      .map { $0.contains(" ") || $0.contains("'") ? ShellCommand(words: [$0]).description : $0 }
       .joined(separator: " ")
   }
 }
