@@ -68,6 +68,11 @@ extension ShellCommand: ExpressibleByStringInterpolation {
       text += ShellCommand.quoted(word.description)
     }
 
+    /// Inserts a path so that it can't be taken for an option; `-` remains the standard input.
+    package mutating func appendInterpolation(path: String) {
+      appendInterpolation(path.hasPrefix("-") && path != "-" ? "./" + path : path)
+    }
+
     package mutating func appendInterpolation(_ words: [String]) {
       appendInterpolation(ShellCommand(words: words))
     }

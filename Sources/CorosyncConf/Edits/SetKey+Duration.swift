@@ -22,18 +22,23 @@ extension Milliseconds {
   package var wholeSeconds: UInt32? { rawValue.isMultiple(of: 1000) ? rawValue / 1000 : nil }
 }
 
+extension CatalogueKey {
+  /// Returns a duration such as `10s` in the unit of this timer; nil for other keys and values.
+  package func number(ofDuration text: String) -> String? {
+    guard let duration = Milliseconds(withUnit: text) else { return nil }
+    return switch unit {
+    case .milliseconds: "\(duration.rawValue)"
+    case .seconds: duration.wholeSeconds?.description
+    default: nil
+    }
+  }
+}
+
 extension SetKey {
   /// Returns this change with a duration such as `10s` converted to the unit of its timer.
   ///
   /// corosync reads only plain numbers. Other keys and values stay as they are.
   package func translatingDuration() -> SetKey {
-    guard let duration = Milliseconds(withUnit: value) else { return self }
-    let number: UInt32? =
-      switch Catalogue.key(at: path)?.unit {
-      case .milliseconds: duration.rawValue
-      case .seconds: duration.wholeSeconds
-      default: nil
-      }
-    return number.map { SetKey(path, to: "\($0)") } ?? self
+    Catalogue.key(at: path)?.number(ofDuration: value).map { SetKey(path, to: $0) } ?? self
   }
 }

@@ -32,6 +32,9 @@ public struct FileReport: Sendable {
   /// True if the file is a template, so that only its fixed text was checked.
   public let isTemplate: Bool
 
+  /// The tags of a template that keep rules from being applied.
+  package let uncheckedParts: [TemplateCheck.UncheckedPart]
+
   /// True if the file had a former version to be compared with.
   let hasBase: Bool
 
@@ -52,6 +55,7 @@ public struct FileReport: Sendable {
     suppressions = checked.suppressions
     knownCount = checked.knownCount
     isTemplate = checked.isTemplate
+    uncheckedParts = checked.uncheckedParts
     hasBase = source.base != nil
     self.failsOn = failsOn
     failure = nil
@@ -67,6 +71,7 @@ public struct FileReport: Sendable {
     traits = nil
     content = 0
     isTemplate = false
+    uncheckedParts = []
     hasBase = false
     failsOn = .warning
     suppressions = SuppressionList()

@@ -100,7 +100,12 @@ extension LintRequirement {
     comparison =
       Comparison.allCases.first { rest.has($0.rawValue) } ?? (rest.has("=") ? .equal : nil)
     rest = comparison == .among ? rest.dropFirst(2) : rest.drop { "=!<>".utf8.contains($0) }
-    values = LintSettingsText.words(String(decoding: rest, as: UTF8.self))
+    let words = LintSettingsText.words(String(decoding: rest, as: UTF8.self))
+    if case .key(let key, _) = subject {
+      values = words.map { key.number(ofDuration: $0) ?? $0 }
+    } else {
+      values = words
+    }
     let isComplete =
       switch comparison {
       case nil: values.isEmpty && subject != .nodeCount && subject != .linkCount

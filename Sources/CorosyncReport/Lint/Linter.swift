@@ -79,9 +79,9 @@ public struct Linter: Sendable {
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
     let asPlainFile = rules.check(configuration, replacing: base, options: options.rules)
     let templateCheck = TemplateCheck(rules: rules, options: options)
-    let asTemplate = templateCheck.findings(
-      in: configuration, named: source.name, asPlainFile: asPlainFile)
-    let all = asTemplate ?? completed(asPlainFile, about: configuration)
+    let asTemplate = templateCheck.result(
+      for: configuration, named: source.name, asPlainFile: asPlainFile)
+    let all = asTemplate?.findings ?? completed(asPlainFile, about: configuration)
     let isAboutWholeText = all.contains(where: \.rule.isAboutWholeText)
     let isDraft = asTemplate != nil || isAboutWholeText
     let document = configuration.document
@@ -89,7 +89,10 @@ public struct Linter: Sendable {
     var kept = all.filter { !suppressions.suppress($0, in: document) }
     if !options.daemonOnly, !isDraft {
       if options.shows(OldReleaseFileCheck.id) {
-        kept = OldReleaseFileCheck.joined(kept, in: configuration).filter {
+        let joined = OldReleaseFileCheck.joined(kept, in: configuration) {
+          rules.check($0, options: options.rules)
+        }
+        kept = joined.filter {
           $0.rule != OldReleaseFileCheck.id || !suppressions.suppress($0, in: document)
         }
       }
@@ -108,12 +111,14 @@ public struct Linter: Sendable {
       // A baseline would accept every later change at the same line too.
       baseline?.contains(finding.fingerprint) == true
         && LintHazardDescription[finding.diagnostic.rule] == nil
+        && finding.diagnostic.rule != "config-version-not-raised"
     }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
       findings: findings.filter { !isKnown($0) },
       knownCount: findings.reduce(0) { $0 + (isKnown($1) ? 1 + $1.diagnostic.unmadeCount : 0) },
-      isDraft: isDraft, isTemplate: asTemplate != nil && !isAboutWholeText)
+      isDraft: isDraft, isTemplate: asTemplate != nil && !isAboutWholeText,
+      uncheckedParts: asTemplate?.uncheckedParts ?? [])
   }
 
   /// Returns the findings of the rules with those of the team's requirements, or else the one
@@ -194,6 +199,7 @@ struct ConfigurationWithFindings {
 
   /// True if the file was checked as a template.
   let isTemplate: Bool
+  let uncheckedParts: [TemplateCheck.UncheckedPart]
 }
 
 /// The options of a ``Linter``.

@@ -24,20 +24,46 @@ enum OldReleaseFileCheck {
   /// Returns the findings about a file.
   ///
   /// If the file is for an old release, a single finding replaces all those that `convert` fixes.
-  static func joined(_ findings: [Diagnostic], in configuration: Configuration) -> [Diagnostic] {
-    guard findings.contains(where: { leftovers.contains($0.rule) }) else { return findings }
-    let own = findings.filter { followers.contains($0.rule) }
-    guard own.count(where: { !minor.contains($0.rule) }) > 1, let first = own.first,
-      ConvertToKnet.isForOldRelease(configuration.index)
-    else { return findings }
+  /// `check` returns the findings about another content.
+  static func joined(
+    _ findings: [Diagnostic], in configuration: Configuration,
+    check: (Configuration) -> [Diagnostic]
+  ) -> [Diagnostic] {
+    let own = replaced(among: findings, in: configuration)
+    guard let first = own.first else { return findings }
+    // Half a conversion would only take away what `convert` needs.
+    let fixIts = repair(own.compactMap(\.fixIts.first)).filter { fixIt in
+      let document = configuration.document
+      guard let bytes = try? fixIt.edits.apply(to: document.bytes) else { return false }
+      let repaired = Configuration(Document(bytes, release: document.release))
+      let remaining = check(repaired)
+      return replaced(among: remaining, in: repaired).isEmpty
+        && errors(among: remaining).isSubset(of: errors(among: findings))
+    }
     let isRefused = own.contains { $0.severity == .error }
     let effect = isRefused ? "does not start with it" : "ignores parts of it"
     let joined = Diagnostic(
       id, isRefused ? .error : .warning, at: first.range,
       "the file is for corosync 1 or 2, and corosync 3 \(effect); run \"corosync-edit convert "
         + "FILE\"",
-      fixIts: repair(own.compactMap(\.fixIts.first)))
+      fixIts: fixIts)
     return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
+  }
+
+  /// Returns the findings that `convert` fixes; empty unless the file is for an old release.
+  private static func replaced(among findings: [Diagnostic], in configuration: Configuration)
+    -> [Diagnostic]
+  {
+    guard findings.contains(where: { leftovers.contains($0.rule) }) else { return [] }
+    let own = findings.filter { followers.contains($0.rule) }
+    guard own.count(where: { !minor.contains($0.rule) }) > 1,
+      ConvertToKnet.isForOldRelease(configuration.index)
+    else { return [] }
+    return own
+  }
+
+  private static func errors(among findings: [Diagnostic]) -> Set<RuleID> {
+    Set(findings.filter { $0.severity == .error }.map(\.rule))
   }
 
   /// Returns the repair that is possible without knowing the nodes.

@@ -46,7 +46,8 @@ struct HTMLFindingList {
 
   private func advice(_ finding: LintFinding, _ rule: RuleDescription?) -> HTML? {
     if let fix = finding.fixes.first {
-      return "<p><strong>To do:</strong> \(fix.title) <code>lint \(fix.option)</code></p>"
+      let options = fix.options(for: finding.rule)
+      return "<p><strong>To do:</strong> \(fix.title) <code>lint \(options)</code></p>"
     }
     return rule?.fix.map { "<p><strong>To do:</strong> \($0)</p>" }
   }

@@ -64,6 +64,7 @@ struct LintHazardDescriptionTests {
       "node-identity-changed",
       to: goodFile.replacing("tres", with: "other").replacing("dos", with: "tres"), at: "tres",
       "name each node after the host"),
+    Change("node-renamed", to: goodFile.replacing("tres", with: "drei"), at: "drei", "--dry-run"),
     Change(
       "node-unrecognisable", from: onLink1, to: onLink1.replacing("tres", with: "three"),
       at: "three", "keep its name"),
@@ -127,6 +128,29 @@ struct LintHazardDescriptionTests {
     let lines = change.new.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(lines[finding.span.start.line - 1].contains(change.line), "\(finding.span)")
     #expect(finding.message.contains(change.advice), "\(finding.message)")
+  }
+
+  @Test(arguments: changes.filter { $0.rule != "change-not-judged" })
+  func `a change of literals is found in a template too`(_ change: Change) {
+    let tail = "logging {\n  debug: {{ debug }}\n}\n"
+    let rules = findings(from: change.old + tail, to: change.new + tail).map(\.rule)
+    #expect(rules.contains(change.rule), "\(rules)")
+  }
+
+  @Test(
+    arguments: [(nil, .warning), (.pcs, .error), (.crmsh, .error)]
+      as [(Profile?, Diagnostic.Severity)])
+  func `a new name is an error for Pacemaker`(profile: Profile?, severity: Diagnostic.Severity)
+    throws
+  {
+    var options = LintOptions()
+    options.rules.profile = profile
+    let renamed = goodFile.replacing("tres", with: "drei")
+    let source = LintSource(name: "-a.conf", bytes: Array(renamed.utf8), base: Array(goodFile.utf8))
+    let finding = try #require(
+      Linter(options).lint(source).findings.first { $0.rule == "node-renamed" })
+    #expect(finding.severity == severity)
+    #expect(finding.message.hasSuffix("corosync-edit apply ./-a.conf --dry-run"))
   }
 
   @Test(arguments: [

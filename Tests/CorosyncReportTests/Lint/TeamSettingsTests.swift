@@ -57,7 +57,7 @@ struct TeamSettingsTests {
   @Test(arguments: [
     ("totem.tokne > 1", "did you mean \"totem.token\"?"),
     ("token > 1", "did you mean \"totem.token\"?"),
-    ("totem.token >= 5s", "not an integer"), ("totem.token => 5", "not a valid requirement"),
+    ("totem.token >= soon", "not an integer"), ("totem.token => 5", "not a valid requirement"),
     ("links", "not a valid requirement"), ("two links", "links >= 2"),
     ("totem.key == abc", "is a secret"),
     ("totem.crypto_cipher == aes265", "which accepts"), ("#", "there is no key"),

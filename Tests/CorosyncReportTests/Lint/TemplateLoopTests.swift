@@ -84,6 +84,9 @@ struct TemplateLoopTests {
       ],
       "node-list-repeated"
     ),
+    (["  }\n": "{% if two %}\n ring1_addr: {{ h.b }}\n}\n{% endif %}\n"], "section-not-closed"),
+    (["3000": "3000\n{% if a %}\ninterface {\n{% endif %}\n}"], "unexpected-closing-brace"),
+    (["totem {": "{{ header }}\ntotem {", "3000": "3000\n consensus: 3000"], "consensus-too-low"),
     (["name }}": "name -}}"], "statements-on-one-line"),
     (["aes256": "{% if a %}aes256{% else %}aes128{% endif %}"], "statements-on-one-line"),
     (["}\n{% endfor %}": "}{% endfor %}\n"], "statements-on-one-line"),
@@ -145,13 +148,40 @@ struct TemplateLoopTests {
     ("nodeid: 9", "nodeid: 8", ["node-id-changed"]),
     ("loop.index", "loop.index + 10", ["node-id-changed"]),
     ("10.0.0.{{", "10.1.0.{{", ["link-address-changed"]),
-    ("10.0.0.9", "{{ witness }}", []),
+    ("10.0.0.9", "{{ witness }}", ["change-not-judged"]),
+    ("loop.index", "h.id", ["change-not-judged"]),
+    ("h.name", "h.fqdn", ["change-not-judged"]),
+    ("h.ip", "h.other", ["change-not-judged"]),
+    ("in hosts", "in hosts | sort", Array(repeating: "change-not-judged", count: 3)),
+    ("aes256", "{{ cipher }}", ["change-not-judged"]),
+    ("votequorum", "votequorum\n expected_votes: 9", ["change-not-judged"]),
+    ("name: w", "name: v", ["node-renamed"]),
+    ("aes256", "aes128", ["crypto-changed"]),
+    ("3000", "3000\n interface {\n linknumber: 0\n mcastport: 6000\n}", ["link-port-changed"]),
+    ("{{ h.name }}", "{{h.name}}", []),
+    ("3000", "{{ token }}", []),
+    ("token: 3000", "{% if slow %}\ntoken: 9000\n{% else %}\ntoken: 3000\n{% endif %}", []),
     ("3000", "5000", []),
     (
       "ring0_addr: 10.0.0.9",
       "# corosync-edit: ignore link-address-changed rack\nring0_addr: 10.0.0.8", []
     ),
   ]
+
+  @Test(arguments: [
+    "{% else %}": "link-port-changed", "{% endif %}\n{% if b %}": "change-not-judged",
+  ])
+  func `a changed literal in a branch does not pass`(between: String, rule: String) {
+    let ports = "{% if a %}\nmcastport: 6000\n\(between)\nmcastport: 7000\n{% endif %}"
+    let base = Self.edited(["3000": "3000\ninterface {\nlinknumber: 0\n\(ports)\n}"])
+    #expect(rules(base.replacing("6000", with: "6100"), base: base) == [rule])
+  }
+
+  @Test func `a literal config_version has to be raised`() {
+    let base = Self.edited(["version: 2": "version: 2\n config_version: 7"])
+    #expect(
+      rules(base.replacing("3000", with: "5000"), base: base) == ["config-version-not-raised"])
+  }
 
   @Test(arguments: changes)
   func `a changed literal is judged`(old: String, new: String, expected: [String]) {

@@ -197,7 +197,8 @@ struct TemplateTests {
       "{{ }} {% %} {# #} <% %> <%= ${ %{ - ~ \\ ' \" : { } # $ @ % < \0 \r \n raw end else".split(
         separator: " ")
     for _ in 0..<TestRun.rounds(300) {
-      var bytes = Array(random.pick(TemplateSample.all).text.utf8)
+      let base = Array(random.pick(TemplateSample.all).text.utf8)
+      var bytes = base
       for _ in 0..<random.number(1...4) {
         let start = random.number(0...bytes.count)
         let end = min(bytes.count, start + random.pick([0, 0, 1, 5, 1000]))
@@ -206,7 +207,7 @@ struct TemplateTests {
           with: random.chance(80) ? Array(random.pick(marks).utf8) : [UInt8(random.number(0...255))]
         )
       }
-      let report = Linter().lint(LintSource(name: "corosync.conf.j2", bytes: bytes))
+      let report = Linter().lint(LintSource(name: "corosync.conf.j2", bytes: bytes, base: base))
       let lines = bytes.count { $0 == 10 } + 1
       #expect(report.findings.allSatisfy { $0.span.end.line <= lines }, "seed \(seed)")
       #expect(!report.isTemplate || report.findings.allSatisfy(\.fixes.isEmpty), "seed \(seed)")

@@ -54,6 +54,11 @@ package struct LintHazardDescription: Sendable {
         + "the nodeid and addresses of the other node, and can't rejoin.",
       fix: "Name each node after the host that has its addresses."),
     LintHazardDescription(
+      id: "node-renamed", section: "nodelist", severity: .warning,
+      finds: "A changed node name. A running Pacemaker then stops managing resources, so this is "
+        + "an error with --for pcs and --for crmsh.",
+      fix: "Use \"corosync-edit node rename\", which checks what depends on the name."),
+    LintHazardDescription(
       id: "node-unrecognisable", section: "nodelist",
       finds: "A renamed node without link 0. Its corosync can no longer identify the local node.",
       fix: "Keep the name, or an address on link 0."),
@@ -115,8 +120,10 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
-        + "hazards.",
-      fix: "Check the change on a node, with \"corosync-edit apply FILE --dry-run\"."),
+        + "hazards. In a template: a change to nodes, links, encryption or quorum that depends on "
+        + "variables.",
+      fix: "Check the change on a node, with \"corosync-edit apply FILE --dry-run\". For a "
+        + "template, run \"lint --base\" on the rendered files."),
   ]
 
   private static let inSteps = "Make the change with \"corosync-edit apply FILE --in-steps\"."

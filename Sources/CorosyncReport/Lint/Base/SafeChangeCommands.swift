@@ -12,7 +12,7 @@ struct SafeChangeCommands {
   private let formerIDs: [String: NodeID]
 
   init(file: String, _ subject: HazardSubject, _ hazards: [Hazard]) {
-    apply = "corosync-edit apply \(file)"
+    apply = "corosync-edit apply \(path: file)"
     areStepsPossible =
       hazards.contains(where: \.isRemovedBySteps) && (try? Migration(subject)) != nil
     nodes = Dictionary(

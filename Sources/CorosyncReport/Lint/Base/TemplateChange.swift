@@ -1,123 +1,124 @@
 import CorosyncConf
 
-/// Finds the nodeids and addresses that differ in the literal text of two versions of a template.
+/// The dangers of the change between two versions of a template.
+///
+/// Changed literals are judged as in a plain file, on the assumption that the variables keep their
+/// values. A change that depends on those values is named if it could be dangerous.
 struct TemplateChange {
-  /// The value of a key, as far as the template shows it.
-  private struct Value {
-    /// The value, with the expressions of its placeholders in double braces.
-    let text: String
-    /// The text before the first placeholder.
-    let literalPrefix: String
-    let range: Range<Int>
+  private let old: ComparedTemplate
+  private let new: ComparedTemplate
+  private let options: LintOptions
 
-    var isLiteral: Bool { text == literalPrefix }
-
-    /// Returns true if no variables can make the two values equal.
-    func certainlyDiffers(from other: Value) -> Bool {
-      let own = literalPrefix.lowercased()
-      let others = other.literalPrefix.lowercased()
-      guard isLiteral, other.isLiteral else {
-        return !own.hasPrefix(others) && !others.hasPrefix(own)
-      }
-      if let address = IPAddress(own) { return address != IPAddress(others) }
-      if let number = Int(own) { return number != Int(others) }
-      return own != others
-    }
-  }
-
-  /// A key of a node that is recognized by another one of its keys.
-  private struct Slot: Hashable {
-    /// The identifying line, such as `name: uno`.
-    let node: String
-    /// Tells the iterations of a loop apart.
-    let occurrence: Int
-    let key: String
-  }
-
-  /// The values of each slot in the variants of the template.
-  private let old: [Slot: [Value]]
-  private let new: [Slot: [Value]]
-
-  init(from old: Template, to new: Template) {
-    self.old = Self.values(in: old)
-    self.new = Self.values(in: new)
+  init(from old: Template, to new: Template, _ options: LintOptions) {
+    self.old = ComparedTemplate(old, release: options.release)
+    self.new = ComparedTemplate(new, release: options.release)
+    self.options = options
   }
 
   var findings: [Diagnostic] {
-    let slots = new.keys.sorted { ($0.occurrence, $0.node) < ($1.occurrence, $1.node) }
-    let formerValues = Set(old.values.joined().map(\.text))
-    return slots.compactMap { slot -> Diagnostic? in
-      // A value that is only added belongs to a new branch, and may be for another cluster.
-      guard let before = old[slot], let after = new[slot],
-        let removed = before.first(where: { after.allSatisfy($0.certainlyDiffers) }),
-        let added = after.first(where: { before.allSatisfy($0.certainlyDiffers) })
-      else { return nil }
-      // A node that takes over the nodeid of another one brings its addresses along.
-      if slot.node.hasPrefix("nodeid"), formerValues.contains(added.text) { return nil }
-      return Self.finding(about: slot.key, from: removed, to: added)
-    }.uniqued(on: \.range)
+    let certain =
+      TemplateNodeChange(from: old.template, to: new.template).findings
+      + new.variants.flatMap(findingsAboutLiterals).uniqued { "\($0.rule) \($0.range)" }
+    let places = Set(certain.map(\.range))
+    return certain + findingsAboutVariables.filter { !places.contains($0.range) }
   }
 
-  private static func finding(about key: String, from old: Value, to new: Value) -> Diagnostic {
-    let change = "\(key) changes from \"\(redacted(old.text))\" to \"\(redacted(new.text))\""
-    if key == "nodeid" {
-      return Diagnostic(
-        "node-id-changed", .error, at: new.range,
-        "\(change), but running daemons keep the old one and lose the node; keep the nodeid")
+  static func notJudged(_ reason: String, at range: Range<Int>) -> Diagnostic {
+    Diagnostic(
+      "change-not-judged", .warning, at: range,
+      "\(reason), so the change can't be judged without rendering; run \"lint --base\" on the "
+        + "rendered files")
+  }
+
+  // MARK: Keys
+
+  private static let identityPaths = paths(
+    ["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" },
+    in: "nodelist.node")
+
+  private static let networkPaths =
+    paths(["transport", "ip_version", "secauth", "crypto_cipher", "crypto_hash"], in: "totem")
+    + paths(["mcastport", "knet_transport"], in: "totem.interface")
+
+  private static let votePaths =
+    ["nodelist.node.quorum_votes"]
+    + paths(
+      [
+        "provider", "expected_votes", "two_node", "wait_for_all", "last_man_standing",
+        "auto_tie_breaker", "device.votes", "device.net.algorithm",
+      ], in: "quorum")
+
+  private static func paths(_ names: [String], in section: String) -> [String] {
+    names.map { "\(section).\($0)" }
+  }
+
+  private var areVotesKnown: Bool {
+    [old, new].allSatisfy { $0.unknowns.areKnown(RuleReach.votes) }
+  }
+
+  // MARK: Variables
+
+  private var findingsAboutVariables: [Diagnostic] {
+    var uncertain = new.settings.pathsDependingOnVariables(comparedTo: old.settings)
+    if !areVotesKnown { uncertain.formUnion(Self.votePaths) }
+    return (Self.identityPaths + Self.networkPaths + Self.votePaths).filter(uncertain.contains)
+      .compactMap(findingAboutVariables)
+  }
+
+  private func findingAboutVariables(at path: String) -> Diagnostic? {
+    let before = old.settings.forms(at: path)
+    let after = new.settings.forms(at: path)
+    // Another node or link leaves the existing ones as they are.
+    let isAddition = Self.identityPaths.contains(path) && after.starts(with: before)
+    if isAddition || after == before { return nil }
+    let known = Set(before)
+    let settings = new.settings.all.filter { $0.path == path }
+    let changed = settings.first { !known.contains($0.form) } ?? settings.first
+    return Self.notJudged(
+      "\(path) changes in a way that depends on variables", at: changed?.origin ?? 0..<0)
+  }
+
+  // MARK: Literals
+
+  private static let rulesAboutVotes: Set<RuleID> = [
+    "quorum-lost", "never-quorate", "split-brain", "votes-jump", "tie-breaker-removed",
+    "device-ended",
+  ]
+
+  private static let versionRule = RuleSet.standard.only(["config-version-not-raised"])
+
+  private func findingsAboutLiterals(in variant: ComparedTemplate.Variant) -> [Diagnostic] {
+    guard let former = old.counterpart(of: variant) else { return [] }
+    let uncertain = variant.settings.pathsDependingOnVariables(comparedTo: former.settings)
+    var samples = TemplateSamples(omitting: uncertain.subtracting(Self.identityPaths))
+    let before = samples.file(of: former)
+    let after = samples.file(of: variant)
+    guard before.document.isWellFormed, after.document.isWellFormed,
+      former.settings.all.map(\.path) != variant.settings.all.map(\.path)
+        || former.settings.all.map(\.form) != variant.settings.all.map(\.form)
+    else { return [] }
+
+    let subject = HazardSubject(from: before, to: after, options: options.rules)
+    let areNodesComparable = uncertain.isDisjoint(with: Self.identityPaths)
+    var found = HazardFindings(subject: subject, file: "FILE").findings(besides: [])
+      .filter { holds($0.rule, areNodesComparable: areNodesComparable) }
+    if variant.settings.all.contains(where: { $0.path == "totem.config_version" && $0.isCertain }) {
+      found += Self.versionRule.check(after, replacing: before, options: options.rules)
     }
-    return Diagnostic(
-      "link-address-changed", .error, at: new.range,
-      "\(change), which a reload refuses; deploy the rendered file with "
-        + "\"corosync-edit apply FILE --owned --in-steps\"")
-  }
-
-  private static let comparedKeys =
-    ["nodeid"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" }
-
-  private static func values(in template: Template) -> [Slot: [Value]] {
-    var values: [Slot: [Value]] = [:]
-    for number in 0..<template.root.variantCount {
-      var occurrences: [String: Int] = [:]
-      for node in nodes(in: TemplateVariant(number, of: template, mode: .twoIterations)) {
-        for identifier in ["name", "nodeid", "ring0_addr"] {
-          guard let label = node[identifier].map({ "\(identifier): \($0.text)" }) else { continue }
-          let occurrence = occurrences[label, default: 0]
-          occurrences[label] = occurrence + 1
-          for (key, value) in node where key != identifier && comparedKeys.contains(key) {
-            values[Slot(node: label, occurrence: occurrence, key: key), default: []].append(value)
-          }
-        }
+    return found.map { finding in
+      let line = after.document.lineIndex(at: finding.range.lowerBound).map {
+        variant.document.lines[$0]
       }
+      let place = line.map { variant.text.origin(of: $0.kind == .pair ? $0.value : $0.name) }
+      return Diagnostic(finding.rule, finding.severity, at: place ?? 0..<0, finding.message)
     }
-    return values
   }
 
-  /// The values of each node, by the names of their keys.
-  private static func nodes(in variant: TemplateVariant) -> [[String: Value]] {
-    let document = Document(variant.bytes)
-    var nodes: [Int: [String: Value]] = [:]
-    for line in document.lines where line.kind == .pair {
-      let facts = variant.facts(of: line)
-      let prefix = facts.value.prefix { $0.byte != nil }
-      // Such a value was put together from several branches.
-      let isMixed = facts.unknown == .value && prefix.count == facts.value.count
-      guard document[document.sections[line.section].name].equals("node"),
-        facts.unknown != .linkNumber, !isMixed
-      else { continue }
-      nodes[line.section, default: [:]][document.text(line.name)] = Value(
-        text: text(of: facts.value[...]), literalPrefix: text(of: prefix),
-        range: variant.origin(of: line.value))
-    }
-    return nodes.sorted { $0.key < $1.key }.map(\.value)
-  }
-
-  private static func text(of value: ArraySlice<TemplateCell.Content>) -> String {
-    let bytes = value.flatMap { content -> [UInt8] in
-      switch content {
-      case .byte(let byte): [byte]
-      case .unknown(let expression, _): Array("{{ \(expression) }}".utf8)
-      }
-    }
-    return String(decoding: bytes, as: UTF8.self)
+  /// Returns false if a hazard of the sample files need not be one of the rendered files.
+  private func holds(_ rule: RuleID, areNodesComparable: Bool) -> Bool {
+    // `TemplateNodeChange` finds these, also in values that are only partly literal.
+    if rule == "node-id-changed" || rule == "link-address-changed" { return false }
+    if Self.rulesAboutVotes.contains(rule) { return areVotesKnown && areNodesComparable }
+    return areNodesComparable || LintHazardDescription[rule]?.section != "nodelist"
   }
 }

@@ -16,7 +16,7 @@ public struct TextRenderer: Sendable {
     let message = printable(finding.message, asOneLine: true)
     let head = "\(place(finding.file, finding.span)): \(severity): \(message) [\(finding.rule)]"
     return [head] + excerpt(finding.excerpt, finding.span, color)
-      + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0) }
+      + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0, of: finding.rule) }
   }
 
   private func lines(_ note: LintFinding.Note) -> [String] {
@@ -25,8 +25,9 @@ public struct TextRenderer: Sendable {
       + excerpt(note.excerpt, note.span, .note)
   }
 
-  private func line(_ fix: LintFinding.Fix) -> String {
-    "  \(paint("fix", .note)): \(printable(fix.title, asOneLine: true)) (\(fix.option))"
+  private func line(_ fix: LintFinding.Fix, of rule: RuleID) -> String {
+    let title = printable(fix.title, asOneLine: true)
+    return "  \(paint("fix", .note)): \(title) (\(fix.options(for: rule)))"
   }
 
   private func place(_ file: String, _ span: SourceSpan) -> String {
@@ -47,9 +48,9 @@ public struct TextRenderer: Sendable {
 }
 
 extension LintFinding.Fix {
-  /// The options with which `lint` makes the repair.
-  var option: String {
-    if !isSafe { return "--fix --unsafe" }
+  /// The options with which `lint` makes the repair, and no unsafe one of another rule.
+  func options(for rule: RuleID) -> String {
+    if !isSafe { return "--fix --unsafe --select \(rule)" }
     return "--fix" + (changesMap ? "; changes what the daemon loads" : "")
   }
 }

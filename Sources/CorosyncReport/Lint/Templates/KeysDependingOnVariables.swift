@@ -21,20 +21,30 @@ struct KeysDependingOnVariables {
   /// The paths, with a dot at their end, of sections in which any key may be there or not.
   private var open: Set<String> = []
 
+  /// The paths, with a dot at their end, of the outermost sections that the text itself has.
+  private var written: Set<String> = []
+
+  /// The first tag in each section that can write any lines, by the section's path with its dot.
+  private(set) var tagsForLines: [String: Range<Int>] = [:]
+
   /// The branches that write a node.
   private var nodeBranches: Set<Int> = []
 
   /// Adds what one variant of the template shows.
   mutating func add(_ variant: TemplateVariant, _ document: Document) {
-    let prefixes = Self.prefixes(in: document)
+    let prefixes = document.sectionPrefixes
     let branch = { (section: Int) in
       document.sections[section].openLine.map { variant.facts(of: document.lines[$0]).branch } ?? 0
     }
     for line in document.lines where line.kind != .comment {
       let facts = variant.facts(of: line)
       let prefix = prefixes[line.section]
-      if facts.unknown == .everything { open.insert(prefix) }
+      if facts.unknown == .everything {
+        open.insert(prefix)
+        if tagsForLines[prefix] == nil { tagsForLines[prefix] = facts.firstOrigin }
+      }
       if line.kind == .open, let parent = document.sections[line.section].parent {
+        if prefixes[parent].isEmpty { written.insert(prefix) }
         if facts.unknown == .sectionName { open.insert(prefixes[parent]) }
         if prefix == "nodelist.node." { nodeBranches.insert(facts.branch) }
         guard facts.branch != branch(parent) else { continue }
@@ -56,20 +66,27 @@ struct KeysDependingOnVariables {
       switch input {
       case .kindsOfNodes: nodeBranches.count <= 1
       case .presence(let path):
-        !optional.contains { $0.hasPrefix(path) }
-          && !open.contains { $0.hasPrefix(path) || path.hasPrefix($0) }
+        !optional.contains { $0.hasPrefix(path) } && !open.contains { canWrite(path, in: $0) }
       case .values(let path):
         areKnown([.presence(path)]) && !withPlaceholder.contains { $0.hasPrefix(path) }
       }
     }
   }
 
+  /// A tag between the sections, such as a header, is assumed not to repeat one of them.
+  private func canWrite(_ path: String, in section: String) -> Bool {
+    if section.isEmpty { return !written.contains("\(path.prefix { $0 != "." }).") }
+    return section.hasPrefix(path) || path.hasPrefix(section)
+  }
+}
+
+extension Document {
   /// The path of each section with a dot at its end, cut off where corosync has no deeper sections.
-  private static func prefixes(in document: Document) -> [String] {
-    document.sections.reduce(into: []) { prefixes, section in
+  var sectionPrefixes: [String] {
+    sections.reduce(into: []) { prefixes, section in
       let outer = section.parent.map { prefixes[$0] } ?? ""
       let isNamed = (1...4).contains(section.depth)
-      prefixes.append(isNamed ? "\(outer)\(document.text(section.name.prefix(40)))." : outer)
+      prefixes.append(isNamed ? "\(outer)\(text(section.name.prefix(40)))." : outer)
     }
   }
 }

@@ -33,6 +33,12 @@ struct Template {
     /// The number of sections that the text opens, less those that it closes.
     var openedSections = 0
 
+    /// Like ``openedSections``, if each block within takes its first branch.
+    fileprivate var balance = 0
+
+    /// A hash of the code that selects the branch within its block.
+    var conditionHash = 0
+
     /// Nil unless the branch is the body of a loop.
     var loop: TemplateLoop?
 
@@ -67,6 +73,19 @@ struct Template {
     let counts = unevenBlocks.joined() + [root.openedSections]
     return unevenBlocks.count > 1 && counts.contains { $0 > 0 } && counts.contains { $0 < 0 }
   }
+
+  /// A condition whose branches leave different numbers of sections open.
+  struct UnbalancedCondition {
+    let tag: Range<Int>
+
+    /// True if the first branch leaves fewer sections open than another path.
+    let closesSection: Bool
+
+    /// True if it seems to select the first or last iteration of a loop.
+    let selectsIteration: Bool
+  }
+
+  private(set) var unbalancedConditions: [UnbalancedCondition] = []
 
   /// For each block whose branches open different numbers of sections, these numbers.
   private var unevenBlocks: [[Int]] = []
@@ -175,8 +194,10 @@ struct Template {
     for byte in bytes[range] where !byte.isBlank {
       lineStart = byte == .lineFeed ? nil : lineStart ?? byte
       if lineStart == .numberSign { continue }
-      if byte == .openBrace { root.openedSections += 1 }
-      if byte == .closeBrace { root.openedSections -= 1 }
+      guard byte == .openBrace || byte == .closeBrace else { continue }
+      let change = byte == .openBrace ? 1 : -1
+      root.openedSections += change
+      root.balance += change
     }
   }
 
@@ -185,7 +206,10 @@ struct Template {
     var branches = block.branches + [root]
     let known = block.conditions.compactMap(\.inputs)
     let inputs = known.count == block.conditions.count ? Set(known.joined()) : nil
+    var conditions = Hasher()
     for index in branches.indices {
+      conditions.combine(block.conditions[index].lexemes)
+      branches[index].conditionHash = conditions.finalize()
       branches[index].inputs = inputs
       branches[index].endTag = endTag
     }
@@ -198,6 +222,21 @@ struct Template {
     branches[0].loop = loop
     branches[0].skipsIteration = false
     return branches
+  }
+
+  private mutating func addBalance(of branches: [Branch], in block: OpenBlock) {
+    let first = branches[0].balance
+    root.balance += first
+    guard block.kind == .optional || block.kind == .choice else { return }
+    // Several branches without an `else` may still cover all cases.
+    let others = branches.count == 1 ? [0] : branches.dropFirst().map(\.balance)
+    guard let other = others.first(where: { $0 != first }) else { return }
+    let positions: Set = ["first", "last", "loop", "length", "size", "count"]
+    let isInLoop = open.contains { $0.kind == .loop }
+    unbalancedConditions.append(
+      UnbalancedCondition(
+        tag: block.tag.range, closesSection: first < other,
+        selectsIteration: isInLoop && !positions.isDisjoint(with: block.tag.code.lexemes)))
   }
 
   private mutating func close(_ block: OpenBlock, at endTag: Range<Int>) throws(TemplateError) {
@@ -215,6 +254,7 @@ struct Template {
       return
     }
     if kind == .choice, branches.count > 1 { branches.removeFirst() }
+    addBalance(of: branches, in: block)
     var counts = branches.map(\.openedSections)
     if !hasElse, kind != .plain { counts.append(0) }
     if Set(counts).count > 1 {

@@ -23,15 +23,24 @@ package struct TemplateCheck {
     return name[..<dot]
   }
 
+  /// A tag that keeps rules from being applied.
+  package struct UncheckedPart: Sendable {
+    package let line: Int
+    package let message: String
+  }
+
+  struct Result {
+    let findings: [Diagnostic]
+    var uncheckedParts: [UncheckedPart] = []
+  }
+
   let rules: RuleSet
   let options: LintOptions
 
   /// Returns the findings about a template; nil if the file is none.
   ///
   /// `asPlainFile` has the findings of the rules about the file as it is.
-  func findings(in file: Configuration, named name: String, asPlainFile: [Diagnostic])
-    -> [Diagnostic]?
-  {
+  func result(for file: Configuration, named name: String, asPlainFile: [Diagnostic]) -> Result? {
     let bytes = file.document.bytes
     let isNamed = Self.withoutExtension(name) != nil
     let isRecognized = asPlainFile.first?.rule == Self.id
@@ -44,13 +53,13 @@ package struct TemplateCheck {
     do {
       let scanner = try TemplateScanner(bytes, path: name)
       guard scanner.hasEffectiveTag || isRecognized else { return nil }
-      return findings(in: try Template(bytes, scanner.tokens), file).sortedByPosition()
+      return result(for: try Template(bytes, scanner.tokens), file)
     } catch {
       guard isNamed || isRecognized else { return nil }
-      return [
+      let finding =
         OtherProgramFileDetector.finding(in: file.document)
-          ?? Diagnostic(Self.id, .error, at: error.range, error.message)
-      ]
+        ?? Diagnostic(Self.id, .error, at: error.range, error.message)
+      return Result(findings: [finding])
     }
   }
 
@@ -63,11 +72,16 @@ package struct TemplateCheck {
     func template(_ file: Configuration) -> Template? {
       try? Template(file.document.bytes, TemplateScanner(file.document.bytes, path: name).tokens)
     }
-    guard let before = template(old), let after = template(new) else { return [] }
-    let changes = TemplateChange(from: before, to: after).findings
+    guard let after = template(new) else { return [] }
+    guard let before = template(old) else {
+      return [TemplateChange.notJudged("the previous template can't be read", at: 0..<0)]
+    }
+    let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
+    let changes = TemplateChange(from: before, to: after, options).findings
+      .filter { !wrongValues.contains($0.range) }
     if changes.isEmpty { return [] }
     // No cluster runs a file with such an error, and its correction would look like a change.
-    let hasUnclearNodes = (faults + findings(in: before, old)).contains {
+    let hasUnclearNodes = (faults + result(for: before, old).findings).contains {
       $0.severity == .error
         && ($0.rule == "node-id-missing"
           || ChangeFromLintBase.rulesAboutNodes.ids.contains($0.rule))
@@ -94,7 +108,7 @@ package struct TemplateCheck {
     let requirement: String?
   }
 
-  private func findings(in template: Template, _ file: Configuration) -> [Diagnostic] {
+  private func result(for template: Template, _ file: Configuration) -> Result {
     var unknowns = KeysDependingOnVariables()
     var candidates: [PossibleFinding] = []
     var hasBalancedBraces = true
@@ -106,7 +120,9 @@ package struct TemplateCheck {
           let filter = TemplateFindingFilter(variant, configuration, of: template, file)
           let found = rules.check(configuration, options: options.rules)
           if mode == .onePass {
-            if let whole = filter.findingAboutWholeText(among: found) { return [whole] }
+            if let whole = filter.findingAboutWholeText(among: found) {
+              return Result(findings: [whole])
+            }
             unknowns.add(variant, document)
             hasBalancedBraces = hasBalancedBraces && document.hasBalancedBraces
           }
@@ -117,10 +133,36 @@ package struct TemplateCheck {
       }
     }
     let known = Set(candidates.map(\.inputs)).filter(unknowns.areKnown)
-    let certain = candidates.filter { known.contains($0.inputs) }.uniqued(on: \.key).map(\.finding)
-    let isNodeCountKnown = unknowns.areKnown(RuleReach.nodeCount)
-    return (isNodeCountKnown ? certain : certain.map(Self.namingAssumedNodeCount))
-      .sorted { $0.message < $1.message }
+    var certain = candidates.filter { known.contains($0.inputs) }.uniqued(on: \.key).map(\.finding)
+    if !unknowns.areKnown(RuleReach.nodeCount) {
+      certain = certain.map(Self.namingAssumedNodeCount)
+    }
+    let braces = ConditionalBraceCheck(template)
+    if let finding = braces.finding(besides: certain) { certain.append(finding) }
+    return Result(
+      findings: certain.sorted { $0.message < $1.message }.sortedByPosition(),
+      uncheckedParts: Self.uncheckedParts(of: file.document, unknowns, braces))
+  }
+
+  private static func uncheckedParts(
+    of document: Document, _ unknowns: KeysDependingOnVariables, _ braces: ConditionalBraceCheck
+  ) -> [UncheckedPart] {
+    func part(at tag: Range<Int>, _ message: String) -> UncheckedPart {
+      UncheckedPart(line: document.position(of: tag.lowerBound).line, message: message)
+    }
+    var parts = unknowns.tagsForLines.map { prefix, tag in
+      let skipped =
+        if prefix.isEmpty {
+          "sections, so rules about missing sections and the whole file"
+        } else {
+          "keys, so rules that need the other keys of its section"
+        }
+      return part(at: tag, "this line can write any \(skipped) were skipped")
+    }
+    if let tag = braces.uncheckedTag {
+      parts.append(part(at: tag, "braces depend on this condition, and were not checked"))
+    }
+    return parts.sorted { ($0.line, $0.message) < ($1.line, $1.message) }
   }
 
   private func possibleFindings(

@@ -23,6 +23,8 @@ struct TemplateVariant {
     let unknown: UnknownPart
     /// What follows the colon, without blanks.
     let value: [TemplateCell.Content]
+    /// The place in the template of the first character or tag; nil for an empty line.
+    let firstOrigin: Range<Int>?
   }
 
   let mode: TemplateExpansion.Mode
@@ -85,7 +87,8 @@ struct TemplateVariant {
     lines.append(
       LineFacts(
         branch: visible.map(\.branch).max() ?? 0, condition: visible.map(\.condition).max() ?? 0,
-        unknown: unknown, value: visible.drop { $0.byte != .colon }.dropFirst().map(\.content)))
+        unknown: unknown, value: visible.drop { $0.byte != .colon }.dropFirst().map(\.content),
+        firstOrigin: visible.first?.origin))
   }
 
   /// Finds what is not known of a line, and the name of its key.

@@ -12,7 +12,6 @@ struct LintReporter {
   }
 
   func print(_ result: LintResult, baseline: String?, isFix: Bool, isDiff: Bool) throws {
-    complain(ofFailures: result.unsearched)
     console.complain(result.warnings.map { "warning: \($0)" })
     if let baseline, let count = result.recordedCount {
       let findings = counted(count, "finding is", "findings are")
@@ -33,7 +32,14 @@ struct LintReporter {
     } else {
       try printFindings(result)
     }
-    complain(ofFailures: result.files)
+    // An error in a settings file is the failure of every file below it.
+    let failures = (result.unsearched + result.files).compactMap(\.failure).uniqued()
+    console.complain(failures.map { "error: \($0)" })
+    for report in result.files {
+      for part in report.uncheckedParts {
+        console.note("\(escaped(report.file)):\(part.line): note: \(part.message)")
+      }
+    }
     if isFix || isDiff { printRepairs(result.repairs, isDiff: isDiff) }
     console.note("\(isDiff ? "left: " : "")\(summary(result.files))\(limits(of: result))")
   }
@@ -62,10 +68,6 @@ struct LintReporter {
         "\(escaped(report.file)): "
           + "\(counted(others, "more finding is", "more findings are")) not shown")
     }
-  }
-
-  private func complain(ofFailures reports: [FileReport]) {
-    console.complain(reports.compactMap(\.failure).map { "error: \($0)" })
   }
 
   /// Lists the repairs that were made; with `--diff` the difference already shows them.

@@ -1,0 +1,112 @@
+import CorosyncConf
+
+/// The lines of a template, in terms that can be compared with those of another version.
+struct ComparedTemplate {
+  /// A line with a key.
+  struct Setting {
+    /// The text of a line, and the conditions and loops under which it is written.
+    struct Form: Hashable {
+      let branch: Int
+      let value: [UInt8]
+    }
+
+    let path: String
+    let form: Form
+
+    /// False if the value has a placeholder, or if a later line may override it.
+    let isCertain: Bool
+
+    /// The line in its variant, and the place of its value in the template.
+    let line: Line
+    let origin: Range<Int>
+  }
+
+  /// The settings of one variant, or of all.
+  struct Settings {
+    var all: [Setting] = []
+
+    /// The hashes of the branches that are written.
+    var branches: Set<Int> = []
+
+    /// Returns the paths of the keys that differ in more than literals.
+    func pathsDependingOnVariables(comparedTo other: Settings) -> Set<String> {
+      let common = branches.intersection(other.branches)
+      func forms(of settings: Settings) -> [String: [Setting.Form]] {
+        let uncertain = settings.all.filter { !$0.isCertain || !common.contains($0.form.branch) }
+        return Dictionary(grouping: uncertain, by: \.path).mapValues { $0.map(\.form) }
+      }
+      let own = forms(of: self)
+      let others = forms(of: other)
+      return Set(own.keys).union(others.keys).filter { own[$0] != others[$0] }
+    }
+
+    func forms(at path: String) -> [Setting.Form] { all.filter { $0.path == path }.map(\.form) }
+  }
+
+  struct Variant {
+    let text: TemplateVariant
+    let document: Document
+    let settings: Settings
+  }
+
+  let template: Template
+  private(set) var variants: [Variant] = []
+  private(set) var unknowns = KeysDependingOnVariables()
+
+  /// The settings of all variants, each once, in the order of the template.
+  private(set) var settings = Settings()
+
+  /// A hash of the code around each branch, by its id.
+  private var hashes: [Int: Int] = [:]
+
+  init(_ template: Template, release: Release) {
+    self.template = template
+    addHashes(of: template.root, within: 0)
+    let mode: TemplateExpansion.Mode =
+      template.modes.contains(.twoIterations) ? .twoIterations : .onePass
+    for number in 0..<template.root.variantCount {
+      let text = TemplateVariant(number, of: template, mode: mode)
+      let document = Document(text.bytes, release: release)
+      unknowns.add(text, document)
+      variants.append(
+        Variant(text: text, document: document, settings: settings(of: text, document)))
+    }
+    settings.branches = Set(hashes.values)
+    settings.all = variants.flatMap(\.settings.all).uniqued(on: \.origin)
+      .sorted { $0.origin.lowerBound < $1.origin.lowerBound }
+  }
+
+  /// Returns the variant that has the most branches in common with one of another version.
+  func counterpart(of other: Variant) -> Variant? {
+    func distance(_ variant: Variant) -> Int {
+      variant.settings.branches.symmetricDifference(other.settings.branches).count
+    }
+    return variants.min { distance($0) < distance($1) }
+  }
+
+  private mutating func addHashes(of branch: Template.Branch, within outer: Int) {
+    let hash = [outer, branch.conditionHash].hashValue
+    hashes[branch.id] = hash
+    for case .block(let branches) in branch.parts {
+      for inner in branches { addHashes(of: inner, within: hash) }
+    }
+  }
+
+  private func settings(of text: TemplateVariant, _ document: Document) -> Settings {
+    let prefixes = document.sectionPrefixes
+    var laterKeys: [Int: Set<String>] = [:]
+    let reversed = document.lines.reversed().filter { $0.kind == .pair }.map { line in
+      let facts = text.facts(of: line)
+      let key = document.text(line.name)
+      let isLast = laterKeys[line.section, default: []].insert(key).inserted
+      let origin = text.origin(of: line.value)
+      let form = Setting.Form(
+        branch: hashes[facts.branch] ?? 0, value: template.bytes[origin].filter { !$0.isSpace })
+      return Setting(
+        path: prefixes[line.section] + key, form: form,
+        isCertain: isLast && facts.unknown == .nothing, line: line, origin: origin)
+    }
+    return Settings(
+      all: reversed.reversed(), branches: Set(text.lines.compactMap { hashes[$0.branch] }))
+  }
+}

@@ -1,0 +1,127 @@
+import CorosyncConf
+
+/// The hazards of a reload, as findings about the new file.
+///
+/// Only the two files are known. So all nodes of the old file count as members, and no other does.
+struct HazardFindings {
+  let subject: HazardSubject
+
+  /// The name of the new file in the advised commands.
+  let file: String
+
+  private var old: Configuration { subject.old }
+  private var new: Configuration { subject.new }
+
+  /// `faults` are the findings about the new file; a wrong value gets no second one.
+  func findings(besides faults: [Diagnostic]) -> [Diagnostic] {
+    let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
+    var hazards = HazardRuleSet.standard.hazards(of: subject)
+    hazards += renamedAndRenumbered(besides: hazards)
+    hazards += renamed(besides: hazards)
+    if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
+    hazards = hazards.filter {
+      LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
+    }
+    let advice = SafeChangeCommands(file: file, subject, hazards)
+    let links = linksByAddress
+    var findings: [Diagnostic] = []
+    var moves: [LinkNumber: [Hazard]] = [:]
+    for hazard in hazards {
+      if hazard.id == "link-address-changed", let link = hazard.range.flatMap({ links[$0] }) {
+        moves[link, default: []].append(hazard)
+      } else {
+        findings += finding(about: [hazard], advice)
+      }
+    }
+    return findings + moves.values.flatMap { finding(about: $0, advice) }
+  }
+
+  /// Returns one finding about the first hazard, with notes about the others, so that one comment
+  /// suppresses the move of a link.
+  private func finding(about hazards: [Hazard], _ advice: SafeChangeCommands) -> [Diagnostic] {
+    guard let first = hazards.first, let rule = LintHazardDescription[first.id] else { return [] }
+    let notes = hazards.dropFirst().compactMap { other in
+      other.range.map { Diagnostic.Note(at: $0, other.message) }
+    }
+    let breaksPacemaker =
+      rule.id == "node-renamed" && [.pcs, .crmsh].contains(subject.options.profile)
+    return [
+      Diagnostic(
+        rule.id, breaksPacemaker ? .error : rule.severity,
+        at: first.range ?? new.place(ofSection: rule.section),
+        "\(first.message); \(advice.text(for: first))", notes: notes)
+    ]
+  }
+
+  /// The link of each address in the new file, by the range of the address.
+  private var linksByAddress: [Range<Int>: LinkNumber] {
+    Dictionary(keepingFirst: new.nodes.flatMap { $0.addresses.map { ($0.value.range, $0.key) } })
+  }
+
+  /// Returns the hazards of nodes that keep their nodeid under another name.
+  private func renamed(besides known: [Hazard]) -> [Hazard] {
+    let places = Set(known.map(\.range))
+    let before = Dictionary(keepingFirst: old.nodes.map { ($0.id?.value, $0) })
+    return new.nodes.compactMap { node -> Hazard? in
+      guard let id = node.id, let name = node.name, let former = before[id.value]?.name,
+        name.value != former.value, places.isDisjoint(with: [name.range, id.range])
+      else { return nil }
+      return Hazard(
+        "node-renamed", .accepted,
+        "node '\(redacted(former.value))' is renamed to '\(redacted(name.value))', but Pacemaker "
+          + "and Proxmox VE know a node by its name",
+        advice: "check the change on a node: "
+          + "\(command: "corosync-edit apply \(path: file) --dry-run")",
+        at: name.range)
+    }
+  }
+
+  /// Returns the hazards of nodes that get both another name and another nodeid at their address.
+  private func renamedAndRenumbered(besides known: [Hazard]) -> [Hazard] {
+    let places = Set(known.map(\.range))
+    let staying = Set(new.nodes.map(\.id?.value))
+    var removed: [String: Node] = [:]
+    for node in old.nodes where !staying.contains(node.id?.value) {
+      for address in node.addresses { removed[address.value.value] = node }
+    }
+    return new.nodes.compactMap { node -> Hazard? in
+      let formers = node.addresses.compactMap { removed[$0.value.value] }
+      guard let id = node.id, !places.contains(id.range), let former = formers.first else {
+        return nil
+      }
+      return Hazard(
+        "node-id-changed", .accepted,
+        "the address of node '\(escaped(former.label))' gets a new name and nodeid \(id.value), "
+          + "but running daemons keep the old nodeid and lose the node",
+        advice: "keep the nodeid", at: id.range)
+    }
+  }
+
+  /// The hazard that the old nodes have too few votes after the reload; empty if they have enough.
+  private var lossOfQuorum: [Hazard] {
+    guard QuorumCluster(loading: old, over: old, seen: nil).hasQuorum,
+      // A node that only gets another nodeid has a finding of its own.
+      new.nodes.count != old.nodes.count
+        || Set(new.nodes.map(\.label)) != Set(old.nodes.map(\.label))
+    else { return [] }
+    guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
+      let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
+      return [
+        Hazard(
+          "quorum-lost", .accepted,
+          "the change replaces every running node", advice: advice)
+      ]
+    }
+    if verdict.isQuorate { return [] }
+    let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
+    let known = Set(old.nodes.map(\.id?.value))
+    return [
+      Hazard(
+        "quorum-lost", .accepted,
+        "the cluster loses quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
+          + "\(needed) are needed after the change",
+        advice: "change fewer votes at a time",
+        at: new.nodes.first { !known.contains($0.id?.value) }?.id?.range)
+    ]
+  }
+}

@@ -1,0 +1,123 @@
+import CorosyncConf
+
+/// Finds the nodeids and addresses that differ in the literal text of two versions of a template.
+struct TemplateNodeChange {
+  /// The value of a key, as far as the template shows it.
+  private struct Value {
+    /// The value, with the expressions of its placeholders in double braces.
+    let text: String
+    /// The text before the first placeholder.
+    let literalPrefix: String
+    let range: Range<Int>
+
+    var isLiteral: Bool { text == literalPrefix }
+
+    /// Returns true if no variables can make the two values equal.
+    func certainlyDiffers(from other: Value) -> Bool {
+      let own = literalPrefix.lowercased()
+      let others = other.literalPrefix.lowercased()
+      guard isLiteral, other.isLiteral else {
+        return !own.hasPrefix(others) && !others.hasPrefix(own)
+      }
+      if let address = IPAddress(own) { return address != IPAddress(others) }
+      if let number = Int(own) { return number != Int(others) }
+      return own != others
+    }
+  }
+
+  /// A key of a node that is recognized by another one of its keys.
+  private struct Slot: Hashable {
+    /// The identifying line, such as `name: uno`.
+    let node: String
+    /// Tells the iterations of a loop apart.
+    let occurrence: Int
+    let key: String
+  }
+
+  /// The values of each slot in the variants of the template.
+  private let old: [Slot: [Value]]
+  private let new: [Slot: [Value]]
+
+  init(from old: Template, to new: Template) {
+    self.old = Self.values(in: old)
+    self.new = Self.values(in: new)
+  }
+
+  var findings: [Diagnostic] {
+    let slots = new.keys.sorted { ($0.occurrence, $0.node) < ($1.occurrence, $1.node) }
+    let formerValues = Set(old.values.joined().map(\.text))
+    return slots.compactMap { slot -> Diagnostic? in
+      // A value that is only added belongs to a new branch, and may be for another cluster.
+      guard let before = old[slot], let after = new[slot],
+        let removed = before.first(where: { after.allSatisfy($0.certainlyDiffers) }),
+        let added = after.first(where: { before.allSatisfy($0.certainlyDiffers) })
+      else { return nil }
+      // A node that takes over the nodeid of another one brings its addresses along.
+      if slot.node.hasPrefix("nodeid"), formerValues.contains(added.text) { return nil }
+      return Self.finding(about: slot.key, from: removed, to: added)
+    }.uniqued(on: \.range)
+  }
+
+  private static func finding(about key: String, from old: Value, to new: Value) -> Diagnostic {
+    let change = "\(key) changes from \"\(redacted(old.text))\" to \"\(redacted(new.text))\""
+    if key == "nodeid" {
+      return Diagnostic(
+        "node-id-changed", .error, at: new.range,
+        "\(change), but running daemons keep the old one and lose the node; keep the nodeid")
+    }
+    return Diagnostic(
+      "link-address-changed", .error, at: new.range,
+      "\(change), which a reload refuses; deploy the rendered file with "
+        + "\"corosync-edit apply FILE --owned --in-steps\"")
+  }
+
+  private static let comparedKeys =
+    ["nodeid"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" }
+
+  private static func values(in template: Template) -> [Slot: [Value]] {
+    var values: [Slot: [Value]] = [:]
+    for number in 0..<template.root.variantCount {
+      var occurrences: [String: Int] = [:]
+      for node in nodes(in: TemplateVariant(number, of: template, mode: .twoIterations)) {
+        for identifier in ["name", "nodeid", "ring0_addr"] {
+          guard let label = node[identifier].map({ "\(identifier): \($0.text)" }) else { continue }
+          let occurrence = occurrences[label, default: 0]
+          occurrences[label] = occurrence + 1
+          for (key, value) in node where key != identifier && comparedKeys.contains(key) {
+            values[Slot(node: label, occurrence: occurrence, key: key), default: []].append(value)
+          }
+        }
+      }
+    }
+    return values
+  }
+
+  /// The values of each node, by the names of their keys.
+  private static func nodes(in variant: TemplateVariant) -> [[String: Value]] {
+    let document = Document(variant.bytes)
+    var nodes: [Int: [String: Value]] = [:]
+    for line in document.lines where line.kind == .pair {
+      let facts = variant.facts(of: line)
+      let prefix = facts.value.prefix { $0.byte != nil }
+      // Such a value was put together from several branches.
+      let isMixed = facts.unknown == .value && prefix.count == facts.value.count
+      guard document[document.sections[line.section].name].equals("node"),
+        facts.unknown != .linkNumber, !isMixed
+      else { continue }
+      nodes[line.section, default: [:]][document.text(line.name)] = Value(
+        text: text(of: facts.value[...]), literalPrefix: text(of: prefix),
+        range: variant.origin(of: line.value))
+    }
+    return nodes.sorted { $0.key < $1.key }.map(\.value)
+  }
+
+  private static func text(of value: ArraySlice<TemplateCell.Content>) -> String {
+    let bytes = value.flatMap { content -> [UInt8] in
+      switch content {
+      case .byte(let byte): [byte]
+      case .unknown(let expression, _): Array("{{ \(expression) }}".utf8)
+      }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}
