@@ -79,7 +79,7 @@ struct MovedNetwork: UsesEditContext {
   ) -> [String] {
     let outdated = nodes.filter { node in
       machine.managementAddress(of: node.node.label).flatMap { IPAddress($0) }
-        .map { !node.machine.report.ipAddresses.contains($0) } ?? false
+        .map { !node.state.ipAddresses.contains($0) } ?? false
     }
     if outdated.isEmpty { return [] }
     let names = list(outdated.map { escaped($0.node.label) })
@@ -99,21 +99,30 @@ struct MovedNetwork: UsesEditContext {
     let state = try clusterState()
     guard live.nodes.count > 1, live.links.contains(link) else { return nil }
     if let state, !state.isSplit(from: live) { return nil }
-    let search = RenumberedNodeFinder(store: store, link: link, wanted: addresses, live: live)
+    let new = NewLinkAddresses(link: link, wanted: addresses, live: live)
     let interfaces = reach.machine.addresses
-    guard let own = search.node(of: context.members.thisMachine(in: state)),
-      search.address(of: own, among: interfaces) != nil
+    guard let own = new.node(of: context.members.thisMachine(in: state)),
+      new.address(of: own, among: interfaces) != nil
     else { return nil }
     // The file may have been corrected by hand, with or without a restart of corosync.
     let used = try [live, running(besides: live)].map { $0.node(own.id?.value)?.addresses[link] }
     let hasMoved = used.contains {
       IPAddress($0?.value ?? "").map { !interfaces.contains($0) } ?? false
     }
-    let (found, missing) = search.run(from: own, by: reach)
+    let surveyor = Surveyor(
+      reach: reach, state: store.journal.directory.path, .init(proposal: new.proposal))
+    let survey: Survey
+    do {
+      survey = try surveyor.glance()
+    } catch {
+      if state == nil { return nil }
+      throw .objected([error])
+    }
+    let (found, missing) = survey.nodes(at: new, from: own, here: surveyor.here)
     // If the addresses are still there, only daemons that all run apart show a dead network.
     let isCut =
       missing.isEmpty
-      && found.allSatisfy { $0.machine.report.cluster.map { $0.members.count == 1 } ?? false }
+      && found.allSatisfy { $0.state.cluster.map { $0.members.count == 1 } ?? false }
     guard hasMoved || isCut || found.contains(where: { $0.hasDeadAddress(on: link) }) else {
       return nil
     }
@@ -130,7 +139,7 @@ struct MovedNetwork: UsesEditContext {
     let snapshot = try rethrowing(store.read())
     let live = configuration(snapshot.bytes)
     let versions =
-      nodes.flatMap { [$0.file.configVersion, $0.machine.report.cluster?.version] }
+      nodes.flatMap { [$0.file.configVersion, $0.state.cluster?.version] }
       + [live.configVersion]
     let inUse =
       try versions.compactMap(\.self) + context.copies().versions(in: [])
@@ -153,7 +162,7 @@ struct MovedNetwork: UsesEditContext {
   private func objection(
     of node: ReaddressedNode, among nodes: [ReaddressedNode], to edit: PreparedEdit
   ) -> Objection? {
-    if let cluster = node.machine.report.cluster, cluster.isQuorate == true,
+    if let cluster = node.state.cluster, cluster.isQuorate == true,
       cluster.members.count > 1
     {
       return Objection(
