@@ -35,6 +35,7 @@ struct RepairPlannerTests {
     var isQuorate: Bool?
     var key = "right"
     var isKeyTouched = false
+    var alwaysEncrypts = false
     var isMapDamaged = false
     var address: String?
     var names: [String: [String]] = [:]
@@ -57,6 +58,7 @@ struct RepairPlannerTests {
             name: "demo", node: UInt32(number), version: $0.configVersion, members: members,
             isQuorate: isQuorate ?? (members.count > 1))
         }, diskFault: nil, needsSudo: false)
+      state.alwaysEncrypts = alwaysEncrypts
       state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
       state.services = .known(
         Dictionary(keepingFirst: SystemService.stack.map { ($0.name, SystemService.State()) }))
@@ -91,6 +93,17 @@ struct RepairPlannerTests {
   @Test func aHealthyClusterHasNoStepsAndNoCauses() {
     let plan = plan(Machine(), Machine(), Machine())
     #expect(!plan.hasWork && plan.obstacles.isEmpty && plan.lines(showsDifferences: true).isEmpty)
+  }
+
+  @Test func aKeyIsRestoredIfCorosyncEncryptsByDefault() {
+    let file = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
+    let member = Machine(file: file, running: file, alwaysEncrypts: true)
+    var changed = member
+    changed.key = "wrong"
+    changed.isKeyTouched = true
+    let plan = plan(member, member, changed)
+    #expect(plan["tres"]?.replacesKey == true)
+    #expect(plan.machines.allSatisfy { $0.daemon == nil })
   }
 
   @Test func anEditOfEveryFileIsUndoneShownOnceAndOffered() {

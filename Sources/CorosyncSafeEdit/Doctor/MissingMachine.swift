@@ -34,9 +34,8 @@ struct MissingMachine {
 
   /// The cause for a machine that is no member, and whose corosync nobody hears.
   private var silence: Cause {
-    let names = survey.machines.first?.names ?? [:]
-    let addresses = node?.addresses.texts.compactMap(names.address) ?? []
-    if !addresses.isEmpty, survey.answeringAddresses.isDisjoint(with: addresses) {
+    if let node, survey.isSilent(node) {
+      let addresses = survey.addresses(of: node)
       return Cause(
         kind: .machineAway,
         message: "no response from \(list(addresses.map(\.description), "or")): "

@@ -151,7 +151,7 @@ struct RepairProspects {
     switch id {
     case "members": own.count < nodes.count || Set(allContents.map(\.votes)).count > 1
     case "resources-disrupted": own.contains(where: state.runsResource)
-    case "quorum": !state.quoratePartitions.isEmpty
+    case "quorum": !state.quoratePartitions.isEmpty || !unreached.isEmpty
     case "quorum-lost", "member-removed": Set(allContents.map(\.votes)).count > 1
     default: false
     }
@@ -186,7 +186,7 @@ struct RepairProspects {
       state.site?.filters.isEmpty == false
         || nodes.indices.contains { hasCutCable($0) || lacksAddress($0) }
     case "file-missing", "file-refused", "example-runs": contents.isEmpty
-    case "key-missing": lacksKey
+    case "key-missing": lacksKey || keys.isEmpty && allContents.isEmpty
     default: false
     }
   }

@@ -132,9 +132,18 @@ final class RepairSimulation: Sendable {
     var promised = prospects.promised
     if hasFaults {
       endFaults()
-      // A reboot may have started a foreign file. Otherwise a promise for all nodes still holds.
+      // The user's machine has booted into another cluster, which the command would then repair.
+      guard state.allegiance(of: desk) == .own else {
+        return judgeLosses(since: before, reached: prospects.reached)
+      }
+      // A reboot may have started any file. Otherwise a promise for all nodes still holds.
+      let hasRebooted = result.withLock {
+        !Set($0.faults).isDisjoint(with: [.powerLoss, .blackout])
+      }
       let now = RepairProspects(state, from: desk)
-      if promised.count < state.nodes.count || now.own != prospects.own { promised = now.promised }
+      if promised.count < state.nodes.count || now.own != prospects.own || hasRebooted {
+        promised = now.promised
+      }
       last = converse(on: desk)
     }
     pause(seconds: 20)

@@ -63,6 +63,8 @@ import Testing
     407,  // a quorate node without its address, which can't join after a restart
     648,  // a member without ssh, whose key looks like a firewall
     741,  // a broken file, while only a member without ssh has the right one
+    1564,  // a restart beside a quorate node that has lost its address
+    3236,  // a raised version that no daemon can load yet
   ]
 
   @Test(arguments: formerFailuresOfFullVariety)

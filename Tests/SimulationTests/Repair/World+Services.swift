@@ -57,7 +57,7 @@ extension World.State {
   }
 
   private mutating func start(_ service: SystemService, on node: Int) throws {
-    if !nodes[node].corosync.isRunning { site?.witness.started.insert(node) }
+    if service == .corosync, !nodes[node].corosync.isRunning { site?.witness.started.insert(node) }
     startCorosync(node)
     guard nodes[node].corosync.isRunning else {
       throw NodeRefusal("the service \(service) did not start")

@@ -31,13 +31,14 @@ struct DaemonPlanner {
   func decision(for machine: SurveyedMachine) -> Decision {
     guard let running = machine.running else {
       if isDisabledOnPurpose(.corosync, on: machine) { return .disabled }
+      if hasUnreachableQuorum { return .cutOff }
       // Without a quorate partition to disturb, the daemon can wait for the network.
       return target.working != nil && isCutOff(machine) ? .cutOff : .start
     }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
     if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
-    if isCutOff(machine) { return .cutOff }
+    if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }
     guard machine.runs(file), !machine.isQuorate else { return .restart() }
     let isWithAll = machine.memberIDs.count >= file.nodes.count
     if machine.facts.usesOldAddresses, !isWithAll { return .restart() }
@@ -99,6 +100,14 @@ struct DaemonPlanner {
   /// Returns the machines that a machine has to join.
   private func peers(of machine: SurveyedMachine) -> [SurveyedMachine] {
     (target.working?.machines ?? machines).filter { $0.label != machine.label }
+  }
+
+  /// True if a node has quorum but none of its addresses, so that no other node can join it.
+  private var hasUnreachableQuorum: Bool {
+    target.working == nil
+      && survey.machines.contains { machine in
+        machine.isQuorate && machine.node(in: file) != nil && machine.links(in: file).isEmpty
+      }
   }
 
   private func isCutOff(_ machine: SurveyedMachine) -> Bool {

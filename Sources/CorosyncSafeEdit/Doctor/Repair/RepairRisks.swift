@@ -143,12 +143,17 @@ struct RepairRisks {
   /// Machines that the repair does not touch may have quorum, although no repairable one has.
   private func assessUntouchedQuorum(_ plan: inout RepairPlan) {
     guard target.working == nil, plan.machines.contains(where: \.startsCorosync) else { return }
-    let absent = survey.absentNodes(of: target.file)
-    if settings.canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true) {
-      plan.interruptsQuorum = true
-      plan.warnings.append(
-        "if corosync runs an older config_version on \(list(absent.map { escaped($0.label) })), "
-          + "it may exit there")
+    // A daemon that has been alone since its start exits when it meets a higher config_version.
+    for node in survey.absentNodes(of: target.file) where target.file.version > 0 {
+      guard let id = node.id?.value, !survey.isSilent(node), !survey.isMember(node),
+        settings.canBeQuorate([id], withDevice: true, after: .coldStart)
+      else { continue }
+      let objection = Objection(
+        forcedBy: Preflight.Check.quorum,
+        "it can't be checked and may have quorum alone; if it runs an older config_version, its "
+          + "corosync exits when another node starts",
+        advice: "make ssh work there, or give the address with --ssh NODE=HOST")
+      plan.objections.append(objection.on(node.label))
     }
     // To regain quorum, people delete all other nodes from the file of the last one.
     for machine in survey.machines where [.foreign, .clone].contains(machine.kinship) {

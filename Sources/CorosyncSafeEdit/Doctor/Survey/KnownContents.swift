@@ -53,7 +53,7 @@ struct KnownContents {
   var ofJournals: [Content] {
     machines.flatMap(\.journalContents).uniqued()
       .filter { bytes in !ofFiles.contains { $0.bytes.elementsEqual(bytes) } }
-      .map(Configuration.init(ofClusterNode:))
+      .compactMap { machines.first?.state.configuration(of: $0) }
       .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
       .map { Content(file: $0, holders: []) }
       .sorted { $0.precedes($1) }

@@ -28,6 +28,17 @@ struct Survey {
     file.nodes.filter { self[$0.label] == nil }
   }
 
+  /// Returns the addresses of a node, without host names that don't resolve.
+  func addresses(of node: Node) -> [IPAddress] {
+    node.addresses.texts.compactMap((machines.first?.names ?? [:]).address)
+  }
+
+  /// True if nothing answers at the addresses of a missing node.
+  func isSilent(_ node: Node) -> Bool {
+    let addresses = addresses(of: node)
+    return !addresses.isEmpty && answeringAddresses.isDisjoint(with: addresses)
+  }
+
   /// True if any daemon of the cluster has the node as a member.
   func isMember(_ node: Node) -> Bool {
     guard let id = node.id?.value else { return false }

@@ -39,9 +39,9 @@ struct SurveyedMachine {
     self.state = state
     self.facts = facts
     file = state.configuration
-    sharedFile = facts.proxmox?.sharedFile.map(Configuration.init(ofClusterNode:))
+    sharedFile = facts.proxmox?.sharedFile.map(state.configuration(of:))
     running = facts.running.map {
-      RunningConfiguration(Configuration(ofClusterNode: $0), isDamaged: facts.isMapDamaged)
+      RunningConfiguration(state.configuration(of: $0), isDamaged: facts.isMapDamaged)
     }
   }
 
@@ -120,6 +120,13 @@ struct SurveyedMachine {
 
   /// Returns its key file for a configuration; nil if it has none, or if none is needed.
   func key(for file: Configuration) -> RepairFacts.Key? { file.keyPath.flatMap { facts.keys[$0] } }
+}
+
+extension MachineState {
+  /// Reads a content as the machine's corosync would.
+  func configuration(of bytes: Data) -> Configuration {
+    Configuration(Document(ofClusterNode: Array(bytes), release: readingRelease))
+  }
 }
 
 extension Configuration {
