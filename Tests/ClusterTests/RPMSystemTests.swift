@@ -25,6 +25,8 @@ extension JobTests {
       try edit("node add tres --addr 10.10.0.3 --start --yes")
       try edit("key renew --yes")
       try edit("restart --yes")
+      _ = try shell("rm corosync.conf authkey", on: "dos")
+      try edit("doctor --fix --yes")
       try edit("verify")
       for node in ClusterTests.nodes {
         #expect(try shell(access, on: node) == "640 daemon\n440 daemon\n")

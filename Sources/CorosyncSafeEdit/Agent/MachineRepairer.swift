@@ -30,13 +30,16 @@ struct MachineRepairer {
     case .readJoinProgress(let file):
       return try JSONEncoder().encode(joinProgress(in: Configuration(ofClusterNode: file)))
     case .closeChanges: try closeChanges()
-    case .replaceFile(let bytes, let file, let copies, let command):
+    case .readAccess(let file):
+      return try JSONEncoder().encode(
+        files.fileAccess(at: FilePath(file)).map(PortableFileAccess.init))
+    case .replaceFile(let bytes, let file, let copies, let command, let access):
       path = try save(FilePath(file), as: "corosync.conf", in: copies)
-      try write(Array(bytes), to: FilePath(file), by: command)
-    case .replaceKey(let key, let file, let copies):
+      try write(Array(bytes), to: FilePath(file), by: command, access: access?.here)
+    case .replaceKey(let key, let file, let copies, let access):
       path = try save(FilePath(file), as: "authkey", in: copies)
       let place = try tolerating(.noSuchFileOrDirectory, try files.resolve(FilePath(file)))
-      try files.putKey(Array(key), at: place ?? FilePath(file))
+      try files.putKey(Array(key), at: place ?? FilePath(file), access: access?.here)
     case .replaceSharedFile(let bytes, let copies):
       path = try replaceSharedFile(with: Array(bytes), copies: copies)
     case .saveDatabase(let copies):
@@ -220,11 +223,15 @@ extension MachineRepairer {
   }
 
   /// Replaces the file that corosync reads, and records that in the journal.
-  private func write(_ bytes: [UInt8], to path: FilePath, by command: String) throws {
+  private func write(_ bytes: [UInt8], to path: FilePath, by command: String, access: FileAccess?)
+    throws
+  {
     let new = Configuration(Document(bytes))
     let hasKey = new.totem.crypto.key != nil
     guard let existing = try tolerating(.noSuchFileOrDirectory, try files.resolve(path)) else {
-      return try files.putWhole(bytes, at: path, permissions: hasKey ? 0o600 : 0o644)
+      return try files.putWhole(
+        bytes, at: path, permissions: hasKey ? 0o600 : 0o644,
+        access: hasKey ? access?.forSecret : access)
     }
     if hasKey { try files.makePrivate(existing) }
     let store = try ConfigurationStore(

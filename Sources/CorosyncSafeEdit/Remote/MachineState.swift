@@ -233,9 +233,10 @@ extension MachineState {
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
   /// The configuration in ``file``; nil if there is none, or if it is too large.
-  package var configuration: Configuration? {
-    configuration(for: alwaysEncrypts == true ? .next : .newest)
-  }
+  package var configuration: Configuration? { configuration(for: readingRelease) }
+
+  /// The version by whose defaults the machine's files are read.
+  var readingRelease: Release { alwaysEncrypts == true ? .next : .newest }
 
   func configuration(for release: Release) -> Configuration? {
     file.flatMap { Self.configuration(in: Array($0), release) }

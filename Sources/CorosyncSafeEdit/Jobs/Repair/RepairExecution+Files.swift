@@ -20,15 +20,30 @@ extension RepairExecution {
     guard Checksum(Array(key)).text == survey[holder]?.key(for: file)?.checksum else {
       throw Objection(node: holder, message: "its key file has changed meanwhile")
     }
-    perform(.repair(.replaceKey(key, path: path, copies: copies)), on: labels(where: \.replacesKey))
+    let task = RepairTask.replaceKey(
+      key, path: path, copies: copies, access: access(of: path, on: holder))
+    perform(.repair(task), on: labels(where: \.replacesKey))
+  }
+
+  /// Returns the owner and mode of a machine's file; nil if they can't be read, for the defaults.
+  private func access(of path: String, on label: String) -> PortableFileAccess? {
+    try? JSONDecoder().decode(
+      PortableFileAccess?.self, from: ask(label, .repair(.readAccess(path: path))))
   }
 
   func writeFiles() throws {
     saveEdits()
     let labels = labels { $0.replacedFile != nil }
+    var access: PortableFileAccess?
+    if labels.contains(where: { survey[$0]?.state.file == nil }),
+      let source = plan.target.flatMap({ survey[$0.source] })
+    {
+      access = self.access(of: source.state.path, on: source.label)
+    }
     for path in labels.compactMap({ survey[$0]?.state.path }).uniqued() {
       perform(
-        .repair(.replaceFile(bytes, path: path, copies: copies, command: runner.command)),
+        .repair(
+          .replaceFile(bytes, path: path, copies: copies, command: runner.command, access: access)),
         on: labels.filter { survey[$0]?.state.path == path })
     }
     // pmxcfs overwrites a node's file as soon as another node joins.

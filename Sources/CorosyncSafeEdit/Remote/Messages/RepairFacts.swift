@@ -115,8 +115,12 @@ enum RepairTask: Codable, Hashable, Sendable {
   /// Close the journal's unfinished changes, which ends their guards.
   case closeChanges
 
-  case replaceFile(Data, path: String, copies: String, command: String)
-  case replaceKey(Data, path: String, copies: String)
+  /// Return the ``PortableFileAccess`` of a file, or null, as JSON.
+  case readAccess(path: String)
+
+  /// `access` applies only if the machine has no file yet.
+  case replaceFile(Data, path: String, copies: String, command: String, access: PortableFileAccess?)
+  case replaceKey(Data, path: String, copies: String, access: PortableFileAccess?)
   case replaceSharedFile(Data, copies: String)
 
   /// Copy the database of pmxcfs.
