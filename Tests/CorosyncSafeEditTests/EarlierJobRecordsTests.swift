@@ -107,6 +107,17 @@ struct EarlierJobRecordsTests {
     #expect(entry.deadline != nil)
   }
 
+  @Test func anInterruptedRepairSaysWhichServicesItOwes() throws {
+    let bench = try Bench(records: "3/repair")
+    let record = try record(of: bench)
+    let stored = try CommandFile.text(bench.folder["state/job/record"])
+    #expect(try JSONFields(of: Data(stored.utf8)).missing(in: record) == [])
+    let repair = try JSONDecoder().decode(RepairRecord.self, from: record.details)
+    #expect(record.isOfRepair && repair.heldBack == nil)
+    #expect(repair.services == ["tres": [.pacemaker]])
+    #expect(try jobFolder(of: bench).unfinishedJob(besides: nil) == nil)
+  }
+
   @Test func aNewMachineKnowsWhichFilesARollbackRemoves() throws {
     let bench = try Bench(records: "2/join-newcomer")
     #expect(try record(of: bench) == record(of: Bench(records: "2/join")))
