@@ -96,7 +96,14 @@ public struct Linter: Sendable {
           $0.rule != OldReleaseFileCheck.id || !suppressions.suppress($0, in: document)
         }
       }
-      kept += change?.findings(besides: asPlainFile) ?? []
+      if let change, change.wasTemplate {
+        let known = Set(all.map(\.rule))
+        kept += change.findings(asTemplate: templateCheck, besides: all).filter {
+          !known.contains($0.rule)
+        }
+      } else {
+        kept += change?.findings(besides: asPlainFile) ?? []
+      }
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
         .withRepairsThatFit(document).withAllowedRepairs(in: document)
       kept = kept.sortedByPosition()

@@ -135,6 +135,7 @@ struct LintHazardDescriptionTests {
     let tail = "logging {\n  debug: {{ debug }}\n}\n"
     let rules = findings(from: change.old + tail, to: change.new + tail).map(\.rule)
     #expect(rules.contains(change.rule), "\(rules)")
+    #expect(findings(from: change.old + tail, to: change.new).map(\.rule).contains(change.rule))
   }
 
   @Test(

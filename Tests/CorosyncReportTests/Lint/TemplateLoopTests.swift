@@ -177,6 +177,25 @@ struct TemplateLoopTests {
     #expect(rules(base.replacing("6000", with: "6100"), base: base) == [rule])
   }
 
+  private static let changesOfVariables: [(Edits, Edits)] = [
+    (["3000": "3000\nkeyfile: {{ a }}"], ["{{ a }}": "{{ b }}"]),
+    (["ring0": "ring{{ n }}"], ["{{ n }}": "{{ n + 1 }}"]),
+    (["sha256": "{{ hash }}"], ["aes256": "none"]),
+    ([:], ["ip }}": "ip }}\n{% if a %}\nring0_addr: {{ h.b }}\n{% endif %}"]),
+    (
+      ["3000": "3000\nip_version: ipv4\n{% if a %}\njoin: 60\n{% endif %}"],
+      ["ip_version: ipv4\n{% if a %}": "{% if a %}\nip_version: ipv4"]
+    ),
+    (["3000\n}": "3000"], ["3000": "4000\n}"]),
+  ]
+
+  @Test(arguments: changesOfVariables)
+  func `a change that needs rendering is named`(setup: Edits, change: Edits) {
+    let base = Self.edited(setup)
+    let text = change.reduce(base) { $0.replacing($1.key, with: $1.value) }
+    #expect(Set(rules(text, base: base)) == ["change-not-judged"])
+  }
+
   @Test func `a literal config_version has to be raised`() {
     let base = Self.edited(["version: 2": "version: 2\n config_version: 7"])
     #expect(

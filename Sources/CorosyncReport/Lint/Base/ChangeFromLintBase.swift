@@ -36,7 +36,13 @@ struct ChangeFromLintBase {
     withoutAccepted(allFindings(besides: faults))
   }
 
-  /// Like ``findings(besides:)``, for a file that is a template.
+  /// True if the former content is a template, whatever the present one is.
+  var wasTemplate: Bool {
+    old.document.objection(to: .rewrite) != nil
+      && (try? TemplateScanner(old.document.bytes, path: name))?.hasEffectiveTag == true
+  }
+
+  /// Like ``findings(besides:)``, for a file that is or was a template.
   func findings(asTemplate check: TemplateCheck, besides faults: [Diagnostic]) -> [Diagnostic] {
     withoutAccepted(check.findings(from: old, to: new, named: name, besides: faults))
   }

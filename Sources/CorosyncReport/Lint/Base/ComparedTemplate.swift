@@ -7,7 +7,7 @@ struct ComparedTemplate {
     /// The text of a line, and the conditions and loops under which it is written.
     struct Form: Hashable {
       let branch: Int
-      let value: [UInt8]
+      let text: [UInt8]
     }
 
     let path: String
@@ -37,7 +37,17 @@ struct ComparedTemplate {
       }
       let own = forms(of: self)
       let others = forms(of: other)
-      return Set(own.keys).union(others.keys).filter { own[$0] != others[$0] }
+      let changed = Set(own.keys).union(others.keys).filter { own[$0] != others[$0] }
+      let theirBranches = other.branchesByPath
+      let moved = branchesByPath.filter { path, branches in
+        let theirs = theirBranches[path] ?? []
+        return !branches.isSubset(of: theirs) && !theirs.isSubset(of: branches)
+      }
+      return changed.union(moved.keys)
+    }
+
+    private var branchesByPath: [String: Set<Int>] {
+      Dictionary(grouping: all, by: \.path).mapValues { Set($0.map(\.form.branch)) }
     }
 
     func forms(at path: String) -> [Setting.Form] { all.filter { $0.path == path }.map(\.form) }
@@ -100,8 +110,10 @@ struct ComparedTemplate {
       let key = document.text(line.name)
       let isLast = laterKeys[line.section, default: []].insert(key).inserted
       let origin = text.origin(of: line.value)
+      let source = template.bytes[text.origin(of: line.name)] + template.bytes[origin]
       let form = Setting.Form(
-        branch: hashes[facts.branch] ?? 0, value: template.bytes[origin].filter { !$0.isSpace })
+        branch: hashes[facts.branch] ?? 0,
+        text: source.filter { !$0.isSpace }.map { $0.isQuote ? UInt8(ascii: "'") : $0 })
       return Setting(
         path: prefixes[line.section] + key, form: form,
         isCertain: isLast && facts.unknown == .nothing, line: line, origin: origin)

@@ -36,16 +36,19 @@ struct TemplateChange {
     ["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" },
     in: "nodelist.node")
 
+  private static let cryptoPaths = paths(["secauth", "crypto_cipher", "crypto_hash"], in: "totem")
+  private static let linkPaths = paths(
+    ["linknumber", "mcastport", "knet_transport"], in: "totem.interface")
   private static let networkPaths =
-    paths(["transport", "ip_version", "secauth", "crypto_cipher", "crypto_hash"], in: "totem")
-    + paths(["mcastport", "knet_transport"], in: "totem.interface")
+    paths(["transport", "ip_version", "key", "keyfile"], in: "totem") + cryptoPaths + linkPaths
 
   private static let votePaths =
     ["nodelist.node.quorum_votes"]
     + paths(
       [
         "provider", "expected_votes", "two_node", "wait_for_all", "last_man_standing",
-        "auto_tie_breaker", "device.votes", "device.net.algorithm",
+        "auto_tie_breaker", "auto_tie_breaker_node", "device.model", "device.votes",
+        "device.net.algorithm",
       ], in: "quorum")
 
   private static func paths(_ names: [String], in section: String) -> [String] {
@@ -68,12 +71,15 @@ struct TemplateChange {
   private func findingAboutVariables(at path: String) -> Diagnostic? {
     let before = old.settings.forms(at: path)
     let after = new.settings.forms(at: path)
-    // Another node or link leaves the existing ones as they are.
-    let isAddition = Self.identityPaths.contains(path) && after.starts(with: before)
-    if isAddition || after == before { return nil }
+    let addsLink = path.hasSuffix("_addr") && before.isEmpty
+    let addsNode =
+      Self.identityPaths.contains(path) && after.dropLast() == before[...]
+      && new.template.nodeSectionCount == old.template.nodeSectionCount + 1
+      && after.last.map { old.settings.branches.contains($0.branch) } == true
+    if addsLink || addsNode || after == before { return nil }
     let known = Set(before)
     let settings = new.settings.all.filter { $0.path == path }
-    let changed = settings.first { !known.contains($0.form) } ?? settings.first
+    let changed = settings.first { !known.contains($0.form) } ?? settings.last
     return Self.notJudged(
       "\(path) changes in a way that depends on variables", at: changed?.origin ?? 0..<0)
   }
@@ -93,10 +99,12 @@ struct TemplateChange {
     var samples = TemplateSamples(omitting: uncertain.subtracting(Self.identityPaths))
     let before = samples.file(of: former)
     let after = samples.file(of: variant)
-    guard before.document.isWellFormed, after.document.isWellFormed,
-      former.settings.all.map(\.path) != variant.settings.all.map(\.path)
-        || former.settings.all.map(\.form) != variant.settings.all.map(\.form)
-    else { return [] }
+    guard former.settings.all.map(\.form) != variant.settings.all.map(\.form) else { return [] }
+    guard before.document.isWellFormed, after.document.isWellFormed else {
+      // A mistake in the new version has a finding of its own.
+      if before.document.isWellFormed { return [] }
+      return [Self.notJudged("the sections of the previous template are unclear", at: 0..<0)]
+    }
 
     let subject = HazardSubject(from: before, to: after, options: options.rules)
     let areNodesComparable = uncertain.isDisjoint(with: Self.identityPaths)
@@ -105,12 +113,25 @@ struct TemplateChange {
     if variant.settings.all.contains(where: { $0.path == "totem.config_version" && $0.isCertain }) {
       found += Self.versionRule.check(after, replacing: before, options: options.rules)
     }
+    let sampled = Set(variant.settings.all.filter { !$0.isCertain }.map(\.path)).union(uncertain)
     return found.map { finding in
       let line = after.document.lineIndex(at: finding.range.lowerBound).map {
         variant.document.lines[$0]
       }
       let place = line.map { variant.text.origin(of: $0.kind == .pair ? $0.value : $0.name) }
+      if let path = Self.inputs(of: finding.rule).first(where: sampled.contains) {
+        return Self.notJudged("the effect depends on the value of \(path)", at: place ?? 0..<0)
+      }
       return Diagnostic(finding.rule, finding.severity, at: place ?? 0..<0, finding.message)
+    }
+  }
+
+  /// Returns the keys whose samples would decide a hazard, or appear in its message.
+  private static func inputs(of rule: RuleID) -> [String] {
+    switch rule {
+    case "link-port-changed", "link-transport-changed": linkPaths
+    case "encryption-switched-on", "encryption-switched-off", "cipher-switched-alone": cryptoPaths
+    default: []
     }
   }
 

@@ -30,7 +30,7 @@ struct TemplateSamples {
       if omitted.contains(setting.path) {
         replace(setting.line.content, with: "")
       } else if variant.text.facts(of: setting.line).unknown != .nothing {
-        let code = setting.form.value
+        let code = setting.form.text
         let expression = Expression(code: code, occurrence: occurrences[code, default: 0])
         guard let sample = sample(of: expression, at: setting.path) else { continue }
         occurrences[code] = expression.occurrence + 1

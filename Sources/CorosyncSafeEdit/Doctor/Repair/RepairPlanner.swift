@@ -144,16 +144,10 @@ struct RepairPlanner {
     let isDisplaced =
       shared.contains { $0 >= file.version } || target.working?.version ?? 0 > file.version
     guard isDisplaced || target.isContested && file.configVersion != nil else { return nil }
-    func raised(above versions: [UInt64]) -> Document? {
-      try? SetConfigVersion.after(versions).apply(to: file.document)
-    }
-    // What an earlier repair has written, and no daemon has loaded yet, needs no new version.
-    let onDisk = contents.ofFiles.map { content in
-      let below = max(content.file.version, 1) - 1
-      return raised(above: [below])?.bytes == content.bytes ? below : content.file.version
-    }
-    let running = own.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
-    return raised(above: shared + running + onDisk + [file.version]).map { Configuration($0) }
+    let inUse =
+      shared + own.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
+      + contents.ofFiles.map(\.file.version) + [file.version]
+    return (try? SetConfigVersion.after(inUse).apply(to: file.document)).map { Configuration($0) }
   }
 
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
