@@ -107,7 +107,7 @@ package struct ExpectedVotesPreflight {
       )
     }
     risks.append(
-      "the file is not changed: a reload undoes this, and so can a start of corosync on any node"
+      "this lasts until the next reload, also if nodes join, and does not change the file"
     )
     return risks
   }

@@ -132,10 +132,11 @@ struct RepairRisks {
       .compactMap { $0.node(in: target.file)?.id?.value }
     let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
     plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
-    // A joining node brings back the expected votes that were lowered by hand.
-    if !settings.canBeQuorate(kept, withDevice: true), !plan.interruptsQuorum {
-      plan.interruptsQuorum = true
-      plan.warnings.append("quorum is lost until enough nodes have joined")
+    // A joining node takes over expected votes that were lowered by hand.
+    if !settings.canBeQuorate(kept.union(starting), withDevice: true) {
+      plan.warnings.append(
+        "quorum still rests on lowered expected votes; the absent nodes could form a second "
+          + "quorate partition")
     }
     return starting.contains { becomeQuorate(bystanders.union([$0])) }
   }

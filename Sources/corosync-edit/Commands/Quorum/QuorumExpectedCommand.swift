@@ -9,7 +9,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     abstract: "Change the expected votes of the running cluster temporarily.",
     discussion: """
       Use this to make a partition quorate although most nodes are offline. The number lasts until \
-      the next reload; a start of corosync on any node can end it sooner. First make sure that the \
+      the next reload; joining nodes raise it only to the votes present. First make sure that the \
       missing nodes are really off: fence them, or cut their power. Nodes that are only \
       unreachable may have quorum among themselves, and the result is split brain, which can \
       corrupt shared storage.
