@@ -51,6 +51,11 @@ final class JobContext {
     folder = JobFolder(in: runner.state, clock: runner.machine.clock)
   }
 
+  deinit {
+    // In a fixed order, so that a simulated run can be repeated.
+    for name in connections.keys.sorted() { connections[name] = nil }
+  }
+
   var members: [Participant] { machines.filter(\.isMember) }
 
   /// The machines that join the cluster, or leave it.
