@@ -106,6 +106,14 @@ struct RepairPlannerTests {
     #expect(plan.machines.allSatisfy { $0.daemon == nil })
   }
 
+  @Test func theKeyOfARejectedPartitionIsNotSpread() {
+    let stale = Machine(members: [1], isQuorate: true, key: "retired")
+    let stopped = Machine(file: Self.file(version: 2, token: 9000), running: nil)
+    let plan = plan(stale, stopped, stopped, from: "dos")
+    #expect(plan.machines.filter(\.replacesKey).map(\.label) == ["uno"])
+    #expect(!plan.objections.contains { $0.advice.contains("start the offline nodes") })
+  }
+
   @Test func anEditOfEveryFileIsUndoneShownOnceAndOffered() {
     let edited = Machine(file: Self.file(version: 2, token: 9000))
     let plan = plan(edited, edited, edited)
@@ -247,7 +255,10 @@ struct RepairPlannerTests {
   @Test func aChosenFileStillHasToPassTheHazards() {
     let heavy = Self.file(version: 2).replacing("nodeid: 3", with: "nodeid: 3\nquorum_votes: 5")
     let member = Machine(members: [1, 2])
-    let plan = plan(member, member, Machine(file: heavy, running: nil), from: "tres")
+    let change = RepairFacts.Change(
+      old: Data(Self.file().utf8), new: Data(heavy.utf8), result: .verified)
+    let plan = plan(
+      member, member, Machine(file: heavy, running: nil, changes: [change]), from: "tres")
     #expect(Set(plan.objections.map(\.id)).contains("quorum-lost"))
   }
 }

@@ -65,6 +65,8 @@ import Testing
     741,  // a broken file, while only a member without ssh has the right one
     1564,  // a restart beside a quorate node that has lost its address
     3236,  // a raised version that no daemon can load yet
+    5391,  // a clone of a node that has lost its addresses
+    5807,  // a raised version that the next repair takes for an edit
   ]
 
   @Test(arguments: formerFailuresOfFullVariety)
@@ -72,6 +74,11 @@ import Testing
     #expect(
       RepairSimulation.run(BrokenCluster(seed: seed), results: KnownResults()).failures.map(\.kind)
         == [])
+  }
+
+  @Test func oneNodesEditOfItsVotesNeedsNoChoice() {
+    let result = RepairSimulation.run(BrokenCluster(seed: 3800), results: KnownResults())
+    #expect(result.isWhole && result.questions.isEmpty)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

@@ -55,7 +55,14 @@ struct DaemonPlanner {
       from: contents.content(runBy: machine) ?? running.configuration, to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
     let verdict = Route.verdict(onCopy: Plan(change))
-    let objections = verdict.objections.map { $0.on(machine.label) }
+    let objections = verdict.objections.map { objection in
+      guard objection.id == "quorum-lost" else { return objection.on(machine.label) }
+      // The usual advice, to start the other nodes first, could cause a split brain here.
+      return Objection(
+        node: machine.label, id: objection.id, message: objection.message,
+        advice: "choose a time at which it may be down until the other nodes have joined",
+        isForcible: objection.isForcible)
+    }
     return verdict.needsRestart ? .restart(objections) : .reload(objections)
   }
 

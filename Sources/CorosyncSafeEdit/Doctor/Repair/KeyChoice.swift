@@ -26,6 +26,12 @@ struct KeyChoice {
   static func candidates(for target: RepairTarget, in survey: Survey) -> [KeyChoice] {
     let all = all(for: target, in: survey)
     if all.count < 2 { return all }
+    // Whoever prefers the nodes outside of the quorate partition means their key, too.
+    if target.isChosenByUser, target.working != nil, !target.isRunning,
+      let chosen = all.first(where: { $0.isHeld(by: target.source) })
+    {
+      return [chosen]
+    }
     if let used = all.first(where: \.isInUse) { return [used] }
 
     var best = all

@@ -20,6 +20,8 @@ struct MachineStepPlanner {
 
     for (machine, decision) in zip(machines, decisions) {
       var steps = fileSteps(for: machine)
+      // The next repair would take a new version that no daemon has loaded for somebody's edit.
+      if target.isRaised, !touchesDaemons { steps.replacedFile = nil }
       steps.daemon = decision.action
       switch decision {
       case .cutOff: plan.cutOff.insert(machine.label)

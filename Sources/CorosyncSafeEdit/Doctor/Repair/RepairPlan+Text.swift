@@ -39,7 +39,7 @@ extension RepairPlan {
   }
 
   private static func name(of target: RepairTarget) -> String {
-    let kind = target.working == nil ? "configuration" : "running configuration"
+    let kind = target.isRunning ? "running configuration" : "configuration"
     let version = target.file.configVersion.map { version in
       target.isRaised ? ", with config_version raised to \(version)" : ", config_version \(version)"
     }

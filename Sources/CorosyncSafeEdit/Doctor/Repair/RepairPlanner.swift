@@ -91,6 +91,11 @@ struct RepairPlanner {
     keys.prefer { $0.isHeld(by: goal.choice) }
     // `--from` names one node. If the choice of the file has used it up, any of these keys will do.
     if keys.count < 2 || target.isChosenByUser || isSplitBrain {
+      if keys.count > 1 {
+        plan.warnings.append(
+          "nothing shows which key is current, so one is taken; replace it afterwards: "
+            + "\(here: "corosync-edit key renew")")
+      }
       return planSteps(towards: target, keys.first)
     }
     let candidates = keys.map(\.holder).sorted().map { holder in

@@ -23,6 +23,9 @@ struct RepairTarget {
 
   var isRaised: Bool { original != nil }
 
+  /// True if the file is what a member of the ``working`` partition runs.
+  var isRunning: Bool { working?.machines.contains { $0.label == source } ?? false }
+
   /// True if the machine is a member of the ``working`` partition.
   func hasMember(_ machine: SurveyedMachine) -> Bool { working?.contains(machine) == true }
 }

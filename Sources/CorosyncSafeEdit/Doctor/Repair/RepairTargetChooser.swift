@@ -71,6 +71,8 @@ struct RepairTargetChooser {
     contents.ofFiles.filter { $0.file.version > partition.version }.compactMap { content in
       let holders = content.holders.compactMap { survey[$0] }.filter { !partition.contains($0) }
       let ids = Set(holders.compactMap { $0.node(in: content.file)?.id?.value })
+      // On a single node, a file that has never run is only an edit.
+      guard ids.count > 1 || contents.hasRun(content.file) else { return nil }
       let votes = QuorumSettings(content.file)
       guard votes.canBeQuorate(ids, withDevice: false),
         !votes.canBeQuorate(partition.ids, withDevice: true)

@@ -58,7 +58,15 @@ struct RepairableMachines {
   /// Returns the reason why the machine can't take the cluster's file.
   private func obstacle(on machine: SurveyedMachine) -> Cause? {
     if let refusal = machine.refusal {
-      return Cause(kind: .fileRefused, message: refusal, advice: "correct that, then try again")
+      var advice = "correct that, then try again"
+      if target.working == nil, machine.state.bytes != file.document.bytes,
+        machine.file?.isUsable == true
+      {
+        advice =
+          "that is the file of \(escaped(target.source)); correct it there, or keep this node's: "
+          + "\(here: "corosync-edit doctor --fix --from \(machine.label)")"
+      }
+      return Cause(kind: .fileRefused, message: refusal, advice: advice)
     }
     guard let fault = machine.state.diskFault, machine.state.bytes != file.document.bytes else {
       return nil

@@ -51,7 +51,7 @@ struct RepairedFaults {
   }
 
   private var versionOfCluster: String {
-    let verb = target.working == nil ? "has" : "runs"
+    let verb = target.isRunning ? "runs" : "has"
     return "the cluster \(verb) config_version \(versionText(file.configVersion))"
   }
 

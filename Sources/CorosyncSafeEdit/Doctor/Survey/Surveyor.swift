@@ -250,12 +250,14 @@ final class Surveyor {
       contacts[index].machine?.kinship = machine.kinship(to: reference)
     }
     let files = files
-    // Of two machines that claim a node, the one with its addresses is that node.
-    func isPlaced(_ index: Int) -> Bool {
-      files.contains { contacts[index].machine?.links(in: $0).isEmpty == false }
+    // Of two machines that claim a node, the one with its addresses is that node, or else the one
+    // that runs corosync.
+    let ranks = contacts.map { contact in
+      if files.contains(where: { contact.machine?.links(in: $0).isEmpty == false }) { return 0 }
+      return contact.machine?.state.isRunning == true ? 1 : 2
     }
     var labels: Set<String> = []
-    for index in contacts.indices.filter(isPlaced) + contacts.indices.filter({ !isPlaced($0) }) {
+    for index in contacts.indices.sorted(by: { ranks[$0] < ranks[$1] }) {
       guard var machine = contacts[index].machine else { continue }
       machine.label = files.lazy.compactMap(machine.node).first?.label ?? machine.state.hostName
       if !labels.insert(machine.label).inserted {
