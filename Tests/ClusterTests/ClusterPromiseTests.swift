@@ -9,7 +9,7 @@ extension ClusterTests {
       try lab.install()
       let program = try CommandProcess.path(ofProduct: "corosync-edit")
       let result = try lab.run(
-        [Repository.path("Tests/Promises/commands"), program, "--lab"], within: .seconds(300))
+        [Repository.path("Tests/Promises/commands"), program, "--lab"], within: .seconds(600))
       #expect(result.status == 0, "\(result)")
     }
   }

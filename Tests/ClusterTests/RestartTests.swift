@@ -14,6 +14,7 @@ extension MovingClusterTests {
     @Test func theNeedForARestartIsShownUntilItIsMet() throws {
       let changed = try lab.edit("quorum", "set", "wait_for_all=1", "--yes")
       #expect(changed.errors.contains("corosync-edit restart --if-needed"), "\(changed)")
+      #expect(changed.output.contains("restart pending: "), "\(changed)")
       #expect(try lab.edit("set", "totem.token", "3100", "--yes").status == 0)
       #expect(try lab.run(["systemctl", "restart", "corosync"], on: "dos").status == 0)
       try lab.waitForMembership()

@@ -12,14 +12,15 @@ struct OutcomeText {
 
   var summary: String {
     let version = versionText(outcome.version)
+    let state = restartAdvice.isEmpty ? "done" : "restart pending"
     return switch outcome.result {
     case .unchanged: "nothing to do: \(path) is already as requested"
     case .dryRun: "dry run: nothing was written"
     case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
     case .verified where !outcome.nodes.isEmpty:
-      "done: \(nodes) run config_version \(version)"
+      "\(state): \(nodes) run config_version \(version)"
     case .verified:
-      "done: \(members) config_version \(version)"
+      "\(state): \(members) config_version \(version)"
     case .unconfirmed(let seconds):
       "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless you run "
         + "\"\(here: "corosync-edit confirm")\" on this node"
