@@ -73,7 +73,8 @@ package struct ExpectedVotesPreflight {
     [
       "first remove the device's votes, on \(members): \(WayToRegainQuorum.silencingDevice)",
       "then, on one node: \(rescue.command)",
-      "when the others and the device are back, on one node: corosync-cfgtool -R",
+      "when the others and the device are back, and doctor reports no edited file, on one node: "
+        + "corosync-cfgtool -R",
       "and then on every node: systemctl restart corosync-qdevice",
     ]
   }
