@@ -56,11 +56,7 @@ struct MovedNetwork: UsesEditContext {
     let repair = try PreparedRepair(runner, RepairGoal(file: edit.candidate))
     // A node that is left out would keep the dead addresses.
     let excluded = nodes.map(\.node.label).filter { repair.plan[$0] == nil }
-    guard excluded.isEmpty else {
-      let findings =
-        repair.plan.awaitedChange.map { [$0] } ?? repair.diagnosis.findings(on: excluded)
-      throw .objected(findings.map { Objection($0) })
-    }
+    guard excluded.isEmpty else { throw .objected(repair.reasons(forLeavingOut: excluded)) }
     if options.isDryRun { return EditOutcome(.dryRun, edit, warnings: edit.delivery.warnings) }
     let labels = nodes.map(\.node.label)
     guard observer.confirm(edit, on: labels) else { throw .declined(edit) }
@@ -176,6 +172,19 @@ struct MovedNetwork: UsesEditContext {
     return Objection(
       message: "its file is newer than that of this node, and has other changes",
       advice: "run this command there")
+  }
+}
+
+extension PreparedRepair {
+  /// Returns at least one reason why the plan has no steps for some machines.
+  fileprivate func reasons(forLeavingOut labels: [String]) -> [Objection] {
+    let findings = plan.awaitedChange.map { [$0] } ?? diagnosis.findings(on: labels)
+    guard findings.isEmpty else { return findings.map { Objection($0) } }
+    return [
+      Objection(
+        message: "corosync can't be restarted safely on \(list(labels.map { escaped($0) }))",
+        advice: "to find out why: \(here: "corosync-edit doctor")")
+    ]
   }
 }
 
