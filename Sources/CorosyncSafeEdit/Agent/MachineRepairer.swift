@@ -163,7 +163,8 @@ extension MachineRepairer {
       case .rolledBack: .rolledBack
       default: isUnconfirmed(entry) ? .rolledBack : .other
       }
-    return RepairFacts.Change(old: Data(old), new: Data(new), result: result)
+    return RepairFacts.Change(
+      old: Data(old), new: Data(new), result: result, isRepair: entry.isRepair)
   }
 
   private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {

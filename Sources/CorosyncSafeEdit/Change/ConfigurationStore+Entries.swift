@@ -57,4 +57,7 @@ extension Journal {
 extension JournalEntry {
   /// The `job` of the changes that a repair makes.
   static let repairJob = "repair"
+
+  /// True if the change replaced a file with what the cluster runs, or should run.
+  var isRepair: Bool { change.job == Self.repairJob }
 }

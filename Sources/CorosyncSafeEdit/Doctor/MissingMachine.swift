@@ -42,6 +42,12 @@ struct MissingMachine {
           + "the machine is down or unreachable",
         advice: "check its console, power, NIC, cable and switch port")
     }
+    if let node, let failure, survey.failsToDecrypt(node) {
+      return Cause(
+        kind: .machineAway,
+        message: "packets fail to decrypt, so it may have another key; \(failure.failure)",
+        advice: failure.solution)
+    }
     let log = "read its log there: journalctl -b -u corosync"
     return Cause(
       kind: .machineAway,

@@ -67,6 +67,14 @@ import Testing
     3236,  // a raised version that no daemon can load yet
     5391,  // a clone of a node that has lost its addresses
     5807,  // a raised version that the next repair takes for an edit
+    7_700_001_095,  // another key on a node without ssh, which looks like a cut cable
+    7_700_005_421,  // touched key files, a member without ssh, and a node with another key
+    7_700_006_316,  // a clone as the source of the key
+    7_700_010_040,  // a node without ssh that is just joining when the repair ends
+    7_700_010_572,  // a stopped clone of a stopped node that has lost its addresses
+    7_700_010_686,  // an unloaded edit that remains on a node that can't be repaired
+    7_700_013_137,  // a member without ssh that has dropped a link, which looks like a firewall
+    7_700_014_868,  // a repaired file that a cut-off daemon can't load, which looks like an edit
   ]
 
   @Test(arguments: formerFailuresOfFullVariety)
@@ -79,6 +87,10 @@ import Testing
   @Test func oneNodesEditOfItsVotesNeedsNoChoice() {
     let result = RepairSimulation.run(BrokenCluster(seed: 3800), results: KnownResults())
     #expect(result.isWhole && result.questions.isEmpty)
+  }
+
+  @Test func aRestoredBackupDoesNotBringARemovedNodeBack() {
+    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_001_021), results: .none).isWhole)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

@@ -96,8 +96,3 @@ extension ReadsLocalNode {
     }
   }
 }
-
-extension JournalEntry {
-  /// True if the change replaced an edit that was never loaded with what the daemon runs.
-  fileprivate var isRepair: Bool { change.job == Self.repairJob }
-}

@@ -117,7 +117,8 @@ struct NetworkDiagnosis {
     let silent = picture.nodes.filter(whole.isSilent)
     picture.nodes.removeAll(where: whole.isSilent)
     guard silent.count > 1, silent.count + 1 == whole.nodes.count, let own = picture.nodes.first,
-      own.watch != nil, !whole.paths.contains(where: \.isAnswered)
+      own.watch != nil, !whole.paths.contains(where: \.isAnswered),
+      !silent.contains(where: \.mayHaveOtherKey)
     else {
       silentNodes = Set(silent.map(\.id))
       return

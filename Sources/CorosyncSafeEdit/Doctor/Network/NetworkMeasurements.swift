@@ -19,6 +19,9 @@ struct NetworkMeasurements {
     var packetFilter = PacketFilterEvidence()
     var firewall: FirewallTool?
 
+    /// True if it could not be asked, and may be the sender of packets that can't be decrypted.
+    var mayHaveOtherKey = false
+
     /// The name for messages.
     var name: String { escaped(label) }
   }

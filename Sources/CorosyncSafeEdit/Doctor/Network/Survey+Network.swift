@@ -25,9 +25,7 @@ extension Survey {
         }
         if path.works { return false }
         if let peer = byID[path.peer] { return !machine.shouldConnect(to: peer, on: link) }
-        // Of a peer without ssh, only the packets that arrive show that it has another key.
-        let sender = path.remoteAddress.flatMap { IPAddress($0) }
-        return sender.flatMap { diagnostics?.decryptionErrors?.include($0) } ?? false
+        return machine.mayDifferFromUnaskedPeer(of: path)
       }
       return NetworkMeasurements.Node(
         id: id, label: machine.label, isHere: machine.label == here, watch: watch,
@@ -36,7 +34,10 @@ extension Survey {
         firewall: diagnostics?.firewall)
     }
     let unmeasured = unseenNodes(of: file).compactMap { node in
-      node.id.map { NetworkMeasurements.Node(id: $0.value.rawValue, label: node.label) }
+      node.id.map { id in
+        NetworkMeasurements.Node(
+          id: id.value.rawValue, label: node.label, mayHaveOtherKey: failsToDecrypt(node))
+      }
     }
     var network = NetworkMeasurements(nodes: (measured + unmeasured).sorted { $0.id < $1.id })
     for link in file.links { network.ports[link.rawValue] = file.port(of: link) }
@@ -49,5 +50,16 @@ extension Survey {
   /// Returns the nodes of a file of whose machines nothing was read.
   func unseenNodes(of file: Configuration) -> [Node] {
     absentNodes(of: file).filter { node in !partlyRead.contains { $0.label == node.label } }
+  }
+}
+
+extension SurveyedMachine {
+  /// True if there are signs that a peer without ssh has another key, or a file without the link.
+  fileprivate func mayDifferFromUnaskedPeer(of path: PathSample) -> Bool {
+    if memberIDs.contains(NodeID(rawValue: path.peer)) {
+      return path.isAnswered && facts.highestMemberVersion ?? 0 > runningVersion
+    }
+    guard let sender = path.remoteAddress.flatMap({ IPAddress($0) }) else { return false }
+    return diagnostics?.decryptionErrors?.include(sender) ?? false
   }
 }

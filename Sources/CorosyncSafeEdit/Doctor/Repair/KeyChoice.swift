@@ -56,6 +56,8 @@ struct KeyChoice {
     if sources.isEmpty { sources = holders.filter { $0.hasNameAndAddress(in: file) } }
     // A machine that was removed may have missed a renewal.
     sources.prefer { $0.node(in: file) != nil }
+    // Of several copies, the one on a machine that may be a clone is read last.
+    sources.sort { $0.claim(in: [file]) > $1.claim(in: [file]) }
     let inUse = target.working?.keyInUse(for: file)
     let keys = sources.compactMap { source -> KeyChoice? in
       guard let checksum = source.key(for: file)?.checksum else { return nil }
@@ -72,14 +74,6 @@ struct KeyChoice {
     holders.filter(\.runsOwnCluster).map(survey.partition(of:))
       .filter { $0.keyInUse(for: file) == checksum }
       .map { $0.ids.count - 1 }.max() ?? 0
-  }
-}
-
-extension Survey {
-  /// The highest `config_version` that any journal has as verified; nil if there is none.
-  fileprivate var lastVerifiedVersion: UInt64? {
-    possibleNodes.compactMap { $0.facts.changes.first { $0.result == .verified } }
-      .map { Configuration(ofClusterNode: $0.new).version }.max()
   }
 }
 

@@ -209,8 +209,10 @@ struct RepairTargetChooser {
     candidates.prefer { !contents.wasRolledBack($0.file) }
     let all = candidates.map(\.file)
     candidates.prefer { hasBestAddresses($0.file, among: all) }
-    candidates.prefer { !contents.wasNeverLoaded($0) }
-    return candidates
+    // Even an unloaded edit is better than a file from before the cluster's last verified change.
+    let loaded = candidates.filter { !contents.wasNeverLoaded($0) }
+    let lastVersion = survey.lastVerifiedVersion ?? 0
+    return loaded.contains { $0.file.version >= lastVersion } ? loaded : candidates
   }
 
   /// True if a file connects some machines, and no other one with its nodes connects more.

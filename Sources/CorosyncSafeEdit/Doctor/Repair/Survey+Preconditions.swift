@@ -34,7 +34,10 @@ extension Survey {
     let runsNewerFile = working.machines.contains {
       $0.facts.highestMemberVersion ?? 0 > working.version
     }
-    let keys = machines.filter { $0.kinship == .own }.compactMap { $0.key(for: target.file) }
+    // The key of a node whose packets the members can't decrypt is no candidate.
+    let keys = machines.filter { $0.kinship == .own }
+      .filter { !working.machines.contains(where: $0.hasKeyMismatch) }
+      .compactMap { $0.key(for: target.file) }
     let isKeyDisputed = key?.isInUse == false && Set(keys.map(\.checksum)).count > 1
     guard runsNewerFile || isKeyDisputed else { return nil }
     let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"

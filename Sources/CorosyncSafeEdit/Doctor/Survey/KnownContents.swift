@@ -117,11 +117,22 @@ struct KnownContents {
 
   /// True if the content was written on a machine whose corosync runs on with an earlier one.
   func wasNeverLoaded(_ content: Content) -> Bool {
-    !hasRun(content.file)
-      && machines.contains { machine in
-        content.holders.contains(machine.label) && machine.runsOwnCluster
-          && machine.runningVersion <= content.file.version
-      }
+    if hasRun(content.file) { return false }
+    return machines.contains { machine in
+      machine.runsOwnCluster && machine.runningVersion <= content.file.version
+        && hadBeforeRepair(content, on: machine)
+    }
+  }
+
+  /// True if a machine has a content, apart from what the last repair has written there.
+  ///
+  /// Otherwise a repair that can't reach its goal would make the next one choose another file.
+  private func hadBeforeRepair(_ content: Content, on machine: SurveyedMachine) -> Bool {
+    if let last = machine.facts.changes.first, last.isRepair == true {
+      if last.old.elementsEqual(content.bytes) { return true }
+      if last.new.elementsEqual(content.bytes) { return false }
+    }
+    return content.holders.contains(machine.label)
   }
 
   /// True if the cluster was changed to `lower` in one partition, and to `higher` in another one.

@@ -23,6 +23,12 @@ struct Survey {
   /// The machines that neither have left the cluster nor belong to another one.
   var possibleNodes: [SurveyedMachine] { machines.filter { [.own, .blank].contains($0.kinship) } }
 
+  /// The highest `config_version` that any journal has as verified; nil if there is none.
+  var lastVerifiedVersion: UInt64? {
+    possibleNodes.compactMap { $0.facts.changes.first { $0.result == .verified } }
+      .map { Configuration(ofClusterNode: $0.new).version }.max()
+  }
+
   /// Returns the nodes of a file whose machines were not found.
   func absentNodes(of file: Configuration) -> [Node] {
     file.nodes.filter { self[$0.label] == nil }
@@ -37,6 +43,14 @@ struct Survey {
   func isSilent(_ node: Node) -> Bool {
     let addresses = addresses(of: node)
     return !addresses.isEmpty && answeringAddresses.isDisjoint(with: addresses)
+  }
+
+  /// True if a daemon can't decrypt packets that may come from a node.
+  func failsToDecrypt(_ node: Node) -> Bool {
+    let senders = addresses(of: node)
+    return machines.compactMap(\.diagnostics?.decryptionErrors).contains { errors in
+      senders.contains(where: errors.include)
+    }
   }
 
   /// True if any daemon of the cluster has the node as a member.

@@ -38,3 +38,19 @@ extension SurveyedMachine {
       || configurations.contains { !other.links(in: $0).isEmpty }
   }
 }
+
+extension SurveyedMachine {
+  /// The evidence that a machine is the node that it takes itself for, from weak to strong.
+  ///
+  /// Of two machines that claim one node, the one with the weaker evidence is a clone.
+  enum Claim: Comparable {
+    case addressOfOtherNode, hostName, runningDaemon, ownAddress
+  }
+
+  func claim(in files: [Configuration]) -> Claim {
+    if files.contains(where: { !links(in: $0).isEmpty }) { return .ownAddress }
+    if state.isRunning { return .runningDaemon }
+    let listed = files.flatMap(\.nodes).flatMap(\.addresses.texts).compactMap(facts.names.address)
+    return Set(listed).isDisjoint(with: state.ipAddresses) ? .hostName : .addressOfOtherNode
+  }
+}

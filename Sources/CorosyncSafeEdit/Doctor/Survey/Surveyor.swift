@@ -44,7 +44,7 @@ final class Surveyor {
     services: SystemService.stack, extras: [.workloads, .dependents])
 
   /// The time that the daemons get to agree on their members.
-  private static let settleLimit = Duration.seconds(15)
+  static let settleLimit = Duration.seconds(15)
 
   private let reach: NodeReach
   private let state: FilePath
@@ -250,14 +250,9 @@ final class Surveyor {
       contacts[index].machine?.kinship = machine.kinship(to: reference)
     }
     let files = files
-    // Of two machines that claim a node, the one with its addresses is that node, or else the one
-    // that runs corosync.
-    let ranks = contacts.map { contact in
-      if files.contains(where: { contact.machine?.links(in: $0).isEmpty == false }) { return 0 }
-      return contact.machine?.state.isRunning == true ? 1 : 2
-    }
+    let claims = contacts.map { $0.machine?.claim(in: files) ?? .hostName }
     var labels: Set<String> = []
-    for index in contacts.indices.sorted(by: { ranks[$0] < ranks[$1] }) {
+    for index in contacts.indices.sorted(by: { claims[$0] > claims[$1] }) {
       guard var machine = contacts[index].machine else { continue }
       machine.label = files.lazy.compactMap(machine.node).first?.label ?? machine.state.hostName
       if !labels.insert(machine.label).inserted {

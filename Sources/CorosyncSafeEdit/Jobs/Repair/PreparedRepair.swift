@@ -159,8 +159,8 @@ package struct PreparedRepair {
   private func outcome(of execution: RepairExecution) -> RepairOutcome {
     var outcome: RepairOutcome
     do {
-      let survey = withRefusals(try surveyor.survey())
-      let after = Diagnosis(survey, RepairGoal(choice: plan.target?.source, forced: goal.forced))
+      let after = try finalDiagnosis()
+      let survey = after.survey
       let losses = RepairLosses(from: execution.survey, to: survey).descriptions
       let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
       var findings = execution.causesOfFailedJoins + after.repairFindings
@@ -176,6 +176,18 @@ package struct PreparedRepair {
     outcome.savedEdits = execution.savedEdits
     outcome.backups = execution.backups
     return outcome
+  }
+
+  /// Diagnoses the cluster anew, after waiting for nodes that the repair has enabled to join.
+  private func finalDiagnosis() throws(Objection) -> Diagnosis {
+    let goal = RepairGoal(choice: plan.target?.source, forced: goal.forced)
+    let clock = runner.machine.clock
+    let deadline = clock.uptime() + Surveyor.settleLimit
+    while true {
+      let diagnosis = Diagnosis(withRefusals(try surveyor.survey()), goal)
+      let isForming = diagnosis.network.findings.contains { $0.cause.kind == .membersDiffer }
+      if !isForming || clock.uptime() >= deadline { return diagnosis }
+    }
   }
 }
 

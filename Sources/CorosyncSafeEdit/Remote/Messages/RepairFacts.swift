@@ -29,6 +29,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
     let old: Data
     let new: Data
     let result: Result
+
+    /// True if a repair has made it; nil from earlier programs.
+    var isRepair: Bool?
   }
 
   /// The state of the unfinished changes in the machine's journal.
