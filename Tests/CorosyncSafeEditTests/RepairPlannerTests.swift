@@ -159,6 +159,20 @@ struct RepairPlannerTests {
     #expect(plan.target?.file.nodes.count == 3)
   }
 
+  @Test(arguments: [true, false])
+  func eachOfferedNodeSelectsTheFileThatItWasOfferedFor(isSwapped: Bool) throws {
+    let other = Self.file(token: 9000)
+    let withOneFile = Machine(file: other, running: other, members: [isSwapped ? 2 : 1])
+    let withBoth = Machine(file: other, members: [isSwapped ? 1 : 2])
+    let machines = isSwapped ? [withBoth, withOneFile] : [withOneFile, withBoth]
+    let offers = try #require(diagnosis(machines).plan.question).candidates
+    #expect(offers.count == 2)
+    for offer in offers {
+      let chosen = diagnosis(machines, from: offer.source).plan.target
+      #expect(chosen?.file.runsLike(offer.file) == true)
+    }
+  }
+
   @Test func anEmptiedFileIsNotTakenForTheExample() {
     #expect(!Machine(file: "", members: [1]).surveyed(as: 1).state.runsExample)
   }

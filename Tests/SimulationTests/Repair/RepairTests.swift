@@ -70,11 +70,13 @@ import Testing
     7_700_001_095,  // another key on a node without ssh, which looks like a cut cable
     7_700_005_421,  // touched key files, a member without ssh, and a node with another key
     7_700_006_316,  // a clone as the source of the key
+    7_700_008_673,  // a quorate node on old addresses, whose cable is out
     7_700_010_040,  // a node without ssh that is just joining when the repair ends
     7_700_010_572,  // a stopped clone of a stopped node that has lost its addresses
     7_700_010_686,  // an unloaded edit that remains on a node that can't be repaired
     7_700_013_137,  // a member without ssh that has dropped a link, which looks like a firewall
     7_700_014_868,  // a repaired file that a cut-off daemon can't load, which looks like an edit
+    7_700_019_064,  // a one-way loss that shows only after the members have reloaded their key
   ]
 
   @Test(arguments: formerFailuresOfFullVariety)
@@ -91,6 +93,10 @@ import Testing
 
   @Test func aRestoredBackupDoesNotBringARemovedNodeBack() {
     #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_001_021), results: .none).isWhole)
+  }
+
+  @Test func aNewKeyIsLoadedAlthoughThePeerCannotBeAsked() {
+    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_003_929), results: .none).isWhole)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

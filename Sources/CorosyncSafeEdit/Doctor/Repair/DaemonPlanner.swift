@@ -85,7 +85,12 @@ struct DaemonPlanner {
   /// True if the daemon of an outsider is seen to use another key than the cluster should.
   private func usesOtherKey(_ machine: SurveyedMachine) -> Bool {
     if let own = keyInUse(on: machine) { return own != key?.checksum }
-    return peers(of: machine).contains { peer in
+    let peers = peers(of: machine)
+    // If no peer can be asked, the daemon's own log is the only evidence.
+    if peers.isEmpty, key != nil, machine.memberIDs.count == 1 {
+      return survey.absentNodes(of: file).contains(where: survey.failsToDecrypt)
+    }
+    return peers.contains { peer in
       // A peer with a wrong key explains the errors by itself.
       if let theirs = keyInUse(on: peer), theirs != key?.checksum { return false }
       if machine.hasKeyMismatch(with: peer) { return true }
@@ -109,12 +114,11 @@ struct DaemonPlanner {
     (target.working?.machines ?? machines).filter { $0.label != machine.label }
   }
 
-  /// True if a node has quorum but none of its addresses, so that no other node can join it.
+  /// True if a node has quorum with addresses that it has lost, and can't be restarted with others.
   private var hasUnreachableQuorum: Bool {
-    target.working == nil
-      && survey.machines.contains { machine in
-        machine.isQuorate && machine.node(in: file) != nil && machine.links(in: file).isEmpty
-      }
+    guard target.working == nil else { return false }
+    let quorate = survey.machines.filter { $0.isQuorate && $0.node(in: file) != nil }
+    return quorate.contains { $0.links(in: file).isEmpty || !goal.startsCold && isCutOff($0) }
   }
 
   private func isCutOff(_ machine: SurveyedMachine) -> Bool {

@@ -157,7 +157,7 @@ struct RepairTargetChooser {
     let reason = "no partition is quorate, and it is the newest usable file"
     if answers.count == 1 { return .target(target(for: answers[0], reason: reason)) }
     return .ambiguous(
-      answers.map { target(for: $0, reason: reason) },
+      answers.map { target(for: $0, among: answers, reason: reason) },
       reason: diverged.isEmpty
         ? "no partition is quorate, and different files have config_version \(highest)"
         : "the configuration was changed in two partitions")
@@ -183,7 +183,9 @@ struct RepairTargetChooser {
   private func file(of chosen: SurveyedMachine, among answers: [KnownContents.Content])
     -> Configuration?
   {
-    let held = answers.filter { $0.holders.contains(chosen.label) }
+    var held = answers.filter { $0.holders.contains(chosen.label) }
+    // A machine may run one answer and have another on disk, which a different machine stands for.
+    held.prefer { $0.exclusiveHolders(among: answers).isEmpty }
     let content = held.first { $0.bytes == chosen.state.bytes } ?? held.first
     guard let file = (content ?? ownContent(of: chosen))?.file else { return nil }
     // The user may have named the node only to find the cluster, and can't mean dead addresses.
@@ -224,12 +226,23 @@ struct RepairTargetChooser {
       && alternatives.allSatisfy { contents.machinesConnected(by: $0) <= connected }
   }
 
-  private func target(for content: KnownContents.Content, reason: String) -> RepairTarget {
+  private func target(
+    for content: KnownContents.Content, among answers: [KnownContents.Content] = [], reason: String
+  ) -> RepairTarget {
     // `--from` must select this content, so the source is a machine that has no other one.
-    let source =
-      content.holders.first { survey[$0]?.state.bytes == content.bytes } ?? content.holders.first
+    var sources = content.holders
+    sources.prefer(where: content.exclusiveHolders(among: answers).contains)
+    sources.prefer { survey[$0]?.state.bytes == content.bytes }
     return RepairTarget(
-      file: content.file, source: source ?? survey.machines.first?.label ?? "", reason: reason)
+      file: content.file, source: sources.first ?? survey.machines.first?.label ?? "",
+      reason: reason)
+  }
+}
+
+extension KnownContents.Content {
+  /// Returns the machines that have or run this content, but none of the others.
+  fileprivate func exclusiveHolders(among all: [Self]) -> Set<String> {
+    Set(holders).subtracting(all.filter { $0.bytes != bytes }.flatMap(\.holders))
   }
 }
 

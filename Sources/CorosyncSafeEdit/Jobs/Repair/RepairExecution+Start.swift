@@ -59,23 +59,25 @@ extension RepairExecution {
     // Daemons that are still negotiating give no answer, so measuring them would only take long.
     let measured = join.isNegotiating ? nil : try? surveyor.measure()
     let machines = join.expected.compactMap { measured?[$0] }
-    reloadRejectedKeys(among: machines)
+    let hasReloaded = reloadRejectedKeys(among: machines)
     let isCut = machines.contains { machine in
       machines.contains { $0.label != machine.label && machine.isCutOff(from: $0, with: file) }
     }
     wait(within: isCut ? usualTime : nil, until: isDecided)
-    return measured
+    // Links that came up after the reload show that the measured key mismatch is over.
+    return hasReloaded && !join.halfConnected.isEmpty ? nil : measured
   }
 
-  /// Makes the daemons that turn out to use another key read their key files.
-  private func reloadRejectedKeys(among machines: [SurveyedMachine]) {
+  /// Makes the daemons that turn out to use another key read their key files; true if there are any.
+  private func reloadRejectedKeys(among machines: [SurveyedMachine]) -> Bool {
     // A member whose files were not repaired would load them.
-    guard failed.isDisjoint(with: plan.mayReloadKey) else { return }
+    guard failed.isDisjoint(with: plan.mayReloadKey) else { return false }
     let outdated = machines.filter { machine in
       plan.mayReloadKey.contains(machine.label) && machines.contains(where: machine.hasKeyMismatch)
     }
     let onePerPartition = outdated.uniqued(on: \.memberIDs).map(\.label)
     failures += answers(of: onePerPartition, to: .repair(.reload)).failures()
+    return !outdated.isEmpty
   }
 
   /// Returns the started machines whose daemons don't see all members of the working partition.
