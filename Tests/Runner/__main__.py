@@ -20,10 +20,15 @@ from batches import Batch, make_batches
 from execution import BatchProcess, Result, list_tests
 from selection import select_tests
 
-# A core is enough for four clusters, which mostly wait. Any other batch counts as three of them.
-# More cores don't raise the limit much: all labs share the kernel's neighbour table, and each daemon
-# locks its memory.
-CAPACITY = min(4 * len(os.sched_getaffinity(0)) + 1, 12)
+
+def capacity(level: str) -> int:
+    """Returns the number of clusters that may run at once; any other batch counts as three."""
+    cores = len(os.sched_getaffinity(0))
+    # The clusters of the sample mostly wait. Those of the whole set also run Pacemaker and Ansible
+    # and make certificates: with more than three on a core, the program hits its own time limits.
+    clusters = 3 * cores if level == "all" else 4 * cores + 1
+    # All labs share the kernel's neighbour table, and each daemon locks its memory.
+    return min(clusters, 12)
 
 
 def weight(batch: Batch) -> int:
@@ -44,7 +49,7 @@ def parse_arguments() -> argparse.Namespace:
     return arguments
 
 
-def run(batches: list[Batch], program: Path, logs: Path) -> list[Result]:
+def run(batches: list[Batch], program: Path, logs: Path, limit: int) -> list[Result]:
     progress = report.Progress(len(batches))
     waiting = list(batches)
     running: list[BatchProcess] = []
@@ -52,7 +57,7 @@ def run(batches: list[Batch], program: Path, logs: Path) -> list[Result]:
     try:
         while waiting or running:
             load = sum(weight(process.batch) for process in running)
-            if waiting and load + weight(waiting[0]) <= CAPACITY:
+            if waiting and load + weight(waiting[0]) <= limit:
                 running.append(BatchProcess(waiting.pop(0), program, logs))
                 continue
             time.sleep(0.02)
@@ -80,7 +85,7 @@ def main() -> int:
     batches = make_batches(tests, durations.read(arguments.level))
 
     print(f"running {len(tests)} tests; the logs are in {logs}")
-    results = run(batches, program, logs)
+    results = run(batches, program, logs, capacity(arguments.level))
     if arguments.record:
         durations.update(arguments.level, results)
     report.print_summary(results, left_out)
