@@ -25,7 +25,7 @@ def capacity(level: str) -> int:
     """Returns the number of clusters that may run at once; any other batch counts as three."""
     cores = len(os.sched_getaffinity(0))
     # The clusters of the sample mostly wait. Those of the whole set also run Pacemaker and Ansible
-    # and make certificates: with more than three on a core, the program hits its own time limits.
+    # and make certificates: with as many at once, the program can hit its own time limits.
     clusters = 3 * cores if level == "all" else 4 * cores + 1
     # All labs share the kernel's neighbour table, and each daemon locks its memory.
     return min(clusters, 12)
