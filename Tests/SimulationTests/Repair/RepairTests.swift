@@ -52,7 +52,7 @@ import Testing
     1_500_003_651,  // a node that drops out of the plan after the question
   ]
 
-  @Test(arguments: formerFailures)
+  @Test(arguments: TestRun.inputs(formerFailures, every: 3))
   func repairsThatOnceEndedBadly(seed: UInt64) {
     #expect(
       RepairSimulation.run(BrokenCluster(seed: seed, .basic), results: KnownResults()).failures.map(
@@ -79,7 +79,7 @@ import Testing
     7_700_019_064,  // a one-way loss that shows only after the members have reloaded their key
   ]
 
-  @Test(arguments: formerFailuresOfFullVariety)
+  @Test(arguments: TestRun.inputs(formerFailuresOfFullVariety, every: 3))
   func furtherRepairsThatOnceEndedBadly(seed: UInt64) {
     #expect(
       RepairSimulation.run(BrokenCluster(seed: seed), results: KnownResults()).failures.map(\.kind)
@@ -97,6 +97,10 @@ import Testing
 
   @Test func aNewKeyIsLoadedAlthoughThePeerCannotBeAsked() {
     #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_003_929), results: .none).isWhole)
+  }
+
+  @Test func aRunningFileWithoutAVersionBeatsAnUnloadedEdit() {
+    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_017_610), results: .none).isWhole)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

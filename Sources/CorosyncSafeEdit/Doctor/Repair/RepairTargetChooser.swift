@@ -211,10 +211,20 @@ struct RepairTargetChooser {
     candidates.prefer { !contents.wasRolledBack($0.file) }
     let all = candidates.map(\.file)
     candidates.prefer { hasBestAddresses($0.file, among: all) }
-    // Even an unloaded edit is better than a file from before the cluster's last verified change.
-    let loaded = candidates.filter { !contents.wasNeverLoaded($0) }
-    let lastVersion = survey.lastVerifiedVersion ?? 0
-    return loaded.contains { $0.file.version >= lastVersion } ? loaded : candidates
+    var loaded = candidates
+    loaded.prefer { !contents.wasNeverLoaded($0) }
+    // Even an unloaded edit is better than an old backup, which may list a removed node.
+    return predateLastChange(loaded) ? candidates : loaded
+  }
+
+  /// True if the newest of these is known to be older than the cluster's last verified change.
+  ///
+  /// The age of a file without a `config_version` is unknown.
+  private func predateLastChange(_ candidates: [KnownContents.Content]) -> Bool {
+    guard let newest = candidates.compactMap(\.file.configVersion).max(),
+      let verified = survey.lastVerifiedVersion
+    else { return false }
+    return newest < verified
   }
 
   /// True if a file connects some machines, and no other one with its nodes connects more.
