@@ -41,6 +41,14 @@ struct MachineTests {
     }
   }
 
+  @Test(.enabled(if: LabCluster.isPossible, "\(Availability.needsLab)"))
+  func aLoginRunsNoStartupFileOfTheMachinesRoot() throws {
+    let lab = try LabCluster(["--nodes", "2", "--ssh"])
+    defer { lab.takeDown() }
+    let home = try lab.run(["ssh", "dos", "ls -A ~"])
+    #expect(home.status == 0 && home.lines.isEmpty, "\(home)")
+  }
+
   /// A simulated machine with some files, by their paths.
   struct Machine: Sendable, CustomTestStringConvertible {
     let testDescription: String
