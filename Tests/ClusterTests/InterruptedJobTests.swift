@@ -10,7 +10,7 @@ extension JobTests {
     .lab("--ssh", "--qnetd"),
     .enabled(if: TestRun.isThorough, "takes half an hour; COROSYNC_LABS=all runs it"))
   struct InterruptedJobTests {
-    enum Interruption: String, CaseIterable, Sendable { case kill, controlC, lostMachine }
+    enum Interruption { case kill, controlC, lostMachine }
 
     let lab: LabCluster
 
@@ -19,11 +19,24 @@ extension JobTests {
       try lab.install()
     }
 
-    @Test(arguments: LabJob.chosen, Interruption.allCases)
-    func theSameCommandCompletesIt(_ job: LabJob, by interruption: Interruption) throws {
-      var step = 1
-      while try isInterrupted(job, at: step, interruption) { step += 1 }
-      #expect(step > 2)
+    // Each kind of interruption has a suite, so that they run at the same time.
+
+    @Suite struct Killed {
+      @Test(arguments: LabJob.chosen) func theSameCommandCompletesIt(_ job: LabJob) throws {
+        try InterruptedJobTests().interruptAtEachStep(job, by: .kill)
+      }
+    }
+
+    @Suite struct ControlC {
+      @Test(arguments: LabJob.chosen) func theSameCommandCompletesIt(_ job: LabJob) throws {
+        try InterruptedJobTests().interruptAtEachStep(job, by: .controlC)
+      }
+    }
+
+    @Suite struct LostMachine {
+      @Test(arguments: LabJob.chosen) func theSameCommandCompletesIt(_ job: LabJob) throws {
+        try InterruptedJobTests().interruptAtEachStep(job, by: .lostMachine)
+      }
     }
 
     /// The machine failed after it got the files, and started corosync with them when it booted.
@@ -51,6 +64,12 @@ extension JobTests {
       let again = try lab.edit(LabJob.keyRenew.words)
       #expect(again.status == 1 && again.errors.contains("corosync-edit doctor"), "\(again)")
       #expect(try lab.run(["cmp", "/run/before", "/etc/corosync/authkey"], on: "uno").status == 0)
+    }
+
+    private func interruptAtEachStep(_ job: LabJob, by interruption: Interruption) throws {
+      var step = 1
+      while try isInterrupted(job, at: step, interruption) { step += 1 }
+      #expect(step > 2)
     }
 
     /// Interrupts a job when it has announced a number of steps; returns false if it ends before that.
@@ -112,6 +131,5 @@ extension JobTests {
         try lab.waitForMembership()
       }
     }
-
   }
 }

@@ -19,7 +19,10 @@ def update(level: str, results: list[Result]) -> None:
     merged = read(level)
     for result in results:
         for suite, tests in result.batch.suites.items():
-            merged[suite] = round(sum(result.durations.get(test, 0) for test in tests))
+            measured = [result.durations[test] for test in tests if test in result.durations]
+            # A skipped suite keeps its time from a run with COROSYNC_LABS=all.
+            if measured:
+                merged[suite] = round(sum(measured))
     table = json.loads(TABLE.read_text())
     table[level] = {name: seconds for name, seconds in merged.items() if seconds >= MINIMUM_SECONDS}
     TABLE.write_text(json.dumps(table, indent=2, sort_keys=True) + "\n")
