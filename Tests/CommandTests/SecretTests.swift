@@ -132,7 +132,7 @@ import Testing
     let bench = try Bench(isReadable ? Self.readable : Self.broken)
     let clean = try bench.folder.write("clean.conf", Bench.content)
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
-    for command in Self.commands {
+    for command in TestRun.inputs(Self.commands, every: 3) {
       let names = ["FILE": bench.live, "CLEAN": clean, "STATE": bench.state]
       let words = command.split(separator: " ").map { names[String($0)] ?? String($0) }
       let result = try CommandProcess.run([program] + words, environment: bench.environment)

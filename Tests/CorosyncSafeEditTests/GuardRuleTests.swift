@@ -12,10 +12,10 @@ struct GuardRuleTests {
   private static let hasSpin = hasCompiler && access("/usr/bin/spin", X_OK) == 0
 
   @Test(
-    .slow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
-    arguments: TestRun.inputs(
-      [[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"]],
-      every: 5))
+    .verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
+    arguments: [
+      [], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"],
+    ])
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(
       [Repository.path("Tests/Protocol/check")] + options, within: .seconds(600))

@@ -77,7 +77,9 @@ struct DownloadTests {
     expect(built, says: "link-address-changed")
   }
 
-  @Test(.enabled(if: Pipeline.System.installed.contains(.hooks), "pre-commit is not installed"))
+  @Test(
+    .verySlow,
+    .enabled(if: Pipeline.System.installed.contains(.hooks), "pre-commit is not installed"))
   func `the hooks with a wheel need no release`() throws {
     let pipeline = try makePipeline(.hooks)
     let script = """
@@ -89,7 +91,8 @@ struct DownloadTests {
     expect(try run(script, in: pipeline), says: "link-address-changed")
   }
 
-  @Test func `pip downloads the release, or builds the program, or says what is missing`() throws {
+  @Test(.verySlow)
+  func `pip downloads the release, or builds the program, or says what is missing`() throws {
     let pipeline = try makePipeline(.hooks)
     let install = "~/venv/bin/pip install --no-index --force-reinstall git+file://$HOME/hooks"
     let lint = "~/venv/bin/corosync-edit lint --base origin/main ."

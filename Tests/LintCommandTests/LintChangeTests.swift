@@ -70,7 +70,7 @@ struct LintChangeTests {
     try require("corosync-edit lint .corosync-rendered/head")
   }
 
-  @Test func `each revision reads the facts that the guide saves`() throws {
+  @Test(.verySlow) func `each revision reads the facts that the guide saves`() throws {
     try commit("sed -i '1i # {{ hostvars.dos.ansible_hostname }}' roles/*/templates/*")
     let missing = try shell(Self.lintChange)
     #expect(missing.status == 2 && missing.errors.contains("corosync-facts"), "\(missing)")

@@ -20,7 +20,7 @@ enum SimulatedRuns {
 
   /// The number of runs to make, of which `make test-all` makes `full`.
   static func runs(_ full: Int) -> UInt64 {
-    wanted ?? UInt64(TestRun.rounds(full, few: full / 20))
+    wanted ?? UInt64(TestRun.rounds(full, few: full / 40))
   }
 
   /// True unless `COROSYNC_EDIT_JOB` asks for other runs than those with this name.

@@ -47,7 +47,7 @@ import Testing
   @Test(arguments: SimulatedRuns.starts.indices)
   func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) {
     let all = EditScenario.all
-    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 60))
+    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 20))
     let start = SimulatedRuns.starts[0] + UInt64(part) * (count / 2)
     simulate("hand edits", from: start, count: count) { seed, results in
       EditSimulation.run(

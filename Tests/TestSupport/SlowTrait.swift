@@ -5,4 +5,9 @@ extension Trait where Self == ConditionTrait {
   public static var slow: ConditionTrait {
     .disabled(if: TestRun.level == .quick, "takes many seconds; \"make test\" runs it")
   }
+
+  /// Leaves a test to `make test-all`. A quicker test of the same feature must remain.
+  public static var verySlow: ConditionTrait {
+    .enabled(if: TestRun.level == .all, "very slow; \"make test-all\" runs it")
+  }
 }

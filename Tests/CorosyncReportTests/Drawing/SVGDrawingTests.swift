@@ -95,7 +95,7 @@ struct SVGDrawingTests {
     #expect(svg.contains("<title>\(name)</title>") && svg.contains("…"))
   }
 
-  @Test func twiceTheNodesTakeTwiceTheText() {
+  @Test(.verySlow) func twiceTheNodesTakeTwiceTheText() {
     func length(_ nodes: Int) -> Int { Sample(nodes: nodes, links: 8).drawing().svg.utf8.count }
     #expect(length(2000) - length(1500) < (length(1500) - length(1000)) * 21 / 20)
   }

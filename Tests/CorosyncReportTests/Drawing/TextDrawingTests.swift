@@ -54,7 +54,7 @@ struct TextDrawingTests {
     #expect(letters.count { $0 == "j" } >= 20 * 5)
   }
 
-  @Test func twiceTheNodesTakeTwiceTheText() {
+  @Test(.verySlow) func twiceTheNodesTakeTwiceTheText() {
     func length(_ nodes: Int) -> Int {
       Sample(nodes: nodes, links: 8) { "10.\($1).\($0 / 200).\($0 % 200)" }.drawing().text().count
     }
