@@ -211,20 +211,13 @@ struct RepairTargetChooser {
     candidates.prefer { !contents.wasRolledBack($0.file) }
     let all = candidates.map(\.file)
     candidates.prefer { hasBestAddresses($0.file, among: all) }
-    var loaded = candidates
-    loaded.prefer { !contents.wasNeverLoaded($0) }
-    // Even an unloaded edit is better than an old backup, which may list a removed node.
-    return predateLastChange(loaded) ? candidates : loaded
-  }
-
-  /// True if the newest of these is known to be older than the cluster's last verified change.
-  ///
-  /// The age of a file without a `config_version` is unknown.
-  private func predateLastChange(_ candidates: [KnownContents.Content]) -> Bool {
-    guard let newest = candidates.compactMap(\.file.configVersion).max(),
-      let verified = survey.lastVerifiedVersion
-    else { return false }
-    return newest < verified
+    let loaded = candidates.filter { !contents.wasNeverLoaded($0) }
+    let lastVersion = survey.lastVerifiedVersion ?? 0
+    if loaded.contains(where: { $0.file.version >= lastVersion }) { return loaded }
+    // A lower version would undo the cluster's last verified change, so even an unloaded edit is
+    // better. But a file that has run without any version is not known to be older.
+    candidates.prefer { $0.file.configVersion == nil && contents.hasRun($0.file) }
+    return candidates
   }
 
   /// True if a file connects some machines, and no other one with its nodes connects more.
