@@ -200,7 +200,7 @@ extension PlainClusterTests {
       defer { try? onDos("rm -f /etc/ld.so.preload /run/hang") }
       let before = try lab.commonFile()
       let program = try lab.start(
-        LabCluster.program + ["set", "totem.token", "9200", "--yes"], on: "uno")
+        LabCluster.program + ["set", "totem.token", "9500", "--yes"], on: "uno")
       let result = try program.wait(within: .seconds(200))
       // The program gets no proof from the agent that was ended, and may call the result uncertain.
       #expect(result.status == 4 || result.status == 5, "\(result)")

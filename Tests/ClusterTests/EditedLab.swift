@@ -60,7 +60,13 @@ struct EditedLab: EditedCluster {
     try lab.files() + (isOnPmxcfs ? [lab.run(["cat", Self.sharedFile]).output] : [])
   }
 
-  func membership() throws -> String { try "\(ClusterTests.nodes.map(lab.partition))" }
+  /// Leaves out the votes, which a hand edit on one node may have put out of step.
+  func membership() throws -> String {
+    try ClusterTests.nodes.map { node in
+      guard let partition = try lab.partition(of: node) else { return "stopped" }
+      return "\(partition.size) nodes in ring \(partition.ring), quorate: \(partition.isQuorate)"
+    }.joined(separator: "; ")
+  }
 
   func keeps(_ text: String) throws -> Bool {
     let sum = try lab.run(["sha256sum", folder.write("kept.conf", text)]).output.prefix(64)

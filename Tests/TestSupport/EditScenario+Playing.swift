@@ -73,7 +73,8 @@ extension EditScenario {
       }
       if failures.isEmpty { failures = try differences(of: cluster, from: expected) }
     }
-    if try cluster.membership() != membership { failures.append("a member was lost") }
+    let after = try cluster.membership()
+    if after != membership { failures.append("the membership was \(membership), and is \(after)") }
     if let edited, handEdit?.content != .wanted, try !cluster.keeps(edited) {
       failures.append("the hand edit is lost")
     }
