@@ -48,7 +48,8 @@ struct LintChangeTests {
     return try shell(Self.lintChange)
   }
 
-  @Test func `the change of an inventory is judged by what Ansible renders`() throws {
+  @Test(.verySlow)
+  func `the change of an inventory is judged by what Ansible renders`() throws {
     try bench.write("host_vars/dos.yml", "corosync_addresses: [10.10.0.2]\n")
     try commit("sed -i 's/nodeid: .*/nodeid: {{ loop.index }}/' roles/*/templates/*")
 

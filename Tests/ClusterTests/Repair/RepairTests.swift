@@ -21,7 +21,7 @@ struct RepairTests {
   }
 
   struct QuickStates {
-    @Test(arguments: quick.map(\.seed))
+    @Test(arguments: TestRun.sample(quick.map(\.seed), every: 1))
     func theClusterEndsWhole(seed: UInt64) throws {
       try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
     }

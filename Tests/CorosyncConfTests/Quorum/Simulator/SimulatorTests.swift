@@ -37,7 +37,7 @@ struct SimulatorTests {
   }
 
   /// Few orders of events lead to the last state, and they differ some steps earlier.
-  @Test func rareOrdersOfEventsAreFound() {
+  @Test(.verySlow) func rareOrdersOfEventsAreFound() {
     let scenario = Self.scenario(
       votes: [2: 1, 4: 2, 6: 0, 7: 2, 9: 1, 10: 0], "wait_for_all: 1\nauto_tie_breaker: 1\n",
       steps: [
