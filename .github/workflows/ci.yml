@@ -19,7 +19,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     container:
       image: swift:6.3-bookworm
       # The tests start real clusters in namespaces, and leave ended daemons to the first process.
