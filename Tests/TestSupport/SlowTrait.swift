@@ -6,7 +6,7 @@ extension Trait where Self == ConditionTrait {
     .disabled(if: TestRun.level == .quick, "takes many seconds; \"make test\" runs it")
   }
 
-  /// Leaves a test to `make test-all`. A quicker test of the same feature must remain.
+  /// Leaves a test to `make test-all`; a quicker test of the same feature must remain.
   public static var verySlow: ConditionTrait {
     .enabled(if: TestRun.level == .all, "very slow; \"make test-all\" runs it")
   }
