@@ -27,6 +27,11 @@ import Testing
     defer { cluster.lab.takeDown() }
     let failures = try scenario.play(on: cluster, after: scenario.prepare(cluster))
     #expect(failures == [], "\(scenario)")
+    // New nodeids are refused, which leaves the cluster as the hand edit has left it.
+    guard scenario.change != .nodeIDs else { return }
+    for node in ClusterTests.nodes {
+      #expect(try cluster.lab.partition(of: node)?.hasAllVotes == true, "\(node): \(scenario)")
+    }
   }
 
   @Suite(.serialized) struct OwnFiles {
