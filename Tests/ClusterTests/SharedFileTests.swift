@@ -144,6 +144,8 @@ extension ClusterTests {
     }
 
     @Test func aRefusedReloadIsRolledBackOnEveryNode() throws {
+      // A daemon's first reload drops totem.interface.0.bindnetaddr, whatever the file says.
+      try #require(try lab.edit("set", "totem.max_messages", "19", "--yes").status == 0)
       let version = try version()
       let before = try CommandFile.text(live)
       let maps = try ClusterTests.nodes.map { try map(of: $0) }
