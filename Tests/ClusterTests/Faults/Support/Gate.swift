@@ -51,8 +51,8 @@ struct Gate {
   private func waitingHelper(of tracer: pid_t, _ file: String) -> (pid_t, pid_t)? {
     let held = Trace(file: file).calls
     guard held.count == helper.gate.number, let process = child(of: tracer) else { return nil }
-    let helpers = ((try? CommandFile.names(in: "/proc/\(process)/task")) ?? [])
-      .compactMap { pid_t($0) }.filter { $0 != process }.sorted()
+    let threads = (try? CommandFile.names(in: "/proc/\(process)/task")) ?? []
+    let helpers = HelperThread.inOrderOfCreation(threads.compactMap { pid_t($0) }, after: process)
     guard helpers.count == helper.ordinal + 1, let thread = helpers.last,
       let call = try? CommandFile.text("/proc/\(process)/task/\(thread)/syscall"),
       call.split(separator: " ").first.map(String.init) == Self.read

@@ -23,14 +23,20 @@ struct HelperThread {
 
   /// All helper threads of a run.
   static func all(in trace: ChangeTrace) -> [HelperThread] {
-    var threads: [Int32] = []
-    for call in trace.calls where call.thread != trace.main && !threads.contains(call.thread) {
-      threads.append(call.thread)
-    }
-    // On a machine with /etc/pve, the program has looked at that on threads that have ended.
-    let ended = trace.calls[..<trace.range.lowerBound].filter { $0.name == "exit" }.map(\.thread)
-    threads.removeAll(where: ended.contains)
-    return threads.enumerated().compactMap { HelperThread($1, ordinal: $0, in: trace) }
+    // Some threads do one job before the lock. On a busy machine they may exit after it.
+    let early = Set(trace.calls[..<trace.range.lowerBound].map(\.thread))
+    let ended = early.intersection(trace.calls.filter { $0.name == "exit" }.map(\.thread))
+    let threads = Set(trace.calls.map(\.thread)).subtracting(ended)
+    return inOrderOfCreation(threads, after: trace.main).enumerated()
+      .compactMap { HelperThread($1, ordinal: $0, in: trace) }
+  }
+
+  /// Returns the threads besides the main one, the oldest first.
+  ///
+  /// Their first calls may come in any order. Their ids rise, but may wrap around.
+  static func inOrderOfCreation(_ threads: some Sequence<Int32>, after main: Int32) -> [Int32] {
+    let ids = threads.sorted()
+    return ids.filter { $0 > main } + ids.filter { $0 < main }
   }
 
   private init?(_ thread: Int32, ordinal: Int, in trace: ChangeTrace) {
