@@ -14,6 +14,12 @@ extension MachineDiagnostics {
     }.first
   }
 
+  /// The higher `config_version` of another node, if corosync has exited because of it.
+  var versionThatCausedExit: UInt64? {
+    let line = lastKnownError(of: "corosync")?.line
+    return line?.firstMatch(of: /Received config version \((\d+)\)/).flatMap { UInt64($0.1) }
+  }
+
   /// Returns the state of this machine, after watching its links for some seconds.
   static func examineThisMachine(logAge: Double) -> MachineState {
     let requestTime = LocalDateTime.now.seconds

@@ -54,6 +54,31 @@ import Testing
     #expect(try ["uno", "dos"].map(lab.daemon) == daemons)
   }
 
+  @Test func anOlderFileIsNotStartedBesideANodeWithoutSSH() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let outdated = ["uno", "dos"]
+    for node in outdated { try lab.require("systemctl stop corosync", on: node) }
+    try lab.require(
+      "sed -i 's/config_version: 1/config_version: 2/' /etc/corosync/corosync.conf && "
+        + "systemctl restart corosync", on: "tres")
+    try lab.ssh("stop", "tres")
+    _ = try lab.run(["systemctl", "start", "corosync"], on: "uno")
+    let hasExited = try poll(within: .seconds(60)) {
+      try lab.daemon(of: "uno").isEmpty ? true : nil
+    }
+    try #require(hasExited == true)
+
+    let (answer, result) = try lab.repair(on: "dos")
+    #expect(answer.remaining.first?.cause == "machine-away", "\(result)")
+    #expect(answer.remaining.first?.node == "tres", "\(result)")
+    #expect(try outdated.map(lab.daemon) == ["", ""])
+
+    try lab.require("systemctl stop corosync", on: "tres")
+    let forced = try lab.repair(on: "dos", ["--force", "members"])
+    try lab.expectOneCluster(outdated, "\(forced.result)")
+  }
+
   @Test func aNodeThatReachesOnlyOneMemberIsStoppedAgain() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

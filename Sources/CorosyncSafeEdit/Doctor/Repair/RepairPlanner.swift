@@ -88,6 +88,10 @@ struct RepairPlanner {
       plan.obstacles[member] = cause
       return
     }
+    if !goal.startsCold, !goal.forced.contains(Preflight.Check.members.rawValue) {
+      plan.obstacles = survey.outsidersThatMustBeAsked(for: target)
+      guard plan.obstacles.isEmpty else { return }
+    }
     keys.prefer { $0.isHeld(by: goal.choice) }
     // `--from` names one node. If the choice of the file has used it up, any of these keys will do.
     if keys.count < 2 || target.isChosenByUser || isSplitBrain {

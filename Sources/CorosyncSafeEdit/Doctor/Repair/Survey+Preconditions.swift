@@ -46,4 +46,28 @@ extension Survey {
       message: "only this member can tell \(needed): \(member.failure)", advice: member.solution)
     return (member.label, cause)
   }
+
+  /// Returns the nodes without ssh, by their labels, if one of them runs a newer file than any
+  /// reached machine has.
+  ///
+  /// A daemon that starts with the older file exits when it meets that node. If it meets others
+  /// first, they become quorate with an outdated configuration.
+  func outsidersThatMustBeAsked(for target: RepairTarget) -> [String: Cause] {
+    let stopped = possibleNodes.filter { !$0.state.isRunning }
+    let known = possibleNodes.flatMap(\.configurations) + [target.file]
+    guard target.working == nil,
+      let version = stopped.compactMap(\.diagnostics?.versionThatCausedExit).max(),
+      known.allSatisfy({ $0.version < version })
+    else { return [:] }
+    let answering = absentNodes(of: target.file).filter { !isSilent($0) }.map(\.label)
+    return unreachable.filter { answering.contains($0.label) }.keyed(by: \.label).mapValues {
+      node in
+      Cause(
+        kind: .machineAway,
+        message:
+          "it may run config_version \(version), which no reachable node has: \(node.failure)",
+        advice: "\(node.solution); to start with an older file anyway: "
+          + "\(here: "corosync-edit doctor --fix --force members")")
+    }
+  }
 }
