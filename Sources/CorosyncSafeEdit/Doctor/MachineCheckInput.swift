@@ -26,7 +26,7 @@ struct MachineCheckInput {
   let hasOtherFile: Bool
   let hasOtherKey: Bool
 
-  /// True if only the user, or a member without ssh, can tell which file and key are right.
+  /// True if only the user, or a node without ssh, can tell which file and key are right.
   let isChoiceOpen: Bool
 
   /// True if an earlier repair has decided not to start Pacemaker.

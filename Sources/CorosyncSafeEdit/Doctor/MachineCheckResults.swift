@@ -75,8 +75,8 @@ package struct MachineCheckResults: Sendable {
     guard canStart, machine.state.hasCorosync, causes[last].kind != .corosyncNotStarted else {
       return
     }
-    // A plain start could leave the other stopped nodes behind.
-    if machine.steps.startsCorosync, causes[last].commands.isEmpty {
+    // A plain start could leave the other stopped nodes behind, or load the wrong file.
+    if machine.steps.startsCorosync || machine.isChoiceOpen, causes[last].commands.isEmpty {
       causes[last] = .repairable(causes[last].kind, causes[last].message)
     } else {
       causes[last].commands.append(machine.startCommand)
@@ -92,7 +92,7 @@ extension MachineCheckInput {
   private var manager: InitSystem { diagnostics?.manager ?? .systemd }
 
   fileprivate var startCommand: ShellCommand {
-    if hasOtherFile || hasOtherKey { return Cause.repair }
+    if hasOtherFile || hasOtherKey || isChoiceOpen { return Cause.repair }
     return manager == .systemd ? state.systemctl(.start) : manager.start("corosync")
   }
 
