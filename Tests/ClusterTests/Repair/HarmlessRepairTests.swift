@@ -68,11 +68,15 @@ import Testing
       try lab.daemon(of: "uno").isEmpty ? true : nil
     }
     try #require(hasExited == true)
+    let readLog = ["cat", "/var/log/corosync/corosync.log"]
+    let log = try lab.run(readLog, on: "dos").output
 
     let (answer, result) = try lab.repair(on: "dos")
     #expect(answer.remaining.first?.cause == "machine-away", "\(result)")
     #expect(answer.remaining.first?.node == "tres", "\(result)")
     #expect(try outdated.map(lab.daemon) == ["", ""])
+    // Daemons that were started would have exited by now, so only the log shows the attempt.
+    #expect(try lab.run(readLog, on: "dos").output == log, "\(result)")
 
     try lab.require("systemctl stop corosync", on: "tres")
     let forced = try lab.repair(on: "dos", ["--force", "members"])
