@@ -176,8 +176,8 @@ public struct Restart: Sendable {
   ) {
     let waiting = steps.filter { $0.effect.isRestart }
     guard !waiting.isEmpty else { return nil }
-    manner =
-      waiting.contains { Self.dividesNodes($0, from: old, to: new) } ? .allStopped : .oneAtATime
+    let needsFullStop = waiting.contains { Self.dividesNodes($0.change, from: old, to: new) }
+    manner = needsFullStop ? .allStopped : .oneAtATime
     let formerIDs = old.nodeIDs
     let joined = cluster?.joinedIDs
     let staying = new.nodes.filter { node in
@@ -214,11 +214,21 @@ public struct Restart: Sendable {
     return nodes.filter { losers.contains(QuorumSettings.id(of: $0)) }
   }
 
+  /// Returns the changes for which a plan asks for ``Manner/allStopped``.
+  package static func changesNeedingFullStop(
+    in subject: HazardSubject
+  ) -> [ConfigurationDifference.Change] {
+    let predictor = ReloadEffectPredictor(subject)
+    return ConfigurationDifference(from: subject.old, to: subject.new).changes.filter {
+      dividesNodes($0, from: subject.old, to: subject.new) && predictor.effect(of: $0).isRestart
+    }
+  }
+
   /// Returns true if nodes with the old value and nodes with the new one can't form one cluster.
   private static func dividesNodes(
-    _ step: Plan.Step, from old: Configuration, to new: Configuration
+    _ change: ConfigurationDifference.Change, from old: Configuration, to new: Configuration
   ) -> Bool {
-    let key = step.change.key.description
+    let key = change.key.description
     switch key {
     case "totem.transport", "totem.version", "totem.crypto_model", "totem.crypto_cipher",
       "totem.crypto_hash", "totem.secauth", "totem.keyfile", "totem.key",

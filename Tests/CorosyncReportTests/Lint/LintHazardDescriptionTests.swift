@@ -43,6 +43,10 @@ struct LintHazardDescriptionTests {
     ExampleBuilder.with { $0.interfaces = [["linknumber: 0", line]] }
   }
 
+  private static func multicast(_ lines: String...) -> String {
+    ExampleBuilder.udp("udp") { $0.interfaces = [["linknumber: 0"] + lines] }
+  }
+
   private static let changes = [
     Change("link-address-changed", to: moved, at: "10.9.0.1", inSteps),
     Change("link-transport-changed", to: link("knet_transport: sctp"), at: "sctp", inSteps),
@@ -57,6 +61,9 @@ struct LintHazardDescriptionTests {
         $0.nodes = $0.nodes.map { $0.filter { !$0.hasPrefix("nodeid") } }
       },
       at: "totem", stopped),
+    Change(
+      "full-stop-needed", from: multicast("mcastaddr: 239.1.1.1"),
+      to: multicast("mcastaddr: 239.1.1.2"), at: "239.1.1.2", stopped),
     Change(
       "node-id-changed", to: goodFile.replacing("nodeid: 3", with: "nodeid: 9"), at: "nodeid: 9",
       "remove tres && corosync-edit node add tres --nodeid 9 --addr 0=10.0.0.3 --start"),
@@ -159,10 +166,34 @@ struct LintHazardDescriptionTests {
     ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
     ExampleBuilder.with { $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) } },
     ExampleBuilder.with { $0.nodes.reverse() }, link("knet_link_priority: 5"),
+    // knet does not use these to reach the other nodes.
+    goodFile.replacing("name: example", with: "name: other"), link("mcastaddr: 239.1.1.1"),
     // The file has a finding of its own.
     goodFile.replacing("nodeid: 2", with: "nodeid: 1"), goodFile.replacing("knet", with: "knot"),
   ]) func `other changes are not reported`(_ new: String) {
     #expect(findings(from: goodFile, to: new).map(\.message) == [])
+  }
+
+  @Test(arguments: [
+    multicast("mcastaddr: 239.1.1.1"), multicast("mcastport: 6000"), multicast("broadcast: yes"),
+    multicast().replacing("name: example", with: "name: other"),
+    multicast().replacing("provider: corosync_votequorum", with: ""),
+  ]) func `a value on which all nodes must agree needs a full stop`(_ other: String) {
+    for (old, new) in [(Self.multicast(), other), (other, Self.multicast())] {
+      #expect(findings(from: old, to: new).map(\.rule).contains("full-stop-needed"))
+    }
+  }
+
+  @Test func `a new transport gets one finding, and a repaired version none`() {
+    let old = Self.multicast("mcastaddr: 239.1.1.1")
+    #expect(findings(from: old, to: Self.plain).map(\.rule) == ["transport-changed"])
+    #expect(findings(from: old.replacing(" version: 2", with: " version: 3"), to: old).isEmpty)
+  }
+
+  @Test func `another variable for the multicast address is named`() {
+    let found = findings(
+      from: Self.multicast("mcastaddr: {{ a }}"), to: Self.multicast("mcastaddr: {{ b }}"))
+    #expect(found.map(\.rule) == ["change-not-judged"])
   }
 
   @Test func `new names hide neither another nodeid nor the loss of all nodes`() {

@@ -18,6 +18,7 @@ struct HazardFindings {
     var hazards = HazardRuleSet.standard.hazards(of: subject)
     hazards += renamedAndRenumbered(besides: hazards)
     hazards += renamed(besides: hazards)
+    hazards += needingFullStop(besides: hazards)
     if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
     hazards = hazards.filter {
       LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
@@ -94,6 +95,22 @@ struct HazardFindings {
         "the address of node '\(escaped(former.label))' gets a new name and nodeid \(id.value), "
           + "but running daemons keep the old nodeid and lose the node",
         advice: "keep the nodeid", at: id.range)
+    }
+  }
+
+  /// Returns the hazards of values that are only read at a start, and on which all nodes must agree.
+  private func needingFullStop(besides known: [Hazard]) -> [Hazard] {
+    let advisingFullStop: Set<Hazard.ID> = ["transport-changed", "refused-with-running-value"]
+    guard advisingFullStop.isDisjoint(with: known.map(\.id)) else { return [] }
+    // corosync runs with only one version, so a change of it is a mistake or the repair of one.
+    let changes = Restart.changesNeedingFullStop(in: subject).filter { $0.name != "totem.version" }
+    return changes.map { change in
+      Hazard(
+        "full-stop-needed", .accepted,
+        "\(change.label) changes, but running daemons keep the old value, so a node that restarts "
+          + "may be unable to rejoin",
+        advice: "stop corosync on all nodes for the change",
+        at: new.projection[change.key]?.origin.range)
     }
   }
 

@@ -45,6 +45,12 @@ package struct LintHazardDescription: Sendable {
       finds: "A file that running nodes refuse, because they keep their transport and ip_version.",
       fix: whileStopped),
     LintHazardDescription(
+      id: "full-stop-needed", section: "totem",
+      finds: "A changed value that corosync only reads at a start, and on which all nodes must "
+        + "agree, such as mcastaddr or cluster_name with transport udp. A node that restarts may "
+        + "be unable to rejoin.",
+      fix: whileStopped),
+    LintHazardDescription(
       id: "node-id-changed", section: "nodelist",
       finds: "A changed nodeid. The other nodes lose the node at the reload.",
       fix: "Stop corosync on the node, remove the node, and add it with the new nodeid."),

@@ -29,7 +29,7 @@ struct SafeChangeCommands {
     }
     let node = hazard.range.flatMap { nodes[$0] }
     switch hazard.id {
-    case "transport-changed", "refused-with-running-value": return whileStopped
+    case "transport-changed", "refused-with-running-value", "full-stop-needed": return whileStopped
     case .votesJump:
       return hazard.kind == .notice ? "to make the change safely: \(apply)" : whileStopped
     case "crypto-changed", "encryption-switched-on": return "to change all nodes at once: \(apply)"

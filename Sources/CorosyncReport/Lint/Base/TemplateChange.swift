@@ -41,6 +41,7 @@ struct TemplateChange {
     ["linknumber", "mcastport", "knet_transport"], in: "totem.interface")
   private static let networkPaths =
     paths(["transport", "ip_version", "key", "keyfile"], in: "totem") + cryptoPaths + linkPaths
+    + paths(["mcastaddr", "broadcast"], in: "totem.interface")
 
   private static let votePaths =
     ["nodelist.node.quorum_votes"]
