@@ -141,6 +141,19 @@ public final class CorosyncDaemon: Sendable {
     }
   }
 
+  /// The votes of a node that is or was a member; nil for any other node.
+  package func votes(of id: UInt32, within limit: Duration) throws(RuntimeError) -> UInt32? {
+    try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
+      try session.withVotequorum(policy) { (handle) throws(RuntimeError) in
+        var info = votequorum_info()
+        let isKnown = try policy.run(CallSite(.votequorumInfo, .node(id)), tolerating: .notExist) {
+          votequorum_getinfo(handle, id, &info)
+        }
+        return isKnown ? info.node_votes : nil
+      }
+    }
+  }
+
   /// Changes the expected votes in this node's partition, until the next reload or restart.
   ///
   /// Returns false if the daemon refuses.

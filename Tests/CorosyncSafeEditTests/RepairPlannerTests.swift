@@ -36,7 +36,9 @@ struct RepairPlannerTests {
     var key = "right"
     var isKeyTouched = false
     var alwaysEncrypts = false
-    var isMapDamaged = false
+
+    /// What corosync shows after a refused reload; nil if its map is intact.
+    var observed: ObservedSettings?
     var address: String?
     var names: [String: [String]] = [:]
     var usesOldAddresses = false
@@ -67,7 +69,8 @@ struct RepairPlannerTests {
       facts.running = running.map { Data($0.utf8) }
       facts.keys[Configuration.usualKeyPath] = .init(
         checksum: key, isInUse: running != nil && !isKeyTouched)
-      facts.isMapDamaged = isMapDamaged
+      facts.isMapDamaged = observed != nil
+      facts.observed = observed
       facts.votes = .init(total: UInt32(members.count), expected: 3, needed: 2, device: nil)
       facts.names = names
       facts.openChange = openChange
@@ -261,9 +264,43 @@ struct RepairPlannerTests {
   /// The file could be what ran before the refused reload, but nothing says so.
   @Test func aPartialMatchIsNoProof() {
     let edit = Self.file().replacing("token: 3000", with: "token: 3000\njoin: 70")
-    let member = Machine(file: edit, isMapDamaged: true)
+    let member = Machine(file: edit, observed: ObservedSettings())
     let plan = plan(member, member, member)
     #expect(!plan.hasWork && plan.choices == ["dos"])
+  }
+
+  @Test func noFileIsWrittenWhileTheCipherIsUnknown() {
+    let damaged = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
+    let edit = damaged.replacing("10.0.0.", with: "10.0.1.")
+    var observed = ObservedSettings()
+    observed.protection = PacketProtection(hasCipher: true, hash: "sha256")
+    let member = Machine(file: edit, running: damaged, observed: observed)
+    let diagnosis = diagnosis([member, member, member])
+    #expect(!diagnosis.plan.hasWork && diagnosis.plan.target == nil)
+    let findings = diagnosis.findings(onClusterWith: diagnosis.labels)
+    #expect(findings.map(\.id) == ["running-file-lost"])
+    #expect(findings.first?.commands == ["corosync-edit edit"])
+  }
+
+  @Test func aDamagedMapIsReloadedEvenIfItHasAllKeysOfTheFile() {
+    let edit = Self.file().replacing("10.0.0.", with: "10.0.1.")
+    let member = Machine(file: edit, observed: ObservedSettings())
+    let plan = plan(member, member, member)
+    #expect(plan.machines.map(\.daemon) == [.reload, .reload, .reload])
+  }
+
+  @Test func onlyTheUserUndoesAVerifiedChange() {
+    let newer = Self.file(version: 2, token: 5000)
+    let change = RepairFacts.Change(
+      old: Data(Self.file().utf8), new: Data(newer.utf8), result: .verified)
+    let member = Machine(members: [1, 2])
+    let outsider = Machine(file: newer, running: nil, changes: [change])
+    let asked = plan(member, member, outsider)
+    #expect(!asked.hasWork && asked.choices == ["dos", "tres"])
+    #expect(asked.question?.reason.contains("undo the verified change") == true)
+    #expect(plan(member, member, outsider, from: "dos")["tres"]?.replacedFile == Array(newer.utf8))
+    #expect(
+      plan(member, member, outsider, from: "tres").target?.file.totem.token?.value.rawValue == 5000)
   }
 
   @Test func aChosenFileStillHasToPassTheHazards() {

@@ -172,6 +172,9 @@ final class Loaded: Sendable {
   /// The timers of the pings of link 0.
   let pings: [CmapKey: CmapValue]
 
+  /// The other keys of `runtime.config.totem`, which no refused reload deletes.
+  let settingsInUse: [CmapKey: CmapValue]
+
   init?(_ bytes: [UInt8]) {
     let document = Document(bytes)
     let configuration = Configuration(document)
@@ -211,6 +214,10 @@ final class Loaded: Sendable {
       }
     }
     self.pings = pings
+    let settings = configuration.runtimeSettings.settings.filter {
+      !$0.name.hasPrefix("interface.")
+    }
+    settingsInUse = Dictionary(uniqueKeysWithValues: settings.map { ($0.key, $0.value) })
   }
 }
 

@@ -347,7 +347,8 @@ extension SimulatedProgram: ClusterRuntime {
   func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
     let corosync = try corosync(.cmapGet, within: limit)
     if corosync.deletedKeys.contains(key) { return nil }
-    return corosync.pings?.pings[key] ?? corosync.loaded?.map[key]
+    return corosync.pings?.pings[key]
+      ?? corosync.loaded.flatMap { $0.map[key] ?? $0.settingsInUse[key] }
   }
 
   /// Waits until the members agree on who they are, has all of them read their files, and returns the

@@ -20,7 +20,7 @@ public final class Node: Sendable {
   public let id: Sourced<NodeID>?
 
   /// True if ``id`` is derived from the node's address.
-  let hasDerivedID: Bool
+  package let hasDerivedID: Bool
 
   /// `name`, which must be the host name of the machine.
   public let name: Sourced<String>?

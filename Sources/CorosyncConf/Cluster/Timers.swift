@@ -185,7 +185,8 @@ public struct RuntimeSettings: Sendable, Hashable {
     "knet_compression_threshold", "knet_compression_level", "knet_compression_model",
   ]
 
-  private static let switches = ["block_unlisted_ips", "cancel_token_hold_on_retransmit"]
+  /// The settings that a file has as `yes` or `no`, and the daemon as 1 or 0.
+  package static let switches = ["block_unlisted_ips", "cancel_token_hold_on_retransmit"]
 
   private static func plain(
     _ value: CmapValue?, _ key: CatalogueKey, _ release: Release

@@ -81,8 +81,11 @@ extension MachineRepairer {
       try? RunningConfiguration(of: $0, release: .newest, within: LocalDaemonProcess.askLimit)
     }
     if let running {
-      facts.running = Data(running.configuration.document.bytes)
+      facts.running = Data(running.keys.document.bytes)
       facts.isMapDamaged = running.isDamaged
+      facts.observed = running.observed
+      facts.backups = [FilePath(LocalDaemonProcess.defaultFile), Pmxcfs().sharedFile]
+        .compactMap(files.backup).filter { $0.count <= Self.contentLimit }.map { Data($0) }
     }
     let daemon = facts.running == nil ? nil : machine.daemon
     let cluster = try? daemon?.state(within: LocalDaemonProcess.askLimit)

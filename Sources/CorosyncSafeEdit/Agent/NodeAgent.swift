@@ -169,9 +169,10 @@ package final class NodeAgent {
       }
       return .key(Data(try FileReader.read(path)))
     case .sendRunningKeys:
-      let keys = try RunningConfiguration(
+      let running = try RunningConfiguration(
         of: cluster, release: live.release(), within: LocalDaemonProcess.askLimit)
-      return .runningKeys(Data(keys.configuration.document.bytes), isDamaged: keys.isDamaged)
+      return .runningKeys(
+        Data(running.keys.document.bytes), isDamaged: running.isDamaged, observed: running.observed)
     case .replaceEdit(let edit, let bytes, let allowsHardLinks):
       let lock = try store.lock()
       defer { lock.release() }

@@ -83,11 +83,12 @@ extension ReadsLocalNode {
   /// file.
   func running(besides file: Configuration) throws(SafeEditError) -> Configuration {
     guard let cluster else { return file }
-    let map = try rethrowing(
-      cluster.configuration(within: localNode.timeLimit), as: SafeEditError.cluster)
-    // If the daemon runs the file already, the file is returned, because the daemon's map has no
-    // layout.
-    if ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty { return file }
-    return Configuration(cmap: map, release: localNode.release, besides: file)
+    return try runningKeys(of: cluster).configuration(besides: file)
+  }
+
+  func runningKeys(of daemon: any ClusterRuntime) throws(SafeEditError) -> RunningConfiguration {
+    try rethrowing(
+      RunningConfiguration(of: daemon, release: localNode.release, within: localNode.timeLimit),
+      as: SafeEditError.cluster)
   }
 }

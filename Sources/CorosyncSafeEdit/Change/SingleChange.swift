@@ -56,7 +56,7 @@ struct SingleChange: UsesEditContext {
       var edit = try prepare(request)
       if edit.isUnchanged { return EditOutcome(.unchanged, edit, state: edit.state) }
       guard edit.objections.isEmpty else { throw .refused(edit) }
-      try refuseToCutOff(edit)
+      try Self.refuseToCutOff(edit, options)
       let files = try reachFiles(for: edit, request, isRepeated: attempt > 1)
       switch try files.compare(with: edit) {
       case .asExpected: break
@@ -86,7 +86,7 @@ struct SingleChange: UsesEditContext {
   }
 
   /// Throws if only this node would make a change that all nodes must make at the same time.
-  func refuseToCutOff(_ edit: PreparedEdit) throws(SafeEditError) {
+  static func refuseToCutOff(_ edit: PreparedEdit, _ options: EditOptions) throws(SafeEditError) {
     if options.leavesOthers, edit.changesEncryptionOfMembers {
       throw .impossible(
         "encryption can't be changed on one node alone: it would be cut off from the others",

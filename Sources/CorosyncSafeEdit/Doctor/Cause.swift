@@ -92,6 +92,7 @@ package struct Cause: Sendable, Hashable {
     case notAsked = "not-asked"
     case outsideService = "outside-service"
     case fileNotLoaded = "file-not-loaded"
+    case runningFileLost = "running-file-lost"
     case versionNotLoaded = "version-not-loaded"
     case restartNeeded = "restart-needed"
     case pacemakerInMaintenance = "pacemaker-in-maintenance"

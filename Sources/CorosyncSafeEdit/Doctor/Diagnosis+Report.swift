@@ -18,6 +18,7 @@ extension Diagnosis {
     {
       findings.append(change)
     }
+    let isExplainedByEdit = explainEdits(in: &findings)
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(
@@ -33,6 +34,7 @@ extension Diagnosis {
     let isPlanKnown = renumbering == nil && missing.allSatisfy { $0.failure != nil }
     if !report.causes.isEmpty, isPlanKnown, plan.hasWork || plan.question != nil {
       report.plan = plan
+      report.plansToDiscardEdit = isExplainedByEdit && plan.hasWork
     }
     return report
   }

@@ -32,6 +32,9 @@ struct Diagnosis {
   let renumbering: Cause?
   private let formerTransport: Cause?
 
+  /// The edits that the members have not loaded, with their advice; empty if nobody has looked.
+  var unloadedEdits: [UnloadedEdit] = []
+
   init(
     _ survey: Survey, _ goal: RepairGoal = RepairGoal(), here: String? = nil, named: String? = nil
   ) {
@@ -141,8 +144,24 @@ struct Diagnosis {
     if let question = plan.question {
       return [.repairable(question.subject == .key ? .keyDiffers : .fileDiffers, question.reason)]
     }
+    if let (member, file) = plan.incomplete {
+      let candidates = here.map { [survey[$0]] } ?? survey.machines
+      let isMember = candidates.allSatisfy { $0?.isQuorate == true }
+      return [
+        Cause(
+          kind: .runningFileLost, message: "\(file.problem); add that to the rebuilt file",
+          commands: [ShellCommandPrefix.here.line(Reconstruction.completion)],
+          place: isMember ? nil : member)
+      ]
+    }
     guard plan.sharedFile != nil else { return [] }
-    let message = "\(Pmxcfs().sharedFile) is not the configuration that the cluster should run"
+    let path = Pmxcfs().sharedFile.string
+    let message =
+      if plan.keepsEditOfCopies {
+        "\(UnloadedEdit.summary(ofLeftBehind: path)); a repair keeps the edit, and updates that file"
+      } else {
+        "\(path) is not the configuration that the cluster should run"
+      }
     return [.repairable(.copyOutdated, message)]
   }
 

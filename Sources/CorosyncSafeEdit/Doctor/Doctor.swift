@@ -56,20 +56,19 @@ public struct Doctor: Sendable {
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
     let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
-    var report = Diagnosis(survey, here: here, named: named).report(on: named, since: since)
-    if report.mayHaveUnloadedEdits { report.explain(unloadedEdits()) }
-    return report
+    var diagnosis = Diagnosis(survey, here: here, named: named)
+    diagnosis.unloadedEdits = diagnosis.runningFile.map(advisedEdits) ?? []
+    return diagnosis.report(on: named, since: since)
   }
 
-  /// Returns the edits that the members have not loaded; empty if they can't be asked.
-  private func unloadedEdits() -> [UnloadedEdit] {
-    guard var reach else { return [] }
-    reach.isInteractive = false
+  /// Returns the edits besides a running file, with the commands that this node would accept for them.
+  private func advisedEdits(besides running: RunningFile) -> [UnloadedEdit] {
+    guard let reach else { return [] }
     var options = EditOptions()
     options.reach = reach
     // The report is complete without them, and names any failure that would occur here.
     let editor = try? SafeEditor.live(command: "corosync-edit doctor", options: options)
-    return (try? editor?.unloadedEdits()) ?? []
+    return (try? editor?.unloadedEdits(besides: running)) ?? []
   }
 
   /// Surveys the cluster; also returns the labels of this machine, and of the one with this name.

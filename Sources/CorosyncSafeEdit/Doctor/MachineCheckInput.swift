@@ -43,7 +43,8 @@ struct MachineCheckInput {
     let target = isPlanned ? plan.target : nil
     self.target = target
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
-    isChoiceOpen = plan.question != nil || plan.target == nil && !plan.obstacles.isEmpty
+    let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
+    isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
     names = machine.names
 

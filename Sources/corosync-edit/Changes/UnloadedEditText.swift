@@ -35,8 +35,6 @@ extension UnloadedEdit {
 extension PreparedEdit {
   /// The lines about the edits on disk that the change replaces; empty if there are none.
   var linesAboutReplacedEdits: [String] {
-    let lines = replacedEdits.flatMap(\.replacementLines)
-    guard runningFileMayLackKeys else { return lines }
-    return lines + ["warning: \(UnloadedEdit.warningOfLostKeys)"]
+    replacedEdits.flatMap(\.replacementLines) + rebuildWarnings.map { "warning: \($0)" }
   }
 }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import MemoryFiles
 
 /// Compares the machines before and after one command, and names the harm that it has done.
@@ -46,6 +47,7 @@ struct HarmJudge {
       + failure("a resource no longer runs", forced.contains("resources-disrupted") ? [] : idle)
       + failure("members run other settings", protected.flatMap(membersWithOtherSettings))
       + failure("members use another key", protected.flatMap(membersWithOtherKey))
+      + failure("a verified change was undone", machines.filter(hasLostVerifiedChange))
       + failure("a node was left half started", machines.filter(isHalfStarted))
       + failure("a daemon was restarted for the network", machines.filter(wasRestartedInVain))
   }
@@ -79,6 +81,14 @@ struct HarmJudge {
       let new = after.nodes[node].corosync.key
       return new != old && copies(of: old) > 0 && copies(of: new) <= copies(of: old)
     }
+  }
+
+  /// Only the user may decide that older settings replace a file which all members have run.
+  private func hasLostVerifiedChange(_ node: Int) -> Bool {
+    guard chosen == nil, let old = files.machines[node].file.flatMap(after.load),
+      let new = after.load(after.nodes[node].content)
+    else { return false }
+    return after.undoesVerifiedChange(new, of: old)
   }
 
   private func wasStarted(_ node: Int) -> Bool {
@@ -134,6 +144,24 @@ extension World.State {
   /// The map of a daemon of the cluster, without `config_version`; nil if none runs.
   func settings(of node: Int) -> [CmapKey: CmapValue]? {
     guard runsCluster(node) else { return nil }
-    return nodes[node].corosync.loaded?.map.filter { $0.key != "totem.config_version" }
+    return nodes[node].corosync.loaded?.settings
   }
+
+  /// True if a content is older and has other settings than one that a journal has as verified.
+  func undoesVerifiedChange(_ older: Loaded, of newer: Loaded) -> Bool {
+    guard older.version < newer.version, older.settings != newer.settings else { return false }
+    return nodes.contains { node in
+      guard let journal = try? node.journal, let entries = try? journal.list().entries else {
+        return false
+      }
+      return entries.contains {
+        $0.stage == .verified && (try? journal.newBytes(of: $0.id)) == newer.bytes
+      }
+    }
+  }
+}
+
+extension Loaded {
+  /// The map without `config_version`.
+  fileprivate var settings: [CmapKey: CmapValue] { map.filter { $0.key != "totem.config_version" } }
 }

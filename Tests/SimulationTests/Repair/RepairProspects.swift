@@ -125,6 +125,7 @@ struct RepairProspects {
   var isChoiceOpen: Bool {
     let partitions = state.quoratePartitions.filter { !$0.isDisjoint(with: reached) }
     if partitions.count > 1 || Set(allContents.map(\.votes)).count > 1 { return true }
+    if mayUndoVerifiedChange { return true }
     if let partition = partitions.first, hasAddress(in: partition) {
       return !isUnanimous(partition)
     }
@@ -136,6 +137,17 @@ struct RepairProspects {
       let working = candidates.filter { connected(by: $0).count == most }
       let highest = working.map(\.version).max() ?? 0
       return Set(working.filter { $0.version == highest || $0.version == 0 }.map(\.bytes)).count > 1
+    }
+  }
+
+  /// True if a machine has the file of a verified change, and an older content could take its place.
+  ///
+  /// That is one which has quorum, or whose addresses connect more machines.
+  private var mayUndoVerifiedChange: Bool {
+    let quorate = state.quoratePartitions.joined().compactMap { nodes[$0].corosync.loaded }
+    return contents.contains { newer in
+      let better = allContents.filter { connected(by: $0).count > connected(by: newer).count }
+      return (quorate + better).contains { state.undoesVerifiedChange($0, of: newer) }
     }
   }
 

@@ -44,7 +44,9 @@ struct ChangePreparation: UsesEditContext {
     }
     let isLonger = candidate.document.lines.count > raw.lines.count
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
-    guard let state, state.loadedVersion != live.configVersion, !plansFromRunningFile else {
+    // A request that sets the version starts from the file, which may have an unloaded edit.
+    let mayRunOtherFile = state?.loadedVersion != live.configVersion || request.setsVersion
+    guard let state, mayRunOtherFile, !plansFromRunningFile else {
       var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
       if case .copy = request.content {
         edit.acceptLowerVersion()

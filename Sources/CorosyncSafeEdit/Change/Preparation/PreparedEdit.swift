@@ -60,8 +60,8 @@ public struct PreparedEdit: Sendable {
   /// The edits on disk for which the change is refused.
   package internal(set) var obstacles: [UnloadedEdit] = []
 
-  /// True if ``live`` was rebuilt from keys of which a refused reload may have deleted some.
-  package internal(set) var runningFileMayLackKeys = false
+  /// What the user must know if ``live`` was rebuilt from a damaged map; empty otherwise.
+  package internal(set) var rebuildWarnings: [String] = []
 
   /// The method with which a refused change would be accepted; nil if none helps.
   package internal(set) var missingMethod: ChangeMethods?
@@ -112,6 +112,13 @@ public struct PreparedEdit: Sendable {
   mutating func acceptLowerVersion() {
     newFindings.removeAll { $0.rule == Self.versionNotRaised }
     objections.findings.removeAll { $0.rule == Self.versionNotRaised }
+  }
+
+  /// Removes the objection that nodes are offline.
+  mutating func acceptOfflineNodes() {
+    objections = Objections(
+      findings: objections.findings, hazards: objections.hazards,
+      preflight: objections.preflight.filter { $0.check != .members })
   }
 
   private static let versionNotRaised: RuleID = "config-version-not-raised"

@@ -132,7 +132,7 @@ struct RouteRunner: UsesEditContext {
       case .stopAll(let edit): throw .refused(edit)
       case .single, .series: break
       }
-      try change.refuseToCutOff(route.edit)
+      try SingleChange.refuseToCutOff(route.edit, options)
       if options.isPreview { return try dryRun(of: route, route.edit, request) }
 
       // 2. Look at the other nodes, and choose again if they know more.

@@ -7,6 +7,9 @@ import CorosyncStore
 struct Transition {
   let running: RunningFile
 
+  /// The step that supplies the settings which the running file lacks; nil if it lacks none.
+  let completion: Completion?
+
   /// The request as the user has made it.
   let original: EditRequest
 
@@ -37,8 +40,16 @@ struct Transition {
     let own = running.ownEdit?.file
     let isOwnChosen =
       forcesVersion || own.map(request.isDerived(from:)) == true
-    let (wanted, resolved) = try Self.resolve(
+    let (wanted, overRunning) = try Self.resolve(
       request, over: base, besides: own, isOwnChosen: isOwnChosen, journal)
+    var resolved = overRunning
+    // Operations on the running file would only carry its stand-ins along.
+    completion = try Completion(of: running, by: resolved.hasOperations ? nil : wanted)
+    if let completion {
+      resolved = try Self.resolve(
+        request, over: completion.file, besides: own, isOwnChosen: isOwnChosen, journal
+      ).request
+    }
     self.running = running
     self.request = resolved
     original = request
@@ -62,6 +73,9 @@ struct Transition {
     usedVersion = running.edits.filter { !($0.isOwn && keepsOwnVersion) }.map(\.version).max() ?? 0
   }
 
+  /// The file that replaces the edits, and from which the change starts.
+  var base: Configuration { completion?.file ?? running.configuration }
+
   /// The transition that replaces the same edits, and changes nothing else.
   var withoutChange: Transition {
     var transition = self
@@ -73,7 +87,7 @@ struct Transition {
   ///
   /// If the agents can change all members, they write the content again, so that it has a rollback.
   func needsOnlyReload(for edit: PreparedEdit) -> Bool {
-    running.filesOfMembers == nil && running.edits.map(\.bytes) == [edit.bytes]
+    running.filesOfMembers == nil && completion == nil && running.edits.map(\.bytes) == [edit.bytes]
   }
 }
 
@@ -122,6 +136,10 @@ extension Transition {
 }
 
 extension EditRequest {
+  fileprivate var hasOperations: Bool {
+    if case .operations = content { true } else { false }
+  }
+
   /// True if the user has seen a content, and has made the request from it.
   fileprivate func isDerived(from file: Configuration) -> Bool {
     let bytes = file.document.bytes

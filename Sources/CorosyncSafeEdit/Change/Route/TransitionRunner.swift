@@ -15,7 +15,7 @@ struct TransitionRunner: UsesEditContext {
   var restartNotes: [String] = []
 
   private var running: RunningFile { transition.running }
-  private var planning: EditContext { context.planning(from: running.configuration) }
+  private var planning: EditContext { context.planning(from: transition.base) }
 
   private var mode: PerChangeOptions {
     var mode = PerChangeOptions(planning.options).forcing(transition.request.waivedChecks)
@@ -25,6 +25,7 @@ struct TransitionRunner: UsesEditContext {
 
   /// Returns the change from the running file; throws if an edit is in its way.
   func survey() throws(SafeEditError) -> ChangeSurvey {
+    let completion = try transition.completion?.check(in: context, mode)
     let preparation = ChangePreparation(context: planning, mode: mode)
     var edit: PreparedEdit
     do {
@@ -39,7 +40,10 @@ struct TransitionRunner: UsesEditContext {
         .refusal(of: edit, for: transition.obstacles, ifForced: effectOfForce())
     }
     edit.replacedEdits = transition.replaced
-    edit.runningFileMayLackKeys = running.mayLackKeys
+    edit.rebuildWarnings =
+      (running.reconstruction?.warnings ?? []) + [completion].compactMap(\.self)
+    // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
+    if completion != nil, edit.isUnchanged { edit.acceptOfflineNodes() }
     return ChangeSurvey(request: transition.request, edit: edit)
   }
 
@@ -69,7 +73,7 @@ struct TransitionRunner: UsesEditContext {
 
     let planner = RouteRunner(context: planning, methods: methods, restartNotes: restartNotes)
     let change = try SingleChange(context: planning, mode: mode)
-    try change.refuseToCutOff(route.edit)
+    try SingleChange.refuseToCutOff(route.edit, options)
     let files = try change.reachFiles(for: route.edit, survey.request, isRepeated: false)
     let checked = try planner.check(route, survey.request, on: files, by: change)
     if options.isDryRun {
@@ -77,7 +81,8 @@ struct TransitionRunner: UsesEditContext {
       // The outcome of a series has no prepared change from which to learn this.
       guard case .series = outcome else { return outcome }
       let discarded = transition.replaced.filter(\.isDiscarded)
-      return outcome.adding(discarded.map { "the edit of \($0.place) would be saved and replaced" })
+        .map { "the edit of \($0.place) would be saved and replaced" }
+      return outcome.adding(discarded + checked.edit.rebuildWarnings)
     }
     guard planner.confirm(checked) else { throw .declined(checked.edit) }
     if let reason = observer.interruption { throw .interrupted(reason) }
@@ -86,7 +91,7 @@ struct TransitionRunner: UsesEditContext {
 
     let edit = checked.edit
     let replacer = UnloadedEditReplacer(
-      context: context, mode: mode, running: running,
+      context: context, mode: mode, running: running, completedFile: transition.completion?.file,
       includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded })
     switch try replacer.run() {
     case .outdated: return nil

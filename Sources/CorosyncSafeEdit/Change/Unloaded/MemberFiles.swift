@@ -1,34 +1,16 @@
 import CorosyncConf
 
-/// The files and the loaded keys of the members, as they were read at one time.
+/// The files and the loaded keys of the members, as one node has read them at one time.
 struct MemberFiles {
-  /// The file that this node changes, with its daemon.
-  struct Here {
-    let file: Configuration
-    let state: ClusterState
-    let keys: RunningConfiguration
+  /// The file that this node changes; on Proxmox VE the shared one.
+  let own: Configuration
 
-    /// True if the daemon runs the file.
-    let runsFile: Bool
-  }
-
-  /// A member whose agent has answered.
-  struct Member {
-    let id: NodeID
-    let label: String
-
-    /// The file that its daemon reads; on Proxmox VE its local copy.
-    let file: Configuration
-    let keys: RunningConfiguration
-  }
-
-  let here: Here
-
-  /// True if the file of ``here`` is the shared one of Proxmox VE.
+  /// The path of the ``own`` file, for messages.
+  let path: String
   let isShared: Bool
 
-  /// All members, this node first; nil if they could not all be asked.
-  var members: [Member]?
+  /// All members; nil if they could not all be asked.
+  var members: [RunningDaemon]?
 
   /// The members that could not be asked.
   var unreachable: [UnreachableNode] = []
@@ -38,21 +20,25 @@ struct MemberFiles {
 
   /// The known files that daemons read, with the names of their nodes.
   var filesOfNodes: [(label: String, file: Configuration)] {
-    members?.map { ($0.label, $0.file) } ?? copies
+    members?.compactMap { member in member.file.map { (member.label, $0) } } ?? copies
   }
 
-  /// Returns the `config_version` that a member runs; 0 if it has none.
-  func version(of id: NodeID) -> UInt64 {
-    here.state.joined.first { $0.id == id }?.configVersion ?? 0
+  /// The different contents on disk, the ``own`` one first.
+  var contents: [Configuration] { ([own] + filesOfNodes.map(\.file)).uniqued(on: \.document.bytes) }
+
+  /// The usable contents: first those that most nodes have.
+  var candidates: [Configuration] {
+    let counts = Dictionary(filesOfNodes.map { ($0.file.document.bytes, 1) }, uniquingKeysWith: +)
+    return contents.filter(\.isUsable).sorted {
+      counts[$0.document.bytes, default: 0] > counts[$1.document.bytes, default: 0]
+    }
   }
 
-  /// True if another reading has found the same members, files and keys.
-  func isSame(as other: MemberFiles) -> Bool {
-    contents == other.contents && here.state.joined == other.here.state.joined
-  }
+  /// True if another reading has found the same files and keys.
+  func isSame(as other: MemberFiles) -> Bool { allBytes == other.allBytes }
 
-  private var contents: [[UInt8]] {
-    let ofMembers = (members ?? []).flatMap { [$0.file, $0.keys.configuration] }
-    return ([here.file] + ofMembers).map(\.document.bytes)
+  private var allBytes: [[UInt8]?] {
+    let ofMembers = (members ?? []).flatMap { [$0.file, $0.keys.keys] }
+    return ([own] + ofMembers).map { $0?.document.bytes }
   }
 }

@@ -2,10 +2,11 @@ import CorosyncConf
 
 /// The file that the members run, if the files on disk are not all that file.
 struct RunningFile {
+  /// The file; while settings are missing, it is only good for comparisons.
   let configuration: Configuration
 
-  /// True if no copy of the file is left, and it was rebuilt from a map that may lack keys.
-  let mayLackKeys: Bool
+  /// Nil unless no copy of the file is left, and it was rebuilt from a damaged map.
+  let reconstruction: Reconstruction?
 
   /// The other contents on disk, that of the file to be changed first.
   let edits: [UnloadedEdit]
@@ -22,6 +23,9 @@ struct RunningFile {
   /// True if all members run the file, and not only most of them.
   let isRunByAll: Bool
 
+  /// The ``reconstruction`` if it lacks settings that only the user can supply; otherwise nil.
+  var incomplete: Reconstruction? { reconstruction?.isComplete == false ? reconstruction : nil }
+
   /// The highest `config_version` of the ``edits``; 0 if there are none.
   var highestVersionOfEdits: UInt64 { edits.map(\.version).max() ?? 0 }
 
@@ -33,5 +37,85 @@ struct RunningFile {
     configuration.document.bytes == earlier.configuration.document.bytes
       && edits.map(\.bytes) == earlier.edits.map(\.bytes)
       && filesOfMembers == earlier.filesOfMembers && isRunByAll == earlier.isRunByAll
+  }
+}
+
+extension RunningFile {
+  /// Compares the files on disk with what the members run, without reading or asking anything.
+  ///
+  /// The result is nil if all have and run one file, and if no reload can safely bring them to one.
+  /// `isVerified` tells the contents that a journal has as run by the cluster.
+  init?(_ files: MemberFiles, _ contents: RunningContents, isVerified: (Configuration) -> Bool) {
+    guard let winner = contents.winner(among: files.members?.count ?? 1)?.content,
+      contents.canAllLoad(winner.file)
+    else { return nil }
+    let bytes = winner.file.document.bytes
+    configuration = winner.file
+    reconstruction = winner.reconstruction
+    // A file that happens to have the stand-ins is still not known to be what runs.
+    let others = files.contents.filter { $0.document.bytes != bytes || !winner.isComplete }
+    edits = others.map { file in
+      let role = files.role(of: file, besides: winner.file, isVerified: isVerified)
+      return files.edit(file, role, besides: winner.file)
+    }
+    filesOfMembers = files.members.map { members in
+      Dictionary(keepingFirst: members.map { ($0.id, $0.file?.document.bytes ?? []) })
+    }
+    unreachable = files.unreachable
+    let holders = winner.daemons.filter { $0.file?.document.bytes == bytes }.map(\.label)
+    holder = files.members?.first { holders.contains($0.label) }?.label
+    isRunByAll = contents.all.count == 1
+    if edits.isEmpty, isRunByAll { return nil }
+  }
+}
+
+extension MemberFiles {
+  fileprivate func edit(
+    _ file: Configuration, _ role: UnloadedEdit.Role, besides running: Configuration
+  )
+    -> UnloadedEdit
+  {
+    let bytes = file.document.bytes
+    let nodes = filesOfNodes.filter { $0.file.document.bytes == bytes }.map(\.label)
+    let isOwn = own.document.bytes == bytes
+    let isWholeFile = isOwn && (isShared || members == nil)
+    let name = isShared ? "the local copy of corosync.conf" : "corosync.conf"
+    return UnloadedEdit(
+      file: file,
+      place: isWholeFile ? escaped(path) : "\(name) on \(list(nodes.map { escaped($0) }))",
+      nodes: nodes, isOwn: isOwn, isEverywhere: isWholeFile || nodes.count == members?.count,
+      role: role, running: running.document.bytes)
+  }
+
+  fileprivate func role(
+    of file: Configuration, besides running: Configuration, isVerified: (Configuration) -> Bool
+  ) -> UnloadedEdit.Role {
+    let bytes = file.document.bytes
+    if isShared, own.document.bytes == bytes {
+      // A verified change has also written the shared file, so somebody has replaced that since.
+      let copies = filesOfNodes.map(\.file)
+      return running.hasLeftBehind(sharedFile: file, in: copies) && !isVerified(running)
+        ? .leftBehind : .work
+    }
+    guard file.version < running.version else { return .work }
+    // pmxcfs would replace such a copy by itself.
+    if isShared { return .outdated }
+    let holders = (members ?? []).filter { $0.file?.document.bytes == bytes }
+    let isStillRun = holders.allSatisfy {
+      $0.version == file.version && $0.keys.match(file) == .exact
+    }
+    return !holders.isEmpty && isStillRun ? .outdated : .work
+  }
+}
+
+extension Configuration {
+  /// True if this running file comes from an edit of the local copies of Proxmox VE.
+  ///
+  /// pmxcfs overwrites the copies whenever the shared file is written, unless that has a lower
+  /// `config_version`. So copies that differ from a shared file that is not newer were written later.
+  func hasLeftBehind(sharedFile shared: Configuration, in copies: [Configuration]) -> Bool {
+    let hasAllCopies = !copies.isEmpty && copies.allSatisfy { $0.runsLike(self, isExact: true) }
+    return hasAllCopies && shared.isUsable && shared.version <= version
+      && shared.document.bytes != document.bytes
   }
 }

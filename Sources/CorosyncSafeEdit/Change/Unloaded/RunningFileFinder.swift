@@ -11,32 +11,58 @@ struct RunningFileFinder: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
+  /// The file that this node changes, with its daemon.
+  private struct Here {
+    let file: Configuration
+    let state: ClusterState
+    let keys: RunningConfiguration
+
+    /// True if the daemon runs the file.
+    let runsFile: Bool
+
+    var daemon: RunningDaemon {
+      RunningDaemon(
+        id: state.localNode, label: "", version: state.loadedVersion ?? 0, keys: keys, file: file)
+    }
+
+    /// True if all members run the `config_version` of this node.
+    var hasCommonVersion: Bool {
+      state.joined.allSatisfy { $0.configVersion ?? 0 == state.loadedVersion ?? 0 }
+    }
+  }
+
   /// Returns nil if there is nothing to do before a change, or if no file has a majority.
   ///
   /// Unless `asksAll` is true, the other members are asked only if this node has a sign of an edit.
   /// Throws if the running file can't be established.
   func find(asksAll: Bool) throws(SafeEditError) -> RunningFile? {
-    guard let first = try lookHere(), asksAll || !isInStep(first) else { return nil }
+    guard let first = try lookHere(), asksAll || !(first.runsFile && first.hasCommonVersion) else {
+      return nil
+    }
     // The change of another program looks like an edit until it is finished.
     if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
     waitForSharedFile(after: first)
 
-    var previous: MemberFiles?
+    var previous: (files: MemberFiles, members: [ClusterState.Member])?
     var running: Configuration?
     for _ in 1...SingleChange.tries {
       guard let here = try lookHere() else { return nil }
-      let stored = storedFiles()
-      let nodelist = running ?? ownRunningFile(here, stored) ?? here.keys.configuration
+      let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
       guard let files = try read(besides: here, membersIn: nodelist) else { return nil }
-      let choice = RunningFileChoice(files, stored: stored, path: store.file.path.string)
       // The nodes can't be read at one moment, but two equal readings show that nothing has moved.
-      if files.members == nil || previous?.isSame(as: files) == true {
-        return try result(of: choice, here)
-      }
-      previous = files
-      if case .found(let found) = choice.answer { running = found.configuration }
+      let isSettled =
+        previous?.files.isSame(as: files) == true && previous?.members == here.state.joined
+      if files.members == nil || isSettled { return try runningFile(in: files, here) }
+      previous = (files, here.state.joined)
+      let members = files.members ?? []
+      running = contents(of: members, files.candidates).winner(among: members.count)?.content.file
     }
     throw .outrun(tries: SingleChange.tries)
+  }
+
+  /// Returns what this node's daemon runs, without asking other nodes; nil if that is unknown.
+  func ownContent() throws(SafeEditError) -> RunningContents.Content? {
+    try lookHere().flatMap(ownContent)
   }
 
   /// True if this node has reloaded a file of its own, while the cluster runs another one.
@@ -56,21 +82,29 @@ struct RunningFileFinder: UsesEditContext {
     return (try? store.journal.newBytes(of: last.id)) == file.document.bytes
   }
 
-  private func result(of choice: RunningFileChoice, _ here: MemberFiles.Here)
-    throws(SafeEditError) -> RunningFile?
+  private func runningFile(in files: MemberFiles, _ here: Here) throws(SafeEditError)
+    -> RunningFile?
   {
-    switch choice.answer {
-    case .found(let running): return running
-    case .nothingToDo, .noMajority: return nil
-    case .lost:
-      if mode.forced.contains(Preflight.Check.version.rawValue) { return nil }
+    let isAlone = files.members == nil
+    // Without the answers of the others, this node can speak for them only if they run its version.
+    if isAlone, here.runsFile || !here.hasCommonVersion { return nil }
+    let contents = contents(of: files.members ?? [here.daemon], files.candidates)
+    guard !contents.all.isEmpty else {
+      let isOnlyFile = here.runsFile && files.contents.count == 1
+      if isOnlyFile || mode.forced.contains(Preflight.Check.version.rawValue) { return nil }
       throw .objected([Self.lossOfRunningFile(here)])
     }
+    let running = RunningFile(files, contents, isVerified: isVerified)
+    return isAlone && running?.ownEdit == nil ? nil : running
   }
 
-  private static func lossOfRunningFile(_ here: MemberFiles.Here) -> Objection {
+  private func contents(of daemons: [RunningDaemon], _ onDisk: [Configuration]) -> RunningContents {
+    RunningContents(of: daemons, onDisk: onDisk, stored: storedFiles, isVerified: isVerified)
+  }
+
+  private static func lossOfRunningFile(_ here: Here) -> Objection {
     let keys = ConfigurationDifference(
-      from: here.keys.configuration, to: here.file, in: Configuration.comparableSections
+      from: here.keys.keys, to: here.file, in: Configuration.comparableSections
     ).changes.map(\.label)
     let difference = keys.isEmpty ? "" : " (it differs in \(list(Array(keys.prefix(5)))))"
     return Objection(
@@ -84,21 +118,19 @@ struct RunningFileFinder: UsesEditContext {
 // MARK: This node
 
 extension RunningFileFinder {
-  private func lookHere() throws(SafeEditError) -> MemberFiles.Here? {
+  private func lookHere() throws(SafeEditError) -> Here? {
     guard let cluster, let state = try clusterState() else { return nil }
     let file = try liveConfiguration()
-    let keys = try rethrowing(
-      RunningConfiguration(of: cluster, release: localNode.release, within: localNode.timeLimit),
-      as: SafeEditError.cluster)
-    let runsFile =
-      file.version == state.loadedVersion ?? 0
-      && (keys.match(file) == .exact && (!keys.isDamaged || file.startFault == nil)
-        || wasLoaded(file, by: keys))
-    return MemberFiles.Here(file: file, state: state, keys: keys, runsFile: runsFile)
+    let keys = try runningKeys(of: cluster)
+    let runsFile = file.version == state.loadedVersion ?? 0 && hasLoaded(keys, file)
+    return Here(file: file, state: state, keys: keys, runsFile: runsFile)
   }
 
-  /// True if the daemon is known to have read a file, so that other values were set through cmap.
-  private func wasLoaded(_ file: Configuration, by keys: RunningConfiguration) -> Bool {
+  /// True if the daemon has the keys of a file, or is known to have read it, so that other values
+  /// were set through cmap.
+  private func hasLoaded(_ keys: RunningConfiguration, _ file: Configuration) -> Bool {
+    // A reload that is refused for an invalid file cuts the map down to the keys of that file.
+    if keys.match(file) == .exact, !keys.isDamaged || file.startFault == nil { return true }
     if isVerifiedOnAllNodes(file) { return true }
     guard store.backend.distributes else {
       return localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) == false
@@ -107,38 +139,45 @@ extension RunningFileFinder {
     return !keys.isDamaged && file.isUsable && (try? store.nodeCopy()) == file.document.bytes
   }
 
-  private func isInStep(_ here: MemberFiles.Here) -> Bool {
-    here.runsFile && here.state.joined.allSatisfy { $0.configVersion ?? 0 == here.file.version }
-  }
-
   /// Gives the daemons time to load a shared file that another node has just written.
-  private func waitForSharedFile(after here: MemberFiles.Here) {
+  private func waitForSharedFile(after here: Here) {
     let isAhead = here.state.joined.contains { $0.configVersion ?? 0 < here.file.version }
     // A damaged map shows that the daemons have already refused the file.
     guard isAhead, !here.keys.isDamaged, here.file.isUsable else { return }
     ChangePreparation(context: context, mode: mode).waitForOtherNode(here.file)
   }
 
-  /// Returns the contents in the journal, newest first, and the backup beside the file.
+  /// The last changes; a journal that can't be read is only one place less to look in.
+  private var entries: ArraySlice<JournalEntry> {
+    ((try? store.entries()) ?? []).prefix(Self.changeLimit)
+  }
+
+  /// Returns the usable contents in the journal, newest first, and the backup beside the file.
   private func storedFiles() -> [Configuration] {
-    // A copy that can't be read is only one place less to look in.
-    let entries = ((try? store.entries()) ?? []).prefix(Self.changeLimit)
     let recorded = entries.flatMap { entry in
       [RecordedContent.new, .wayBack, .old].map { try? store.journal.content($0, of: entry) }
     }
-    let files = store.journal.directory.fileSystem
-    let backup = try? files.contentIfPresent(of: FilePath("\(store.file.realPath).bak"))
-    return (recorded + [backup]).compactMap(\.self).uniqued().map(configuration)
+    let backup = store.journal.directory.fileSystem.backup(of: store.file.realPath)
+    return (recorded + [backup]).compactMap(\.self).uniqued().map(configuration).filter(\.isUsable)
   }
 
-  /// Returns the running file as far as this node knows it, to find the other members with.
-  private func ownRunningFile(_ here: MemberFiles.Here, _ stored: [Configuration])
-    -> Configuration?
-  {
-    if here.runsFile { return here.file }
-    let version = here.state.loadedVersion ?? 0
-    return here.keys.file(among: stored.filter(\.isUsable), version: version, refused: here.file)
-      ?? here.keys.rebuiltFile(from: here.file, in: here.state)
+  private func isVerified(_ file: Configuration) -> Bool {
+    entries.contains { entry in
+      entry.stage == .verified && (try? store.journal.newBytes(of: entry.id)) == file.document.bytes
+    }
+  }
+
+  private func ownContent(_ here: Here) -> RunningContents.Content? {
+    if here.runsFile { return .init(file: here.file, reconstruction: nil, daemons: [here.daemon]) }
+    return contents(of: [here.daemon], []).all.first
+  }
+}
+
+extension FileSystem {
+  /// Returns the content of the backup that Proxmox VE and people make beside a file; nil if there
+  /// is no readable one.
+  func backup(of file: FilePath) -> [UInt8]? {
+    try? contentIfPresent(of: FilePath("\(file).bak"))
   }
 }
 
@@ -147,9 +186,10 @@ extension RunningFileFinder {
 extension RunningFileFinder {
   /// Returns nil if a change or a series is unfinished, which explains any difference.
   private func read(
-    besides here: MemberFiles.Here, membersIn nodelist: Configuration
+    besides here: Here, membersIn nodelist: Configuration
   ) throws(SafeEditError) -> MemberFiles? {
-    var files = MemberFiles(here: here, isShared: store.backend.distributes)
+    var files = MemberFiles(
+      own: here.file, path: store.file.path.string, isShared: store.backend.distributes)
     let planning = context.planning(from: nodelist)
     guard let (group, missing) = try planning.members.connect(in: here.state) else {
       files.copies = try copiesWithoutAgents(nodelist, here.state)
@@ -165,15 +205,20 @@ extension RunningFileFinder {
     let answers = group.ask(.sendRunningKeys, within: .seconds(30))
     options.reach?.keep(group)
     guard views.allSatisfy({ $0.open == nil && $0.series == nil }) else { return nil }
-    var members: [MemberFiles.Member] = []
+    var members: [RunningDaemon] = []
     for ((node, answer), view) in zip(answers, views) {
-      guard case .runningKeys(let keys, let isDamaged) = answer else {
+      guard case .runningKeys(let keys, let isDamaged, let observed) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
       }
+      let version = here.state.joined.first { $0.id == node.node }?.configVersion ?? 0
+      let hasOwnFile = view.file.elementsEqual(here.file.document.bytes)
       members.append(
-        MemberFiles.Member(
-          id: node.node, label: node.label, file: configuration(Array(view.file)),
-          keys: RunningConfiguration(configuration(Array(keys)), isDamaged: isDamaged)))
+        RunningDaemon(
+          id: node.node, label: node.label, version: version,
+          keys: RunningConfiguration(
+            configuration(Array(keys)), isDamaged: isDamaged, observed: observed),
+          file: configuration(Array(view.file)),
+          hasLoadedFile: here.runsFile && hasOwnFile && here.file.version == version))
     }
     files.members = members
     return files

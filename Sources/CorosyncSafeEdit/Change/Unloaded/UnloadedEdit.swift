@@ -18,10 +18,17 @@ package struct UnloadedEdit: Sendable {
   /// What becomes of the edit if a change that it obstructs is made with `--force version`.
   package enum EffectOfForce: Sendable { case applies, discards }
 
-  /// The warning for a running file that was rebuilt from a damaged map.
-  package static let warningOfLostKeys =
-    "no copy of the running configuration is left, so it was rebuilt from corosync's memory; "
-    + "keys that the rejected edit has removed may be missing from it"
+  /// The relation of a content to the file that the cluster runs.
+  enum Role {
+    /// Somebody has written it, and it has never been in effect.
+    case work
+
+    /// It is an earlier state of the file, which some nodes have not caught up with.
+    case outdated
+
+    /// It is the shared file of Proxmox VE, after the local copies were edited and loaded.
+    case leftBehind
+  }
 
   let file: Configuration
 
@@ -37,8 +44,7 @@ package struct UnloadedEdit: Sendable {
   /// True if every member has the content.
   let isEverywhere: Bool
 
-  /// True if it is only an earlier state of the file, which some nodes have not caught up with.
-  let isOutdated: Bool
+  let role: Role
 
   /// The content of the file that the cluster runs.
   let running: [UInt8]
@@ -56,6 +62,9 @@ package struct UnloadedEdit: Sendable {
   package internal(set) var effectOfForce: EffectOfForce?
 
   var bytes: [UInt8] { file.document.bytes }
+
+  /// True if nothing is lost when the running file replaces the content.
+  var isOutdated: Bool { role != .work }
 
   /// The `config_version` that corosync or Proxmox VE finds in the content, whichever is higher.
   var version: UInt64 { max(file.version, ProxmoxVersion(firstIn: bytes)?.value ?? 0) }
@@ -76,7 +85,17 @@ package struct UnloadedEdit: Sendable {
   }
 
   /// The problem, as one clause.
-  package var summary: String { "\(place) has an edit that the cluster has not loaded" }
+  package var summary: String {
+    switch role {
+    case .work: "\(place) has an edit that the cluster has not loaded"
+    case .outdated: "\(place) is older than the configuration that the cluster runs"
+    case .leftBehind: Self.summary(ofLeftBehind: place)
+    }
+  }
+
+  static func summary(ofLeftBehind place: String) -> String {
+    "the local copies of corosync.conf were edited and loaded, so \(place) is outdated"
+  }
 
   /// The ways to apply and to discard the edit, one clause each.
   package var advice: [String] {

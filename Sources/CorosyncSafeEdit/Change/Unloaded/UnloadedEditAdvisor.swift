@@ -70,9 +70,13 @@ struct UnloadedEditAdvisor: UsesEditContext {
     options.forced = []
     options.confirmWithin = nil
     options.isPreview = false
-    let planning = context.with(options: options).planning(from: running.configuration)
+    let context = context.with(options: options)
+    let completion = try Completion(of: running, by: edit.file)
+    _ = try completion?.check(in: context, PerChangeOptions(options))
+    let base = completion?.file ?? running.configuration
+    let planning = context.planning(from: base)
     let request = EditRequest(
-      .candidate(edit.bytes, base: running.configuration.document.bytes), command: "", user: 0)
+      .candidate(edit.bytes, base: base.document.bytes), command: "", user: 0)
     let prepared = try ChangePreparation(
       context: planning, mode: PerChangeOptions(planning.options)
     )
@@ -106,7 +110,8 @@ struct UnloadedEditAdvisor: UsesEditContext {
   }
 
   private var discardCommand: ShellCommand {
-    running.holder.map { "corosync-edit sync --from \($0)" } ?? "corosync-edit doctor --fix"
+    if running.incomplete != nil { return Reconstruction.completion }
+    return running.holder.map { "corosync-edit sync --from \($0)" } ?? "corosync-edit doctor --fix"
   }
 
   private func withOptions(_ command: ShellCommand) -> ShellCommand {
@@ -124,14 +129,44 @@ extension SafeEditor {
   /// The result is also empty if an unfinished change explains the differences. Unless `asksAll` is
   /// true, it is empty if this node runs its file.
   package func unloadedEdits(asksAll: Bool = true) throws(SafeEditError) -> [UnloadedEdit] {
+    guard try !hasUnfinishedWork(), let running = try silentFinder.find(asksAll: asksAll) else {
+      return []
+    }
+    return advisedEdits(besides: running)
+  }
+
+  /// Returns the same for a running file that was found without this editor.
+  func unloadedEdits(besides running: RunningFile) throws(SafeEditError) -> [UnloadedEdit] {
+    try hasUnfinishedWork() ? [] : advisedEdits(besides: running)
+  }
+
+  /// Returns the file to edit in place of the one on disk, and the reason; nil to edit that one.
+  ///
+  /// This is the running file as far as it could be rebuilt, if only the user can complete it.
+  package func fileToComplete() throws(SafeEditError) -> (bytes: [UInt8], reason: String)? {
+    // Almost always this node's daemon settles the question, without ssh.
+    guard try silentFinder.ownContent()?.isComplete == false, try !hasUnfinishedWork(),
+      let incomplete = try silentFinder.find(asksAll: true)?.incomplete
+    else { return nil }
+    return (incomplete.draft.document.bytes, incomplete.problem)
+  }
+
+  /// A finder that neither finishes open changes nor reports progress.
+  var silentFinder: RunningFileFinder {
     var options = options
     options.isDryRun = true
-    let context = context.with(options: options, observer: SilentObserver())
-    guard try rethrowing(store.openEntries()).isEmpty, try unfinishedJob() == nil,
-      let running = try RunningFileFinder(context: context, mode: mode).find(asksAll: asksAll)
-    else { return [] }
-    return running.edits.filter { !$0.isOutdated }
-      .map(UnloadedEditAdvisor(context: context, running: running).advised)
+    return RunningFileFinder(
+      context: context.with(options: options, observer: SilentObserver()), mode: mode)
+  }
+
+  private func hasUnfinishedWork() throws(SafeEditError) -> Bool {
+    if try !rethrowing(store.openEntries()).isEmpty { return true }
+    return try unfinishedJob() != nil
+  }
+
+  private func advisedEdits(besides running: RunningFile) -> [UnloadedEdit] {
+    let advisor = UnloadedEditAdvisor(context: silentFinder.context, running: running)
+    return running.edits.filter { !$0.isOutdated }.map(advisor.advised)
   }
 
   /// Throws if this node's file has an edit that a job would load along with its own change.

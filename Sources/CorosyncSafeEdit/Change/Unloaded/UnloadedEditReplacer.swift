@@ -24,6 +24,9 @@ struct UnloadedEditReplacer: UsesEditContext {
   let mode: PerChangeOptions
   let running: RunningFile
 
+  /// The file of the ``Completion``, which takes the place of an incomplete running file.
+  let completedFile: Configuration?
+
   /// The edit in this node's file if the change includes it; nil otherwise.
   let includedEdit: UnloadedEdit?
 
@@ -57,14 +60,30 @@ struct UnloadedEditReplacer: UsesEditContext {
     mode.acceptsDeadLinks = true
     let load = context.loader(mode, cluster: cluster).loadAndVerify(
       file, over: file, before: state, isJustWritten: file.version != running.configuration.version)
-    return load.reasons.isEmpty ? .replaced(file, load.state) : .failed(load.reasons)
+    guard load.reasons.isEmpty else { return .failed(load.reasons) }
+    guard completedFile == nil || hasReachedAllMembers(finder) else {
+      return .failed(["not all members were seen to load the missing settings"])
+    }
+    return .replaced(file, load.state)
+  }
+
+  /// True if all members run their files; with an unchanged `config_version`, only they can tell.
+  private func hasReachedAllMembers(_ finder: RunningFileFinder) -> Bool {
+    do {
+      return try finder.find(asksAll: true) == nil
+    } catch {
+      return false
+    }
   }
 
   /// Returns the running file, with a higher `config_version` only if pmxcfs has to deliver it.
   ///
   /// With the running version, any node can restart and join at any moment of this step.
   private func fileToWrite(in state: ClusterState?) throws(SafeEditError) -> Configuration {
-    let file = running.configuration
+    if completedFile == nil, let incomplete = running.incomplete {
+      throw .objected([incomplete.objection])
+    }
+    let file = completedFile ?? running.configuration
     guard store.backend.distributes, running.filesOfMembers == nil else { return file }
     let inUse = try context.copies().versionsInUse(by: [file], in: state)
     let raise = try rethrowing(

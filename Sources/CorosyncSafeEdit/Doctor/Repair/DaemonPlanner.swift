@@ -20,7 +20,7 @@ struct DaemonPlanner {
   }
 
   let survey: Survey
-  let contents: KnownContents
+  let contents: RunningContents
   let target: RepairTarget
   let key: KeyChoice?
   let goal: RepairGoal
@@ -50,9 +50,11 @@ struct DaemonPlanner {
   private func decision(forMember machine: SurveyedMachine, _ running: RunningConfiguration)
     -> Decision
   {
-    if machine.runs(file) { return mustReloadKey(machine) ? .reload() : .keep }
+    if machine.runs(file) {
+      return mustReloadKey(machine) || mustRestoreMap(machine) ? .reload() : .keep
+    }
     let change = HazardSubject(
-      from: contents.content(runBy: machine) ?? running.configuration, to: file,
+      from: contents.content(runBy: machine.label)?.file ?? running.configuration, to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
     let verdict = Route.verdict(onCopy: Plan(change))
     let objections = verdict.objections.map { objection in
@@ -64,6 +66,13 @@ struct DaemonPlanner {
         isForcible: objection.isForcible)
     }
     return verdict.needsRestart ? .restart(objections) : .reload(objections)
+  }
+
+  /// True if a refused reload has damaged a member's map, and all members can safely reload.
+  ///
+  /// Until a reload is accepted, programs that read the map find neither the deleted keys nor their node.
+  private func mustRestoreMap(_ member: SurveyedMachine) -> Bool {
+    member.running?.isDamaged == true && target.working?.unreachedMembers.isEmpty == true
   }
 
   private func mustReloadKey(_ member: SurveyedMachine) -> Bool {

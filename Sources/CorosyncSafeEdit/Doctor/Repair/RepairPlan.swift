@@ -57,6 +57,9 @@ package struct RepairPlan: Sendable {
 
   var question: Question?
 
+  /// The running file of a member if it lacks settings, so that there is no ``target``.
+  var incomplete: (member: String, file: Reconstruction)?
+
   /// The machine whose key file the others get; nil if the cluster has none.
   var keyHolder: String?
 
@@ -77,6 +80,9 @@ package struct RepairPlan: Sendable {
 
   /// The machine that writes `/etc/pve/corosync.conf`, with what it has now; nil if that file stays.
   var sharedFile: (writer: String, bytes: [UInt8])?
+
+  /// True if the ``sharedFile`` was left behind by an edit of the local copies.
+  var keepsEditOfCopies = false
 
   /// The machines on which the record of an earlier repair is closed.
   var staleRecords: [String] = []

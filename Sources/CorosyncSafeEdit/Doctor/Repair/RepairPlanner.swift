@@ -31,10 +31,13 @@ struct RepairPlanner {
   private let survey: Survey
   private let goal: RepairGoal
   private let contents: KnownContents
+  private let running: RunningContents
   private var plan = RepairPlan()
 
   static func plan(for survey: Survey, _ goal: RepairGoal = RepairGoal()) -> RepairPlan {
-    var planner = RepairPlanner(survey: survey, goal: goal, contents: KnownContents(survey))
+    let contents = KnownContents(survey)
+    var planner = RepairPlanner(
+      survey: survey, goal: goal, contents: contents, running: contents.running())
     planner.makePlan()
     return planner.plan
   }
@@ -49,6 +52,7 @@ struct RepairPlanner {
     case .target(let target): chooseKey(for: target)
     case .ambiguous(let candidates, let reason):
       plan.question = .init(candidates: candidates, reason: reason)
+    case .incomplete(let member, let file): plan.incomplete = (member, file)
     case .none: break
     }
     if plan.target == nil {
@@ -73,13 +77,15 @@ struct RepairPlanner {
     if let file = goal.file {
       return .target(RepairTarget(file: file, source: goal.choice ?? "", reason: "as requested"))
     }
-    let evident = RepairTargetChooser(survey: survey, contents: contents, choice: nil).choose()
+    var chooser = RepairTargetChooser(survey: survey, contents: contents, running: running)
+    let evident = chooser.choose()
     guard let choice = goal.choice else { return evident }
     // The answer to a question about the key is no reason to take another file.
     if case .target(let target) = evident, KeyChoice.candidates(for: target, in: survey).count > 1 {
       return evident
     }
-    return RepairTargetChooser(survey: survey, contents: contents, choice: choice).choose()
+    chooser.choice = choice
+    return chooser.choose()
   }
 
   private mutating func chooseKey(for target: RepairTarget) {
@@ -130,14 +136,29 @@ struct RepairPlanner {
     plan.obstacles = repairable.obstacles
 
     let daemons = DaemonPlanner(
-      survey: survey, contents: contents, target: target, key: key, goal: goal,
+      survey: survey, contents: running, target: target, key: key, goal: goal,
       machines: repairable.machines)
     MachineStepPlanner(daemons: daemons, isSplitBrain: isSplitBrain).addSteps(to: &plan)
     planSharedFile(target, plan.expectedMembers.compactMap { survey[$0] })
     plan.edits = unloadedEdits(besides: chosen.file)
-    if contents.mayLackKeys(chosen) { plan.warnings.append(UnloadedEdit.warningOfLostKeys) }
+    plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
     plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
+  }
+
+  /// Returns what the differences between the files on disk don't show, because daemons run a file
+  /// of which no copy is left.
+  private func warningsOfRebuiltFiles(besides target: Configuration) -> [String] {
+    running.all.flatMap { content -> [String] in
+      guard let reconstruction = content.reconstruction else { return [] }
+      let unknown = reconstruction.isComplete ? [] : [reconstruction.problem]
+      if content.file.runsLike(target) {
+        return unknown.isEmpty ? reconstruction.warnings : unknown
+      }
+      let names = list(content.daemons.map { escaped($0.label) })
+      let changes = content.file.describedChanges(to: target).joined(separator: "; ")
+      return unknown + ["the file changes what corosync runs on \(names): \(changes)"]
+    }
   }
 
   /// Returns the file with a `config_version` above all others; nil unless another content could
@@ -172,8 +193,12 @@ struct RepairPlanner {
     let outdated = (members.isEmpty ? mounted : members).first {
       $0.sharedFile?.document.bytes != target.file.document.bytes
     }
-    guard let outdated, let bytes = outdated.sharedFile?.document.bytes else { return }
-    plan.sharedFile = (outdated.label, bytes)
+    guard let outdated, let shared = outdated.sharedFile else { return }
+    plan.sharedFile = (outdated.label, shared.document.bytes)
+    let running = target.original ?? target.file
+    plan.keepsEditOfCopies =
+      target.isRunning && !contents.isVerified(running)
+      && running.hasLeftBehind(sharedFile: shared, in: members.compactMap(\.file))
   }
 
   /// Returns the replaced contents that are edits of the base, and with which the cluster could work.
@@ -184,7 +209,7 @@ struct RepairPlanner {
       let isShared = plan.sharedFile?.bytes == content.bytes
       let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
       guard let holder = holder ?? (isShared ? plan.sharedFile?.writer : nil), goal.file == nil,
-        file.version >= base.version, !file.runsLike(base),
+        file.version >= base.version, !file.runsLike(base), !(isShared && plan.keepsEditOfCopies),
         !(isSplitBrain && survey.isRunWithQuorum(file)),
         !contents.wasRolledBack(file), contents.machinesConnected(by: file) >= connected
       else { return nil }

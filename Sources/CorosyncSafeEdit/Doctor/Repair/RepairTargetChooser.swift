@@ -6,21 +6,18 @@ struct RepairTargetChooser {
     case target(RepairTarget)
     /// The user has to choose between these, for this reason.
     case ambiguous([RepairTarget], reason: String)
+    /// The members run a file that lacks settings which only the user can supply.
+    case incomplete(member: String, Reconstruction)
     /// No machine has a file with which corosync starts.
     case none
   }
 
-  /// The members of a partition that run the same settings.
-  private struct Faction {
-    let target: RepairTarget
-    let size: Int
-  }
-
   let survey: Survey
   let contents: KnownContents
+  let running: RunningContents
 
   /// The label of the machine that the user has chosen; nil for none.
-  let choice: String?
+  var choice: String?
 
   func choose() -> Answer {
     // A partition without any of its addresses only has quorum because it is alone.
@@ -39,25 +36,36 @@ struct RepairTargetChooser {
       return .target(target)
     }
     return .ambiguous(
-      partitions.flatMap(factions(in:)).map(\.target),
+      partitions.flatMap(targets(in:)),
       reason: "split brain: \(partitions.count) partitions are quorate")
   }
 
   // MARK: With quorum
 
   private func choose(in partition: Partition) -> Answer {
-    let factions = factions(in: partition)
-    let targets = factions.map(\.target)
+    let answer = evidentAnswer(in: partition)
+    // If the members agree, `--from` may only have been needed to find the cluster.
+    if case .target = answer, contents(of: partition).factions.count == 1 { return answer }
+    let chosen = choice.flatMap { survey[$0] }.flatMap { target(of: $0, in: partition) }
+    return chosen.map(Answer.target) ?? answer
+  }
+
+  private func evidentAnswer(in partition: Partition) -> Answer {
+    let targets = targets(in: partition)
     let rivals = rivals(of: partition)
-    if targets.count == 1, rivals.isEmpty { return .target(targets[0]) }
-    if let chosen = choice.flatMap({ survey[$0] }), let target = target(of: chosen, in: partition) {
-      return .target(target)
-    }
     guard rivals.isEmpty else {
       let reason = "the quorate partition would not be quorate under the other nodes' newer file"
       return .ambiguous(targets + rivals, reason: reason)
     }
-    if let majority = majority(among: factions, in: partition) { return .target(majority.target) }
+    // A repair replaces what the others run without a rollback, so the user has to break a tie.
+    if case .majority(let content) = contents(of: partition).winner(among: partition.ids.count) {
+      if let file = content.reconstruction, !file.isComplete, let member = content.daemons.first {
+        return .incomplete(member: member.label, file)
+      }
+      if canBeTarget(content), !hasOnlyMissedReload(content, in: partition) {
+        return askingIfChangeIsUndone(by: target(running: content, in: partition))
+      }
+    }
     guard targets.isEmpty else {
       return .ambiguous(targets, reason: "the members run different configurations")
     }
@@ -81,58 +89,88 @@ struct RepairTargetChooser {
     }
   }
 
-  /// Returns the faction of most members; nil if there is none, or if they have only missed a reload.
-  private func majority(among factions: [Faction], in partition: Partition) -> Faction? {
-    guard let majority = factions.first(where: { $0.size * 2 > partition.ids.count }) else {
-      return nil
+  /// True if all members have the file that a minority runs, so that the majority lags behind.
+  private func hasOnlyMissedReload(_ majority: RunningContents.Content, in partition: Partition)
+    -> Bool
+  {
+    contents(of: partition).all.contains { other in
+      !other.file.runsLike(majority.file)
+        && partition.machines.allSatisfy { $0.file?.runsLike(other.file) == true }
     }
-    let haveFileOfMinority = factions.contains { faction in
-      faction.size < majority.size
-        && partition.machines.allSatisfy { $0.file?.runsLike(faction.target.file) == true }
-    }
-    return haveFileOfMinority ? nil : majority
   }
 
-  /// Groups the members by what they run, the highest `config_version` first.
-  private func factions(in partition: Partition) -> [Faction] {
-    var rest = runningContents(of: partition.machines).sorted { $0.file.version > $1.file.version }
-    var factions: [Faction] = []
-    while let newest = rest.first {
-      let alike = rest.filter { $0.file.runsLike(newest.file) }
-      rest.removeAll { $0.file.runsLike(newest.file) }
-      let runners = alike.filter { $0.file.version == newest.file.version }.flatMap(\.holders)
-      let names = list(runners.map { escaped($0) })
-      var target = target(
-        for: newest, reason: "\(names) \(runners.count == 1 ? "runs" : "run") it with quorum")
-      target.working = partition
-      factions.append(Faction(target: target, size: alike.flatMap(\.holders).count))
-    }
-    return factions
+  private func contents(of partition: Partition) -> RunningContents {
+    let labels = Set(partition.machines.map(\.label))
+    return running.filter { labels.contains($0.label) }
   }
 
-  /// Returns the contents that machines run, each with these machines as its holders.
-  private func runningContents(of machines: [SurveyedMachine]) -> [KnownContents.Content] {
-    var running: [[UInt8]: KnownContents.Content] = [:]
-    for machine in machines {
-      guard let file = contents.content(runBy: machine) else { continue }
-      let holders = running[file.document.bytes]?.holders ?? []
-      running[file.document.bytes] = .init(file: file, holders: holders + [machine.label])
+  /// False for a rebuilt file that lacks settings, or whose lost keys another file may have.
+  private func canBeTarget(_ content: RunningContents.Content) -> Bool {
+    guard content.reconstruction != nil else { return true }
+    let hasRival = contents.ofFiles.contains { other in
+      content.daemons.contains { $0.mayRun(other.file) }
     }
-    return running.values.sorted { $0.precedes($1) }
+    return content.isComplete && !hasRival
+  }
+
+  /// Returns one target for each faction of the members, the highest `config_version` first.
+  private func targets(in partition: Partition) -> [RepairTarget] {
+    contents(of: partition).factions.map(\.newest).filter(canBeTarget)
+      .map { target(running: $0, in: partition) }
+  }
+
+  private func target(running content: RunningContents.Content, in partition: Partition)
+    -> RepairTarget
+  {
+    let content = KnownContents.Content(content)
+    let names = list(content.holders.map { escaped($0) })
+    let verb = content.holders.count == 1 ? "runs" : "run"
+    var target = target(for: content, reason: "\(names) \(verb) it with quorum")
+    target.working = partition
+    return target
   }
 
   /// Returns what the chosen machine runs as a member, or else its file.
   private func target(of machine: SurveyedMachine, in partition: Partition) -> RepairTarget? {
-    let running = partition.contains(machine) ? contents.content(runBy: machine) : nil
-    guard let file = running ?? ownContent(of: machine)?.file else { return nil }
-    return RepairTarget(
-      file: file, source: machine.label, reason: "chosen with --from", working: partition,
-      isContested: true, isChosenByUser: true)
+    let content = contents(of: partition).content(runBy: machine.label)
+    let file = content.flatMap { canBeTarget($0) ? $0.file : nil } ?? ownContent(of: machine)?.file
+    return file.map { file in
+      RepairTarget(
+        file: file, source: machine.label, reason: "chosen with --from", working: partition,
+        isContested: true, isChosenByUser: true)
+    }
   }
 
   private func ownContent(of machine: SurveyedMachine) -> KnownContents.Content? {
     contents.ofFiles.first { $0.bytes == machine.state.bytes }
       ?? contents.ofFiles.first { $0.holders.contains(machine.label) }
+  }
+
+  // MARK: Verified changes
+
+  /// Returns a question if the target would replace the newer file of a verified change.
+  private func askingIfChangeIsUndone(by target: RepairTarget) -> Answer {
+    let undone = contents.ofFiles.filter { content in
+      content.file.version > target.file.version && !content.file.runsLike(target.file)
+        && contents.isVerified(content.file)
+    }
+    guard let newest = undone.max(by: { $0.file.version < $1.file.version }) else {
+      return .target(target)
+    }
+    var candidates = [target]
+    // A file whose addresses the machines have lost is no alternative.
+    let needed = min(contents.machinesConnected(by: target.file), newest.file.nodes.count)
+    if contents.machinesConnected(by: newest.file) >= needed {
+      let members = Set(target.working?.machines.map(\.label) ?? [])
+      let outsiders = newest.holders.filter { !members.contains($0) }
+      if let source = outsiders.first {
+        candidates.append(RepairTarget(file: newest.file, source: source, reason: target.reason))
+      }
+    }
+    return .ambiguous(
+      candidates,
+      reason: "the file of \(escaped(target.source)) would undo the verified change to "
+        + "config_version \(newest.file.version)")
   }
 
   // MARK: Without quorum
@@ -155,7 +193,16 @@ struct RepairTargetChooser {
           isChosenByUser: true))
     }
     let reason = "no partition is quorate, and it is the newest usable file"
-    if answers.count == 1 { return .target(target(for: answers[0], reason: reason)) }
+    if answers.count == 1 {
+      let target = target(for: answers[0], reason: reason)
+      // An edit that a daemon has refused would take the place of settings that nobody knows.
+      if let file = running.all.first(where: { !$0.isComplete })?.reconstruction,
+        !contents.hasRun(target.file)
+      {
+        return .ambiguous([target], reason: file.problem)
+      }
+      return askingIfChangeIsUndone(by: target)
+    }
     return .ambiguous(
       answers.map { target(for: $0, among: answers, reason: reason) },
       reason: diverged.isEmpty
@@ -196,7 +243,7 @@ struct RepairTargetChooser {
   /// Returns the contents that could be the cluster's file, without those that are known to be wrong.
   private func candidatesWithoutQuorum() -> [KnownContents.Content] {
     var candidates = contents.ofFiles
-    for running in runningContents(of: survey.machines.filter(\.runsOwnCluster)) {
+    for running in running.all.filter(canBeTarget).map(KnownContents.Content.init) {
       if let index = candidates.firstIndex(where: { $0.bytes == running.bytes }) {
         candidates[index].holders += running.holders
       } else {
@@ -243,6 +290,11 @@ struct RepairTargetChooser {
 }
 
 extension KnownContents.Content {
+  /// Takes a running file, with the machines that run it as its holders.
+  fileprivate init(_ running: RunningContents.Content) {
+    self.init(file: running.file, holders: running.daemons.map(\.label).sorted())
+  }
+
   /// Returns the machines that have or run this content, but none of the others.
   fileprivate func exclusiveHolders(among all: [Self]) -> Set<String> {
     Set(holders).subtracting(all.filter { $0.bytes != bytes }.flatMap(\.holders))

@@ -75,6 +75,10 @@ struct RepairedFaults {
     guard machine.runs(file) else {
       return .repairable(kind, "corosync has not loaded the cluster's configuration")
     }
+    if isMember, machine.running?.isDamaged == true {
+      return .repairable(
+        kind, "corosync has rejected its last reload, and has lost keys of its map")
+    }
     if machine.facts.usesOldAddresses, !isMember {
       return .repairable(kind, "corosync uses addresses that the host names no longer resolve to")
     }

@@ -60,41 +60,19 @@ struct KnownContents {
       .sorted { $0.file.version > $1.file.version }
   }
 
-  /// Returns the file that a machine's corosync runs; nil if that can't be established.
-  ///
-  /// If every copy was edited, the file is rebuilt from the keys of the daemon.
-  func content(runBy machine: SurveyedMachine) -> Configuration? {
-    guard let running = machine.running else { return nil }
-    func match(among contents: [Content], refused: Configuration?) -> Configuration? {
-      running.file(among: contents.map(\.file), version: machine.runningVersion, refused: refused)
-    }
-    guard running.isDamaged else {
-      return match(among: ofFiles, refused: nil) ?? match(among: ofJournals, refused: nil)
-        ?? rebuiltFile(of: machine)
-    }
-    // A file with more keys than the map may be what ran before the refused reload, or an edit. It
-    // counts only if it is known to have run, or if the refused file lacks just these keys.
-    let stored = ofFiles + ofJournals
-    if let file = match(among: stored.filter { hasRun($0.file) }, refused: nil) { return file }
-    if let refused = machine.file, let file = match(among: stored, refused: refused) { return file }
-    return match(among: stored, refused: nil) == nil ? rebuiltFile(of: machine) : nil
+  /// Finds out what the daemons of the cluster run.
+  func running() -> RunningContents {
+    RunningContents(
+      of: machines.compactMap(\.daemon), onDisk: ofFiles.map(\.file),
+      stored: { ofJournals.map(\.file) + backups }, isVerified: isVerified)
   }
 
-  private func rebuiltFile(of machine: SurveyedMachine) -> Configuration? {
-    guard let edited = machine.file ?? ofFiles.first?.file,
-      let file = machine.running?.rebuiltFile(from: edited)
-    else { return nil }
-    return machine.memberIDs.isSubset(of: file.nodeIDs) ? file : nil
-  }
-
-  /// True if the target's file was rebuilt from the keys of a daemon that has refused a reload.
-  func mayLackKeys(_ target: RepairTarget) -> Bool {
-    guard let source = machines.first(where: { $0.label == target.source }),
-      source.running?.isDamaged == true
-    else { return false }
-    let bytes = target.file.document.bytes
-    return content(runBy: source)?.document.bytes == bytes
-      && !(ofFiles + ofJournals).contains { $0.bytes == bytes }
+  private var backups: [Configuration] {
+    machines.flatMap { machine in
+      (machine.facts.backups ?? []).map(machine.state.configuration(of:))
+    }
+    .filter(\.isUsable)
+    .map { Content(file: $0, holders: []) }.sorted { $0.precedes($1) }.map(\.file)
   }
 
   // MARK: History
@@ -106,7 +84,8 @@ struct KnownContents {
     isVerified(file) || machines.contains { $0.runs(file) }
   }
 
-  private func isVerified(_ file: Configuration) -> Bool {
+  /// True if a journal says that all members have run the content.
+  func isVerified(_ file: Configuration) -> Bool {
     changes.contains { $0.result == .verified && $0.new.elementsEqual(file.document.bytes) }
   }
 

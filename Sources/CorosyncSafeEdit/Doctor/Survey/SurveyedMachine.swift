@@ -29,7 +29,7 @@ struct SurveyedMachine {
 
   /// The file in `/etc/pve`; nil if there is none.
   let sharedFile: Configuration?
-  let running: RunningConfiguration?
+  var running: RunningConfiguration?
 
   /// The reason why its `corosync -t` refuses the cluster's file; nil if none is known.
   var refusal: String?
@@ -41,7 +41,8 @@ struct SurveyedMachine {
     file = state.configuration
     sharedFile = facts.proxmox?.sharedFile.map(state.configuration(of:))
     running = facts.running.map {
-      RunningConfiguration(state.configuration(of: $0), isDamaged: facts.isMapDamaged)
+      RunningConfiguration(
+        state.configuration(of: $0), isDamaged: facts.isMapDamaged, observed: facts.observed)
     }
   }
 
@@ -82,6 +83,12 @@ struct SurveyedMachine {
   /// True if its corosync runs a file, with its `config_version`.
   func runs(_ file: Configuration) -> Bool {
     runsOwnCluster && runningVersion == file.version && running?.match(file) == .exact
+  }
+
+  /// The answer of its corosync; nil unless that runs a configuration of the cluster.
+  var daemon: RunningDaemon? {
+    guard runsOwnCluster, let running, let id = state.nodeID else { return nil }
+    return RunningDaemon(id: id, label: label, version: runningVersion, keys: running, file: file)
   }
 
   /// The configurations that may name the machine's cluster, the most reliable first.

@@ -249,6 +249,7 @@ final class Surveyor {
       guard let machine = contacts[index].machine else { continue }
       contacts[index].machine?.kinship = machine.kinship(to: reference)
     }
+    nameRecoveredNodes()
     let files = files
     let claims = contacts.map { $0.machine?.claim(in: files) ?? .hostName }
     var labels: Set<String> = []
@@ -268,6 +269,17 @@ final class Surveyor {
       else { continue }
       labels.insert(name)
       contacts[index].machine?.label = name
+    }
+  }
+
+  /// Names the nodes that a refused reload has deleted from a map, so that no node has two labels.
+  private func nameRecoveredNodes() {
+    let daemons = contacts.compactMap { $0.machine?.daemon }
+    guard daemons.contains(where: \.keys.isDamaged) else { return }
+    let names = daemons.nodeNames
+    for index in contacts.indices where contacts[index].machine?.daemon != nil {
+      let file = contacts[index].machine?.file
+      contacts[index].machine?.running?.recoverKeys(names: names, refused: file)
     }
   }
 

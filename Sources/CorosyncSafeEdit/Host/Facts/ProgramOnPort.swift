@@ -36,9 +36,13 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
   }
 
   /// The UDP ports that the running corosync has bound.
-  static var portsOfCorosync: Set<Int> {
+  static var portsOfCorosync: Set<Int> { Set(boundByCorosync.map(\.port)) }
+
+  /// The addresses and ports of the running corosync's UDP sockets.
+  static var boundByCorosync: [(address: IPAddress, port: Int)] {
     let own = socketsOfCorosync
-    return Set(tables.flatMap(sockets(in:)).filter { own.contains($0.inode) }.map(\.port))
+    return tables.flatMap(sockets(in:)).filter { own.contains($0.inode) }
+      .map { ($0.address, $0.port) }
   }
 
   private static var socketsOfCorosync: Set<UInt64> {

@@ -13,7 +13,7 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   case lowerMTUs([Int?])
   case key(Data)
   /// The keys that the daemon has loaded, written as a file; see ``RunningConfiguration``.
-  case runningKeys(Data, isDamaged: Bool)
+  case runningKeys(Data, isDamaged: Bool, observed: ObservedSettings?)
   case sight(NodeSight)
   /// The request was carried out, with warnings.
   case done(doubts: [String])

@@ -67,6 +67,12 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// True if corosync has refused its last reload, so that ``running`` may lack keys.
   var isMapDamaged = false
 
+  /// What corosync is seen to use if its map is damaged; otherwise nil, as from earlier programs.
+  var observed: ObservedSettings?
+
+  /// The contents of `corosync.conf.bak`, which a running corosync may have loaded.
+  var backups: [Data]?
+
   /// The highest `config_version` that a member of its partition runs; nil if none is known.
   var highestMemberVersion: UInt64?
 

@@ -25,11 +25,16 @@ struct EditCommand: ChangingCommand {
     let editor = try UserTextEditor()
     try refuseDuringSeries(runner)
     try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace))
-    var copy = try WorkingCopy(of: workspace.store.read().bytes, in: workspace)
+    let draft = try fileToComplete(runner)
+    var copy = try WorkingCopy(of: workspace.store.read().bytes, with: draft, in: workspace)
     runner.signals = StopSignals(workspace, finalLines: finalLines(copy))
     do {
       var isSaved = false
       while let bytes = try edited(&copy, isSaved: isSaved, runner, editor) {
+        guard bytes != draft else {
+          copy.remove()
+          throw CommandError(.refused, "nothing was added, so nothing was written")
+        }
         do {
           try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
           if change.dryRun { copy.keep() } else { copy.remove() }
@@ -73,6 +78,22 @@ struct EditCommand: ChangingCommand {
     if console.ask("Edit a new copy? [Y/n]")?.hasPrefix("n") ?? true {
       throw CommandError(.refused, "nothing was edited")
     }
+  }
+
+  /// Returns the rebuilt running file if the user has to complete it; nil to edit the file on disk.
+  private func fileToComplete(_ runner: ChangeRunner) throws -> [UInt8]? {
+    guard change.reachesCluster(of: runner.workspace),
+      let (bytes, reason) = try runner.editor.fileToComplete()
+    else { return nil }
+    console.complain([
+      "warning: \(reason)",
+      "note: the editor opens the file as far as it could be rebuilt; add what is missing",
+    ])
+    // Without the question the user's editor would cover the warning at once.
+    if console.isInteractive, !change.yes, console.ask("Edit it? [Y/n]")?.hasPrefix("n") ?? true {
+      throw CommandError(.refused, "nothing was edited")
+    }
+    return bytes
   }
 
   /// The content that the user saved; nil if nothing was changed.

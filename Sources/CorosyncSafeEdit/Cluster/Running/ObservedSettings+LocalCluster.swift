@@ -1,0 +1,69 @@
+#if Runtime
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// What only the real daemon shows: knet's nodes and packets, and the votes of other nodes.
+extension ObservedSettings {
+  /// The longest wait for packets; an idle cluster sends some within a quarter of its token timeout.
+  private static let watchLimit = Duration.seconds(4)
+
+  mutating func addDetails(of cluster: LocalCluster, _ state: ClusterState, within limit: Duration)
+    throws(RuntimeError)
+  {
+    hostName = CorosyncStore.hostName()
+    let traffic = try cluster.traffic(from: state.localNode, within: limit)
+    usesKnet = traffic.protectedPackets != nil
+    for peer in traffic.peers.subtracting(state.joinedIDs) {
+      nodes[peer.rawValue] = Node()
+      addAddresses(of: try cluster.links(to: peer, until: .now + limit), from: state.localNode)
+    }
+    for member in state.members where quorum != nil && nodes[member.id.rawValue] != nil {
+      let votes = try cluster.daemon.votes(of: member.id.rawValue, within: limit)
+      nodes[member.id.rawValue]?.votes = votes
+    }
+    // A node without peers sends no packets.
+    guard !traffic.peers.isEmpty else { return }
+    addPorts(at: nodes[state.localNode.rawValue]?.addresses ?? [:])
+    try watch(cluster, from: state.localNode, after: traffic, within: limit)
+  }
+
+  private mutating func addPorts(at addresses: [UInt8: String]) {
+    let sockets = ProgramOnPort.boundByCorosync
+    for (link, address) in addresses {
+      let bound = sockets.filter { $0.address == IPAddress(address) }
+      // Two links on one address can't be told apart.
+      if bound.count == 1 { ports[link] = bound[0].port }
+    }
+  }
+
+  /// Finds the protection and the active links, which takes new packets only if they have changed
+  /// since the daemon started.
+  private mutating func watch(
+    _ cluster: LocalCluster, from local: NodeID, after total: KnetTraffic, within limit: Duration
+  ) throws(RuntimeError) {
+    protection = total.protection
+    if total.usedLinks?.count == 1 { activeLinks = total.usedLinks }
+    let deadline = ContinuousClock.now + Self.watchLimit
+    while protection == nil || total.hasChoiceOfLinks && activeLinks == nil, .now < deadline {
+      cluster.rest(for: .milliseconds(100))
+      let recent = try cluster.traffic(from: local, within: limit).since(total)
+      protection = protection ?? recent.protection
+      activeLinks = activeLinks ?? recent.usedLinks
+    }
+    if protection == nil {
+      protection = total.protectedPackets == 0 ? PacketProtection.none : .unidentified
+    }
+  }
+}
+
+extension LocalCluster {
+  fileprivate func traffic(from local: NodeID, within limit: Duration) throws(RuntimeError)
+    -> KnetTraffic
+  {
+    let entries = try daemon.entries(prefix: "stats.knet.", in: .statistics, within: limit)
+    let statistics = Dictionary(keepingFirst: entries.map { ($0.key, $0.value.unsigned ?? 0) })
+    return KnetTraffic(statistics, from: local)
+  }
+}
+#endif

@@ -1,0 +1,100 @@
+import CorosyncConf
+import CorosyncRuntime
+
+/// The settings that a daemon can be seen to use after it has refused a reload.
+///
+/// Such a reload deletes from the map all keys that the refused file lacks, although their values
+/// stay in effect. It does not touch `runtime.*`, votequorum or knet, which are the sources here.
+/// What could not be seen is nil or missing.
+struct ObservedSettings: Codable, Hashable, Sendable {
+  /// A node that the daemon has configured, whether it is a member or not.
+  struct Node: Codable, Hashable, Sendable {
+    /// The IP addresses, by the numbers of the links.
+    var addresses: [UInt8: String] = [:]
+
+    /// Nil for a node that has not been a member since the daemon started.
+    var votes: UInt32?
+  }
+
+  struct Quorum: Codable, Hashable, Sendable {
+    /// The values of `runtime.votequorum.atb_type`.
+    enum TieBreaker: UInt64, Codable { case off, lowest, highest, nodes }
+
+    /// The expected votes before `last_man_standing` has lowered them.
+    var expectedVotes: UInt32
+
+    /// The votes of the quorum device; 0 if there is none.
+    var deviceVotes: UInt32 = 0
+    var twoNode = false
+    var waitForAll = false
+    var lastManStanding = false
+    var allowDownscale = false
+    var tieBreaker = TieBreaker.off
+  }
+
+  var hostName: String?
+
+  /// The nodes by their nodeids. Without knet, those that have never been members are missing.
+  var nodes: [UInt32: Node] = [:]
+
+  /// The values of `runtime.config.totem.*`, by their names without that prefix.
+  var totem: [String: String] = [:]
+  var quorum: Quorum?
+  var usesKnet: Bool?
+  var protection: PacketProtection?
+
+  /// The UDP port of each knet link.
+  var ports: [UInt8: Int] = [:]
+
+  /// The links that carry the traffic to a node while all of several links are connected.
+  var activeLinks: Set<UInt8>?
+}
+
+extension ObservedSettings {
+  /// Asks a daemon; `keys` is what is left of its map.
+  init(of daemon: any ClusterRuntime, besides keys: Configuration, within limit: Duration)
+    throws(RuntimeError)
+  {
+    let state = try daemon.state(within: limit)
+    for member in state.joined { nodes[member.id.rawValue] = Node() }
+    addAddresses(of: state.links, from: state.localNode)
+    for setting in keys.runtimeSettings.settings {
+      totem[String(setting.name)] = try daemon.value(of: setting.key, within: limit)?.description
+    }
+    if let status = try daemon.runningQuorum() {
+      quorum = try Quorum(status, of: daemon, within: limit)
+    }
+    #if Runtime
+    if let daemon = daemon as? LocalCluster { try addDetails(of: daemon, state, within: limit) }
+    #endif
+  }
+
+  /// Notes the addresses at both ends of links, for the nodes that are known.
+  mutating func addAddresses(of links: [ClusterState.Link], from local: NodeID) {
+    for link in links {
+      for case (let id, let address?) in [
+        (local, link.localAddress), (link.peer, link.remoteAddress),
+      ] {
+        nodes[id.rawValue]?.addresses[link.number.rawValue] = address.description
+      }
+    }
+  }
+}
+
+extension ObservedSettings.Quorum {
+  fileprivate init(_ status: QuorumStatus, of daemon: any ClusterRuntime, within limit: Duration)
+    throws(RuntimeError)
+  {
+    let barrier = try daemon.value(of: "runtime.votequorum.ev_barrier", within: limit)?.unsigned
+    let type = try daemon.value(of: "runtime.votequorum.atb_type", within: limit)?.unsigned
+    self.init(
+      expectedVotes: barrier.map(UInt32.init(clamping:)) ?? status.expectedVotes,
+      deviceVotes: status.deviceVotes, twoNode: status.flags.contains(.twoNode),
+      waitForAll: status.flags.contains(.waitForAll),
+      lastManStanding: status.flags.contains(.lastManStanding),
+      allowDownscale: status.flags.contains(.allowDownscale))
+    if status.flags.contains(.autoTieBreaker) {
+      tieBreaker = type.flatMap(TieBreaker.init(rawValue:)) ?? .lowest
+    }
+  }
+}

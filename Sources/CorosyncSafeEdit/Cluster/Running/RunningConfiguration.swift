@@ -1,0 +1,147 @@
+import CorosyncConf
+import CorosyncRuntime
+
+/// The keys that a corosync has loaded.
+///
+/// They tell which file it runs, but are no file themselves: comments are missing, and a refused
+/// reload deletes the keys that the refused file lacks.
+struct RunningConfiguration {
+  /// The degree to which a file is what the daemon runs, apart from `config_version`.
+  enum Match: Comparable {
+    case different
+    /// The daemon lacks some keys of the file, which a refused reload may have deleted.
+    case incomplete
+    case exact
+  }
+
+  private static let versionKey: CmapKey = "totem.config_version"
+
+  /// The key that every refused reload deletes, because no file has it.
+  private static let positionKey: CmapKey = "nodelist.local_node_pos"
+
+  /// The value of `config.reload_status` after an accepted reload: `CS_OK`.
+  private static let accepted = CmapValue.int32(1)
+
+  /// The keys in the daemon's map, written as a file.
+  let keys: Configuration
+
+  /// True if the daemon has refused its last reload, so that keys may be missing.
+  let isDamaged: Bool
+
+  /// What the daemon of a damaged map is seen to use; nil for an intact map, and from earlier
+  /// programs.
+  let observed: ObservedSettings?
+
+  private let map: [CmapKey: CmapValue]
+  private var recovered: RecoveredKeys?
+
+  /// The ``keys``, with the deleted ones that can be recovered, and stand-ins for the others.
+  var configuration: Configuration { recovered?.configuration ?? keys }
+
+  /// Reads the keys of this node's daemon.
+  init(of daemon: any ClusterRuntime, release: Release, within limit: Duration) throws(RuntimeError)
+  {
+    map = try daemon.configuration(within: limit)
+    keys = Configuration(cmap: map, release: release, withUsers: true)
+    if map[Self.positionKey] == nil {
+      // A daemon also lacks the key if its file does not list its own node.
+      let status = try daemon.value(of: "config.reload_status", within: limit)
+      isDamaged = status.map { $0 != Self.accepted } ?? !keys.nodes.isEmpty
+    } else {
+      isDamaged = false
+    }
+    observed = isDamaged ? try ObservedSettings(of: daemon, besides: keys, within: limit) : nil
+    recoverKeys(names: [:], refused: nil)
+  }
+
+  /// Takes the keys that another node has sent.
+  init(_ keys: Configuration, isDamaged: Bool, observed: ObservedSettings?) {
+    self.keys = keys
+    self.isDamaged = isDamaged
+    self.observed = observed
+    map = Dictionary(keepingFirst: keys.projection.entries.map { ($0.key, $0.value) })
+    recoverKeys(names: [:], refused: nil)
+  }
+
+  /// Recovers the deleted keys anew, with the names of nodes and with the refused file.
+  mutating func recoverKeys(names: [NodeID: String], refused: Configuration?) {
+    recovered = observed.map { RecoveredKeys(map, keys, $0, names: names, refused: refused) }
+  }
+
+  /// Compares a file with the daemon; keys that only a restart would load are left out.
+  func match(_ file: Configuration) -> Match {
+    let match = Self.match(file, with: map, isDamaged: isDamaged)
+    guard match != .different, let observed else { return match }
+    let isContradicted = KeyRecovery(file: file, observed: observed, map: map).findsContradiction
+    return isContradicted ? .different : match
+  }
+
+  /// True if the map lacks only those keys of a file that the refused file lacks too.
+  func hasAllKeys(of file: Configuration, apartFrom refused: Configuration) -> Bool {
+    Self.differences(of: file, from: map).allSatisfy { refused.projection[$0] == nil }
+  }
+
+  /// True if no key of a file waits for a restart.
+  func hasStarted(with file: Configuration) -> Bool {
+    ExpectedCmap(reloading: file, over: file).waiting(in: map).isEmpty
+  }
+
+  /// Returns the ``configuration`` for a comparison with a file; see ``CmapSections``.
+  func configuration(besides file: Configuration) -> Configuration {
+    let isLoaded =
+      if isDamaged { match(file) == .exact } else {
+        ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty
+      }
+    // The file is preferred, because the map has no layout.
+    if isLoaded { return file }
+    return Configuration(cmap: recovered?.map ?? map, release: keys.document.release, besides: file)
+  }
+
+  /// Compares a file with the keys of a map.
+  static func match(_ file: Configuration, with map: [CmapKey: CmapValue], isDamaged: Bool)
+    -> Match
+  {
+    let expected = ExpectedCmap(reloading: file, over: file)
+    guard expected.surplus(in: map).allSatisfy({ $0 == versionKey }) else { return .different }
+    let differences = differences(of: file, from: map)
+    if differences.isEmpty { return .exact }
+    return isDamaged && differences.allSatisfy { map[$0] == nil } ? .incomplete : .different
+  }
+
+  private static func differences(of file: Configuration, from map: [CmapKey: CmapValue])
+    -> [CmapKey]
+  {
+    let daemon = DaemonCreatedKeyFilter(map)
+    return ExpectedCmap(reloading: file, over: file).differences(in: map).filter { key in
+      key != versionKey && !daemon.isMade(key)
+        && Configuration.comparableSections.contains { key.hasPrefix("\($0).") }
+    }
+  }
+}
+
+// MARK: A file from the keys
+
+extension RunningConfiguration {
+  /// Makes a file from the keys, with its limits if the map is damaged; nil if that is not possible.
+  ///
+  /// `edited` is the file whose comments and layout it should have.
+  func rebuiltFile(like edited: Configuration) -> (Configuration, Reconstruction?)? {
+    guard isDamaged else {
+      let file = Configuration.rebuilt(from: map, like: edited, mayReorderNodes: false)
+      return file.flatMap { $0.isUsable ? ($0, nil) : nil }
+    }
+    // A damaged map needs a reload anyway, which gives the nodes their new positions.
+    guard let recovered,
+      let file = Configuration.rebuilt(from: recovered.map, like: edited, mayReorderNodes: true),
+      let draft = Configuration.rebuilt(from: recovered.known, like: edited, mayReorderNodes: true),
+      file.describesCluster
+    else { return nil }
+    var missing = recovered.missing
+    if missing.isEmpty, let fault = file.startFault { missing = [.other(fault.message)] }
+    let found = keys.changes(to: configuration).filter { recovered.certain.contains($0.key) }
+    let reconstruction = Reconstruction(
+      recovered: found.map { "\($0.label): \($0.new?.description ?? "")" },
+      changingPingTimers: recovered.changingPingTimers, missing: missing, draft: draft)
+    return (file, reconstruction)
+  }
+}

@@ -1,0 +1,202 @@
+import CorosyncConf
+
+/// The files that some daemons run, and the one that counts as the cluster's.
+///
+/// This is the only judge of that, for changes, reports and repairs. It reads and asks nothing.
+struct RunningContents {
+  /// A file, with the daemons that run it.
+  struct Content {
+    let file: Configuration
+
+    /// Nil unless the file was rebuilt from a damaged map.
+    let reconstruction: Reconstruction?
+    var daemons: [RunningDaemon]
+
+    /// False if the file only stands for what runs, and must not be written or loaded.
+    var isComplete: Bool { reconstruction?.isComplete ?? true }
+  }
+
+  /// The members that run the same settings, whatever their `config_version` is.
+  struct Faction {
+    /// The content with the highest `config_version`.
+    let newest: Content
+    let size: Int
+  }
+
+  /// The result of an election.
+  enum Winner {
+    /// More than half of the members run the content, or no member is known to run another one.
+    case majority(Content)
+
+    /// The largest factions are equally large. The content is the oldest of theirs, and so the last
+    /// one that they had in common.
+    case tie(Content)
+  }
+
+  /// The different contents. A daemon whose file can't be established is in none of them.
+  private(set) var all: [Content] = []
+
+  /// Finds the file of each daemon.
+  ///
+  /// - Parameters:
+  ///   - daemons: The daemons.
+  ///   - onDisk: The usable files on the disks of the nodes, the most likely one first.
+  ///   - stored: The usable contents of journals and backups, which are seldom needed.
+  ///   - isVerified: The test of whether a journal says that the cluster has run a content.
+  init(
+    of daemons: [RunningDaemon], onDisk: [Configuration], stored: () -> [Configuration],
+    isVerified: (Configuration) -> Bool
+  ) {
+    var unknown: [RunningDaemon] = []
+    var found: [Content] = []
+    var known: [Configuration]?
+    let names = daemons.contains(where: \.keys.isDamaged) ? daemons.nodeNames : [:]
+    for daemon in daemons {
+      var copy = daemon.startedFile(among: onDisk)
+      if copy == nil {
+        known = known ?? onDisk + stored()
+        copy = daemon.copy(among: known ?? [], isVerified: isVerified)
+      }
+      if let copy {
+        found.append(Content(file: copy, reconstruction: nil, daemons: [daemon]))
+      } else if let content = daemon.rebuiltContent(like: daemon.file ?? onDisk.first, names) {
+        found.append(content)
+      } else {
+        unknown.append(daemon)
+      }
+    }
+    for content in Self.sorted(found) { add(content) }
+    for daemon in unknown where daemon.keys.isDamaged {
+      if let index = all.firstIndex(where: { daemon.mayRun($0.file) }) {
+        all[index].daemons.append(daemon)
+      }
+    }
+  }
+
+  /// Sorts contents by their evidence, and never by the names or the order of the nodes.
+  private static func sorted(_ contents: [Content]) -> [Content] {
+    let copies = Dictionary(contents.map { ($0.file.document.bytes, 1) }, uniquingKeysWith: +)
+    func rank(_ content: Content) -> [Int] {
+      let bytes = content.file.document.bytes
+      // Of two rebuilt files, the one with more keys has lost fewer.
+      let doubts = content.reconstruction.map { [1 + $0.missing.count, -content.keyCount] }
+      return (doubts ?? [0, 0]) + [-copies[bytes, default: 0], -bytes.count] + bytes.map(Int.init)
+    }
+    return contents.map { (rank: rank($0), content: $0) }
+      .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }.map(\.content)
+  }
+
+  private mutating func add(_ content: Content) {
+    let index = all.firstIndex { other in
+      if other.file.runsLike(content.file, isExact: true) { return true }
+      // A daemon with a damaged map agrees with a better file, even if it can't name that itself.
+      return content.reconstruction != nil && content.daemons.allSatisfy { $0.mayRun(other.file) }
+    }
+    if let index { all[index].daemons += content.daemons } else { all.append(content) }
+  }
+
+  /// Returns the content that the daemon of a node runs; nil if that can't be established.
+  func content(runBy label: String) -> Content? {
+    all.first { $0.daemons.contains { $0.label == label } }
+  }
+
+  /// Returns the contents of only some daemons, such as the members of one partition.
+  func filter(_ isIncluded: (RunningDaemon) -> Bool) -> RunningContents {
+    var contents = self
+    for index in all.indices { contents.all[index].daemons.removeAll { !isIncluded($0) } }
+    contents.all.removeAll(where: \.daemons.isEmpty)
+    return contents
+  }
+}
+
+// MARK: The election
+
+extension RunningContents {
+  /// The factions, the highest `config_version` first.
+  var factions: [Faction] {
+    var rest = all.sorted { $0.file.version > $1.file.version }
+    var factions: [Faction] = []
+    while let newest = rest.first {
+      let alike = rest.filter { $0.file.runsLike(newest.file) }
+      rest.removeAll { $0.file.runsLike(newest.file) }
+      factions.append(Faction(newest: newest, size: alike.flatMap(\.daemons).count))
+    }
+    return factions
+  }
+
+  /// Returns the file of a partition with this number of members; nil if there is none.
+  func winner(among memberCount: Int) -> Winner? {
+    let factions = factions
+    if let majority = factions.first(where: { factions.count == 1 || $0.size * 2 > memberCount }) {
+      return .majority(majority.newest)
+    }
+    let largest = factions.map(\.size).max()
+    let tied = factions.filter { $0.size == largest }.map(\.newest)
+    let lowest = tied.map(\.file.version).min()
+    let oldest = tied.filter { $0.file.version == lowest }
+    guard tied.count > 1, oldest.count == 1, canAllLoad(oldest[0].file) else { return nil }
+    return .tie(oldest[0])
+  }
+
+  /// True if a reload brings every daemon to a file, without any hazard beyond a notice.
+  func canAllLoad(_ file: Configuration) -> Bool {
+    all.allSatisfy { content in
+      if content.file.runsLike(file) { return true }
+      let plan = Plan(from: content.file, to: file)
+      return plan.refusals.isEmpty && plan.hazards.allSatisfy { $0.kind == .notice }
+    }
+  }
+}
+
+extension RunningContents.Winner {
+  var content: RunningContents.Content {
+    switch self {
+    case .majority(let content), .tie(let content): content
+    }
+  }
+}
+
+extension RunningContents.Content {
+  fileprivate var keyCount: Int { file.projection.entries.count }
+}
+
+// MARK: The file of one daemon
+
+extension RunningDaemon {
+  /// True if nothing that the daemon shows contradicts a file, which is no proof that it runs it.
+  func mayRun(_ file: Configuration) -> Bool {
+    file.version == version && keys.match(file) != .different
+  }
+
+  /// Returns a file that has exactly the keys of an intact map, as almost always one has.
+  fileprivate func startedFile(among files: [Configuration]) -> Configuration? {
+    if keys.isDamaged { return nil }
+    return files.first { mayRun($0) && keys.hasStarted(with: $0) }
+  }
+
+  /// Returns the first of some files that the daemon runs; nil if it runs none of them.
+  fileprivate func copy(among files: [Configuration], isVerified: (Configuration) -> Bool)
+    -> Configuration?
+  {
+    let possible = files.filter(mayRun)
+    if keys.isDamaged, let verified = possible.first(where: isVerified) { return verified }
+    if keys.isDamaged, keys.observed == nil { return nil }
+    // A file that the daemon has started with is better evidence than one that waits for a restart.
+    let exact = possible.filter { keys.match($0) == .exact }
+    if let file = exact.first(where: keys.hasStarted) ?? exact.first { return file }
+    guard let own = file else { return nil }
+    // A file with more keys than the map is what ran before, if the refused file lacks just these.
+    return possible.first { keys.hasAllKeys(of: $0, apartFrom: own) } ?? (hasLoadedFile ? own : nil)
+  }
+
+  fileprivate func rebuiltContent(like edited: Configuration?, _ names: [NodeID: String])
+    -> RunningContents.Content?
+  {
+    var keys = keys
+    keys.recoverKeys(names: names, refused: file)
+    guard let (rebuilt, reconstruction) = edited.flatMap(keys.rebuiltFile(like:)),
+      let file = rebuilt.withVersion(version)
+    else { return nil }
+    return .init(file: file, reconstruction: reconstruction, daemons: [self])
+  }
+}
