@@ -4,11 +4,16 @@ from __future__ import annotations
 
 import re
 
+from .states import NAMES
+from .terminal import Command, Run
+
 # A command stands on a line of its own, after a colon or in quotes.
 COMMAND = re.compile(r"""(?:^ *|: +|")(corosync-edit [a-z][^;"\n]*)""", re.MULTILINE)
 OPTIONS = re.compile(r"(?:\badd|to override:) ((?:--force [a-z-]+ ?|--[a-z-]+ ?)+)")
 PLACEHOLDER = re.compile(r"\b[A-Z]{2,}\b|<\w+>")
-READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show|lint|doctor$)")
+READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show|lint|doctor)\b")
+# These words introduce a command for later, which is no way out by itself.
+LATER = re.compile(r"when the errors are corrected")
 # These options do something else than the command was meant to do.
 EVASIONS = {"--here", "--no-reload", "--verbose", "--dry-run", "--yes", "--base", "--merge"}
 
@@ -31,16 +36,23 @@ def reason(output: str) -> str:
     return "other"
 
 
-def commands(output: str, prefers_to_discard: bool) -> list[str]:
+def commands(run: Run, prefers_to_discard: bool) -> list[Command]:
     """Returns the complete commands that change something, in the order in which to try them."""
-    found = []
-    for match in COMMAND.finditer(output):
-        command = match[1].strip()
-        if PLACEHOLDER.search(command) or READS_ONLY.match(command):
+    preferred: list[Command] = []
+    others: list[Command] = []
+    for match in COMMAND.finditer(run.output):
+        line = match[1].strip()
+        if PLACEHOLDER.search(line) or (READS_ONLY.match(line) and "--fix" not in line):
             continue
-        discards = output[: match.start(1)].rstrip().endswith("discard it:")
-        found.append((discards != prefers_to_discard, command))
-    return [command for _, command in sorted(found, key=lambda pair: pair[0])]
+        # The words before a command may end the line above it.
+        label = run.output[: match.start(1)].rstrip().rpartition("\n")[2]
+        if LATER.search(label):
+            continue
+        named = [node for node, name in NAMES.items() if f"on {name}:" in label]
+        command = Command(named[0] if named else run.command.node, line)
+        discards = "discard" in label.rpartition(";")[2]
+        (preferred if discards == prefers_to_discard else others).append(command)
+    return preferred + others
 
 
 def options(output: str) -> list[str]:

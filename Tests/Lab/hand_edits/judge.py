@@ -92,6 +92,13 @@ class Judge:
             elif not self._is_wanted(difference):
                 yield f"not recovered: {difference}"
 
+    def faults_of_stated_token(self, before: Observation) -> Iterator[str]:
+        """The comparison that the operator sees must begin with the truth."""
+        stated = TOKEN_IN_EFFECT.search(self.shown)
+        token = before.facts[self.state.home]["timer token"]
+        if stated and stated[1] != token:
+            yield f"misstated: the token was {token} ms, not {stated[1]} ms"
+
     @staticmethod
     def faults_of_maps(after: Observation, restarted: Observation) -> Iterator[str]:
         """The map must have every key that a start with the same file gives it."""
@@ -111,7 +118,7 @@ class Judge:
         if any(step.wants_drops for step in self.writing_steps):
             return True
         for step in self.writing_steps:
-            verb = step.run.command.split()[1]
+            verb = step.run.command.verb
             if verb == "set" and self._follows_from(self.state.setting[0], difference):
                 return True
             has_new_link = verb in ("link", "apply", "edit") and not step.opened_rebuilt_file

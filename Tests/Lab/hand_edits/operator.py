@@ -7,10 +7,9 @@ from dataclasses import dataclass
 from . import advice, files
 from .cluster import Cluster
 from .states import State
-from .terminal import Run, Terminal
+from .terminal import Command, Run, Terminal
 
 MOST_COMMANDS = 6
-EXIT_REFUSED = 1
 
 
 @dataclass
@@ -34,7 +33,7 @@ class Operator:
 
     def work(self) -> None:
         """Runs commands until one succeeds, or no advice is left."""
-        command: str | None = self._first_command()
+        command: Command | None = self._first_command()
         while command and len(self.steps) < MOST_COMMANDS:
             self.opened = None
             run = self.terminal.run(command)
@@ -47,11 +46,11 @@ class Operator:
     def is_done(self) -> bool:
         run = self.steps[-1].run
         # A repair can't start a machine that is off, and says so with its exit status.
-        if "doctor --fix" in run.command and self.state.offline and run.has_written:
-            return run.status in (0, EXIT_REFUSED)
+        if run.command.verb == "doctor" and self.state.offline and run.has_written:
+            return True
         return run.status == 0
 
-    def _first_command(self) -> str:
+    def _first_command(self) -> Command:
         state = self.state
         arguments = {
             "set": f"set {' '.join(state.setting)}",
@@ -61,15 +60,14 @@ class Operator:
             "edit": "edit",
             "doctor": "doctor --fix",
         }
-        return f"corosync-edit {arguments[state.command]}"
+        return Command(state.home, f"corosync-edit {arguments[state.command]}")
 
-    def _wants_drops(self, command: str) -> bool:
-        verb = command.split()[1]
-        if verb == "edit":
+    def _wants_drops(self, command: Command) -> bool:
+        if command.verb == "edit":
             return self.opened == "edit" and self._overlooks_drops
-        if verb == "apply":
-            return str(self.corrected_file) not in command
-        return verb in ("reload", "restart", "sync", "node")
+        if command.verb == "apply":
+            return str(self.corrected_file) not in command.line
+        return command.verb in ("reload", "restart", "sync", "node")
 
     @property
     def _overlooks_drops(self) -> bool:
@@ -83,28 +81,23 @@ class Operator:
         """Whether the refusal was about more than a node that is offline."""
         return set(advice.CHECK.findall(step.run.output)) != {"members"}
 
-    def _next_command(self, step: Step) -> str | None:
+    def _next_command(self, step: Step) -> Command | None:
         run = step.run
-        candidates = advice.commands(run.output, self.state.prefers_to_discard)
-        options = advice.options(run.output)
+        candidates = advice.commands(run, self.state.prefers_to_discard)
         # Nobody forces a file that was a mistake. The way out is to correct it.
-        if step.wants_drops and self._objects_to_file(step):
-            options = [option for option in options if not option.startswith("--force")]
-            fallback = [f"corosync-edit apply {self.corrected_file}"]
-        else:
-            fallback = []
-        options = [option for option in options if option not in run.command]
-        if options:
-            candidates.append(f"{run.command} {options[0]}")
-        if advice.reason(run.output) == "check":
-            candidates += fallback
-        untried = [command for command in candidates if not self._has_tried(command)]
-        return untried[0] if untried else None
+        is_mistake = step.wants_drops and self._objects_to_file(step)
+        for option in advice.options(run.output):
+            if option not in run.command.line and not (is_mistake and "--force" in option):
+                candidates.append(Command(run.command.node, f"{run.command.line} {option}"))
+        if is_mistake and advice.reason(run.output) == "check":
+            line = f"corosync-edit apply {self.corrected_file}"
+            candidates.append(Command(self.state.home, line))
+        return next((command for command in candidates if not self._has_tried(command)), None)
 
-    def _has_tried(self, command: str) -> bool:
-        """Whether the same command, with the same work in the editor, has failed."""
+    def _has_tried(self, command: Command) -> bool:
+        """Whether the command has failed. A second "edit" differs: it puts the drops back."""
         return any(
-            step.run.command == command and not (step.wants_drops and " edit" in command)
+            step.run.command == command and not (command.verb == "edit" and step.wants_drops)
             for step in self.steps
         )
 

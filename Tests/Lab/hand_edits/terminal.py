@@ -1,4 +1,4 @@
-"""Runs corosync-edit on a terminal of the operator's node, and answers its questions."""
+"""Runs corosync-edit on a terminal of a node, and answers its questions."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Callable
 
 from .cluster import Cluster, Fault
+from .states import NAMES
 
 SECONDS_FOR_COMMAND = 300
 # This editor only waits, while the operator changes the file from outside.
@@ -20,13 +21,28 @@ EDITOR = """#!/bin/sh
 printf 'the editor has opened %s [Enter] ' "$1"
 read -r _ </dev/tty
 """
-EDITOR_PROMPT = re.compile(r"the editor has opened (\S+) \[Enter\] $")
-QUESTION = re.compile(r"\[(\w(?:/\w)+)\] ?$")
+EDITOR_PROMPT = re.compile(r"the editor has opened (\S+) \[Enter\] \Z")
+QUESTION = re.compile(r"\[(\w(?:/\w)+)\] ?\Z")
+# A line of progress, which the next output overwrites.
+PROGRESS = re.compile(r"[^\n]*\x1b\[K")
+
+
+@dataclass(frozen=True)
+class Command:
+    node: int
+    line: str
+
+    @property
+    def verb(self) -> str:
+        return self.line.split()[1]
+
+    def __str__(self) -> str:
+        return f"{NAMES[self.node]}# {self.line}"
 
 
 @dataclass
 class Run:
-    command: str
+    command: Command
     output: str = ""
     # The output up to the last question at which no file had been written.
     shown: str = ""
@@ -45,15 +61,15 @@ class Terminal:
         self.editor.write_text(EDITOR)
         self.editor.chmod(0o755)
 
-    def run(self, command: str) -> Run:
+    def run(self, command: Command) -> Run:
         run = Run(command)
         self.runs.append(run)
         contents = self.cluster.contents()
         environment = ["env", "NO_COLOR=1", f"VISUAL={self.editor}", f"EDITOR={self.editor}"]
-        way = self.cluster.ways[self.cluster.state.home]
+        way = self.cluster.ways[command.node]
         ours, theirs = pty.openpty()
         process = subprocess.Popen(
-            ["setsid", "--ctty", *way, *environment, *shlex.split(command)],
+            ["setsid", "--ctty", *way, *environment, *shlex.split(command.line)],
             stdin=theirs,
             stdout=theirs,
             stderr=theirs,
@@ -77,19 +93,20 @@ class Terminal:
             except OSError:
                 # This is how a terminal says that the program has closed it.
                 return
-            run.output += data.decode(errors="replace").replace("\r", "")
+            text = data.decode(errors="replace").replace("\r", "")
+            finished, newline, last_line = run.output.rpartition("\n")
+            run.output = finished + newline + PROGRESS.sub("", last_line + text)
             opened = EDITOR_PROMPT.search(run.output)
             question = QUESTION.search(run.output)
             if opened:
-                self._edit_file(opened[1])
+                self._edit_file(run.command.node, opened[1])
                 os.write(terminal, b"\n")
             elif question:
                 if self.cluster.contents() == contents:
                     run.shown = run.output
                 os.write(terminal, b"q\n" if "q" in question[1] else b"y\n")
-        raise Fault(f"{run.command} hangs")
+        raise Fault(f"'{run.command}' hangs")
 
-    def _edit_file(self, path: str) -> None:
-        home = self.cluster.state.home
-        text = self.cluster.shell(home, f"cat {shlex.quote(path)}")
-        self.cluster.shell(home, f"cat >{shlex.quote(path)}", self.edit(text))
+    def _edit_file(self, node: int, path: str) -> None:
+        text = self.cluster.shell(node, f"cat {shlex.quote(path)}")
+        self.cluster.shell(node, f"cat >{shlex.quote(path)}", self.edit(text))

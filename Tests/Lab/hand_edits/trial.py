@@ -75,6 +75,7 @@ class Trial:
 
         judge = Judge(self.state, operator.steps)
         faults.extend(judge.faults_of_refusals())
+        faults.extend(judge.faults_of_stated_token(before))
         if not operator.is_done:
             faults.append(f"the advice ends with '{operator.steps[-1].run.command}', which fails")
         if not judge.writing_steps:
