@@ -12,8 +12,8 @@ COMMAND = re.compile(r"""(?:^ *|: +|")(corosync-edit [a-z][^;"\n]*)""", re.MULTI
 OPTIONS = re.compile(r"(?:\badd|to override:) ((?:--force [a-z-]+ ?|--[a-z-]+ ?)+)")
 PLACEHOLDER = re.compile(r"\b[A-Z]{2,}\b|<\w+>")
 READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show|lint|doctor)\b")
-# These words introduce a command for later, which is no way out by itself.
-LATER = re.compile(r"when the errors are corrected")
+# These words come before a command for a saved copy, which is no answer to the refusal.
+LATER = re.compile(r"when the errors are corrected|to put it in place")
 # These options do something else than the command was meant to do.
 EVASIONS = {"--here", "--no-reload", "--verbose", "--dry-run", "--yes", "--base", "--merge"}
 

@@ -131,9 +131,12 @@ class Cluster:
         return contents
 
     def edit_by_hand(self) -> None:
-        """Gives the edit to the live nodes without a backup, and waits until all refuse it."""
+        """Gives the edit to the live nodes, and waits until all refuse it."""
         state = self.state
         text = files.render(state.edited)
+        if state.keeps_backup:
+            for node in state.live:
+                self.shell(node, f"cp {self.live_file} {self.live_file}.bak")
         if state.is_on_pmxcfs:
             # pmxcfs copies the file to the nodes, and reloads.
             self.shell(state.home, f"cat >/etc/pve/new; mv /etc/pve/new {SHARED_FILE}", text)

@@ -75,6 +75,8 @@ class State:
     network_to_add: int
     # What the operator chooses if the program offers to apply the edit or to discard it.
     prefers_to_discard: bool
+    # A control for the judge: with corosync.conf.bak, the program has nothing to rebuild.
+    keeps_backup: bool
 
     @property
     def nodes(self) -> list[int]:
@@ -110,6 +112,8 @@ class State:
     @property
     def undetermined(self) -> list[str]:
         """The paths whose values no daemon shows after the refused reload."""
+        if self.keeps_backup:
+            return []
         edited = self.edited
         lost = [key for key in self.original if key not in edited]
         paths = [key for key in lost if key in CRYPTO_KEYS]
@@ -135,7 +139,7 @@ class State:
         return ", ".join(words)
 
 
-def generate(number: int, is_on_pmxcfs: bool) -> State:
+def generate(number: int, is_on_pmxcfs: bool, keeps_backup: bool) -> State:
     """Returns the state with this number. Six consecutive numbers have all commands."""
     dice = random.Random(number)
     nodes = list(range(1, dice.choice([2, 3, 3, 3, 4, 4, 5]) + 1))
@@ -169,6 +173,7 @@ def generate(number: int, is_on_pmxcfs: bool) -> State:
         setting=dice.choice(SETTINGS),
         network_to_add=dice.choice([NETWORK_OF_EDIT, NETWORK_OF_EDIT + 1]),
         prefers_to_discard=dice.random() < 0.6,
+        keeps_backup=keeps_backup,
     )
 
 
