@@ -16,6 +16,8 @@ READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show
 LATER = re.compile(r"when the errors are corrected|to put it in place")
 # These options do something else than the command was meant to do.
 EVASIONS = {"--here", "--no-reload", "--verbose", "--dry-run", "--yes", "--base", "--merge"}
+# These options give up the whole cluster that the advice has to lead to.
+SACRIFICES = {"--force member-removed", "--force quorum", "--force quorum-lost"}
 
 UNKNOWN = re.compile(
     r"no copy of|rebuil[dt]|can't be (recovered|determined)|can't tell|not known|unknown\b"
@@ -57,5 +59,5 @@ def commands(run: Run, prefers_to_discard: bool) -> list[Command]:
 
 def options(output: str) -> list[str]:
     """Returns the options that the output says to add to the same command."""
-    found = [match.strip() for match in OPTIONS.findall(output)]
-    return [option for option in dict.fromkeys(found) if option.split()[0] not in EVASIONS]
+    found = dict.fromkeys(match.strip() for match in OPTIONS.findall(output))
+    return [option for option in found if option not in EVASIONS | SACRIFICES]

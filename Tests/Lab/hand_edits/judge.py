@@ -153,7 +153,7 @@ class Judge:
     def _words_for(self, difference: Difference) -> str:
         """Returns a pattern for the words with which a change line names the difference."""
         subject = re.escape(difference.subject)
-        node_removed = r"node .*removed|remove.* node|^\s*-\s+nodeid"
+        node_removed = r"node .*removed|remove.* node|^\s*-\s.*nodeid"
         if self._is_derived(difference):
             return rf"\b{subject}\b|\btoken(_coefficient|_retransmits_before_loss_const)?\b"
         if difference.fact == "timer token":
