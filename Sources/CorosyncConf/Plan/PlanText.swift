@@ -34,6 +34,9 @@ public struct PlanText: Sendable {
   /// The effect on the votes, in lines; empty if there is none.
   package var votes: [String] { quorum.flatMap { $0.wrapped(width) } }
 
+  /// The effects on the token timeout and on the votes, which no changed line shows.
+  package var derivedChanges: [String] { (derived + quorum).flatMap { $0.wrapped(width) } }
+
   /// The changes without their effects.
   package var differences: [String] {
     let rest = plan.items.count - Self.listLimit

@@ -64,7 +64,7 @@ struct ChangeReporter: EditObserver {
     let text = PreparedChangeText(edit: migration.edit, path: path)
     let steps = SeriesText.steps(migration.migration.steps.map(\.title))
     // The plan would describe the single reload, which corosync refuses.
-    let lines = text.difference + steps
+    let lines = text.difference + text.derivedChanges + steps
     if isConfirmed {
       console.note(lines)
       return true

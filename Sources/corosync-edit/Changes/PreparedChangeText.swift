@@ -53,6 +53,9 @@ struct PreparedChangeText {
     return lines
   }
 
+  /// The effects on the token timeout and on the votes.
+  var derivedChanges: [String] { planText.derivedChanges }
+
   /// The objections to the change, each with advice.
   var objections: [String] {
     guard edit.obstacles.isEmpty else {

@@ -108,7 +108,20 @@ struct KeyRecoveryTests {
     #expect(content.reconstruction?.draft.totem.crypto.cipher == nil)
   }
 
-  @Test func aDeviceAndTheNameOfAnOfflineNodeAreLeftToTheUser() {
+  @Test func aDeviceIsRecoveredFromItsStatus() throws {
+    let device = "device {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd\ntie_breaker: 2\n}\n}"
+    var reload = RefusedReload(
+      of: RefusedReload.file(nodes: [1, 2], quorum: device), to: RefusedReload.file(nodes: [1, 2]))
+    reload.observed.quorum = .init(expectedVotes: 3, deviceVotes: 1)
+    reload.observed.device = [
+      "model": "net", "timeout": "10000", "sync_timeout": "30000", "net.host": "qnetd",
+      "net.port": "5403", "net.algorithm": "ffsplit", "net.tie_breaker": "2", "net.tls": "on",
+      "heuristics.mode": "off",
+    ]
+    try expectRecovery(reload)
+  }
+
+  @Test func aSilentDeviceAndTheNameOfAnOfflineNodeAreLeftToTheUser() {
     let device = "device {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd\n}\n}"
     var reload = RefusedReload(
       of: RefusedReload.file(nodes: [1, 2, 3, 4], quorum: device), to: RefusedReload.file())

@@ -32,23 +32,39 @@ extension KeyRecovery {
     return [Correction("quorum.wait_for_all", isInUse ? 1 : 0)]
   }
 
-  /// votequorum knows only the votes of the device; its other keys are those of corosync-qdevice.
+  /// The keys of corosync-qdevice that don't have their defaults.
   var device: [Correction] {
-    guard let votes = observed.quorum?.deviceVotes, votes > 0 else { return [] }
+    guard observed.quorum?.deviceVotes ?? 0 > 0 else { return [] }
+    if observed.device.isEmpty { return unknownDevice }
+    return observed.device.compactMap { name, value in
+      let key: CmapKey = "quorum.device.\(name)"
+      let usual = Catalogue.key(for: key)?.defaultValue(in: file.document.release)
+      guard file.projection[key] == nil, usual != .literal(value) else { return nil }
+      // The commands of the heuristics are not reported.
+      let lacksCommands =
+        name == "heuristics.mode" && file.quorum.device?.heuristics.commands.isEmpty != false
+      return Correction([key: value], standingFor: lacksCommands ? .device : nil)
+    }
+  }
+
+  private var unknownDevice: [Correction] {
     let written = file.quorum.device
-    var values: [CmapKey: String] = [:]
-    if written == nil { values["quorum.device.model"] = "net" }
-    if written == nil || written?.model.value == "net", written?.net.host == nil {
-      values["quorum.device.net.host"] = MissingSetting.placeholder
+    guard written?.model.value ?? "net" == "net", written?.net.host == nil else { return [] }
+    let standIns: [CmapKey: String] = [
+      "quorum.device.model": "net", "quorum.device.net.host": MissingSetting.placeholder,
+    ]
+    return [Correction(standIns, standingFor: .device)]
+  }
+
+  var deviceVotes: [Correction] {
+    guard let votes = observed.quorum?.deviceVotes, votes > 0, let device = file.quorum.device
+    else {
+      return []
     }
-    // Only `lms` works with more than one vote, and `ffsplit` needs its one vote spelled out.
-    let isFFSplit = (written?.net.effectiveAlgorithm ?? "ffsplit") == "ffsplit"
-    if isFFSplit, votes > 1 { values["quorum.device.net.algorithm"] = "lms" }
-    if QuorumSettings(file).votesOfDevice != votes || isFFSplit && written?.votes == nil {
-      values["quorum.device.votes"] = "\(votes)"
-    }
-    let lacksHost = values["quorum.device.net.host"] != nil && map["quorum.device.net.host"] == nil
-    return [Correction(values, standingFor: lacksHost ? .device : nil)]
+    // corosync-qdevice demands that the one vote of `ffsplit` is written.
+    let isImplied = device.votes != nil || device.net.effectiveAlgorithm != "ffsplit"
+    if isImplied, QuorumSettings(file).votesOfDevice == votes { return [] }
+    return [Correction("quorum.device.votes", votes)]
   }
 
   /// Fewer votes than the file's prove nothing, because operators lower them to regain quorum.

@@ -24,7 +24,7 @@ struct KeyRecovery {
   /// The comparisons in their order: later settings have defaults that depend on earlier ones.
   static let comparisons: [Comparison] = [
     \.basics, \.nodes, \.links, \.encryption, \.token, \.retransmits, \.retransmitTimeout,
-    \.otherTotemSettings, \.quorumOptions, \.waitForAll, \.device, \.expectedVotes,
+    \.otherTotemSettings, \.quorumOptions, \.waitForAll, \.device, \.deviceVotes, \.expectedVotes,
   ]
 
   let file: Configuration

@@ -30,7 +30,7 @@ enum MissingSetting: Hashable, Sendable {
     case .name(let id): "the name of the node with nodeid \(id)"
     case .transport: "transport (corosync uses udp or udpu)"
     case .linkMode: "link_mode (several links carry traffic at once)"
-    case .device: "the settings in quorum.device (a quorum device has votes)"
+    case .device: "all settings of its quorum device (quorum.device)"
     case .tieBreakerNodes: "auto_tie_breaker_node (corosync uses a list of nodes)"
     case .votes(let expected):
       "the quorum_votes of an offline node, or expected_votes (corosync expects \(expected) votes)"

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 
-/// What only the real daemon shows: knet's nodes and packets, and the votes of other nodes.
+/// What only the real daemon shows: knet's nodes and packets, other nodes' votes, and the device.
 extension ObservedSettings {
   /// The longest wait for packets; an idle cluster sends some within a quarter of its token timeout.
   private static let watchLimit = Duration.seconds(4)
@@ -21,6 +21,10 @@ extension ObservedSettings {
     for member in state.members where quorum != nil && nodes[member.id.rawValue] != nil {
       let votes = try cluster.daemon.votes(of: member.id.rawValue, within: limit)
       nodes[member.id.rawValue]?.votes = votes
+    }
+    // If corosync-qdevice does not answer, its settings count as missing.
+    if quorum?.deviceVotes ?? 0 > 0, let status = try? QdeviceStatusReader.status() {
+      device = status.settings
     }
     // A node without peers sends no packets.
     guard !traffic.peers.isEmpty else { return }
@@ -54,6 +58,18 @@ extension ObservedSettings {
     if protection == nil {
       protection = total.protectedPackets == 0 ? PacketProtection.none : .unidentified
     }
+  }
+}
+
+extension DeviceStatus {
+  /// The values by their keys without `quorum.device.`.
+  fileprivate var settings: [String: String] {
+    let settings: [String: String?] = [
+      "model": model, "timeout": timeout?.description, "sync_timeout": syncTimeout?.description,
+      "net.host": host, "net.port": port?.description, "net.algorithm": algorithm,
+      "net.tie_breaker": tieBreaker, "net.tls": tls, "heuristics.mode": heuristics,
+    ]
+    return settings.compactMapValues(\.self)
   }
 }
 

@@ -40,6 +40,9 @@ struct ObservedSettings: Codable, Hashable, Sendable {
   /// The values of `runtime.config.totem.*`, by their names without that prefix.
   var totem: [String: String] = [:]
   var quorum: Quorum?
+
+  /// The values that corosync-qdevice reports, by their keys without `quorum.device.`.
+  var device: [String: String] = [:]
   var usesKnet: Bool?
   var protection: PacketProtection?
 
