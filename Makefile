@@ -201,7 +201,7 @@ dist: wheel deb rpm archive static-wheel
 
 test-dist:
 	@Tests/Lab/install machines
-	@Tests/Lab/dist "$(IMAGES)" "$(PACKAGES)" $(INSTALLED)
+	@Tests/Lab/dist "$(IMAGES)" "$(PACKAGES)"
 
 release:
 	@Packaging/release "$(VERSION)"

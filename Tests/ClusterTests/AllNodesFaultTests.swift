@@ -31,9 +31,8 @@ extension PlainClusterTests {
     }
 
     @Test func aFullDiskForTheRecord() throws {
-      try onDos(
-        "mount -t tmpfs -o size=8k tmpfs /var/lib/corosync-edit && chmod 700 /var/lib/corosync-edit"
-      )
+      try onDos("mkdir -p /var/lib/corosync-edit")
+      try onDos("mount -t tmpfs -o size=8k,mode=700 tmpfs /var/lib/corosync-edit")
       try onDos("head -c 8192 /dev/zero >/var/lib/corosync-edit/full")
       try expectRefusal(["dos: ", "no space left on device"])
       try onDos("umount /var/lib/corosync-edit")

@@ -85,8 +85,8 @@ extension JobTests {
         mend: "rm /run/units/pacemaker", isFollowed: false),
       Fault(
         cause: "pmxcfs-stopped", words: "/etc/pve is empty",
-        make: "touch /var/lib/pve-cluster/config.db",
-        mend: "rm /var/lib/pve-cluster/config.db", isFollowed: false),
+        make: "install -D /dev/null /var/lib/pve-cluster/config.db",
+        mend: "rm -r /var/lib/pve-cluster", isFollowed: false),
       Fault(
         cause: "corosync-stopped", words: "is suspended by a signal",
         make: "kill -STOP $(cat /run/corosync.pid)"),

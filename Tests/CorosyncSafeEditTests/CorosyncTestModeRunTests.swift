@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import Glibc
 import SystemPackage
 import TestSupport
 import Testing
@@ -9,7 +10,8 @@ import Testing
 struct CorosyncTestModeRunTests {
   @Test(.enabled(if: isInstalled("corosync"), "corosync is not installed"))
   func aTestThatCannotRunIsAnObjection() {
-    let objection = CorosyncTestModeRun.objection(to: [], in: "/dev/null") { _ in nil }
+    let state = StateDirectory(path: "/dev/null", user: geteuid())
+    let objection = CorosyncTestModeRun.objection(to: [], in: state) { _ in nil }
     #expect(objection?.message.hasPrefix("cannot test the file") == true)
   }
 

@@ -179,7 +179,7 @@ extension SimulatedProgram: MachineEnvironment {
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? { nil }
 
   func objection(
-    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection? {
     world.state.withLock { $0.nodes[node].testModeRefusal ?? $0.refusal(of: bytes, on: node) }
       .map { Objection(message: $0) }

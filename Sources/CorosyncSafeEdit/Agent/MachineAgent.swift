@@ -195,8 +195,7 @@ package struct MachineAgent {
 
   /// Throws the reason why the machine's corosync would not start with a content.
   private func check(_ bytes: [UInt8]) throws {
-    try state.prepare()
-    if let objection = machine.objection(to: bytes, in: state.path, advice: { _ in nil }) {
+    if let objection = machine.objection(to: bytes, in: state, advice: { _ in nil }) {
       throw NodeRefusal(objection.message)
     }
   }

@@ -333,7 +333,7 @@ extension NodeAgent {
 
     func daemonObjection(to bytes: [UInt8]) -> Objection? {
       if candidate.forced.contains(CorosyncTestModeRun.name) { return nil }
-      return live.machine.objection(to: bytes, in: store.journal.directory.path, advice: advice)
+      return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
     return IntermediateFileCheck(check: editor.context.contentCheck(editor.mode))

@@ -26,13 +26,14 @@ enum CorosyncTestModeRun {
   /// Returns the daemon's objection to a content; nil if it accepts the content or is not
   /// installed.
   ///
-  /// Other users must not have access to `folder`.
+  /// The content passes through the state directory, which is made if this is its first use.
   static func objection(
-    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection? {
     let reason: String?
     do {
-      reason = try refusal(of: bytes, in: folder)
+      try state.prepare()
+      reason = try refusal(of: bytes, in: state.path)
     } catch {
       return Objection(
         id: name, message: "cannot test the file with \"corosync -t\": \(error)",

@@ -58,7 +58,7 @@ protocol MachineEnvironment: Sendable {
 
   /// Returns the objection of this machine's corosync to a content; nil if it accepts it.
   func objection(
-    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection?
 
   /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
@@ -114,9 +114,9 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func objection(
-    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection? {
-    CorosyncTestModeRun.objection(to: bytes, in: folder, advice: advice)
+    CorosyncTestModeRun.objection(to: bytes, in: state, advice: advice)
   }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] {
