@@ -124,6 +124,41 @@ import Testing
     #expect(links.count == 2 && links.allSatisfy { $0.hasSuffix("the node is offline") })
   }
 
+  /// Returns the cluster with another file, which the daemons have not loaded.
+  private func cluster(withFile edit: (String) -> String, isDamaged: Bool = false)
+    -> FileWithClusterState
+  {
+    let running = Self.cluster(online: [1, 2, 3])
+    let text = edit(String(decoding: running.configuration.document.bytes, as: UTF8.self))
+    return FileWithClusterState(
+      path: running.path, configuration: Configuration(Document(Array(text.utf8))),
+      state: running.state, reason: nil,
+      selection: LinkSelection(of: running.configuration, isDamaged: isDamaged))
+  }
+
+  @Test(arguments: [
+    ("linknumber: 1", "linknumber: 0", "link 1 runs with priority 9, but the file has 1"),
+    ("ring1_addr", "# ring1_addr", "corosync runs link 1, which the file does not have"),
+    (
+      "version: 2", "version: 2\nlink_mode: active",
+      "corosync runs with link_mode passive, but the file has active"
+    ),
+  ])
+  func `the active link is that of the daemon`(old: String, new: String, warning: String) throws {
+    let cluster = cluster(withFile: { $0.replacing(old, with: new) })
+    #expect(try table(cluster)[2].text.hasSuffix("10.0.0.2 standby  10.0.1.2 active"))
+    let lines = LinkListReport(cluster).lines(nil)
+    #expect(lines.first?.hasSuffix("failover order: 1, 0") == true)
+    #expect(lines.contains { $0.hasPrefix("link 1: priority 9,") })
+    #expect(lines.last == "warning: \(warning)")
+  }
+
+  @Test func `after a refused reload no link is called active`() throws {
+    let cluster = cluster(withFile: { $0 }, isDamaged: true)
+    #expect(try table(cluster)[2].text.hasSuffix("10.0.0.2 up  10.0.1.2 up"))
+    #expect(!LinkListReport(cluster).lines(nil).contains { $0.contains("carries the traffic") })
+  }
+
   @Test func `a removed node has no row`() throws {
     #expect(try table(Self.cluster(online: [1, 2, 3], left: [4])).count == 4)
   }

@@ -14,34 +14,68 @@ package struct FileWithClusterState {
   /// The counters of the links from this node; empty without knet, or without a ``state``.
   package let linkCounters: [LinkCounters]
 
+  /// The link mode and the priorities: those of corosync if it runs, otherwise those of the file.
+  package let selection: LinkSelection
+
   package init(
     path: String, configuration: Configuration, state: ClusterState?, reason: String?,
-    linkCounters: [LinkCounters] = []
+    linkCounters: [LinkCounters] = [], selection: LinkSelection? = nil
   ) {
     self.path = path
     self.configuration = configuration
     self.reason = reason
     self.state = state?.addingLinks(of: linkCounters)
     self.linkCounters = linkCounters
+    self.selection = selection ?? LinkSelection(of: configuration)
   }
 
-  /// The links in the order in which passive mode uses them.
-  ///
-  /// Higher priorities come first, and then lower numbers.
-  package var failoverOrder: [LinkNumber] {
-    Set(configuration.links + configuration.interfaces.keys).sorted {
-      (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
-    }
+  /// The links with addresses in the file, and those that only corosync has; sorted.
+  package var links: [LinkNumber] {
+    Set(configuration.links + selection.configuration.links).sorted()
   }
 
   /// The links that carry the traffic from this node to each other one: one in passive mode, else
   /// all that are connected.
+  ///
+  /// A node for which that is unknown has no entry.
   package var activeLinks: [NodeID: Set<LinkNumber>] {
-    let connected = state?.connectedLinks ?? [:]
-    guard (configuration.totem.linkMode?.value ?? "passive") == "passive" else { return connected }
-    let order = failoverOrder
-    return connected.mapValues { links in Set(order.filter(links.contains).prefix(1)) }
+    (state?.connectedLinks ?? [:]).compactMapValues(selection.active)
   }
+
+  /// Returns the priority of a link as corosync has it, or the file's if corosync lacks the link.
+  package func priority(of link: LinkNumber) -> Int {
+    (selection.links.contains(link) ? selection.configuration : configuration).priority(of: link)
+  }
+
+  /// Returns the configuration with the addresses of a link: the file, unless only corosync has them.
+  package func configuration(of link: LinkNumber) -> Configuration {
+    linksNotInFile.contains(link) ? selection.configuration : configuration
+  }
+
+  /// The ways in which corosync chooses links differently from the file, one clause each.
+  package var linkDifferences: [String] {
+    guard configuration.totem.transport == .knet else { return [] }
+    let unlisted = linksNotInFile.map { "corosync runs link \($0), which the file does not have" }
+    guard selection.isKnown else {
+      let unknown = "corosync refused its last reload, so the link priorities in use are unknown"
+      return links.count > 1 ? unlisted + [unknown] : unlisted
+    }
+    var differences = unlisted
+    for link in configuration.links where priority(of: link) != configuration.priority(of: link) {
+      differences.append(
+        "link \(link) runs with priority \(priority(of: link)), but the file has "
+          + "\(configuration.priority(of: link))")
+    }
+    let written = LinkSelection(of: configuration).mode
+    if selection.mode != written {
+      differences.append(
+        "corosync runs with link_mode \(redacted(selection.mode)), but the file has "
+          + redacted(written))
+    }
+    return differences
+  }
+
+  private var linksNotInFile: [LinkNumber] { links.filter { !configuration.links.contains($0) } }
 
   /// The number of members that can fail at once; nil without quorum or without a ``state``.
   package var toleratedFailures: Int? { state?.toleratedFailures(with: configuration) }

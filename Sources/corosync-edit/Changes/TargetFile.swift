@@ -158,6 +158,7 @@ extension TargetFile {
     return FileWithClusterState(
       path: path, configuration: configuration.withoutSecrets, state: state,
       reason: reasonForNoCluster,
-      linkCounters: cluster?.linkCounters(of: configuration) ?? [])
+      linkCounters: cluster?.linkCounters(of: configuration) ?? [],
+      selection: try dryRunEditor().runningLinkSelection())
   }
 }

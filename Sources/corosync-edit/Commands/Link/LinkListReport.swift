@@ -18,8 +18,8 @@ struct LinkListReport {
     /// the state is not known.
     let isConnected: Bool?
 
-    /// True if this node currently uses the link to send to the other one.
-    let isActive: Bool
+    /// True if this node currently uses the link to send to the other one; nil if that is unknown.
+    let isActive: Bool?
 
     /// True if the node is a member; knet can reach one that is not.
     let isOnline: Bool
@@ -30,6 +30,8 @@ struct LinkListReport {
   /// `link_mode`; nil for other transports than knet.
   private let mode: String?
 
+  /// The links of the file and of corosync, sorted.
+  private let links: [LinkNumber]
   private let order: [LinkNumber]
   private let active: [NodeID: Set<LinkNumber>]
 
@@ -39,16 +41,16 @@ struct LinkListReport {
   init(_ view: FileWithClusterState) {
     self.view = view
     let configuration = view.configuration
-    let knetMode = configuration.totem.linkMode?.value ?? "passive"
-    mode = configuration.totem.transport == .knet ? knetMode : nil
+    mode = configuration.totem.transport == .knet ? view.selection.mode : nil
     running = Dictionary(grouping: view.state?.links ?? [], by: \.peer)
-    order = view.failoverOrder
+    links = Set(view.links + configuration.interfaces.keys).sorted()
+    order = view.selection.failoverOrder
     active = view.activeLinks
   }
 
   private func peers(on link: LinkNumber) -> [Peer] {
     let members = view.state?.joinedIDs ?? []
-    return view.configuration.nodes.compactMap { node in
+    return view.configuration(of: link).nodes.compactMap { node in
       guard let address = node.addresses[link]?.value else { return nil }
       let id = node.id?.value
       let isLocal = view.state.map { $0.localNode == id }
@@ -61,19 +63,19 @@ struct LinkListReport {
         runningAddress: view.state?.address(of: id, on: link, besides: address).map { "\($0)" },
         isLocal: isLocal,
         isConnected: isRemote ? isConnected : nil,
-        isActive: id.flatMap { active[$0] }?.contains(link) ?? false,
+        isActive: isConnected ? id.flatMap { active[$0] }?.contains(link) : false,
         isOnline: id.map(members.contains) ?? false)
     }
   }
 
   private func transport(of link: LinkNumber) -> String {
-    (mode == nil ? nil : view.configuration.interfaces[link]?.transport?.value) ?? "udp"
+    (mode == nil ? nil : view.configuration(of: link).interfaces[link]?.transport?.value) ?? "udp"
   }
 
   private var transportName: String { view.configuration.totem.transportName?.value ?? "knet" }
 
   var json: JSONObject {
-    let links = order.sorted().map { link -> JSONObject in
+    let links = links.map { link -> JSONObject in
       let nodes = peers(on: link).map { peer -> JSONObject in
         let counters = view.linkCounters.first {
           $0.link.number == link && $0.link.peer == peer.node.id?.value
@@ -81,21 +83,21 @@ struct LinkListReport {
         return [
           "nodeid": peer.node.id?.value.rawValue, "name": peer.node.name?.value,
           "address": peer.address, "runningAddress": peer.runningAddress, "local": peer.isLocal,
-          "connected": peer.isConnected, "active": peer.isConnected.map { _ in peer.isActive },
+          "connected": peer.isConnected, "active": peer.isConnected.flatMap { _ in peer.isActive },
           "latencyMicroseconds": counters?.latency, "mtu": counters?.mtu,
           "pings": counters?.pingsSent, "pingsLost": counters?.pingsLost,
           "timesDown": counters?.timesDown,
         ]
       }
       return [
-        "link": link.rawValue, "priority": view.configuration.priority(of: link),
-        "port": view.configuration.port(of: link), "transport": transport(of: link),
+        "link": link.rawValue, "priority": view.priority(of: link),
+        "port": view.configuration(of: link).port(of: link), "transport": transport(of: link),
         "nodes": nodes,
       ]
     }
     return [
       "file": view.path, "transport": transportName, "mode": mode, "order": order.map(\.rawValue),
-      "links": links, "reason": view.reason,
+      "links": links, "reason": view.reason, "warnings": view.linkDifferences,
       "linksWithoutAddress": view.linksWithoutAddress.map(\.rawValue),
     ]
   }
@@ -104,8 +106,9 @@ struct LinkListReport {
   func lines(_ limit: Int?) -> [String] {
     let withoutAddress = view.linksWithoutAddress
     return [head]
-      + order.sorted().flatMap { lines(of: $0, hasAddress: !withoutAddress.contains($0), limit) }
+      + links.flatMap { lines(of: $0, hasAddress: !withoutAddress.contains($0), limit) }
       + counterLines(limit) + (view.reason.map { ["states: unknown: \($0)"] } ?? [])
+      + view.linkDifferences.map { "warning: \($0)" }
   }
 
   private func counterLines(_ limit: Int?) -> [String] {
@@ -127,6 +130,9 @@ struct LinkListReport {
 
   private var head: String {
     guard let mode else { return "transport \(redacted(transportName)): one link" }
+    guard view.selection.isKnown || links.count < 2 else {
+      return "link mode and failover order unknown"
+    }
     let order = order.map { "\($0)" }.joined(separator: ", ")
     if mode == "passive" {
       return "link mode passive, one link at a time; failover order: \(order)"
@@ -135,13 +141,14 @@ struct LinkListReport {
   }
 
   private func lines(of link: LinkNumber, hasAddress: Bool, _ limit: Int?) -> [String] {
-    let priority = mode == nil ? "" : "priority \(view.configuration.priority(of: link)), "
+    let value = view.selection.isKnown ? "\(view.priority(of: link))" : "unknown"
+    let priority = mode == nil ? "" : "priority \(value), "
     let knet = mode == nil ? "" : ", \(redacted(transport(of: link)))"
     let rows = peers(on: link).map { peer in
       ["", redacted(peer.node.label), redacted(peer.address), Self.state(of: peer, hasAddress)]
     }
     let list = ShortenedList(rows, limit: limit) { $0[3] }
-    return ["link \(link): \(priority)port \(view.configuration.port(of: link))\(knet)"]
+    return ["link \(link): \(priority)port \(view.configuration(of: link).port(of: link))\(knet)"]
       + TextTable(rows: list.shown).lines + list.rest.map { "  \($0)" }
   }
 
@@ -152,7 +159,7 @@ struct LinkListReport {
       case nil: peer.isLocal == true ? "this node" : ""
       case false?: "NOT connected"
       case true? where !peer.isOnline: "connected, but the node is offline"
-      case true?: peer.isActive ? "connected, carries the traffic" : "connected"
+      case true?: peer.isActive == true ? "connected, carries the traffic" : "connected"
       }
     var text = state
     if let running = peer.runningAddress { text += "; corosync runs with \(running)" }

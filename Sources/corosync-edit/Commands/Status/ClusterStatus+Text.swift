@@ -60,6 +60,7 @@ extension ClusterStatus {
   private func warnings(_ running: RunningCluster, _ limit: Int?) -> [String] {
     let moved = ShortenedList(running.links.compactMap(\.warning), limit: limit) { _ in "" }
     var lines = moved.shown + moved.rest.map { "  \($0)" }
+    lines += cluster.linkDifferences.map { "warning: \($0)" }
     for link in cluster.linksWithoutAddress {
       lines.append(
         "warning: no interface of this machine has its address on link \(link) in the file")

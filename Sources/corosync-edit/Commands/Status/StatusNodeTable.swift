@@ -60,7 +60,7 @@ struct StatusNodeTable {
 
   private func text(of rows: [Row], withAddresses: Bool) -> [String] {
     var head = ["", "id", "node", "state", "version"]
-    head += cluster.configuration.links.map { "link \($0)" }
+    head += cluster.links.map { "link \($0)" }
     head.append(reports.isEmpty ? "" : "reports")
     let body = rows.map { row -> [String] in
       let links = row.links.map { link -> String in
@@ -79,7 +79,7 @@ struct StatusNodeTable {
     let name = (member.name ?? removedNames[id]).map { escaped($0) } ?? "-"
     let state = state(of: member, isInFile: node != nil)
     let version = (report?.configVersion ?? member.configVersion)?.description ?? "-"
-    let cells = cluster.configuration.links.map { cell(of: node, on: $0, isOnline: member.joined) }
+    let cells = cluster.links.map { cell(of: node, on: $0, isOnline: member.joined) }
     let summary = report?.summary ?? ""
     let hasDownLink = cells.contains { $0.state == Self.down }
 
@@ -103,8 +103,8 @@ struct StatusNodeTable {
   private static let down = "DOWN"
 
   private func cell(of node: Node?, on number: LinkNumber, isOnline: Bool) -> LinkCell {
-    guard let node, let id = node.id?.value else { return LinkCell(address: "-", state: "") }
-    let written = node.addresses[number]?.value ?? "-"
+    guard let id = node?.id?.value else { return LinkCell(address: "-", state: "") }
+    let written = cluster.configuration(of: number).node(id)?.addresses[number]?.value ?? "-"
     let running = cluster.state?.address(of: id, on: number, besides: written)
     let address = running?.description ?? redacted(written)
     // knet reports the links to a stopped node as up until their pings time out.
@@ -113,7 +113,9 @@ struct StatusNodeTable {
       return LinkCell(address: address, state: "")
     }
     guard link.connected else { return LinkCell(address: address, state: Self.down) }
-    let isActive = active[id]?.contains(number) ?? false
+    guard let isActive = active[id]?.contains(number) else {
+      return LinkCell(address: address, state: "up")
+    }
     return LinkCell(address: address, state: isActive ? "active" : "standby")
   }
 }
