@@ -9,7 +9,7 @@ struct DoctorTests {
   /// A node of a cluster of three in which everything works.
   static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7,
-    cluster: String = "demo"
+    cluster: String = "demo", members: [UInt32] = [1, 2, 3]
   ) -> ExaminedMachine {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
@@ -20,7 +20,8 @@ struct DoctorTests {
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
       cluster: MachineState.CurrentCluster(
-        name: cluster, node: number, version: running, members: [1, 2, 3], isQuorate: true),
+        name: cluster, node: number, version: running, members: members,
+        isQuorate: members.count > 1),
       diskFault: nil, needsSudo: false)
     let diagnostics = MachineDiagnostics(
       time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
@@ -110,6 +111,14 @@ struct DoctorTests {
       ]
     ) {
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: 815, file: nil)
+    },
+    // No other node is seen to have the cluster's /etc/pve, so the database may be the only one.
+    Case(kind: .pmxcfsLocal) {
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, isStandalone: true)
+    },
+    Case(kind: .pmxcfsNotJoined, commands: ["systemctl restart pve-cluster"]) {
+      $0.proxmox = PmxcfsState(
+        isMounted: true, localProcess: nil, file: $0.report.file, failsToJoin: true)
     },
     // Without an init system, only the process meant is ended: a name also fits those of containers.
     Case(
@@ -249,6 +258,16 @@ struct DoctorTests {
     #expect(causes.map(\.kind) == [.deviceSilent])
     #expect(
       causes.flatMap(\.commands) == (isConnected ? [] : ["corosync-edit qdevice setup 10.0.0.9"]))
+  }
+
+  @Test func aPmxcfsWithItsOwnDatabaseGetsThatOfTheCluster() throws {
+    var (member, reinstalled) = (Self.state(1), Self.state(3))
+    member.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: member.report.file)
+    reinstalled.proxmox = PmxcfsState(isMounted: true, localProcess: nil, isStandalone: true)
+    let states = [member.state, Self.state(2).state, reinstalled.state]
+    let cause = try #require(Diagnosis(of: states, here: "uno").report().causes.first)
+    #expect(cause.id == "pmxcfs-local" && cause.commandsOn == "tres" && cause.isFatal)
+    #expect(cause.commands.count == 3 && cause.commands[1].hasSuffix("config.db.local"))
   }
 
   @Test func anOutdatedSharedFileIsAFaultOfTheCluster() {

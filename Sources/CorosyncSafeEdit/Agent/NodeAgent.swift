@@ -182,7 +182,9 @@ package final class NodeAgent {
       guard let proof = try editor().runningProof() else {
         throw NodeRefusal("corosync is not running there")
       }
-      return .sight(NodeSight(proof))
+      var sight = NodeSight(proof)
+      sight.pmxcfsFault = editor().ownPmxcfsFault()
+      return .sight(sight)
     case .machine(.look(_, _, onlyTurn: true), _):
       if TurnLock.isHeld(in: store.journal.directory) { return .busy }
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")

@@ -71,6 +71,7 @@ package struct Cause: Sendable, Hashable {
     case pmxcfsStopped = "pmxcfs-stopped"
     case pmxcfsDead = "pmxcfs-dead"
     case pmxcfsLocal = "pmxcfs-local"
+    case pmxcfsNotJoined = "pmxcfs-not-joined"
     case copyOutdated = "copy-outdated"
     case sharedFileUnreadable = "shared-file-unreadable"
     case hostNameDiffers = "host-name-differs"

@@ -29,7 +29,7 @@ public struct DoctorReport: Sendable, Encodable {
     /// True if the cluster is not whole and quorate while the problem exists.
     var isFatal: Bool {
       let kinds: [Cause.Kind] = [
-        .notQuorate, .waitsForAll, .pmxcfsStopped, .pmxcfsDead, .pmxcfsLocal,
+        .notQuorate, .waitsForAll, .pmxcfsStopped, .pmxcfsDead, .pmxcfsLocal, .pmxcfsNotJoined,
       ]
       return !cause.isNote && (isBlocking || kinds.contains(cause.kind))
     }

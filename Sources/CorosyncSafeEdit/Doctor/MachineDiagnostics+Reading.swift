@@ -74,6 +74,7 @@ extension MachineDiagnostics {
         machine.workloads = .known(.here())
         diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
         diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
+        diagnostics.proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
       }
     }
     diagnostics.readLogs(

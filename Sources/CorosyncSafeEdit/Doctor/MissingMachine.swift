@@ -24,7 +24,8 @@ struct MissingMachine {
       // The keys with which root may log in are in /etc/pve, too.
       return Cause(
         kind: .pmxcfsStopped,
-        message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in",
+        message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in; "
+          + "if pmxcfs does run, it is not in the cluster, and doctor on that node says why",
         commands: ["systemctl start pve-cluster"])
     }
     // A bad path also keeps ssh out, which is no problem of its own.

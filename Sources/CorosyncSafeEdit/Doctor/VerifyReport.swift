@@ -33,6 +33,9 @@ public struct VerifyReport: Sendable, Encodable {
 
     /// The reasons why the node is offline; nil for other problems, and if its machine was not asked.
     package var joinCheck: JoinFailureReasons?
+
+    /// True if the pmxcfs of a member is not in the cluster.
+    var isOfPmxcfs = false
   }
 
   /// All problems; empty if the cluster runs the file.
@@ -67,7 +70,7 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// True if the ``Doctor`` may find the cause of a problem.
   package var isForDoctor: Bool {
-    !running.away.isEmpty || problems.contains { $0.kind == .otherFile }
+    !running.away.isEmpty || problems.contains { $0.kind == .otherFile || $0.isOfPmxcfs }
       || running.verification.failures.contains { failure in
         switch failure {
         case .linkDown, .notQuorate, .deviceSilent, .memberLost, .memberVersion: true
@@ -110,9 +113,17 @@ public struct VerifyReport: Sendable, Encodable {
 extension SafeEditor {
   /// Checks that the cluster runs the file, and that all members have the same file.
   ///
+  /// On Proxmox VE, the pmxcfs of each member must be in the cluster, too.
+  ///
   /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
   /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
   public func verify() throws -> VerifyReport {
+    var report = try verifyCorosync()
+    report.problems += pmxcfsProblems(in: report.running, others: report.others)
+    return report
+  }
+
+  private func verifyCorosync() throws -> VerifyReport {
     typealias Problem = VerifyReport.Problem
     guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
     let copies = copyFaults(in: running)
@@ -146,7 +157,7 @@ extension SafeEditor {
       linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
   }
 
-  /// Waits until ``verify()`` passes with the rollback file of a change, which the guards load.
+  /// Waits until all members run the rollback file of a change, which the guards load.
   ///
   /// Returns nil if that takes more than 15 seconds. Also returns nil for the last step of a series,
   /// because another program rolls the earlier steps back afterwards.
@@ -157,7 +168,7 @@ extension SafeEditor {
     return clock.poll(every: .milliseconds(500), within: .seconds(15)) { () -> RunningProof? in
       // The local check comes first, because it needs no ssh.
       guard let local = try? runningProof(), local.verification.version == version,
-        local.messages.isEmpty, let report = try? verify(), report.isVerified
+        local.messages.isEmpty, let report = try? verifyCorosync(), report.isVerified
       else { return nil }
       return report.running
     }

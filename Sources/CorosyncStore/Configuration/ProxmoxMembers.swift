@@ -32,6 +32,16 @@ package struct ProxmoxMembers: Decodable {
   /// True if the cluster has quorum; nil if the file does not say.
   var isQuorate: Bool? { cluster?.quorate.map { $0 != 0 } }
 
+  /// True if pmxcfs has read a cluster from corosync since it started.
+  package var knowsCluster: Bool { cluster != nil || nodelist != nil }
+
+  /// True if the pmxcfs of this machine takes part in a quorate cluster; nil if the file does not say.
+  package var hasJoined: Bool? {
+    guard knowsCluster else { return false }
+    if let nodename, nodelist?[nodename]?.online == 0 { return false }
+    return isQuorate
+  }
+
   /// The names of the nodes whose pmxcfs takes no part, sorted; nil without a list of nodes.
   package var offlineNodes: [String]? { nodelist?.filter { $0.value.online == 0 }.keys.sorted() }
 

@@ -5,6 +5,7 @@ struct RepairAnswer: Decodable {
   struct Cause: Decodable {
     let node: String?
     let cause: String
+    let commands: [String]
   }
 
   let result: String

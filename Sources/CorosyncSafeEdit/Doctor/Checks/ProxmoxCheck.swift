@@ -1,4 +1,6 @@
 import CorosyncConf
+import CorosyncStore
+import SystemPackage
 
 /// The check of Proxmox VE's cluster file system, and of the file that it gives to this node.
 enum ProxmoxCheck: MachineCheck {
@@ -11,29 +13,72 @@ enum ProxmoxCheck: MachineCheck {
     let isService = diagnostics.manager == .systemd
     let start: ShellCommand =
       isService ? "systemctl start pve-cluster" : diagnostics.manager.start("pmxcfs")
-    if proxmox.isDead ?? false {
-      let restart: ShellCommand =
-        if isService {
-          "systemctl restart pve-cluster"
-        } else {
-          "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
-        }
-      return .problem(
-        .pmxcfsDead, "pmxcfs does not respond, so /etc/pve is inaccessible", commands: [restart])
-    }
     let loopback = loopbackName(machine, proxmox, start: start)
-    if !proxmox.isMounted {
+    guard let absence = proxmox.absence else {
+      let ofIdentity = loopback.map { [$0] } ?? identityFaults(machine, proxmox)
+      return .found(ofIdentity + fileFaults(machine, proxmox))
+    }
+    let stop: ShellCommand =
+      if isService {
+        "systemctl stop pve-cluster"
+      } else {
+        "p=$(cat /run/pve-cluster.pid); kill $p; tail --pid=$p -f /dev/null"
+      }
+    let restart: ShellCommand = "systemctl restart pve-cluster"
+    switch absence {
+    case .dead:
+      let kill: ShellCommand =
+        "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
+      return .problem(.pmxcfsDead, absence.message, commands: [isService ? restart : kill])
+    case .stopped:
       if let loopback { return .found([loopback]) }
-      return .problem(
-        .pmxcfsStopped, "pmxcfs is not running, so /etc/pve is empty", commands: [start])
+      return .problem(.pmxcfsStopped, absence.message, commands: [start])
+    case .forcedLocal(let process):
+      return .problem(.pmxcfsLocal, absence.message, commands: [InitSystem.ending(process), start])
+    case .standalone:
+      // Local mode is right for a machine that is in no cluster.
+      guard machine.configuration?.describesCluster == true else { return .skipped }
+      return .found([standalone(machine, stop: stop, start: start)] + [loopback].compactMap(\.self))
+    case .notJoined:
+      let cause = Cause(
+        kind: .pmxcfsNotJoined, message: absence.message,
+        commands: isService ? [restart] : [stop, start])
+      return .found([cause] + [loopback].compactMap(\.self))
     }
-    if let process = proxmox.localProcess {
-      return .problem(
-        .pmxcfsLocal, "pmxcfs is running in local mode (pmxcfs -l)",
-        commands: [InitSystem.ending(process), start])
+  }
+
+  /// Returns the cause for a node whose pmxcfs has a database of its own.
+  ///
+  /// A pmxcfs without a database imports the local corosync.conf, joins, and gets the cluster's
+  /// files. Copying corosync.conf to `/etc/pve` would join too, but the database with more writes
+  /// then replaces the other one on all nodes.
+  private static func standalone(
+    _ machine: MachineCheckInput, stop: ShellCommand, start: ShellCommand
+  ) -> Cause {
+    var cause = Cause(kind: .pmxcfsLocal, message: PmxcfsState.Absence.standalone.message)
+    if machine.hasOtherFile || machine.isChoiceOpen {
+      cause.advice = "repair corosync.conf first; doctor then shows how to join pmxcfs"
+      return cause
     }
-    let ofIdentity = loopback.map { [$0] } ?? identityFaults(machine, proxmox)
-    return .found(ofIdentity + fileFaults(machine, proxmox))
+    let database = Pmxcfs.database.string
+    let backup = "\(database).local"
+    let commands = [stop, "mv --backup=numbered \(database) \(backup)", start]
+    let effect = "its own files, such as guest configurations, are then only in"
+    let hasSource = machine.others.contains { other in
+      guard other.isQuorate, let proxmox = other.diagnostics?.proxmox else { return false }
+      return proxmox.file != nil && proxmox.absence == nil
+    }
+    guard hasSource else {
+      let line = machine.state.line(ShellCommand(inOrder: commands))
+      cause.advice =
+        "only if another node has the cluster's /etc/pve, join with a new database (\(effect) "
+        + "\(backup)): \(command: line)"
+      return cause
+    }
+    return Cause(
+      kind: cause.kind,
+      message: "\(cause.message); it must join with a new database, and \(effect) \(backup)",
+      commands: commands)
   }
 
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {

@@ -26,6 +26,17 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// The host name with which pmxcfs was started; nil if that is not known.
   var nodeName: String?
 
+  /// True if pmxcfs is in local mode, in which it never connects to corosync; nil means false.
+  ///
+  /// It starts so if its database has no corosync.conf, whatever `/etc/corosync` has.
+  var isStandalone: Bool?
+
+  /// True if pmxcfs stays out of the cluster although corosync has quorum; nil means false.
+  var failsToJoin: Bool?
+
+  /// The time that pmxcfs gets to join a corosync that has just started; it tries every 5 seconds.
+  static let joinLimit = Duration.seconds(15)
+
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> PmxcfsState? {
     let files = BoundedFileSystem()
@@ -36,17 +47,32 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       isMounted: isMounted, localProcess: isMounted ? processStartedAlone() : nil, file: nil)
     // The file is only read if a request for its status succeeds.
     do throws(FileSystemError) {
-      _ = try files.status(at: "/etc/pve/corosync.conf")
+      let status = try files.status(at: "/etc/pve/corosync.conf")
       let file = isMounted ? try? FileReader.readInTime("/etc/pve/corosync.conf") : nil
       state.file = file.map { Data($0) }
       let members = file == nil ? nil : ProxmoxMembers.here()
       state.offlineNodes = members?.offlineNodes
       state.nodeName = members?.nodename
+      // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
+      state.isStandalone = members?.knowsCluster == false && status.permissions & 0o200 != 0
       state.address = members?.address(of: String(hostName().prefix { $0 != "." }))
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
+      if isMounted, error.errno == .noSuchFileOrDirectory {
+        state.isStandalone = ProxmoxMembers.here()?.knowsCluster == false
+      }
     }
     return state
+  }
+
+  /// Sets ``failsToJoin``, after waiting for pmxcfs; `isQuorate` asks this node's corosync.
+  mutating func awaitJoin(isQuorate: () -> Bool) {
+    func isOutside() -> Bool { ProxmoxMembers.here()?.hasJoined == false }
+    guard absence == nil, isOutside(), isQuorate() else { return }
+    let hasJoined = SystemClock().poll(every: .milliseconds(250), within: Self.joinLimit) {
+      isOutside() ? nil : true
+    }
+    failsToJoin = hasJoined == nil && isQuorate()
   }
 
   private static func processStartedAlone() -> Int32? {
@@ -54,5 +80,35 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       let words = ProcessTable().arguments(of: id)
     else { return nil }
     return words.contains("-l") || words.contains("--local") ? id : nil
+  }
+}
+
+extension PmxcfsState {
+  /// A reason why a node does not have the cluster's `/etc/pve`.
+  enum Absence {
+    case dead, stopped
+    /// pmxcfs was started with `-l`, as this process.
+    case forcedLocal(Int32)
+    case standalone, notJoined
+
+    /// The reason, as one clause.
+    var message: String {
+      switch self {
+      case .dead: "pmxcfs does not respond, so /etc/pve is inaccessible"
+      case .stopped: "pmxcfs is not running, so /etc/pve is empty"
+      case .forcedLocal: "pmxcfs is running in local mode (pmxcfs -l)"
+      case .standalone: "pmxcfs is running in local mode, so /etc/pve is not that of the cluster"
+      case .notJoined: "corosync has quorum, but pmxcfs has not joined the cluster"
+      }
+    }
+  }
+
+  /// The reason why pmxcfs is not in the cluster; nil if none is known.
+  var absence: Absence? {
+    if isDead == true { return .dead }
+    if !isMounted { return .stopped }
+    if let localProcess { return .forcedLocal(localProcess) }
+    if isStandalone == true { return .standalone }
+    return failsToJoin == true ? .notJoined : nil
   }
 }

@@ -15,4 +15,7 @@ public struct NodeSight: Codable, Hashable, Sendable {
 
   /// True if the node's corosync will use a value of its file only after a restart; nil means false.
   var needsRestart: Bool?
+
+  /// The reason why the node's pmxcfs is not in the cluster, as one clause; nil if none is known.
+  var pmxcfsFault: String?
 }

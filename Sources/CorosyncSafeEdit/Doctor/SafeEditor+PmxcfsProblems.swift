@@ -1,0 +1,56 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The members of corosync whose pmxcfs is not in the cluster, for ``SafeEditor/verify()``.
+extension SafeEditor {
+  /// Returns the problems of this node, of the nodes that it sees in pmxcfs, and of the `others`.
+  func pmxcfsProblems(in running: RunningProof, others: [OtherNode]) -> [VerifyReport.Problem] {
+    func problem(_ fault: String, on label: String?) -> VerifyReport.Problem {
+      let description = label.map { "\(escaped($0)): \(fault)" } ?? fault
+      return .init(kind: .runningState, node: label, description: description, isOfPmxcfs: true)
+    }
+    // Nodes with files of their own have reported on themselves.
+    let reported = others.compactMap { other in
+      other.sight?.pmxcfsFault.map { problem(escaped($0), on: other.label) }
+    }
+    // A pmxcfs outside the cluster knows nothing about the other nodes.
+    if let own = ownPmxcfsFault() { return [problem(own, on: nil)] + reported }
+    guard others.isEmpty, running.state.quorum?.isQuorate == true else { return reported }
+    return membersWithoutPmxcfs(in: running.configuration).map {
+      problem("its corosync is a member, but its pmxcfs is not in the cluster", on: $0)
+    }
+  }
+
+  /// Returns the labels of the other members that run Proxmox VE, and are offline in pmxcfs.
+  private func membersWithoutPmxcfs(in file: Configuration) -> [String] {
+    func offline() -> [String] {
+      // If corosync no longer answers, no node is known to be a member.
+      guard let names = ProxmoxMembers.here()?.offlineNodes, !names.isEmpty,
+        let state = try? clusterState()
+      else { return [] }
+      let others = file.nodes(in: state.joinedIDs.subtracting([state.localNode]))
+      return others.map(\.label).filter(names.contains)
+    }
+    var absent = offline()
+    if absent.isEmpty { return [] }
+    absent = proxmoxNodes(among: absent)
+    _ = clock.poll(every: .milliseconds(250), within: PmxcfsState.joinLimit) { () -> Bool? in
+      absent = offline().filter(absent.contains)
+      return absent.isEmpty ? true : nil
+    }
+    return absent
+  }
+
+  /// Leaves out the members that only add a vote, and have no pmxcfs on purpose.
+  private func proxmoxNodes(among labels: [String]) -> [String] {
+    let survey = options.reach.flatMap {
+      try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path).survey
+    }
+    return labels.filter { label in
+      if let machine = survey?[label] { return machine.facts.proxmox != nil }
+      // Without the cluster's /etc/pve, a node also lacks the keys with which root logs in.
+      return !BoundedFileSystem().isMissing(FilePath("/etc/pve/nodes/\(label)"))
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import TestSupport
+import Testing
+
+/// Proxmox VE nodes whose corosync is a member, and whose pmxcfs is not.
+@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+struct PmxcfsMembershipTests {
+  /// Starts pmxcfs on tres as on a new installation, and gives the node its corosync.conf by hand.
+  private func reinstallTres(in lab: LabCluster) throws {
+    try lab.require(
+      """
+      systemctl stop pve-cluster corosync && find /var/lib/pve-cluster -type f -delete &&
+      mv /etc/corosync/corosync.conf /run && systemctl start pve-cluster &&
+      mv /run/corosync.conf /etc/corosync
+      """, on: "tres")
+  }
+
+  @Test(arguments: [false, true])
+  func localModeIsAFaultUntilTheAdviceIsFollowed(hasCopiedFile: Bool) throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try lab.require("echo cluster >/etc/pve/storage.cfg", on: "dos")
+    try reinstallTres(in: lab)
+    // With more writes, this database would replace that of the cluster.
+    try lab.require("for n in $(seq 200); do echo $n >/etc/pve/storage.cfg; done", on: "tres")
+    if hasCopiedFile { try lab.require("cp /etc/corosync/corosync.conf /etc/pve", on: "tres") }
+
+    let (answer, result) = try lab.repair(on: "uno")
+    let cause = try #require(answer.remaining.first, "\(result)")
+    #expect(answer.result == "incomplete" && result.status == 5, "\(result)")
+    #expect(cause.cause == "pmxcfs-local" && cause.node == "tres", "\(result)")
+    for node in ["uno", "tres"] {
+      let verified = try lab.edit("verify", on: node)
+      #expect(verified.status == 1 && verified.output.contains("pmxcfs"), "\(verified)")
+    }
+
+    try lab.require(cause.commands.joined(separator: " && "), on: "tres")
+    #expect(try lab.repair(on: "uno").answer.result == "healthy")
+    #expect(try lab.edit("verify").status == 0)
+    for node in ClusterTests.nodes {
+      try lab.require("grep -x cluster /etc/pve/storage.cfg", on: node)
+    }
+  }
+
+  @Test func aMemberWithoutProxmoxIsNoFault() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try lab.require("systemctl stop pve-cluster", on: "tres")
+    #expect(try lab.edit("verify").status == 1)
+    try lab.require("rm -r /var/lib/pve-cluster", on: "tres")
+    for node in ["uno", "tres"] { #expect(try lab.edit("verify", on: node).status == 0) }
+  }
+}
