@@ -91,6 +91,7 @@ package struct Cause: Sendable, Hashable {
 
     // Problems that only matter later.
     case notAsked = "not-asked"
+    case repairPending = "repair-pending"
     case outsideService = "outside-service"
     case fileNotLoaded = "file-not-loaded"
     case versionNotLoaded = "version-not-loaded"

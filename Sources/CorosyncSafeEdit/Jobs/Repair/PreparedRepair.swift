@@ -124,7 +124,8 @@ package struct PreparedRepair {
       return RepairOutcome(plan.question == nil ? .dryRun : .needsChoice, plan, left, survey)
     }
     guard plan.hasWork else {
-      return RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, findings, survey)
+      let left = findings + diagnosis.shortfalls(besides: findings)
+      return RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
     }
     let execution: RepairExecution
     do {
@@ -165,12 +166,17 @@ package struct PreparedRepair {
       let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
       var findings = execution.causesOfFailedJoins + after.repairFindings
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
+      findings += after.shortfalls(besides: findings)
       outcome = RepairOutcome(
         isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
       outcome.losses = losses
+      if let file = plan.target?.file {
+        outcome.gains = RepairGains(from: execution.survey, to: survey, towards: file).descriptions
+      }
     } catch {
       outcome = RepairOutcome(.incomplete, plan, [], execution.survey)
       outcome.reasons = [error]
+      outcome.isChecked = false
     }
     outcome.reasons += execution.failures
     outcome.savedEdits = execution.savedEdits

@@ -34,14 +34,18 @@ struct RepairLosses {
 
   /// The losses, one clause each.
   var descriptions: [String] {
-    func clause(_ names: [String], _ event: String) -> String? {
-      if names.isEmpty { return nil }
-      return "\(list(names.map { escaped($0) })) \(names.count == 1 ? "has" : "have") \(event)"
-    }
-    return [
-      clause(quorum, "lost quorum"), clause(members, "left the membership"),
-      clause(resources, "stopped").map { "in Pacemaker, \($0)" },
+    [
+      quorum.clause(having: "lost quorum"), members.clause(having: "left the membership"),
+      resources.clause(having: "stopped").map { "in Pacemaker, \($0)" },
     ].compactMap(\.self)
+  }
+}
+
+extension [String] {
+  /// Returns a clause such as "uno and dos have stopped" about these names; nil if there are none.
+  func clause(having event: String) -> String? {
+    if isEmpty { return nil }
+    return "\(list(map { escaped($0) })) \(count == 1 ? "has" : "have") \(event)"
   }
 }
 

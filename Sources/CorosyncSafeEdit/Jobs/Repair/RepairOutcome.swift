@@ -39,6 +39,12 @@ public struct RepairOutcome: Sendable {
   /// What worked before the repair and no longer does: quorum, members and resources; one clause each.
   public internal(set) var losses: [String] = []
 
+  /// What the repair has achieved, one clause each.
+  var gains: [String] = []
+
+  /// False if the machines could not be surveyed after the last step.
+  var isChecked = true
+
   /// The steps that failed.
   public internal(set) var reasons: [Objection] = []
 
@@ -73,12 +79,25 @@ public struct RepairOutcome: Sendable {
     return switch result {
     case .healthy: "nothing to repair: \(state)"
     case .repaired: "repaired: \(state)"
-    case .incomplete where !losses.isEmpty: "incomplete: \(losses.joined(separator: "; "))"
-    case .incomplete where plan.hasWork: "incomplete: faults remain after the repair"
+    case .incomplete where !isChecked: "incomplete: the result of the repair could not be checked"
+    case .incomplete where plan.hasWork: "incomplete: \(balance.joined(separator: "; "))"
     case .incomplete: "nothing was changed: the remaining faults need manual work"
     case .needsChoice: "nothing was changed: choose a node with --from"
     case .dryRun: "dry run: nothing was changed"
     }
+  }
+
+  /// What an incomplete repair has lost, has achieved and has left, one clause each.
+  private var balance: [String] {
+    var clauses = losses + gains
+    if !reasons.isEmpty {
+      clauses.append("\(counted(reasons.count, "step")) failed")
+    } else if gains.isEmpty {
+      clauses.append("the planned steps were carried out")
+    }
+    let faults = remaining.count { !$0.cause.isNote }
+    if faults > 0 { clauses.append(counted(faults, "fault remains", "faults remain")) }
+    return clauses
   }
 }
 
@@ -150,10 +169,14 @@ extension JobOutcome {
           isDone: result == .uncertain ? nil : result == .done)
       }
     }
+    // The summary of an incomplete repair counts the lesser faults too.
+    let lesser = repair.remaining.filter { finding in
+      guard !finding.isFatal, !finding.cause.isNote else { return false }
+      return finding.cause.kind.costsVote || repair.result == .incomplete
+    }
     self.init(
       result: result, summary: repair.summary, steps: steps, machines: repair.machines,
-      reasons: repair.objections
-        + repair.remaining.filter(\.cause.kind.costsVote).map { Objection($0) },
+      reasons: repair.objections + lesser.map { Objection($0) },
       warnings: repair.savedEdits.map { edit in
         Objection(
           node: edit.node, message: "an edit that the cluster had not loaded is saved",
