@@ -183,7 +183,9 @@ package final class NodeAgent {
       guard let proof = try editor().runningProof() else {
         throw NodeRefusal("corosync is not running there")
       }
-      return .sight(NodeSight(proof))
+      var sight = NodeSight(proof)
+      sight.pmxcfsFault = editor().ownPmxcfsFault()
+      return .sight(sight)
     case .machine(.look(_, _, onlyTurn: true), _):
       if TurnLock.isHeld(in: store.journal.directory) { return .busy }
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
@@ -334,7 +336,7 @@ extension NodeAgent {
 
     func daemonObjection(to bytes: [UInt8]) -> Objection? {
       if candidate.forced.contains(CorosyncTestModeRun.name) { return nil }
-      return live.machine.objection(to: bytes, in: store.journal.directory.path, advice: advice)
+      return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
     return IntermediateFileCheck(check: editor.context.contentCheck(editor.mode))
