@@ -11,6 +11,9 @@ package struct LinkSelection {
   /// False if a refused reload may have deleted the mode or a priority that corosync still uses.
   package let isKnown: Bool
 
+  /// The links that were seen to carry the traffic to a node whose links are all connected.
+  var observedLinks: Set<LinkNumber>?
+
   /// Takes the settings of a configuration.
   ///
   /// `isDamaged` is true for the keys of a daemon that has refused its last reload. `started` is the
@@ -35,7 +38,7 @@ package struct LinkSelection {
   /// Returns those of the connected links to a node that carry the traffic; nil if that is unknown.
   func active(among connected: Set<LinkNumber>) -> Set<LinkNumber>? {
     if connected.count < 2 { return connected }
-    guard isKnown else { return nil }
+    guard isKnown else { return observedLinks.flatMap { $0.isSubset(of: connected) ? $0 : nil } }
     return mode == "passive" ? Set(ordered(connected).prefix(1)) : connected
   }
 

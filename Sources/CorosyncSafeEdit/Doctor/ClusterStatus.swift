@@ -24,6 +24,9 @@ package struct ClusterStatus {
   /// The names of members that the file no longer has.
   package let removedNames: [NodeID: String]
 
+  /// The encryption that corosync uses, such as `cipher aes256, hash sha256`; nil if it is the file's.
+  package private(set) var otherEncryption: String?
+
   /// Collects the status with the editor of the cluster's file.
   ///
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
@@ -39,6 +42,11 @@ package struct ClusterStatus {
       try editor.pendingRestart() != nil
     {
       restartNeeded = [own.label]
+    }
+    // The rest of the status stands even if the running file can't be established.
+    if running != nil, let content = try? editor.silentFinder.ownContent() {
+      let inUse = content.encryption
+      if inUse != cluster.configuration.encryptionText() { otherEncryption = inUse }
     }
     if asksMembers {
       let (others, missing) = try editor.otherNodes()
@@ -64,6 +72,20 @@ package struct ClusterStatus {
       "problems": joinCheck?.problems, "commands": joinCheck?.commands,
       "restartNeeded": restartNeeded, "workloads": workloads,
     ]
+  }
+}
+
+extension Configuration {
+  /// Returns the encryption for people; `cipher` takes the place of the one in the file.
+  package func encryptionText(cipher: String? = nil) -> String {
+    "cipher \(cipher ?? redacted(totem.crypto.effectiveCipher)), "
+      + "hash \(redacted(totem.crypto.effectiveHash))"
+  }
+}
+
+extension RunningContents.Content {
+  fileprivate var encryption: String {
+    file.encryptionText(cipher: reconstruction?.lacksCipher == true ? "unknown" : nil)
   }
 }
 

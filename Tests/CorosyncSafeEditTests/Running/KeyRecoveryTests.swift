@@ -109,7 +109,8 @@ struct KeyRecoveryTests {
   }
 
   @Test func aDeviceIsRecoveredFromItsStatus() throws {
-    let device = "device {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd\ntie_breaker: 2\n}\n}"
+    let device =
+      "device {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd\nalgorithm: ffsplit\ntie_breaker: 2\n}\n}"
     var reload = RefusedReload(
       of: RefusedReload.file(nodes: [1, 2], quorum: device), to: RefusedReload.file(nodes: [1, 2]))
     reload.observed.quorum = .init(expectedVotes: 3, deviceVotes: 1)

@@ -9,6 +9,7 @@ from .terminal import Command, Run
 
 # A command stands on a line of its own, after a colon or in quotes.
 COMMAND = re.compile(r"""(?:^ *|: +|")(corosync-edit [a-z][^;"\n]*)""", re.MULTILINE)
+SERVICE_COMMAND = re.compile(r"run on (\w+): (systemctl [a-z -]+)$", re.MULTILINE)
 OPTIONS = re.compile(r"(?:\badd|to override:) ((?:--force [a-z-]+ ?|--[a-z-]+ ?)+)")
 PLACEHOLDER = re.compile(r"\b[A-Z]{2,}\b|<\w+>")
 READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show|lint|doctor)\b")
@@ -55,6 +56,12 @@ def commands(run: Run, prefers_to_discard: bool) -> list[Command]:
         discards = "discard" in label.rpartition(";")[2]
         (preferred if discards == prefers_to_discard else others).append(command)
     return preferred + others
+
+
+def service_commands(run: Run) -> list[Command]:
+    """Returns the commands for services, after which the operator tries again."""
+    nodes = {name: node for node, name in NAMES.items()}
+    return [Command(nodes[name], line) for name, line in SERVICE_COMMAND.findall(run.output)]
 
 
 def options(output: str) -> list[str]:

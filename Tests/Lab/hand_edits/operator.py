@@ -40,7 +40,11 @@ class Operator:
             self.steps.append(Step(run, self._wants_drops(command), self.opened == "rebuilt"))
             if self.is_done:
                 return
-            command = self._next_command(self.steps[-1])
+            for_services = advice.service_commands(run) if run.has_written else []
+            for service_command in for_services:
+                self.terminal.run(service_command)
+            if not for_services:
+                command = self._next_command(self.steps[-1])
 
     @property
     def is_done(self) -> bool:

@@ -10,8 +10,12 @@ extension SafeEditor {
     // has the former one.
     let pending = try? pendingRestart()
     let started = pending?.keys.contains("totem.link_mode") == true ? pending?.formerFile : nil
-    return LinkSelection(
+    var selection = LinkSelection(
       of: running.configuration.withoutSecrets, isDamaged: running.isDamaged,
       started: started.map { configuration(Array($0)) })
+    selection.observedLinks = running.observed?.activeLinks.map {
+      Set($0.map(LinkNumber.init(rawValue:)))
+    }
+    return selection
   }
 }

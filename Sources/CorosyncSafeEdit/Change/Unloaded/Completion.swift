@@ -49,9 +49,8 @@ struct Completion {
 
   /// The running file with another cipher than the user's, if the cipher is unknown.
   private var worstCase: Configuration {
-    let cipher = incomplete.totem.crypto.cipher?.value
-    let isGuess = cipher != reconstruction.draft.totem.crypto.cipher?.value
-    guard isGuess, cipher == file.totem.crypto.effectiveCipher,
+    let standIn = incomplete.totem.crypto.effectiveCipher
+    guard reconstruction.lacksCipher, standIn == file.totem.crypto.effectiveCipher,
       let other = try? SetKey("totem.crypto_cipher", to: "aes128").apply(to: incomplete.document)
     else { return incomplete }
     return Configuration(other)

@@ -39,7 +39,9 @@ extension KeyRecovery {
     return observed.device.compactMap { name, value in
       let key: CmapKey = "quorum.device.\(name)"
       let usual = Catalogue.key(for: key)?.defaultValue(in: file.document.release)
-      guard file.projection[key] == nil, usual != .literal(value) else { return nil }
+      // All tools write the algorithm of a device, even the default one.
+      let isCustomary = name == "net.algorithm" && file.quorum.device == nil
+      guard file.projection[key] == nil, isCustomary || usual != .literal(value) else { return nil }
       // The commands of the heuristics are not reported.
       let lacksCommands =
         name == "heuristics.mode" && file.quorum.device?.heuristics.commands.isEmpty != false

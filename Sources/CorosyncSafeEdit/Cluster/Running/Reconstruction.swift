@@ -19,6 +19,12 @@ struct Reconstruction: Sendable {
 
   var isComplete: Bool { missing.isEmpty }
 
+  var lacksCipher: Bool {
+    missing.contains { setting in
+      if case .cipher = setting { true } else { false }
+    }
+  }
+
   /// What the user must know before the file is used, one clause each.
   var warnings: [String] {
     var warnings = [

@@ -40,9 +40,10 @@ extension ClusterStatus {
     let totem = cluster.configuration.totem
     let loaded = running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""
     let services = workloads.isEmpty ? [] : ["services:  \(list(workloads))"]
+    let written = cluster.configuration.encryptionText()
+    let encryption = otherEncryption.map { "\($0) running; \(written) in the file" } ?? written
     return services + [
-      "transport: \(redacted(transport)), cipher \(redacted(totem.crypto.effectiveCipher)), "
-        + "hash \(redacted(totem.crypto.effectiveHash))",
+      "transport: \(redacted(transport)), \(encryption)",
       "version:   \(versionText(totem.configVersion?.value)) in the file\(loaded)",
       "file:      \(cluster.path)",
     ]
