@@ -270,6 +270,16 @@ struct DoctorTests {
     #expect(cause.commands.count == 3 && cause.commands[1].hasSuffix("config.db.local"))
   }
 
+  @Test func aPmxcfsThatCouldNotStartAgainIsNotStopped() {
+    var machine = Self.state(3)
+    machine.proxmox = PmxcfsState(
+      isMounted: true, localProcess: nil, file: machine.report.file, failsToJoin: true)
+    machine.names = ["tres": ["127.0.1.1"]]
+    let causes = Self.causes(machine)
+    #expect(causes.map(\.kind) == [.pmxcfsNotJoined, .managementAddressMissing])
+    #expect(causes.flatMap(\.commands).isEmpty)
+  }
+
   @Test func anOutdatedSharedFileIsAFaultOfTheCluster() {
     var machine = Self.state(3)
     machine.proxmox = PmxcfsState(

@@ -38,13 +38,21 @@ enum ProxmoxCheck: MachineCheck {
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
-      return .found([standalone(machine, stop: stop, start: start)] + [loopback].compactMap(\.self))
+      if let loopback { return .found(waiting(.pmxcfsLocal, absence, for: loopback)) }
+      return .found([standalone(machine, stop: stop, start: start)])
     case .notJoined:
-      let cause = Cause(
-        kind: .pmxcfsNotJoined, message: absence.message,
-        commands: isService ? [restart] : [stop, start])
-      return .found([cause] + [loopback].compactMap(\.self))
+      if let loopback { return .found(waiting(.pmxcfsNotJoined, absence, for: loopback)) }
+      return .problem(
+        .pmxcfsNotJoined, absence.message, commands: isService ? [restart] : [stop, start])
     }
+  }
+
+  /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
+  private static func waiting(
+    _ kind: Cause.Kind, _ absence: PmxcfsState.Absence, for loopback: Cause
+  ) -> [Cause] {
+    let advice = "correct /etc/hosts first, then run: \(here: "corosync-edit doctor")"
+    return [Cause(kind: kind, message: absence.message, advice: advice), loopback]
   }
 
   /// Returns the cause for a node whose pmxcfs has a database of its own.
@@ -57,7 +65,7 @@ enum ProxmoxCheck: MachineCheck {
   ) -> Cause {
     var cause = Cause(kind: .pmxcfsLocal, message: PmxcfsState.Absence.standalone.message)
     if machine.hasOtherFile || machine.isChoiceOpen {
-      cause.advice = "repair corosync.conf first; doctor then shows how to join pmxcfs"
+      cause.advice = "corosync.conf must be repaired first: \(here: Cause.repair)"
       return cause
     }
     let database = Pmxcfs.database.string
