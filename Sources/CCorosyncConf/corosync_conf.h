@@ -1,5 +1,5 @@
 /*
- * Reads, checks, changes and compares the content of corosync.conf, and keeps its comments and layout.
+ * Creates, reads, checks, changes and compares corosync.conf, and keeps its comments and layout.
  *
  *   cc program.c $(pkg-config --cflags --libs corosync-conf)
  *
@@ -27,6 +27,11 @@
  *   --format json; see corosync-edit-json(8). JSON and messages are UTF-8, and hide secrets such as
  *   totem.key. corosync_conf_print and corosync_conf_get return secrets as they are.
  *
+ * JSON arguments
+ *   A JSON argument has at most 256 KiB and 8 levels of nesting, and each string in it at most 4096
+ *   bytes. An unknown member is an error, and a member that is null counts as missing. Numbers are
+ *   integers, and times are in milliseconds. Grammar/operations.schema.json is the JSON Schema.
+ *
  * Paths
  *   A path names a key, as for the commands: "totem.token", "nodelist.node[name=uno].ring0_addr".
  *
@@ -52,7 +57,7 @@ typedef struct corosync_conf_error corosync_conf_error;
 /* Later versions may add values; treat every value but COROSYNC_CONF_OK as a failure. */
 typedef enum corosync_conf_status {
   COROSYNC_CONF_OK = 0,
-  /* An argument is wrong: NULL, too long, not UTF-8, or not a path or a version. */
+  /* An argument is wrong: NULL, too long, not UTF-8, or not a path, a version or the expected JSON. */
   COROSYNC_CONF_INVALID = 1,
   /* The content has, or would get, more than 1 MiB or more than 20,000 lines. */
   COROSYNC_CONF_TOO_LARGE = 2,
@@ -71,6 +76,27 @@ typedef enum corosync_conf_status {
 corosync_conf_status corosync_conf_parse(const void *bytes, size_t length, const char *release,
                                          corosync_conf_document **document,
                                          corosync_conf_error **error);
+
+/*
+ * Makes the document for a new cluster, like "corosync-edit create". cluster is a JSON object:
+ *
+ *   {"name": "demo", "nodes": [{"name": "uno", "addresses": ["10.0.0.1", "10.1.0.1"]},
+ *                              {"name": "dos", "addresses": ["10.0.0.2", "10.1.0.2"]}]}
+ *
+ * The addresses are those on link 0, link 1, and so on. These members are optional:
+ *
+ *   links              the settings of links: [{"link": 1, "priority": 20, "port": 5410}]
+ *   profile            the tool or platform to be compatible with, as for --for
+ *   keepNames          true to accept host names as addresses
+ *   keepConfigVersion  true to write no config_version; see corosync_conf_keep_config_version
+ *   force              the names of the rules whose findings are accepted
+ *
+ * Any other finding refuses the file, even a warning. The log file is in /var/log/corosync. release is as
+ * for corosync_conf_parse.
+ */
+corosync_conf_status corosync_conf_create(const char *cluster, const char *release,
+                                          corosync_conf_document **document,
+                                          corosync_conf_error **error);
 
 void corosync_conf_free(corosync_conf_document *document);
 
@@ -112,6 +138,83 @@ corosync_conf_status corosync_conf_unset(corosync_conf_document *document, const
 corosync_conf_status corosync_conf_change(corosync_conf_document *document,
                                           const char *const *paths, const char *const *values,
                                           size_t count, bool *changed, corosync_conf_error **error);
+
+/*
+ * Applies a JSON list of at most 256 operations as one change: all of them in order, or none.
+ *
+ *   [{"operation": "add-node", "name": "tres", "addresses": ["10.0.0.3"]},
+ *    {"operation": "add-link", "network": "10.1.0.0/24", "priority": 20}]
+ *
+ * Each operation does what its command does with --file, including the changes that follow from it, such
+ * as two_node. The members are named after the command's options; those in brackets are optional.
+ *
+ *   operation      command           members
+ *   add-node       node add          name, addresses, [nodeid, votes, keepNames, ifNeeded]
+ *   remove-nodes   node remove       nodes, [ifNeeded]
+ *   rename-node    node rename       node, name
+ *   add-link       link add          ADDRESSES, [link, LINK SETTINGS, ifNeeded]
+ *   remove-link    link remove       link, [ifNeeded]
+ *   move-link      link move         link, ADDRESSES
+ *   swap-links     link move --swap  link, other
+ *   set-link       link set          link, [LINK SETTINGS]
+ *   add-device     qdevice add       host, algorithm, [DEVICE SETTINGS]
+ *   set-device     qdevice set       [host, algorithm, DEVICE SETTINGS]
+ *   remove-device  qdevice remove    [twoNode, ifNeeded]
+ *   set-quorum     quorum set        [options, votes]
+ *   set-key        set               path, value
+ *   unset-key      unset             path
+ *   convert        convert           [names, nodes]
+ *   format         fmt               [indent]
+ *
+ *   ADDRESSES        addresses or network or both, [hostPartOf, keepNames]
+ *   LINK SETTINGS    port, priority, transport, pingInterval, pingTimeout, pingPrecision, pongCount
+ *   DEVICE SETTINGS  port, tls, tieBreaker, votes, timeout, syncTimeout, connectTimeout, keepActive,
+ *                    heuristics, heuristicsInterval, heuristicsTimeout, heuristicsSyncTimeout, commands
+ *
+ * A node is given by its name or nodeid. Each one in remove-nodes counts as an operation. Host names are
+ * not resolved: they are refused as addresses of nodes, unless keepNames is true. These members are not
+ * plain strings, numbers or booleans:
+ *
+ *   addresses of a node  ["10.0.0.3", "10.1.0.3"] from link 0 on, or {"0": "10.0.0.3", "2": "10.2.0.3"}
+ *   addresses of a link  {"uno": "10.1.0.1", "dos": "10.1.0.2"}
+ *   commands             [{"name": "ping", "command": "/bin/ping -c 1 10.0.0.254"}]
+ *   options              {"two_node": true, "expected_votes": "default", "auto_tie_breaker_node": ["uno"]}
+ *   votes of set-quorum  {"uno": 2}
+ *   names                {"10.0.0.1": "uno"}
+ *   nodes of convert     as for corosync_conf_create
+ *
+ * The change is refused if its result has a new error, or a hazard such as split-brain or key-not-read.
+ * The message and the findings of the error have their names. To accept them, as --force does, pass
+ * {"force": ["split-brain"]} as options; otherwise options may be NULL.
+ *
+ * If the content differs afterwards, *changed is true, and totem.config_version is incremented once,
+ * unless the list only formats. changed may be NULL.
+ */
+corosync_conf_status corosync_conf_apply(corosync_conf_document *document, const char *operations,
+                                         const char *options, bool *changed,
+                                         corosync_conf_error **error);
+
+/*
+ * Decides whether later changes of this document leave totem.config_version to the caller.
+ *
+ * By default every change increments the key, and adds it if it is missing.
+ */
+corosync_conf_status corosync_conf_keep_config_version(corosync_conf_document *document, bool keep,
+                                                       corosync_conf_error **error);
+
+/* Returns the paths of the keys in all sections as a JSON array of strings, in the order of the file. */
+corosync_conf_status corosync_conf_keys(const corosync_conf_document *document, char **json,
+                                        corosync_conf_error **error);
+
+/*
+ * Returns the cluster's name, nodes, links and device as a JSON object, with defaults filled in.
+ *
+ * Nodes have nodeid, name, votes and addresses, as in "corosync-edit node list". Links have link,
+ * priority, port and transport, as in "link list". The device has model, host, port, algorithm and
+ * votes. A member whose value is missing or invalid in the file is left out.
+ */
+corosync_conf_status corosync_conf_cluster(const corosync_conf_document *document, char **json,
+                                           corosync_conf_error **error);
 
 /*
  * Returns all keys and the values in effect as a JSON object, like "corosync-edit show".

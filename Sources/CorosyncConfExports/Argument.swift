@@ -4,7 +4,10 @@ import Glibc
 /// Turns the arguments of C callers into values, or throws a ``Failure``.
 enum Argument {
   /// The most bytes in a string; it bounds the time for parsing a path.
-  private static let textLimit = 4096
+  static let textLimit = 4096
+
+  /// The most bytes in a JSON text.
+  private static let jsonLimit = 256 * 1024
 
   static func document(_ handle: OpaquePointer?) throws(Failure) -> SharedDocument {
     try required(SharedDocument.behind(handle), "document")
@@ -29,10 +32,12 @@ enum Argument {
   }
 
   /// Returns a string; the errors don't quote it, because it may be a secret.
-  static func text(_ start: UnsafePointer<CChar>?, _ name: String) throws(Failure) -> String {
+  static func text(_ start: UnsafePointer<CChar>?, _ name: String, limit: Int = textLimit)
+    throws(Failure) -> String
+  {
     let start = try required(start, name)
-    guard strnlen(start, textLimit + 1) <= textLimit else {
-      throw .invalid("the \(name) has more than \(textLimit) bytes")
+    guard strnlen(start, limit + 1) <= limit else {
+      throw .invalid("the \(name) has more than \(limit) bytes")
     }
     guard let text = String(validatingCString: start) else {
       throw .invalid("the \(name) is not valid UTF-8")
@@ -40,13 +45,27 @@ enum Argument {
     return text
   }
 
+  /// Parses a JSON text; `name` stands for its value in errors.
+  static func json(_ start: UnsafePointer<CChar>?, _ name: String) throws(Failure) -> JSONInput {
+    try JSONInput(parsing: text(start, "JSON text of the \(name)", limit: jsonLimit), name: name)
+  }
+
   static func path(_ start: UnsafePointer<CChar>?) throws(Failure) -> ConfigurationPath {
-    let text = try text(start, "path")
+    try path(parsing: text(start, "path"))
+  }
+
+  static func path(parsing text: String) throws(Failure) -> ConfigurationPath {
     do {
       return try ConfigurationPath(parsing: text)
     } catch {
       throw .invalid(error.description)
     }
+  }
+
+  /// Returns the names in the member `force` of a JSON object; empty for NULL.
+  static func forced(inOptions start: UnsafePointer<CChar>?) throws -> Set<RuleID> {
+    guard let start else { return [] }
+    return try json(start, "options").object { try $0["force"]?.forcedNames() ?? [] }
   }
 
   static func release(_ start: UnsafePointer<CChar>?) throws(Failure) -> Release {

@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncReport
 
-/// The JSON that the commands print for a file.
+/// The JSON about a file, with the fields that the commands print.
 enum CommandJSON {
   /// The name of a file that has none; `lint` calls the standard input so.
   static let unnamedFile = "-"
@@ -9,6 +9,36 @@ enum CommandJSON {
   static func show(_ document: Document) throws -> [UInt8] {
     let configuration = try readable(document, name: unnamedFile).withoutSecrets
     return try JSONWriter.bytes(of: configuration.treeWithValuesInEffect(showsSecrets: false))
+  }
+
+  static func keys(_ document: Document) throws -> [UInt8] {
+    let index = try readable(document, name: unnamedFile).withoutSecrets.index
+    return try JSONWriter.bytes(of: index.pathsOfKeys.map(\.description))
+  }
+
+  static func cluster(_ document: Document) throws -> [UInt8] {
+    let configuration = try readable(document, name: unnamedFile).withoutSecrets
+    let links = configuration.links.map { link -> JSONObject in
+      [
+        "link": link.rawValue, "priority": configuration.priority(of: link),
+        "port": configuration.port(of: link),
+        "transport": configuration.usesSCTP(on: link) ? "sctp" : "udp",
+      ]
+    }
+    let cluster: JSONObject = [
+      "name": configuration.totem.clusterName?.value,
+      "nodes": configuration.nodes.map { JSONObject(listing: $0) }, "links": links,
+      "device": configuration.quorum.device.map { json(of: $0, in: configuration) },
+    ]
+    return try JSONWriter.bytes(of: cluster)
+  }
+
+  private static func json(of device: QuorumDevice, in configuration: Configuration) -> JSONObject {
+    [
+      "model": device.model.value, "host": device.net.host?.value,
+      "port": UInt16(device.net.effectivePort), "algorithm": device.net.effectiveAlgorithm,
+      "votes": QuorumSettings(configuration).votesOfDevice,
+    ]
   }
 
   static func lint(_ document: Document, name: String) throws -> [UInt8] {

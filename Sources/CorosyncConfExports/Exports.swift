@@ -20,6 +20,18 @@ public func corosync_conf_parse(
 }
 
 @c @implementation
+public func corosync_conf_create(
+  _ cluster: UnsafePointer<CChar>?, _ release: UnsafePointer<CChar>?,
+  _ document: UnsafeMutablePointer<OpaquePointer?>?, _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  reporting(to: error) {
+    let result = try Argument.result(document, "document")
+    let new = try Argument.json(cluster, "cluster").object(NewCluster.init)
+    result.pointee = try new.document(release: Argument.release(release)).retainedHandle()
+  }
+}
+
+@c @implementation
 public func corosync_conf_free(_ document: OpaquePointer?) {
   SharedDocument.release(document)
 }
@@ -74,6 +86,43 @@ public func corosync_conf_change(
     let isChanged = try Argument.document(document).change(operations)
     changed?.pointee = isChanged
   }
+}
+
+@c @implementation
+public func corosync_conf_apply(
+  _ document: OpaquePointer?, _ operations: UnsafePointer<CChar>?, _ options: UnsafePointer<CChar>?,
+  _ changed: UnsafeMutablePointer<Bool>?, _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  changed?.pointee = false
+  return reporting(to: error) {
+    let list = try OperationList.operations(in: Argument.json(operations, "operations"))
+    let forced = try Argument.forced(inOptions: options)
+    let isChanged = try Argument.document(document).apply(list, forced: forced)
+    changed?.pointee = isChanged
+  }
+}
+
+@c @implementation
+public func corosync_conf_keep_config_version(
+  _ document: OpaquePointer?, _ keep: Bool, _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  reporting(to: error) { try Argument.document(document).keepVersion(keep) }
+}
+
+@c @implementation
+public func corosync_conf_keys(
+  _ document: OpaquePointer?, _ json: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?,
+  _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  returningText(in: json, error) { try CommandJSON.keys(Argument.document(document).content) }
+}
+
+@c @implementation
+public func corosync_conf_cluster(
+  _ document: OpaquePointer?, _ json: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?,
+  _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  returningText(in: json, error) { try CommandJSON.cluster(Argument.document(document).content) }
 }
 
 @c @implementation

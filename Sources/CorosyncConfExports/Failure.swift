@@ -37,7 +37,32 @@ extension Failure {
     case .noSuchKey: self.init(status: COROSYNC_CONF_NOT_FOUND, message: error.description)
     case .notWellFormed:
       self = .refused(error.description, SyntaxRule.findings(in: document), in: document)
+    case .notMade(let path, _):
+      let advice = "to add a node, use the operation add-node, or add_node() in Python"
+      self = .refused(EditError.notMade(path, instead: advice).description, [], in: document)
     default: self.init(status: COROSYNC_CONF_REFUSED, message: error.description)
     }
+  }
+}
+
+extension Failure {
+  /// Returns a refusal for findings that the caller could accept, with their names in the message.
+  static func forcible(
+    _ objections: [Diagnostic], besides others: [Diagnostic], in document: Document
+  )
+    -> Failure
+  {
+    let message = objections.map { "\($0.message) [\($0.rule)]" }.joined(separator: "; ")
+    return .refused(message, (objections + others).sortedByPosition(), in: document)
+  }
+
+  /// Returns the refusal of a list of operations, in which hazards are findings too.
+  static func forcible(_ mistakes: NewMistakes) -> Failure {
+    let hazards = mistakes.hazards.map { hazard in
+      Diagnostic(
+        hazard.id, .error, at: hazard.range ?? 0..<0, "\(hazard.message); \(hazard.advice)")
+    }
+    let warnings = mistakes.findings.filter { $0.severity != .error }
+    return .forcible(mistakes.errors + hazards, besides: warnings, in: mistakes.document)
   }
 }

@@ -21,7 +21,7 @@ import Testing
       ["env", "--chdir", folder.path, "sh", "-ec", script, Repository.root] + arguments)
   }
 
-  /// Checks an example, which `script` runs with a token as its argument.
+  /// Checks the example in C, which `script` runs with a token as its argument.
   private func expectSetsToken(_ script: String) throws {
     let expected = try CommandFile.text(SharedLibrary.example)
       .replacing("token: 3000", with: "token: 5000")
@@ -58,7 +58,13 @@ import Testing
       test -e site/corosync_conf/py.typed
       """)
     try #require(unpacked.status == 0, "\(unpacked)")
-    try expectSetsToken(
-      #"PYTHONPATH=site "$0/Examples/python/set_token.py" "$0/Examples/corosync.conf" "$1""#)
+    let script =
+      #"PYTHONPATH=site "$0/Examples/python/add_link.py" "$0/Examples/corosync.conf" "$1""#
+    let added = try run(script, "10.10.2.0/24")
+    #expect(added.status == 0 && added.output.contains("ring2_addr: 10.10.2.3\n"), "\(added)")
+    #expect(added.errors.hasSuffix("a reload would accept the new file\n"), "\(added)")
+    let refused = try run(script, "abc")
+    #expect(refused.status == 1 && refused.output == "", "\(refused)")
+    #expect(refused.errors.contains(/error: .*"abc"/), "\(refused)")
   }
 }

@@ -6,6 +6,11 @@ import Testing
 struct SharedLibrary {
   static let soname = "libcorosync-conf.so.1"
   static let example = Repository.path("Examples/corosync.conf")
+  static let hasJSONSchema =
+    (try? CommandProcess.run([python, "-c", "import jsonschema"]))?.status == 0
+
+  /// The system's Python, which has the modules of Debian's packages.
+  private static let python = "/usr/bin/python3"
 
   let folder: CommandFolder
   let path: String
@@ -25,7 +30,7 @@ struct SharedLibrary {
 
   /// Runs a Python file of `Programs` with the module of this repository.
   func python(_ name: String, _ arguments: [String] = []) throws {
-    try run(["python3", Self.program(name)] + arguments)
+    try run([Self.python, Self.program(name)] + arguments)
   }
 
   /// Runs a program that finds the library and the module; fails unless it succeeds.

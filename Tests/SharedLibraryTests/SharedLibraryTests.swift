@@ -24,7 +24,25 @@ import Testing
     let programs = [
       try CommandProcess.path(ofProduct: "corosync-edit"), try library.compile("call"),
     ]
-    try library.python("compare.py", programs + [SharedLibrary.example] + library.write(entries))
+    let files = [SharedLibrary.example] + (try library.write(entries))
+    try library.python("compare.py", programs + files)
+    let every = TestRun.level == .all ? 1 : 5
+    try library.python("operations.py", programs + ["\(every)"] + files)
+  }
+
+  @Test(.enabled(if: SharedLibrary.hasJSONSchema, "python3-jsonschema is not installed"))
+  func `the schema describes the JSON arguments`() throws {
+    let files = [Repository.path("Grammar/operations.schema.json"), SharedLibrary.example]
+    let rounds = ["\(SplitMix64.seed(default: 1))", "\(TestRun.rounds(2000, few: 100))"]
+    try library.python("schema.py", files + rounds)
+  }
+
+  @Test func `set of a key of a missing node points to node add`() throws {
+    let result = try CommandProcess.run([
+      CommandProcess.path(ofProduct: "corosync-edit"), "set", "nodelist.node[name=new].nodeid=4",
+      "--file", SharedLibrary.example, "--output", "-",
+    ])
+    #expect(result.status == 1 && result.errors.contains("corosync-edit node add"), "\(result)")
   }
 
   @Test(.slow) func `any bytes give a result or an error, and no secret`() throws {

@@ -1,23 +1,28 @@
-"""Reads, checks, changes and compares corosync.conf, and keeps its comments and layout.
+"""Creates, reads, checks, changes and compares corosync.conf, and keeps its comments and layout.
 
     document = Document(path.read_bytes())
+    document.add_link(network="10.20.20.0/24", priority=20)
     document["totem.token"] = 5000
     path.write_bytes(bytes(document))
 
 The module works on bytes. To change a running cluster, run corosync-edit with --format json.
 """
 
+from ._cluster import Device, Link, Node
 from ._document import Document
 from ._errors import Error, InvalidArgumentError, NotFoundError, RefusedError, TooLargeError
 from ._findings import Edit, Finding, Fix, Note
 
 __all__ = [
+    "Device",
     "Document",
     "Edit",
     "Error",
     "Finding",
     "Fix",
     "InvalidArgumentError",
+    "Link",
+    "Node",
     "NotFoundError",
     "Note",
     "RefusedError",

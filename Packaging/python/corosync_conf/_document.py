@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import json
 from ctypes import c_bool, c_char_p, c_void_p
-from typing import Any, Mapping, TypeVar, overload
+from typing import Any, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
 from . import _library
-from ._errors import NotFoundError
+from ._cluster import Cluster, Device, Link, Node, decode_cluster
+from ._errors import NotFoundError, RefusedError
 from ._findings import Finding, decode_findings
+from ._operations import _Operations, node_list
 
 _Default = TypeVar("_Default")
 
 
-class Document:
+class Document(_Operations):
     """The content of a corosync.conf; bytes(document) returns it, with all changes.
 
     Keys are named by paths, as for the commands: "totem.token", "nodelist.node[name=uno].nodeid".
@@ -23,8 +25,7 @@ class Document:
     _handle: c_void_p | None = None
     # At the exit of the interpreter, a document may outlive the names of its module.
     _free = staticmethod(_library.free)
-    # Without this, "for" would try document[0], document[1], and so on.
-    __iter__ = None
+    _keeps_version = False
 
     def __init__(self, data: bytes | bytearray | memoryview | str, release: str | None = None):
         """Parses any content up to 1 MiB and 20,000 lines; lint() finds its mistakes.
@@ -40,6 +41,48 @@ class Document:
         self._handle = c_void_p()
         _library.call(_library.parse, data, len(data), version, self._handle)
 
+    @classmethod
+    def create(
+        cls,
+        name: str,
+        nodes: Mapping[str, Sequence[str]],
+        *,
+        priorities: Mapping[int, int] | None = None,
+        ports: Mapping[int, int] | None = None,
+        profile: str | None = None,
+        keep_names: bool = False,
+        keep_config_version: bool = False,
+        force: Iterable[str] = (),
+        release: str | None = None,
+    ) -> Document:
+        """Makes the file for a new cluster, as "corosync-edit create" does.
+
+        nodes has the addresses of each node by name, from link 0 on. priorities and ports are by
+        link number. profile is the command's --for. With keep_config_version, the file has no
+        config_version. Raises RefusedError for any finding whose rule is not in force.
+        """
+        priorities = priorities or {}
+        ports = ports or {}
+        cluster = {
+            "name": name,
+            "nodes": node_list(nodes),
+            "links": [
+                {"link": link, "priority": priorities.get(link), "port": ports.get(link)}
+                for link in {*priorities, *ports}
+            ],
+            "profile": profile,
+            "keepNames": keep_names,
+            "keepConfigVersion": keep_config_version,
+            "force": force,
+        }
+        version = None if release is None else _library.string(release, "release")
+        document = cls.__new__(cls)
+        document._release = release
+        document._keeps_version = keep_config_version
+        document._handle = c_void_p()
+        _library.call(_library.create, _library.json_argument(cluster), version, document._handle)
+        return document
+
     def __del__(self) -> None:
         self._free(self._handle)
 
@@ -54,7 +97,50 @@ class Document:
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Gives a copy a handle of its own, with copy and with pickle."""
-        return type(self), (bytes(self), self._release)
+        state = {"keep_config_version": self._keeps_version}
+        return type(self), (bytes(self), self._release), (None, state)
+
+    def __repr__(self) -> str:
+        try:
+            cluster = self._cluster()
+        except RefusedError:
+            return f"<Document of {len(bytes(self))} bytes that corosync can't read>"
+        nodes = [node.name or node.nodeid for node in cluster.nodes]
+        links = [link.number for link in cluster.links]
+        device = f" device={cluster.device.host!r}" if cluster.device else ""
+        return f"<Document cluster={cluster.name!r} nodes={nodes} links={links}{device}>"
+
+    @property
+    def keep_config_version(self) -> bool:
+        """True if changes leave totem.config_version to you; by default they increment it."""
+        return self._keeps_version
+
+    @keep_config_version.setter
+    def keep_config_version(self, keep: bool) -> None:
+        _library.call(_library.keep_config_version, self._handle, keep)
+        self._keeps_version = bool(keep)
+
+    @property
+    def nodes(self) -> tuple[Node, ...]:
+        """The nodes in the order of the file."""
+        return self._cluster().nodes
+
+    @property
+    def links(self) -> tuple[Link, ...]:
+        """The links, lowest number first."""
+        return self._cluster().links
+
+    @property
+    def device(self) -> Device | None:
+        """The quorum device; None if there is none."""
+        return self._cluster().device
+
+    def _cluster(self) -> Cluster:
+        return decode_cluster(_library.call_for_json(_library.cluster, self._handle))
+
+    def __iter__(self) -> Iterator[str]:
+        """The paths of the keys in all sections, in the order of the file."""
+        return iter(json.loads(_library.call_for_json(_library.keys, self._handle)))
 
     def __getitem__(self, path: str) -> str:
         """The value that corosync uses for a key, as written in the file, even if it is a secret.
@@ -103,6 +189,20 @@ class Document:
         changed = c_bool()
         _library.call(
             _library.change, self._handle, strings(*paths), strings(*texts), len(paths), changed
+        )
+        return changed.value
+
+    def apply(self, operations: Iterable[Mapping[str, Any]], *, force: Iterable[str] = ()) -> bool:
+        """Applies operations in the JSON form of corosync_conf.h: all of them in order, or none.
+
+        If the content differs afterwards, this increments totem.config_version and returns True.
+        Raises RefusedError if an operation does not fit the file, or if the result has a new error
+        or a hazard. To accept one of these, put the rule of its finding into force.
+        """
+        options = _library.json_argument({"force": force}) if force else None
+        changed = c_bool()
+        _library.call(
+            _library.apply, self._handle, _library.json_argument(operations), options, changed
         )
         return changed.value
 

@@ -22,7 +22,7 @@ class Error(Exception):
 
 
 class InvalidArgumentError(Error, ValueError):
-    """An argument is too long or not valid Unicode, or it is not a path or a version."""
+    """An argument is too long, not valid Unicode, out of range, or not a path or a version."""
 
 
 class TooLargeError(Error, ValueError):

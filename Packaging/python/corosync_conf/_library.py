@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import ctypes
+import json
 import os
 from ctypes import POINTER, c_bool, c_char_p, c_int, c_size_t, c_void_p
-from typing import Any, Callable
+from typing import Any, Callable, Iterable, Mapping
 
 from ._errors import Error, InvalidArgumentError, NotFoundError, RefusedError, TooLargeError
 from ._findings import decode_findings
@@ -37,10 +38,15 @@ def _function(name: str, result: Any, *parameters: Any) -> Callable[..., Any]:
 
 
 parse = _function("parse", c_int, c_char_p, c_size_t, c_char_p, _Result, _Result)
+create = _function("create", c_int, c_char_p, c_char_p, _Result, _Result)
 free = _function("free", None, c_void_p)
 print_ = _function("print", c_int, c_void_p, _Result, _Length, _Result)
 get = _function("get", c_int, c_void_p, c_char_p, _Result, _Length, _Result)
 change = _function("change", c_int, c_void_p, _Strings, _Strings, c_size_t, POINTER(c_bool), _Result)
+apply = _function("apply", c_int, c_void_p, c_char_p, c_char_p, POINTER(c_bool), _Result)
+keep_config_version = _function("keep_config_version", c_int, c_void_p, c_bool, _Result)
+keys = _function("keys", c_int, c_void_p, _Result, _Result)
+cluster = _function("cluster", c_int, c_void_p, _Result, _Result)
 show = _function("show", c_int, c_void_p, _Result, _Result)
 lint = _function("lint", c_int, c_void_p, c_char_p, _Result, _Result)
 diff = _function("diff", c_int, c_void_p, c_char_p, c_void_p, c_char_p, _Result, _Result)
@@ -92,3 +98,22 @@ def string(text: str, name: str) -> bytes:
     if "\0" in text:
         raise InvalidArgumentError(f"the {name} contains a NUL character")
     return text.encode("utf-8", "surrogatepass")
+
+
+def json_argument(value: object) -> bytes:
+    """Encodes a JSON argument; the library checks its members and their types."""
+    try:
+        return _encoder.encode(value).encode()
+    except (RecursionError, ValueError) as error:
+        raise InvalidArgumentError(f"the argument can't be written as JSON: {error}") from None
+
+
+def _as_collection(value: object) -> object:
+    if isinstance(value, Mapping):
+        return dict(value)
+    if isinstance(value, Iterable) and not isinstance(value, (bytes, bytearray)):
+        return list(value)
+    raise TypeError(f"an argument must not be {type(value).__name__}")
+
+
+_encoder = json.JSONEncoder(separators=(",", ":"), default=_as_collection)

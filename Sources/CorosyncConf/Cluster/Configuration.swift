@@ -146,9 +146,7 @@ extension Configuration {
 extension Configuration {
   /// The paths of the keys in the file, in the order of the file.
   package var presentPaths: [String] {
-    let sections = index.children[0].map { document.text(document.sections[$0].name) }
-    return sections.uniqued().flatMap { index.values(at: ConfigurationPath($0)) }
-      .filter { !Secrets.hides($0.path.last.name) }.map(\.path.description)
+    index.pathsOfKeys.filter { !Secrets.hides($0.last.name) }.map(\.description)
   }
 
   /// The paths of the keys that the file can have, for each of its nodes, links and other repeated

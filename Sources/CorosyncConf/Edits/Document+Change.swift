@@ -36,19 +36,25 @@ extension Document {
   /// The result of operations that could be applied.
   package enum ChangeAttempt {
     case unchanged
-    /// The new content, with its raised `config_version`.
+    /// The new content, with its final `config_version`.
     case changed(Document)
     case mistaken(NewMistakes)
   }
 
   /// Does the work of ``change(_:)-(EditOperation...)``, but returns the findings behind a refusal.
-  package func attempt(_ operations: [any EditOperation]) throws(EditError) -> ChangeAttempt {
+  package func attempt(_ operations: [any EditOperation], keepingVersion: Bool = false)
+    throws(EditError) -> ChangeAttempt
+  {
     let document = try applying(operations)
     let changed = Configuration(document)
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
     guard document.bytes != bytes else { return .unchanged }
     let old = Configuration(self)
-    if let mistakes = NewMistakes(in: changed, since: old) { return .mistaken(mistakes) }
+    let misspelling = HazardRuleSet([KeyNotReadHazard.self])
+    if let mistakes = NewMistakes(in: RuleSubject(changed), since: old, hazardRules: misspelling) {
+      return .mistaken(mistakes)
+    }
+    if keepingVersion { return .changed(document) }
     let version = old.totem.configVersion?.value ?? 0
     if (changed.totem.configVersion?.value ?? 0) > version { return .changed(document) }
     return .changed(try SetConfigVersion.after([version]).apply(to: document))
@@ -59,31 +65,5 @@ extension Document {
     var document = self
     for operation in operations { document = try operation.apply(to: document) }
     return document
-  }
-}
-
-/// The errors or misspelt keys that a change would add to a file.
-package struct NewMistakes {
-  package let error: EditError
-
-  /// The content that is refused.
-  package let document: Document
-
-  /// All findings in ``document`` that the old content does not have, including warnings.
-  package let findings: [Diagnostic]
-
-  /// Nil if `changed` has no error or misspelt key that `old` does not have.
-  fileprivate init?(in changed: Configuration, since old: Configuration) {
-    let rules = RuleSet.standard
-    document = changed.document
-    findings = rules.check(changed).separated(known: rules.check(old)).new
-    let errors = findings.filter { $0.severity == .error }
-    if !errors.isEmpty {
-      error = .refused(errors.map(\.message).joined(separator: "; "))
-    } else if let key = MisnamedKey.added(to: changed, since: old).first {
-      error = .refused(key.message, instead: key.advice)
-    } else {
-      return nil
-    }
   }
 }

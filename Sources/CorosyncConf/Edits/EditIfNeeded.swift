@@ -6,6 +6,13 @@ package protocol NonRepeatableOperation: EditOperation {
   func isMade(in index: DocumentIndex) -> Bool
 }
 
+extension NonRepeatableOperation {
+  /// Returns this change; with `ifNeeded`, one that succeeds if the file has its result already.
+  package func repeatable(if ifNeeded: Bool) -> any EditOperation {
+    ifNeeded ? EditIfNeeded(self) : self
+  }
+}
+
 /// Makes an addition or removal, unless the file has its result already.
 package struct EditIfNeeded: EditOperation {
   private let operation: any NonRepeatableOperation

@@ -117,8 +117,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
         return (found, sections.dropFirst(section.components.count))
       }
       if section.names == "nodelist.node" {
-        throw .notMade(
-          section, instead: "a node is added with its name, nodeid and all addresses together")
+        throw .notMade(section, instead: "to add a node, use \"corosync-edit node add\"")
       }
       if case .position = section.last.selector { throw .noSuchSection(section) }
       next = section.parent

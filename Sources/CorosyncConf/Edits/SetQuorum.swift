@@ -61,19 +61,23 @@ public struct SetQuorum: EditOperation {
 
   private func voteEdits(in configuration: Configuration) throws(EditError) -> [SourceEdit] {
     var edits: [SourceEdit] = []
+    let nodes = configuration.nodes.keyed(by: \.position)
     for (position, votes) in votes.sorted(by: { $0.key < $1.key }) {
-      guard let node = configuration.nodes.first(where: { $0.position == position }) else {
+      guard let node = nodes[position], let section = configuration.nodeSections[position]?.last
+      else {
         throw .refused(
           "the file has no node number \(position + 1)",
           instead: "it has \(counted(configuration.nodes.count, "node"))")
       }
+      let document = configuration.document
       if let written = node.votes {
-        edits += try configuration.document.replacingValue(at: written.range, with: "\(votes)")
-        continue
+        edits += try document.replacingValue(at: written.range, with: "\(votes)")
+      } else if let invalid = configuration.index.pair("quorum_votes", inSection: section) {
+        edits += try document.replacingValue(of: invalid, with: "\(votes)")
+      } else {
+        edits.append(
+          try configuration.index.inserting("quorum_votes", "\(votes)", inSection: section))
       }
-      let path = ConfigurationPath("nodelist").appending("node", .position(position))
-        .appending("quorum_votes")
-      edits += try SetKey(path, to: "\(votes)").edits(in: configuration.index)
     }
     return edits
   }

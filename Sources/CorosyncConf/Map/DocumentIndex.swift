@@ -209,6 +209,12 @@ public struct DocumentIndex: Sendable {
     return found
   }
 
+  /// The paths of the keys in all sections, in the order of the file.
+  package var pathsOfKeys: [ConfigurationPath] {
+    let names = children[0].map { document.text(document.sections[$0].name) }
+    return names.uniqued().flatMap { values(at: ConfigurationPath($0)) }.map(\.path)
+  }
+
   /// The values of a key in each section that its path matches; empty for the path of a section.
   package func values(ofKey path: ConfigurationPath) -> [FoundValue] {
     guard path.last.selector == nil else { return [] }

@@ -115,6 +115,10 @@ public struct HazardRuleSet: Sendable {
     PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
   ])
 
+  /// The rules whose hazards also concern daemons that start with the file.
+  static let ofStart = HazardRuleSet(
+    standard.rules.filter { !Hazard.ID.concerningStart.isDisjoint(with: $0.ids) })
+
   /// Returns these rules without those that have any of the ids.
   public func without(_ ids: Set<Hazard.ID>) -> HazardRuleSet {
     HazardRuleSet(rules.filter { ids.isDisjoint(with: $0.ids) })

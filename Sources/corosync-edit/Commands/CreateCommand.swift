@@ -85,8 +85,8 @@ struct CreateCommand: CommandWithConsole {
   func run() throws {
     let new = try newConfiguration()
     let document = Document(new.bytes, release: target.release)
-    try refuse(
-      RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
+    let rules = RuleOptions(profile: profile)
+    try refuse(new, for: RuleSet.standard.check(Configuration(document), options: rules))
     if start { return try start(new) }
     let content = new.forThisSystem.bytes
     if dryRun { return try console.print(json(new, content), ["dry run: nothing was written"]) }
@@ -195,17 +195,13 @@ struct CreateCommand: CommandWithConsole {
     }
   }
 
-  /// Refuses the file for any finding that `--force` does not override, because a new file should
-  /// have none.
-  private func refuse(_ findings: [Diagnostic]) throws {
+  /// Refuses the file for any finding that `--force` does not override.
+  private func refuse(_ new: NewConfiguration, for findings: [Diagnostic]) throws {
     for finding in findings {
       console.complain("\(finding.severity.rawValue): \(finding.message) [\(finding.rule)]")
     }
-    // Two nodes of Proxmox VE can get their quorum device only when the cluster runs.
-    var accepted = force
-    if profile == .proxmox { accepted.append("two-node-missing") }
-    let refused = findings.map(\.rule.rawValue).filter { !accepted.contains($0) }
-    guard let first = refused.first else { return }
+    let forced = Set(force.map { RuleID(rawValue: $0) })
+    guard let first = new.objections(among: findings, forced: forced).first?.rule else { return }
     console.complain(
       "nothing was written; \"--force \(first)\" writes the file anyway")
     throw ExitStatus.refused.code

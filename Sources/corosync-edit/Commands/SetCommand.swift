@@ -138,11 +138,7 @@ struct UnsetCommand: ChangingCommand {
     for path in missing {
       console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
-    let removals = paths.map { path in
-      LazyEditOperation("remove \(path.label)") { index throws(EditError) in
-        index.has(path) ? try UnsetKey(path).edits(in: index) : []
-      }
-    }
+    let removals = paths.map(LazyEditOperation.removeIfPresent)
     try ChangeRunner(workspace, change).run(.operations(removals))
   }
 
@@ -168,12 +164,6 @@ extension String {
       if self[index] == "[" || self[index] == "]" { isInSelector = self[index] == "[" }
       return !isInSelector
     }
-  }
-}
-
-extension DocumentIndex {
-  fileprivate func has(_ path: ConfigurationPath) -> Bool {
-    !pairs(path).isEmpty || !sections(path).isEmpty
   }
 }
 

@@ -98,10 +98,6 @@ struct IfNeededOption: ParsableArguments {
     name: .customLong("if-needed"),
     help: "Succeed without a change if the cluster is already in this state.")
   var isGiven = false
-
-  func applied(to operation: any NonRepeatableOperation) -> any EditOperation {
-    isGiven ? EditIfNeeded(operation) : operation
-  }
 }
 
 /// The checks that the user overrides.

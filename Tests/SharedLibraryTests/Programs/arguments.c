@@ -1,12 +1,13 @@
 // Passes NULL, invalid UTF-8 and input past the limits to every function.
 
 #define _POSIX_C_SOURCE 200809L
+#include <pthread.h>
 #include <signal.h>
 #include <stdint.h>
 
 #include "check.h"
 
-enum { SIZE_LIMIT = 1 << 20, LINE_LIMIT = 20000, TEXT_LIMIT = 4096 };
+enum { SIZE_LIMIT = 1 << 20, LINE_LIMIT = 20000, TEXT_LIMIT = 4096, JSON_LIMIT = 1 << 18 };
 
 static corosync_conf_document *document;
 static corosync_conf_error *error;
@@ -45,6 +46,15 @@ static void pass_null(void) {
   FAILS(INVALID, corosync_conf_change(document, NULL, none, 1, NULL, &error));
   FAILS(INVALID, corosync_conf_change(document, token, NULL, 1, NULL, &error));
   FAILS(INVALID, corosync_conf_change(document, none, none, 1, NULL, &error));
+  FAILS(INVALID, corosync_conf_create(NULL, NULL, &made, &error));
+  FAILS(INVALID, corosync_conf_create(NEW_CLUSTER, NULL, NULL, &error));
+  FAILS(INVALID, corosync_conf_apply(NULL, "[]", NULL, NULL, &error));
+  FAILS(INVALID, corosync_conf_apply(document, NULL, NULL, NULL, &error));
+  FAILS(INVALID, corosync_conf_keep_config_version(NULL, true, &error));
+  FAILS(INVALID, corosync_conf_keys(NULL, &text, &error));
+  FAILS(INVALID, corosync_conf_keys(document, NULL, &error));
+  FAILS(INVALID, corosync_conf_cluster(NULL, &text, &error));
+  FAILS(INVALID, corosync_conf_cluster(document, NULL, &error));
   FAILS(INVALID, corosync_conf_show(NULL, &text, &error));
   FAILS(INVALID, corosync_conf_show(document, NULL, &error));
   FAILS(INVALID, corosync_conf_lint(NULL, NULL, &text, &error));
@@ -73,6 +83,31 @@ static void pass_wrong_string(const char *wrong) {
   FAILS(INVALID, corosync_conf_lint(document, wrong, &text, &error));
   FAILS(INVALID, corosync_conf_diff(document, wrong, document, NULL, &text, &error));
   FAILS(INVALID, corosync_conf_diff(document, NULL, document, wrong, &text, &error));
+}
+
+static void pass_wrong_json(const char *wrong) {
+  corosync_conf_document *made;
+  FAILS(INVALID, corosync_conf_create(wrong, NULL, &made, &error));
+  FAILS(INVALID, corosync_conf_apply(document, wrong, NULL, NULL, &error));
+  FAILS(INVALID, corosync_conf_apply(document, "[]", wrong, NULL, &error));
+}
+
+static void *pass_deep_json(void *unused) {
+  for (size_t depth = 2; depth <= JSON_LIMIT / 2; depth *= 2) {
+    char *nested = repeated('[', 2 * depth);
+    pass_wrong_json(nested);
+    memset(nested + depth, ']', depth);
+    pass_wrong_json(nested);
+  }
+  return unused;
+}
+
+// The header promises that 1 MiB of stack is enough.
+static void run_with_small_stack(void *(*work)(void *)) {
+  pthread_attr_t attributes;
+  pthread_t thread;
+  CHECK(pthread_attr_init(&attributes) == 0 && pthread_attr_setstacksize(&attributes, 1 << 20) == 0);
+  CHECK(pthread_create(&thread, &attributes, work, NULL) == 0 && pthread_join(thread, NULL) == 0);
 }
 
 static void pass_too_much(void) {
@@ -123,6 +158,12 @@ int main(void) {
   pass_wrong_string("a\xFF");
   pass_wrong_string("\xED\xA0\x80");
   pass_wrong_string(repeated('a', TEXT_LIMIT + 1));
+  pass_wrong_json("");
+  pass_wrong_json("null");
+  pass_wrong_json("[\"a\xFF\"]");
+  pass_wrong_json("{\"\\ud800\": 1}");
+  pass_wrong_json(memcpy(repeated(' ', JSON_LIMIT + 1), "[]", 2));
+  run_with_small_stack(pass_deep_json);
   pass_too_much();
   check_results_of_failures();
   check_signal_handlers();

@@ -1,5 +1,6 @@
 // Prints the result of one function, or exits with its status:
-//   call RELEASE FILE (print | show | lint | diff NEW | get PATH | set PATH VALUE | unset PATH)
+//   call RELEASE FILE (print | show | lint | diff NEW | get PATH | set PATH VALUE | unset PATH |
+//                      apply OPERATIONS OPTIONS | create CLUSTER)
 
 #include "check.h"
 
@@ -34,6 +35,8 @@ int main(int argc, char **argv) {
   } else {
     if (strcmp(verb, "set") == 0) require(corosync_conf_set(document, argv[4], argv[5], NULL));
     if (strcmp(verb, "unset") == 0) require(corosync_conf_unset(document, argv[4], NULL));
+    if (strcmp(verb, "apply") == 0) require(corosync_conf_apply(document, argv[4], argv[5], NULL, NULL));
+    if (strcmp(verb, "create") == 0) require(corosync_conf_create(argv[4], release, &document, NULL));
     require(corosync_conf_print(document, &text, &length, NULL));
   }
   fwrite(text, 1, length ? length : strlen(text), stdout);

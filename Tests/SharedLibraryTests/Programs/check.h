@@ -21,6 +21,17 @@ static const char CLUSTER[] =
     "}\n"
     "quorum {\n  provider: corosync_votequorum\n}\n";
 
+static const char NEW_CLUSTER[] =
+    "{\"name\": \"demo\", \"nodes\": [{\"name\": \"uno\", \"addresses\": [\"10.0.0.1\"]}]}";
+
+static const char GROWTH[] =
+    "[{\"operation\": \"add-node\", \"name\": \"dos\", \"addresses\": [\"10.0.0.2\"]},"
+    " {\"operation\": \"add-link\", \"network\": \"10.1.0.0/24\", \"priority\": 20},"
+    " {\"operation\": \"add-device\", \"host\": \"qnetd\", \"algorithm\": \"ffsplit\"}]";
+
+static const char MISSPELLING[] =
+    "[{\"operation\": \"set-key\", \"path\": \"totem.tokne\", \"value\": 1}]";
+
 static inline corosync_conf_document *parsed(const char *text) {
   corosync_conf_document *document;
   CHECK(corosync_conf_parse(text, strlen(text), NULL, &document, NULL) == COROSYNC_CONF_OK);
@@ -41,6 +52,7 @@ static inline void count_text(struct tally *tally, const char *text) {
 static inline struct tally call_everything(void) {
   struct tally tally = {0};
   corosync_conf_document *old = parsed(CLUSTER), *new = parsed(CLUSTER), *foreign = parsed("text\n");
+  corosync_conf_document *made;
   corosync_conf_error *error = NULL;
   char *text = NULL;
   const char *paths[] = {"nodelist.node[name=dos].ring0_addr", "totem.token"};
@@ -70,8 +82,20 @@ static inline struct tally call_everything(void) {
   CALL(REFUSED, corosync_conf_show(foreign, &text, &error));
   CALL(OK, corosync_conf_lint(new, NULL, &text, &error));
   CALL(OK, corosync_conf_diff(old, "old", new, "new", &text, &error));
+  CALL(INVALID, corosync_conf_create("{\"name\": 1}", NULL, &made, &error));
+  CALL(OK, corosync_conf_create(NEW_CLUSTER, NULL, &made, &error));
+  CALL(OK, corosync_conf_keep_config_version(made, true, &error));
+  CALL(OK, corosync_conf_apply(made, GROWTH, NULL, NULL, &error));
+  CALL(REFUSED, corosync_conf_apply(made, GROWTH, NULL, NULL, &error));
+  CALL(REFUSED, corosync_conf_apply(made, MISSPELLING, NULL, NULL, &error));
+  CALL(OK, corosync_conf_apply(made, MISSPELLING, "{\"force\": [\"key-not-read\"]}", NULL, &error));
+  CALL(INVALID, corosync_conf_apply(made, "[{\"operation\": ", NULL, NULL, &error));
+  CALL(INVALID, corosync_conf_apply(made, "[[[[[[[[[[1]]]]]]]]]]", NULL, NULL, &error));
+  CALL(OK, corosync_conf_keys(made, &text, &error));
+  CALL(OK, corosync_conf_cluster(made, &text, &error));
 #undef CALL
 
+  corosync_conf_free(made);
   corosync_conf_free(old);
   corosync_conf_free(new);
   corosync_conf_free(foreign);

@@ -1,14 +1,17 @@
-"""Calls the library with damaged files, paths and values: fuzz.py SEED ROUNDS FILE...
+"""Calls the library with damaged files, paths, values and JSON: fuzz.py SEED ROUNDS FILE...
 
 A trap in the library would end this process. Each round prints its seed first, so the last line of
 the output is the SEED that repeats a failure.
 """
 
+import json
 import random
 import sys
+from ctypes import c_bool, c_void_p
 from pathlib import Path
 
-from corosync_conf import Document, Error
+import hostile
+from corosync_conf import Document, Error, _library
 
 SECRET = "Zq8Xw3Kp9Lm2Vb7Rt5Yh"
 PIECES = [
@@ -58,6 +61,35 @@ def attempt(function, *arguments):
     return result
 
 
+def hostile_json(chance: random.Random, valid: object) -> bytes:
+    kind = chance.random()
+    value = hostile.with_wrong_value(chance, valid) if kind < 0.5 else valid
+    text = json.dumps(value).encode()
+    return hostile.with_wrong_syntax(chance, text) if kind > 0.8 else text
+
+
+def apply_hostile_list(chance: random.Random, document: Document) -> None:
+    """Calls C directly, because the module would write only valid JSON."""
+    operations = hostile.operations(chance, document)
+    if chance.random() < 0.1:
+        operations.append({"operation": "set-key", "path": "totem.key", "value": SECRET + "{"})
+    text = hostile_json(chance, operations)
+    options = hostile_json(chance, {"force": ["split-brain"]}) if chance.random() < 0.1 else None
+    before = bytes(document)
+    changed = c_bool()
+    failure = attempt(_library.call, _library.apply, document._handle, text, options, changed)
+    assert (bytes(document) != before) == changed.value
+    assert not (failure and changed.value)
+
+
+def create_hostile_cluster(chance: random.Random) -> None:
+    handle = c_void_p()
+    text = hostile_json(chance, hostile.CLUSTER)
+    failure = attempt(_library.call, _library.create, text, None, handle)
+    assert bool(failure) != bool(handle)
+    _library.free(handle)
+
+
 def run_round(chance, files):
     original = chance.choice(files)
     data = damaged(chance, original)
@@ -70,12 +102,18 @@ def run_round(chance, files):
     assert bytes(document) == data
     attempt(document.show)
     attempt(document.lint)
+    attempt(list, document)
+    attempt(lambda: (document.nodes, document.links, document.device))
+    assert SECRET not in repr(document)
     attempt(Document(original, release).diff, document)
     attempt(document.diff, Document(original, release))
     attempt(document.__contains__, path(chance))
     values = {path(chance): chance.choice(VALUES) for _ in range(chance.randint(1, 2))}
     is_changed = attempt(document.change, values) is True
     assert (bytes(document) != data) == is_changed
+    for target in document, Document(original, release):
+        apply_hostile_list(chance, target)
+    create_hostile_cluster(chance)
 
 
 def main(seed, rounds, *paths):

@@ -1,14 +1,18 @@
 """Tests the Python side of corosync_conf: module_tests.py EXAMPLE"""
 
 import copy
+import dataclasses
 import pickle
 import sys
 import unittest
 from pathlib import Path
 
 from corosync_conf import (
+    Device,
     Document,
     InvalidArgumentError,
+    Link,
+    Node,
     NotFoundError,
     RefusedError,
     TooLargeError,
@@ -38,7 +42,6 @@ class DocumentTests(unittest.TestCase):
         self.assertEqual(self.document.get("totem.join", 50), 50)
         with self.assertRaisesRegex(KeyError, '^there is no key "totem.join"$'):
             self.document["totem.join"]
-        self.assertRaises(TypeError, iter, self.document)
 
     def test_a_wrong_path_is_not_taken_for_a_missing_key(self):
         self.assertRaises(RefusedError, self.document.get, "nodelist.node.name")
@@ -115,6 +118,122 @@ class DocumentTests(unittest.TestCase):
             self.assertEqual(other, self.document)
             other["totem.token"] = 5000
             self.assertNotEqual(other, self.document)
+
+
+class OperationTests(unittest.TestCase):
+    def setUp(self) -> None:
+        self.document = Document.create("farm", {"uno": ["10.10.0.1"], "dos": ["10.10.0.2"]})
+
+    def test_a_cluster_grows_without_paths(self) -> None:
+        self.assertEqual(self.document["quorum.two_node"], "1")
+        self.assertTrue(self.document.add_node("tres", addresses=["10.10.0.3"]))
+        self.assertEqual(self.document["quorum.two_node"], "0")
+        self.document.add_link(1, network="10.20.20.0/24", priority=20)
+        self.assertIsNone(self.document.device)
+        self.document.add_device("qnetd", "lms")
+        self.assertEqual(self.document.nodes[2], Node("tres", 3, {0: "10.10.0.3", 1: "10.20.20.3"}, 1))
+        self.assertEqual(self.document.links, (Link(0, "udp", 5405, 1), Link(1, "udp", 5406, 20)))
+        self.assertEqual(self.document.device, Device("net", "qnetd", 5403, "lms", 2))
+        self.assertEqual(
+            repr(self.document),
+            "<Document cluster='farm' nodes=['uno', 'dos', 'tres'] links=[0, 1] device='qnetd'>",
+        )
+
+    def test_nodes_are_frozen_and_hashable(self) -> None:
+        self.assertEqual(len({*self.document.nodes, *self.document.nodes}), 2)
+        with self.assertRaises(dataclasses.FrozenInstanceError):
+            self.document.nodes[0].name = "other"
+
+    def test_unreadable_text_has_a_repr_but_no_nodes(self) -> None:
+        document = Document("totem {\n".encode("utf-16"))
+        self.assertEqual(repr(document), "<Document of 18 bytes that corosync can't read>")
+        self.assertRaises(RefusedError, getattr, document, "nodes")
+
+    def test_iteration_gives_paths_that_can_be_read(self) -> None:
+        document = Document(EXAMPLE.replace(b"token:", f"key: {SECRET}\n\ttoken:".encode()))
+        values = {path: document[path] for path in document}
+        self.assertEqual(next(iter(document)), "totem.version")
+        self.assertEqual(values["totem.key"], SECRET)
+        self.assertEqual(sum(path.endswith("ring1_addr") for path in values), 3)
+
+    def test_a_list_is_one_change(self) -> None:
+        self.document.apply([
+            {"operation": "add-node", "name": "tres", "addresses": ["10.10.0.3"]},
+            {"operation": "remove-nodes", "nodes": ["uno"]},
+        ])
+        self.assertEqual([node.name for node in self.document.nodes], ["dos", "tres"])
+        self.assertEqual(self.document["totem.config_version"], "2")
+        self.assertFalse(self.document.apply([]))
+
+    def test_a_failed_list_changes_nothing(self) -> None:
+        before = bytes(self.document)
+        first = {"operation": "set-key", "path": "totem.token", "value": 5000}
+        failures = [
+            (RefusedError, "no node has", {"operation": "rename-node", "node": "x", "name": "y"}),
+            (InvalidArgumentError, r"^operations\[1\].operation must be one of", {"operation": "x"}),
+            (InvalidArgumentError, r"\[1\].link is missing$", {"operation": "remove-link"}),
+            (InvalidArgumentError, "from 0 to 7$", {"operation": "remove-link", "link": True}),
+            (InvalidArgumentError, 'unknown member "x"', {"operation": "format", "x": 1}),
+            (InvalidArgumentError, "at most 256", {"operation": "remove-nodes", "nodes": [1] * 256}),
+        ]
+        for kind, message, second in failures:
+            self.assertRaisesRegex(kind, message, self.document.apply, [first, second])
+        self.assertRaisesRegex(InvalidArgumentError, "at most 256", self.document.apply, [first] * 257)
+        self.assertEqual(bytes(self.document), before)
+
+    def test_a_string_is_not_taken_for_a_list(self) -> None:
+        self.assertRaises(InvalidArgumentError, self.document.add_node, "tres", "10.10.0.3")
+        self.assertRaises(InvalidArgumentError, self.document.convert, force="split-brain")
+        self.assertRaises(TypeError, self.document.add_node, "tres", b"10.10.0.3")
+
+    def test_an_addition_can_be_repeated(self) -> None:
+        for is_changed in True, False:
+            added = self.document.add_link(network="10.20.20.0/24", if_needed=True)
+            self.assertEqual(added, is_changed)
+        self.assertFalse(self.document.remove_device(if_needed=True))
+
+    def test_the_caller_can_keep_the_version(self) -> None:
+        self.document.keep_config_version = True
+        duplicate = pickle.loads(pickle.dumps(self.document))
+        for document in self.document, duplicate:
+            document.add_link(network="10.20.20.0/24")
+            document["totem.token"] = 5000
+            self.assertEqual(document["totem.config_version"], "1")
+        self.document.keep_config_version = False
+        self.document.remove_link(1)
+        self.assertEqual(self.document["totem.config_version"], "2")
+
+    def test_a_file_can_stay_without_a_version(self) -> None:
+        document = Document.create("farm", {"uno": ["10.10.0.1"]}, keep_config_version=True)
+        document.add_node("dos", ["10.10.0.2"])
+        self.assertNotIn(b"config_version", bytes(document))
+
+    def test_a_refusal_names_what_to_force(self) -> None:
+        calls = {
+            "never-quorate": lambda **force: self.document.set_quorum(
+                two_node=False, expected_votes=9, **force
+            ),
+            "key-not-read": lambda **force: self.document.set_key("totem.tokne", 1, **force),
+            "duplicate-address": lambda **force: self.document.set_key(
+                "nodelist.node[name=dos].ring0_addr", "10.10.0.1", **force
+            ),
+        }
+        for rule, call in calls.items():
+            with self.assertRaisesRegex(RefusedError, rf"\[{rule}\]") as caught:
+                call(force=["split-brain"])
+            self.assertIn(rule, [finding.rule for finding in caught.exception.findings])
+            self.assertTrue(call(force=[rule]))
+
+    def test_unknown_names_and_unreadable_values_cannot_be_forced(self) -> None:
+        with self.assertRaises(RefusedError) as caught:
+            self.document.set_key("totem.token", "abc")
+        for name in caught.exception.findings[0].rule, "anything":
+            with self.assertRaises(InvalidArgumentError):
+                self.document.set_key("totem.token", "abc", force=[name])
+
+    def test_a_key_of_a_missing_node_points_to_the_method(self) -> None:
+        with self.assertRaisesRegex(RefusedError, r"add_node\(\)"):
+            self.document["nodelist.node[name=tres].nodeid"] = 3
 
 
 unittest.main()

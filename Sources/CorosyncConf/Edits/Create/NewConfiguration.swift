@@ -17,6 +17,9 @@ public struct NewConfiguration: Sendable, Hashable {
   /// The directory of the log file, without which corosync does not start; nil for syslog only.
   package var logDirectory = logDirectories.first
 
+  /// False to write no `config_version`, as pcs and crmsh do.
+  package var hasConfigVersion = true
+
   /// Creates a configuration after checking that it can work.
   ///
   /// Doesn't check for faults that the lint rules find, such as odd cluster names. Nodes without an
@@ -50,6 +53,16 @@ public struct NewConfiguration: Sendable, Hashable {
 
   /// The content of the file, with a newline after every line.
   public var bytes: [UInt8] { Array(NewConfigurationText(configuration: self).text.utf8) }
+
+  /// Returns the findings about this file that refuse it.
+  ///
+  /// A new file should have none, so warnings count too, unless their rule is in `forced`.
+  package func objections(among findings: [Diagnostic], forced: Set<RuleID>) -> [Diagnostic] {
+    var accepted = forced
+    // Two nodes of Proxmox VE can get their quorum device only when the cluster runs.
+    if profile == .proxmox { accepted.insert(TwoNodeMissingRule.id) }
+    return findings.filter { !accepted.contains($0.rule) }
+  }
 
   private static func check(clusterName name: String) throws(EditError) {
     do {

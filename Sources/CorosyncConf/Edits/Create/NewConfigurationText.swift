@@ -23,10 +23,7 @@ struct NewConfigurationText {
 
     \t# Must be unique on the network, and can't be changed at runtime.
     \tcluster_name: \(configuration.clusterName)
-
-    \t# Increment this with every change.
-    \tconfig_version: 1
-
+    \(configVersion)
     \t# knet is the only transport that supports encryption and multiple links.
     \ttransport: knet
 
@@ -35,6 +32,11 @@ struct NewConfigurationText {
     \tcrypto_hash: sha256
     \(timers)\(links)}
     """
+  }
+
+  private var configVersion: String {
+    guard configuration.hasConfigVersion else { return "" }
+    return "\n\t# Increment this with every change.\n\tconfig_version: 1\n"
   }
 
   private var timers: String {

@@ -48,8 +48,9 @@ public struct LinkAddresses: Sendable, Hashable {
 
   private func givenAddresses(in nodes: EditableNodes) throws(EditError) -> [NodeID: String] {
     var addresses: [NodeID: String] = [:]
+    let finder = NodeFinder(nodes.configuration)
     for (text, address) in given.sorted(by: { $0.key < $1.key }) {
-      let id = try nodes.configuration.nodeID(of: text)
+      let id = try finder.id(text)
       if addresses.updateValue(address, forKey: id) != nil {
         throw .refused(
           "two addresses are given for node \(text)", instead: "specify one for each node")

@@ -143,32 +143,6 @@ struct EditableNodes {
   }
 }
 
-extension Configuration {
-  /// Returns the id of the node with a name or nodeid.
-  ///
-  /// Throws ``EditError`` if there is none, or if the node has no nodeid.
-  public func nodeID(of text: String) throws(EditError) -> NodeID {
-    let named = nodes.first { $0.name?.value == text }
-    let node = named ?? nodes.first { $0.id.map { "\($0.value)" == text } ?? false }
-    guard let node else {
-      let known = nodes.filter { $0.name != nil || $0.id != nil }.map(\.label)
-      let advice =
-        if nodes.isEmpty {
-          "the file has no nodes"
-        } else if known.isEmpty {
-          "give every node a nodeid first"
-        } else {
-          "the nodes are \(known.joined(separator: ", "))"
-        }
-      throw .refused("no node has the name or nodeid \"\(redacted(text))\"", instead: advice)
-    }
-    guard let id = node.id?.value else {
-      throw .refused("node \(text) has no nodeid", instead: "give every node one first")
-    }
-    return id
-  }
-}
-
 /// Sets or changes the `name` of a node.
 public struct RenameNode: EditOperation {
   /// The id of the node.

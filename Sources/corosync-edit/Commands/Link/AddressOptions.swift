@@ -80,15 +80,12 @@ struct AddressOptions: ParsableArguments {
       + found.alternatives.map { "  all machines have one in another network: --network \($0)" }
   }
 
-  /// Parses a network, whose host part must be zero: `10.20.20.0/24`, not `10.20.20.5/24`.
   private static func network(of text: String) throws -> IPNetwork {
-    guard let network = IPNetwork(text) else {
-      throw ValidationError("\"\(text)\" is not a network such as 10.20.20.0/24 or fd00:20::/64")
+    do {
+      return try IPNetwork(withoutHostPart: text)
+    } catch {
+      throw ValidationError(error.description)
     }
-    guard IPAddress(text.prefix { $0 != "/" }) == network.address else {
-      throw ValidationError("\"\(text)\" is an address in \(network); give the network itself")
-    }
-    return network
   }
 
   private func pairs() throws -> [(String, String)] {

@@ -76,25 +76,9 @@ struct LinkAddCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
     let (source, notes) = try addresses.source(workspace, by: runner.reach)
-    let networks = addresses.knownNetworks
-    let link = link
-    let settings = settings.settings
-    let keepNames = addresses.keepNames
-    let subject = link.map { "add link \($0)" } ?? "add a link"
-    let addition = LazyEditOperation(subject) { [ifNeeded] index throws(EditError) in
-      try settings.checkPings()
-      let configuration = Configuration(index.document)
-      let addresses = try source.addresses(in: configuration)
-      func adding(_ number: LinkNumber) -> AddLink {
-        AddLink(number, addresses: addresses, settings: settings, allowsHostNames: keepNames)
-          .knowing(networks)
-      }
-      if let link { return try ifNeeded.applied(to: adding(link)).edits(in: index) }
-      // A repeated command must find its link, and not add another one.
-      let present = configuration.links.first { ifNeeded.isGiven && adding($0).isMade(in: index) }
-      let number = if let present { present } else { try configuration.freeLink() }
-      return try ifNeeded.applied(to: adding(number)).edits(in: index)
-    }
+    let addition = LazyEditOperation.addLink(
+      link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
+      knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven)
     runner.beforehand = notes
     try runner.run(.operations([addition]))
   }
@@ -112,7 +96,7 @@ struct LinkRemoveCommand: ChangingCommand {
 
   func run() throws {
     try ChangeRunner(TargetFile(files, console), change)
-      .run(.operations([ifNeeded.applied(to: RemoveLink(link))]))
+      .run(.operations([RemoveLink(link).repeatable(if: ifNeeded.isGiven)]))
   }
 }
 
@@ -214,40 +198,18 @@ struct LinkMoveCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
-    let link = link
-    let keepNames = addresses.keepNames
-    if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
-    let (source, notes) = try addresses.source(workspace, by: runner.reach)
-    let networks = addresses.knownNetworks
-    let move = LazyEditOperation("move link \(link)") { index throws(EditError) in
-      let new = try source.addresses(in: Configuration(index.document))
-      return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).knowing(networks)
-        .edits(in: index)
+    if let swap {
+      return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
     }
+    let (source, notes) = try addresses.source(workspace, by: runner.reach)
+    let move = LazyEditOperation.moveLink(
+      link, to: source, allowsHostNames: addresses.keepNames,
+      knownNetworks: addresses.knownNetworks)
     runner.beforehand = notes
     runner.movedLink = (link, source)
     let steps = ManualNodeStepsPrinter(workspace, change)
     let old = steps.configuration
     try runner.run(.operations([move]), inSteps: true)
     steps.printAfterMoving(link, of: old, to: source)
-  }
-
-  /// Exchanges the addresses of two links; their settings stay with the numbers.
-  private static func exchange(_ first: LinkNumber, _ second: LinkNumber) -> LazyEditOperation {
-    LazyEditOperation("exchange the addresses of links \(first) and \(second)") {
-      index throws(EditError) in
-      var edits: [SourceEdit] = []
-      for (link, other) in [(first, second), (second, first)] {
-        var addresses: [NodeID: String] = [:]
-        for node in Configuration(index.document).nodes {
-          if let id = node.id?.value { addresses[id] = node.addresses[other]?.value }
-        }
-        // Each of the two changes is wrong alone, but both together are right.
-        edits += try ReaddressLink(
-          link, addresses: addresses, allowsSharedAddresses: true, allowsHostNames: true
-        ).trustingAddresses.edits(in: index)
-      }
-      return edits
-    }
   }
 }

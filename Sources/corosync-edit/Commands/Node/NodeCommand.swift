@@ -70,13 +70,7 @@ struct NodeRemoveCommand: ChangingCommand {
     let labels = present.map { steps.label(of: $0) }
     var runner = ChangeRunner(workspace, change)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
-    let removals = node.map { name in
-      LazyEditOperation("remove node \(name)") { [last = present.last] index throws(EditError) in
-        let file = Configuration(index.document)
-        if isOptional, file.lacksNode(name) { return [] }
-        return try RemoveNode(file.nodeID(of: name), settingTwoNode: name == last).edits(in: index)
-      }
-    }
+    let removals = LazyEditOperation.removeNodes(node, ifNeeded: isOptional)
     if present.isEmpty { return try runner.run(.operations(removals)) }
     runner.beforehand = ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? []
     let effect = try TwoNodeEffectOfRemoval(
@@ -191,15 +185,11 @@ private struct NodeListReport {
   var json: JSONObject {
     let nodes = view.configuration.nodes.map { node -> JSONObject in
       let member = node.id.flatMap { members[$0.value] }
-      let addresses = node.addresses.map { link, address -> JSONObject in
-        ["link": link.rawValue, "address": address.value]
-      }
-      return [
-        "nodeid": node.id?.value.rawValue, "name": node.name?.value, "votes": node.voteCount,
-        "addresses": addresses, "joined": view.state.map { _ in member?.isJoined ?? false },
+      return JSONObject(listing: node).adding([
+        "joined": view.state.map { _ in member?.isJoined ?? false },
         "local": view.state.map { $0.localNode == node.id?.value },
         "configVersion": member?.configVersion,
-      ]
+      ])
     }
     return ["file": view.path, "nodes": nodes, "reason": view.reason]
   }

@@ -1,0 +1,43 @@
+/// The errors and hazards that a change would add to a file.
+package struct NewMistakes {
+  /// The content that is refused.
+  package let document: Document
+
+  /// All findings in ``document`` that the old content does not have, including warnings.
+  package let findings: [Diagnostic]
+
+  /// The errors among ``findings`` that the caller has not accepted.
+  package let errors: [Diagnostic]
+
+  /// The hazards that the caller has not accepted.
+  package let hazards: [Hazard]
+
+  /// The reason for the refusal: all errors, or else the first hazard.
+  package var error: EditError {
+    guard errors.isEmpty, let hazard = hazards.first else {
+      return .refused(errors.map(\.message).joined(separator: "; "))
+    }
+    return .refused(hazard.message, instead: hazard.advice)
+  }
+
+  private static let rulesWithErrors = RuleSet(
+    RuleSet.standard.rules.filter { $0.severity == .error })
+
+  /// Nil if `changed` has no error or hazard that `old` does not have, apart from `forced` ones.
+  init?(
+    in changed: RuleSubject, since old: Configuration, hazardRules: HazardRuleSet,
+    forced: Set<RuleID> = []
+  ) {
+    document = changed.document
+    hazards = hazardRules.hazards(of: HazardSubject(from: old, to: changed.configuration))
+      .filter { !forced.contains($0.id) }
+    // Most files have no error at all, and then need neither warnings nor the old findings.
+    let hasErrors = Self.rulesWithErrors.check(changed).contains { $0.severity == .error }
+    guard hasErrors || !hazards.isEmpty else { return nil }
+
+    let rules = RuleSet.standard
+    findings = rules.check(changed).separated(known: rules.check(old)).new
+    errors = findings.filter { $0.severity == .error && !forced.contains($0.rule) }
+    if errors.isEmpty, hazards.isEmpty { return nil }
+  }
+}

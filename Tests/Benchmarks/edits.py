@@ -1,0 +1,125 @@
+"""Prints the CPU time in microseconds of each edit with corosync_conf and with pcs's facade: edits.py
+
+Each edit goes from bytes to bytes. Both take turns in one process, and the fastest round counts.
+Fails if their results have other keys or values than Documentation/cost.md explains.
+"""
+
+from __future__ import annotations
+
+import sys
+import time
+from functools import partial
+from typing import Callable
+
+from corosync_conf import Document
+from pcs.lib.corosync.config_facade import ConfigFacade
+from pcs.lib.corosync.config_parser import Parser
+
+ROUNDS = 15
+CALLS = 100
+NODES = {f"node{n}": [f"10.0.0.{n}", f"10.1.0.{n}"] for n in range(1, 4)}
+NEW_LINK = {name: f"10.2.0.{n}" for n, name in enumerate(NODES, 1)}
+
+# The keys in which the results may differ.
+DEFAULTS_OF_CREATE = {"totem.link_mode", "logging.to_stderr", "logging.debug", "logging.logfile"}
+
+
+def create() -> bytes:
+    return bytes(Document.create("demo", NODES, keep_config_version=True))
+
+
+def create_with_pcs() -> bytes:
+    nodes = [{"name": name, "addrs": addresses} for name, addresses in NODES.items()]
+    facade = ConfigFacade.create("demo", nodes, "knet")
+    facade.set_transport_options({}, {}, {"cipher": "aes256", "hash": "sha256"})
+    return facade.config.export().encode()
+
+
+def edit(data: bytes, change: Callable[[Document], object]) -> bytes:
+    document = Document(data)
+    document.keep_config_version = True
+    change(document)
+    return bytes(document)
+
+
+def edit_with_pcs(data: bytes, change: Callable[[ConfigFacade], object]) -> bytes:
+    facade = ConfigFacade(Parser.parse(data))
+    change(facade)
+    return facade.config.export().encode()
+
+
+def keys(data: bytes) -> set[tuple[str, str]]:
+    document = Document(data)
+    return {(path, document[path]) for path in document}
+
+
+def compare(
+    name: str, ours: Callable[[], bytes], of_pcs: Callable[[], bytes], may_differ: set[str]
+) -> None:
+    differences = {path for path, _ in keys(ours()) ^ keys(of_pcs())} - may_differ
+    if differences:
+        sys.exit(f"{name}: pcs has another result for {sorted(differences)}")
+    times: dict[Callable[[], bytes], list[float]] = {ours: [], of_pcs: []}
+    for _ in range(ROUNDS):
+        for work, seconds in times.items():
+            start = time.process_time()
+            for _ in range(CALLS):
+                work()
+            seconds.append(time.process_time() - start)
+    print(*(f"{min(seconds) / CALLS * 1e6:.0f}" for seconds in times.values()), name)
+
+
+def compare_edit(
+    name: str,
+    data: bytes,
+    ours: Callable[[Document], object],
+    of_pcs: Callable[[ConfigFacade], object],
+) -> None:
+    compare(name, partial(edit, data, ours), partial(edit_with_pcs, data, of_pcs), set())
+
+
+plain = create()
+with_device = edit(plain, lambda document: document.add_device("qnetd", "lms"))
+compare("create a cluster", create, create_with_pcs, DEFAULTS_OF_CREATE)
+compare_edit(
+    "change one key",
+    plain,
+    lambda document: document.change({"totem.token": 5000}),
+    lambda facade: facade.set_totem_options({"token": "5000"}),
+)
+compare_edit(
+    "add a node",
+    plain,
+    lambda document: document.add_node("node4", ["10.0.0.4", "10.1.0.4"]),
+    lambda facade: facade.add_nodes([{"name": "node4", "addrs": ["10.0.0.4", "10.1.0.4"]}]),
+)
+compare_edit(
+    "remove a node",
+    plain,
+    lambda document: document.remove_nodes("node3"),
+    lambda facade: facade.remove_nodes(["node3"]),
+)
+compare_edit(
+    "add a link",
+    plain,
+    lambda document: document.add_link(addresses=NEW_LINK, priority=20),
+    lambda facade: facade.add_link(NEW_LINK, {"link_priority": "20"}),
+)
+compare_edit(
+    "remove a link",
+    plain,
+    lambda document: document.remove_link(1),
+    lambda facade: facade.remove_links(["1"]),
+)
+compare_edit(
+    "add a quorum device",
+    plain,
+    lambda document: document.add_device("qnetd", "lms"),
+    lambda facade: facade.add_quorum_device("net", {"host": "qnetd", "algorithm": "lms"}, {}, {}),
+)
+compare_edit(
+    "remove a quorum device",
+    with_device,
+    lambda document: document.remove_device(),
+    lambda facade: facade.remove_quorum_device(),
+)
