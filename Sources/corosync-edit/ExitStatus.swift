@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncConf
 import CorosyncReport
 import CorosyncRuntime
 import CorosyncSafeEdit
@@ -54,6 +55,7 @@ struct CommandError: Error, CustomStringConvertible {
     switch error {
     case let failure as CommandError: self = failure
     case let error as SafeEditError: self.init(error.exitStatus, error.description)
+    case let error as EditError: self.init(.refused, error.description)
     case let error as InputError: self.init(.files, error.description)
     case let error as StoreError: self.init(.files, error.description)
     case let error as RuntimeError: self.init(.daemon, error.description)

@@ -140,7 +140,8 @@ class Document(_Operations):
 
     def __iter__(self) -> Iterator[str]:
         """The paths of the keys in all sections, in the order of the file."""
-        return iter(json.loads(_library.call_for_json(_library.keys, self._handle)))
+        paths: list[str] = json.loads(_library.call_for_json(_library.keys, self._handle))
+        return iter(paths)
 
     def __getitem__(self, path: str) -> str:
         """The value that corosync uses for a key, as written in the file, even if it is a secret.

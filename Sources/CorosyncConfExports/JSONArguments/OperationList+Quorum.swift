@@ -6,7 +6,7 @@ extension OperationList {
     case plain(QuorumOptionValue)
     case nodes([String])
 
-    func value(with finder: NodeFinder) throws(EditError) -> QuorumOptionValue {
+    func value(with finder: QuorumMemberFinder) throws(EditError) -> QuorumOptionValue {
       switch self {
       case .plain(let value): return value
       case .nodes(let names): return .nodes(try names.map(finder.id))
@@ -21,13 +21,19 @@ extension OperationList {
       (name, try count.integer())
     }
     return LazyEditOperation("set quorum options") { index throws(EditError) in
-      let finder = NodeFinder(Configuration(index.document))
+      let finder = QuorumMemberFinder(Configuration(index.document))
       var assignments: [SetQuorum.Assignment] = []
       for (option, value) in options {
         assignments.append(SetQuorum.Assignment(option, try value.value(with: finder)))
       }
-      return try SetQuorum(assignments, votes: byPosition(votes, finder))
-        .edits(in: index)
+      var counts: [Int: UInt32] = [:]
+      for (name, count) in votes {
+        let position = try finder.position(of: name)
+        guard counts.updateValue(count, forKey: position) == nil else {
+          throw .refused("the votes of node \(redacted(name)) are given twice")
+        }
+      }
+      return try SetQuorum(assignments, votes: counts).edits(in: index)
     }
   }
 
@@ -52,18 +58,5 @@ extension OperationList {
       default: throw input.mismatch("\"lowest\", \"highest\" or a list of nodes")
       }
     }
-  }
-
-  private static func byPosition(
-    _ votes: [(node: String, count: UInt32)], _ finder: NodeFinder
-  ) throws(EditError) -> [Int: UInt32] {
-    var counts: [Int: UInt32] = [:]
-    for (name, count) in votes {
-      let node = try finder.node(name)
-      guard counts.updateValue(count, forKey: node.position) == nil else {
-        throw .refused("the votes of node \(node.label) are given twice")
-      }
-    }
-    return counts
   }
 }

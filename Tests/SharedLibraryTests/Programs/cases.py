@@ -1,4 +1,4 @@
-"""Each operation as a command and as a call in Python, for the tests that compare or damage them."""
+"""Each operation as a command and as a call in Python, for tests that compare or damage them."""
 
 from __future__ import annotations
 
@@ -114,7 +114,9 @@ def device_cases(_: Document) -> Iterator[Case]:
 
 
 def quorum_cases(document: Document) -> Iterator[Case]:
-    yield Case("quorum set two_node=1 wait_for_all=0", "set_quorum", two_node=True, wait_for_all=False)
+    yield Case(
+        "quorum set two_node=1 wait_for_all=0", "set_quorum", two_node=True, wait_for_all=False
+    )
     yield Case("quorum set expected_votes=99", "set_quorum", expected_votes=99)
     yield Case(
         "quorum set expected_votes=99 --force never-quorate",

@@ -70,10 +70,11 @@ def hostile_json(chance: random.Random, valid: object) -> bytes:
 
 def apply_hostile_list(chance: random.Random, document: Document) -> None:
     """Calls C directly, because the module would write only valid JSON."""
-    operations = hostile.operations(chance, document)
+    text = hostile_json(chance, hostile.operations(chance, document))
     if chance.random() < 0.1:
-        operations.append({"operation": "set-key", "path": "totem.key", "value": SECRET + "{"})
-    text = hostile_json(chance, operations)
+        value = chance.choice([SECRET + "{", [SECRET], SECRET * 300])
+        text = json.dumps([{"operation": "set-key", "path": "totem.key", "value": value}]).encode()
+        text = chance.choice([text, text[:-3]])
     options = hostile_json(chance, {"force": ["split-brain"]}) if chance.random() < 0.1 else None
     before = bytes(document)
     changed = c_bool()

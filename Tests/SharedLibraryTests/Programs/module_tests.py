@@ -131,7 +131,8 @@ class OperationTests(unittest.TestCase):
         self.document.add_link(1, network="10.20.20.0/24", priority=20)
         self.assertIsNone(self.document.device)
         self.document.add_device("qnetd", "lms")
-        self.assertEqual(self.document.nodes[2], Node("tres", 3, {0: "10.10.0.3", 1: "10.20.20.3"}, 1))
+        addresses = {0: "10.10.0.3", 1: "10.20.20.3"}
+        self.assertEqual(self.document.nodes[2], Node("tres", 3, addresses, 1))
         self.assertEqual(self.document.links, (Link(0, "udp", 5405, 1), Link(1, "udp", 5406, 20)))
         self.assertEqual(self.document.device, Device("net", "qnetd", 5403, "lms", 2))
         self.assertEqual(
@@ -170,15 +171,15 @@ class OperationTests(unittest.TestCase):
         first = {"operation": "set-key", "path": "totem.token", "value": 5000}
         failures = [
             (RefusedError, "no node has", {"operation": "rename-node", "node": "x", "name": "y"}),
-            (InvalidArgumentError, r"^operations\[1\].operation must be one of", {"operation": "x"}),
+            (InvalidArgumentError, r"^operations\[1\].operation must be", {"operation": "x"}),
             (InvalidArgumentError, r"\[1\].link is missing$", {"operation": "remove-link"}),
             (InvalidArgumentError, "from 0 to 7$", {"operation": "remove-link", "link": True}),
             (InvalidArgumentError, 'unknown member "x"', {"operation": "format", "x": 1}),
-            (InvalidArgumentError, "at most 256", {"operation": "remove-nodes", "nodes": [1] * 256}),
+            (InvalidArgumentError, "most 256", {"operation": "remove-nodes", "nodes": [1] * 256}),
         ]
         for kind, message, second in failures:
             self.assertRaisesRegex(kind, message, self.document.apply, [first, second])
-        self.assertRaisesRegex(InvalidArgumentError, "at most 256", self.document.apply, [first] * 257)
+        self.assertRaisesRegex(InvalidArgumentError, "most 256", self.document.apply, [first] * 257)
         self.assertEqual(bytes(self.document), before)
 
     def test_a_string_is_not_taken_for_a_list(self) -> None:

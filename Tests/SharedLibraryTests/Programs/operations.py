@@ -1,4 +1,4 @@
-"""Compares the operations of C and Python with the commands: operations.py PROGRAM CALL EVERY FILE...
+"""Compares changes in C and Python with the commands: operations.py PROGRAM CALL EVERY FILE...
 
 CALL is the program of call.c. Of the changes of each FILE, one in EVERY is compared.
 """
@@ -78,14 +78,16 @@ def compare(name: str, case: Case, document: Document, file: Path) -> None:
 def compare_creation(options: str, count: int, cluster: dict[str, Any], **keywords: Any) -> None:
     nodes = {f"node{n}": [f"10.0.0.{n}", f"fd00::{n}"] for n in range(1, count + 1)}
     words = [f"--node={name}={','.join(addresses)}" for name, addresses in nodes.items()]
-    result = run(program, "create", cluster["name"], *words, *options.split(), "--corosync", RELEASE)
+    words += options.split()
+    result = run(program, "create", cluster["name"], *words, "--corosync", RELEASE)
     assert result.returncode in (0, 1), result
     # The command chooses the log directory that this machine has.
     expected = result.stdout.replace(b"/var/log/cluster", b"/var/log/corosync") or None
     listed = [{"name": name, "addresses": addresses} for name, addresses in nodes.items()]
     assert c("/dev/null", "create", json.dumps({**cluster, "nodes": listed})) == expected, result
     try:
-        assert bytes(Document.create(cluster["name"], nodes, release=RELEASE, **keywords)) == expected
+        document = Document.create(cluster["name"], nodes, release=RELEASE, **keywords)
+        assert bytes(document) == expected
     except Error as error:
         assert expected is None and has_same_reason(error, result.stderr.decode()), error
     results["create", "equal" if expected else "refused"] += 1

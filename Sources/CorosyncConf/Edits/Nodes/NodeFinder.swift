@@ -1,11 +1,11 @@
 /// Finds nodes by name or nodeid, each in constant time.
-package struct NodeFinder {
+struct NodeFinder {
   private let nodes: [Node]
 
   /// The first node with each name, or else with each nodeid.
   private let byText: [String: Node]
 
-  package init(_ configuration: Configuration) {
+  init(_ configuration: Configuration) {
     nodes = configuration.nodes
     let byName = nodes.compactMap { node in node.name.map { ($0.value, node) } }
     let byID = nodes.compactMap { node in node.id.map { ($0.value.description, node) } }
@@ -13,7 +13,7 @@ package struct NodeFinder {
   }
 
   /// Returns a node; throws if there is none.
-  package func node(_ text: String) throws(EditError) -> Node {
+  private func node(_ text: String) throws(EditError) -> Node {
     if let node = byText[text] { return node }
     let known = nodes.filter { $0.name != nil || $0.id != nil }.map(\.label)
     let advice =
@@ -28,7 +28,7 @@ package struct NodeFinder {
   }
 
   /// Returns the id of a node; throws if there is no such node, or if it has no nodeid.
-  package func id(_ text: String) throws(EditError) -> NodeID {
+  func id(_ text: String) throws(EditError) -> NodeID {
     guard let id = try node(text).id?.value else {
       throw .refused("node \(text) has no nodeid", instead: "give every node one first")
     }

@@ -4,13 +4,9 @@ import CorosyncSafeEdit
 
 /// Reads the arguments of `quorum set`.
 struct QuorumSetArgumentParser {
-  private let configuration: Configuration
-  private let nodes: NodeListArgumentParser
+  private let members: QuorumMemberFinder
 
-  init(_ configuration: Configuration) {
-    self.configuration = configuration
-    nodes = NodeListArgumentParser(settings: QuorumSettings(configuration))
-  }
+  init(_ configuration: Configuration) { members = QuorumMemberFinder(configuration) }
 
   /// Reads options of the form `KEY=VALUE`.
   func assignments(_ texts: [String]) throws -> [SetQuorum.Assignment] {
@@ -66,7 +62,7 @@ struct QuorumSetArgumentParser {
     guard !names.isEmpty else {
       throw ValidationError("auto_tie_breaker_node is lowest, highest, or nodes, not \"\(text)\"")
     }
-    return try names.map { try nodes.id(String($0)) }
+    return try names.map { try members.id(String($0)) }
   }
 
   /// Reads votes of the form `NODE=VOTES`; the keys of the result are the nodes' positions.
@@ -74,14 +70,11 @@ struct QuorumSetArgumentParser {
     var votes: [Int: UInt32] = [:]
     for text in texts {
       let (name, number) = try Self.split(text)
-      let id = try nodes.id(name)
+      let position = try members.position(of: name)
       guard let value = UInt32(number) else {
         throw ValidationError("the votes of \(name) are a number, not \"\(number)\"")
       }
-      guard let node = configuration.node(id) else {
-        throw CommandError(.refused, "node \"\(escaped(name))\" has no nodeid; give it one first")
-      }
-      guard votes.updateValue(value, forKey: node.position) == nil else {
+      guard votes.updateValue(value, forKey: position) == nil else {
         throw ValidationError("--votes gives node \"\(escaped(name))\" two numbers")
       }
     }

@@ -99,7 +99,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   }
 
   private func answer(_ settings: QuorumSettings, _ path: String) throws {
-    let nodes = NodeListArgumentParser(settings: settings)
+    let nodes = NodeListArgumentParser(members: QuorumMemberFinder(settings))
     let verdicts = try QuorumCluster.after(
       fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
       device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings
