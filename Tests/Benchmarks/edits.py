@@ -1,4 +1,4 @@
-"""Prints the CPU time in microseconds of each edit with corosync_conf and with pcs's facade: edits.py
+"""Prints the CPU time in microseconds of each edit with corosync_conf and with pcs: edits.py
 
 Each edit goes from bytes to bytes. Both take turns in one process, and the fastest round counts.
 Fails if their results have other keys or values than Documentation/cost.md explains.
@@ -21,7 +21,7 @@ NODES = {f"node{n}": [f"10.0.0.{n}", f"10.1.0.{n}"] for n in range(1, 4)}
 NEW_LINK = {name: f"10.2.0.{n}" for n, name in enumerate(NODES, 1)}
 
 # The keys in which the results may differ.
-DEFAULTS_OF_CREATE = {"totem.link_mode", "logging.to_stderr", "logging.debug", "logging.logfile"}
+DEFAULTS_OF_CREATE = {"totem.link_mode", "logging.to_stderr", "logging.debug"}
 
 
 def create() -> bytes:
