@@ -29,8 +29,9 @@
  *
  * JSON arguments
  *   A JSON argument has at most 256 KiB and 8 levels of nesting, and each string in it at most 4096
- *   bytes. An unknown member is an error, and a member that is null counts as missing. Numbers are
- *   integers, and times are in milliseconds. Grammar/operations.schema.json is the JSON Schema.
+ *   bytes. An unknown or repeated member is an error, and a member that is null counts as missing.
+ *   Numbers are plain digits, and times are in milliseconds. Grammar/operations.schema.json is the JSON
+ *   Schema.
  *
  * Paths
  *   A path names a key, as for the commands: "totem.token", "nodelist.node[name=uno].ring0_addr".

@@ -47,7 +47,9 @@ enum Argument {
 
   /// Parses a JSON text; `name` stands for its value in errors.
   static func json(_ start: UnsafePointer<CChar>?, _ name: String) throws(Failure) -> JSONInput {
-    try JSONInput(parsing: text(start, "JSON text of the \(name)", limit: jsonLimit), name: name)
+    let subject = "JSON text of the \(name)"
+    var parser = JSONParser(try text(start, subject, limit: jsonLimit), subject: subject)
+    return JSONInput(value: try parser.parse(), place: name)
   }
 
   static func path(_ start: UnsafePointer<CChar>?) throws(Failure) -> ConfigurationPath {

@@ -1,5 +1,4 @@
 import CorosyncConf
-import FoundationEssentials
 
 /// A value in a JSON argument, with its place there.
 ///
@@ -87,17 +86,6 @@ struct JSONInput {
     let value = try read(fields)
     try fields.refuseUnknownMembers()
     return value
-  }
-}
-
-extension JSONInput {
-  init(parsing text: String, name: String) throws(Failure) {
-    do {
-      self.init(value: try JSONDecoder().decode(JSONValue.self, from: Data(text.utf8)), place: name)
-    } catch {
-      // The decoder's own message may quote the text.
-      throw error as? Failure ?? .invalid("the text of the \(name) is not valid JSON")
-    }
   }
 }
 

@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// Reads the list of `corosync_conf_apply`, which corosync_conf.h describes.
 enum OperationList {
-  /// The most operations in a list. Each one parses the file again, so this bounds the time.
+  /// The most operations in a list; it bounds the time, because each one parses the file again.
   private static let limit = 256
 
   private enum Kind: String, CaseIterable {

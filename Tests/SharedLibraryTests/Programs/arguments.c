@@ -162,6 +162,11 @@ int main(void) {
   pass_wrong_json("null");
   pass_wrong_json("[\"a\xFF\"]");
   pass_wrong_json("{\"\\ud800\": 1}");
+  pass_wrong_json("{\"force\": [], \"force\": []}");
+  // Foundation's decoder traps on this number.
+  char number[300];
+  snprintf(number, sizeof number, "[9007199254740993%0200de-200]", 0);
+  pass_wrong_json(number);
   pass_wrong_json(memcpy(repeated(' ', JSON_LIMIT + 1), "[]", 2));
   run_with_small_stack(pass_deep_json);
   pass_too_much();

@@ -17,8 +17,8 @@ VALUES = [
 ]
 PIECES = [
     b"[", b"]", b"{", b"}", b",", b":", b'"', b"\\", b"\\u", b"\\ud800", b"\\u0000", b"\n", b"\x01",
-    b"\xff", b"\xef\xbb\xbf", b"-", b"e999", b".", b"0", b"9" * 400, b"nul", b"NaN", b"[" * 20,
-    b"[" * 500, b'{"a":' * 50_000, b'"operation":"format",',
+    b"\xff", b"\xef\xbb\xbf", b"-", b"e999", b"0" * 200 + b"e-200", b".", b"0", b"9" * 400,
+    b"nul", b"NaN", b"[" * 20, b"[" * 500, b'{"a":' * 50_000, b'"operation":"format",',
 ]
 CLUSTER = {
     "name": "demo",

@@ -187,6 +187,12 @@ class OperationTests(unittest.TestCase):
         self.assertRaises(InvalidArgumentError, self.document.convert, force="split-brain")
         self.assertRaises(TypeError, self.document.add_node, "tres", b"10.10.0.3")
 
+    def test_escapes_in_json_are_decoded(self) -> None:
+        value = '/tmp/"a"\\b\té😀'
+        self.document.set_key("logging.logfile", value)
+        self.assertEqual(self.document["logging.logfile"], value)
+        self.assertRaises(InvalidArgumentError, self.document.set_key, "logging.logfile", "\udcff")
+
     def test_an_addition_can_be_repeated(self) -> None:
         for is_changed in True, False:
             added = self.document.add_link(network="10.20.20.0/24", if_needed=True)
