@@ -43,15 +43,11 @@ extension Failure {
     default: self.init(status: COROSYNC_CONF_REFUSED, message: error.description)
     }
   }
-}
 
-extension Failure {
   /// Returns a refusal for findings that the caller could accept, with their names in the message.
   static func forcible(
     _ objections: [Diagnostic], besides others: [Diagnostic], in document: Document
-  )
-    -> Failure
-  {
+  ) -> Failure {
     let message = objections.map { "\($0.message) [\($0.rule)]" }.joined(separator: "; ")
     return .refused(message, (objections + others).sortedByPosition(), in: document)
   }

@@ -40,6 +40,11 @@ extension EditOperation {
     let edits = try edits(in: DocumentIndex(document))
     do {
       return try document.edited(edits)
+    } catch .overlap {
+      // Up to 3.1.9 the daemon reads a node with a section in it as two nodes, which share lines.
+      throw .refused(
+        "one line would be changed twice",
+        instead: "check for a missing \"}\" or a misplaced section")
     } catch {
       preconditionFailure("an operation made edits that don't fit: \(error)")
     }

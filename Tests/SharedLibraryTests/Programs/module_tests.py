@@ -193,6 +193,12 @@ class OperationTests(unittest.TestCase):
         self.assertEqual(self.document["logging.logfile"], value)
         self.assertRaises(InvalidArgumentError, self.document.set_key, "logging.logfile", "\udcff")
 
+    def test_nodes_that_share_a_line_are_refused(self) -> None:
+        node = "node {\nnodeid: 1\nquorum_votes: 1\nnested {\n}\nnodeid: 2\n}\n"
+        quorum = "quorum {\nprovider: corosync_votequorum\n}\n"
+        document = Document(f"totem {{\n}}\nnodelist {{\n{node}}}\n{quorum}", "3.1.7")
+        self.assertRaisesRegex(RefusedError, "twice", document.set_quorum, votes={1: 2, 2: 3})
+
     def test_an_addition_can_be_repeated(self) -> None:
         for is_changed in True, False:
             added = self.document.add_link(network="10.20.20.0/24", if_needed=True)
