@@ -5,7 +5,7 @@ import Testing
 @Suite(.needsLab, .serialized) struct RebuiltFileTests {
   private static let file = "/etc/corosync/corosync.conf"
   private static let newAddresses = "s/ring0_addr: 10.10.0/ring0_addr: 10.10.1/"
-  private static let withCipher = "/^totem/a crypto_cipher: aes256\\ncrypto_hash: sha256"
+  private static let withCipher = "/^totem/a crypto_cipher: aes256"
 
   /// Edits the file on some nodes with a script for sed, and has the daemons refuse it.
   private func refuse(_ script: String, in lab: LabCluster, on nodes: [String] = ClusterTests.nodes)
@@ -51,6 +51,14 @@ import Testing
     #expect(try lab.commonFile().contains("ring0_addr: 10.10.0.3"))
     #expect(try lab.value("totem.crypto_cipher", on: "tres") == "aes256")
     #expect(try lab.edit("verify").status == 0)
+  }
+
+  @Test func aSingleNodeWithAKeyFileMayEncrypt() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "1"])
+    defer { lab.takeDown() }
+    try refuse("s/crypto_\\w+: \\w+//g", in: lab, on: ["uno"])
+    let repair = try lab.edit("doctor", "--fix", "--yes")
+    #expect(repair.status == 1 && repair.output.contains("crypto_cipher"), "\(repair)")
   }
 
   /// The map can't tell this file from the running one.

@@ -282,6 +282,18 @@ struct RepairPlannerTests {
     #expect(findings.first?.commands == ["corosync-edit edit"])
   }
 
+  @Test func withoutQuorumAnEditThatDroppedTheCipherNeedsAChoiceAndForce() {
+    let damaged = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
+    let edit = damaged.replacing("config_version: 1", with: "config_version: 2")
+    var observed = ObservedSettings()
+    observed.protection = PacketProtection(hasCipher: true, hash: "sha256")
+    let alone = Machine(file: edit, running: damaged, members: [1], observed: observed)
+    let stopped = Machine(file: edit, running: nil)
+    #expect(plan(alone, stopped, stopped).question?.reason.contains("crypto_cipher") == true)
+    let chosen = plan(alone, stopped, stopped, from: "uno")
+    #expect(chosen.objections.map(\.id).contains("encryption-switched-off"))
+  }
+
   @Test func aDamagedMapIsReloadedEvenIfItHasAllKeysOfTheFile() {
     let edit = Self.file().replacing("10.0.0.", with: "10.0.1.")
     let member = Machine(file: edit, observed: ObservedSettings())

@@ -95,9 +95,16 @@ extension ClusterRuntime {
 
 /// Tells the keys that a daemon created itself from the keys that came from its file.
 struct DaemonCreatedKeyFilter {
+  /// The lowest nodeid that a daemon derives from an IPv4 address: 1.0.0.0.
+  private static let lowestDerivedID: UInt64 = 1 << 24
+
+  private let map: [CmapKey: CmapValue]
   private let transport: CmapValue?
 
-  init(_ map: [CmapKey: CmapValue]) { transport = map["totem.transport"] }
+  init(_ map: [CmapKey: CmapValue]) {
+    self.map = map
+    transport = map["totem.transport"]
+  }
 
   /// True if the daemon or another program sets the key, whatever the file says.
   func isMade(_ key: CmapKey) -> Bool {
@@ -110,8 +117,8 @@ struct DaemonCreatedKeyFilter {
     // The daemon records here which resources it watches.
     if key.hasPrefix("resources.") { return true }
     return switch transport {
-    case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isNodeID(key)
-    case .text("udpu")?: isNodeID(key)
+    case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isDerivedNodeID(key)
+    case .text("udpu")?: isDerivedNodeID(key)
     default: false
     }
   }
@@ -120,7 +127,10 @@ struct DaemonCreatedKeyFilter {
     key.hasPrefix("totem.interface.") && names.contains { key.description.hasSuffix(".\($0)") }
   }
 
-  private func isNodeID(_ key: CmapKey) -> Bool {
-    key.hasPrefix("nodelist.node.") && key.description.hasSuffix(".nodeid")
+  private func isDerivedNodeID(_ key: CmapKey) -> Bool {
+    guard key.hasPrefix("nodelist.node."), key.description.hasSuffix(".nodeid") else {
+      return false
+    }
+    return map[key]?.unsigned.map { $0 >= Self.lowestDerivedID } ?? true
   }
 }

@@ -29,6 +29,9 @@ struct MachineCheckInput {
   /// True if only the user, or a node without ssh, can tell which file and key are right.
   let isChoiceOpen: Bool
 
+  /// True if its corosync runs, and has no `cluster_name` in its map.
+  let runsWithoutClusterName: Bool
+
   /// True if an earlier repair has decided not to start Pacemaker.
   let isPacemakerHeldBack: Bool
 
@@ -46,6 +49,7 @@ struct MachineCheckInput {
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
+    runsWithoutClusterName = machine.running.map { $0.keys.totem.clusterName == nil } ?? false
     names = machine.names
 
     let chosen = target.map { $0.original ?? $0.file }

@@ -4,7 +4,10 @@ import SystemPackage
 
 /// The cluster as `/etc/pve/.members` describes it, which is readable without quorum too.
 package struct ProxmoxMembers: Decodable {
-  private struct Cluster: Decodable { let quorate: Int? }
+  private struct Cluster: Decodable {
+    let name: String?
+    let quorate: Int?
+  }
 
   private struct Member: Decodable {
     let ip: String?
@@ -28,6 +31,9 @@ package struct ProxmoxMembers: Decodable {
     guard (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil else { return nil }
     return (try? FileReader.readInTime(Pmxcfs().members.string)).flatMap { ProxmoxMembers($0) }
   }
+
+  /// The `cluster_name` that pmxcfs has last read from corosync; nil if it has read none.
+  package var clusterName: String? { cluster?.name }
 
   /// True if the cluster has quorum; nil if the file does not say.
   var isQuorate: Bool? { cluster?.quorate.map { $0 != 0 } }

@@ -104,7 +104,7 @@ struct ChangeOutcomePrinter: Sendable {
     } else if !wasAsked {
       console.note(text.warningsOnFile)
     }
-    let shown = isDryRun ? [] : outcome.edit.delivery.warnings
+    let shown = outcome.edit.rebuildWarnings + (isDryRun ? [] : outcome.edit.delivery.warnings)
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     if let id = outcome.entry, outcome.result.exitStatus != .done {
       console.note(

@@ -81,6 +81,23 @@ struct KeyRecoveryTests {
     try expectRecovery(reload)
   }
 
+  /// Without knet a daemon fills in missing nodeids, but not with small numbers.
+  @Test func aRecoveredNodeKeepsItsNodeIDWithoutKnet() throws {
+    let transport = "transport: udpu"
+    var reload = RefusedReload(
+      of: RefusedReload.file(totem: transport),
+      to: RefusedReload.file(nodes: [1, 3], totem: transport))
+    reload.observed.usesKnet = false
+    try expectRecovery(reload)
+  }
+
+  @Test func theNameOfTheClusterIsRecoveredFromPmxcfs() throws {
+    let edit = RefusedReload.file().replacing("cluster_name: demo\n", with: "")
+    var reload = RefusedReload(of: RefusedReload.file(), to: edit)
+    reload.observed.clusterName = "demo"
+    try expectRecovery(reload)
+  }
+
   @Test func theVotesOfANodeAreRecovered() throws {
     let started = RefusedReload.file().replacing("nodeid: 2", with: "nodeid: 2\nquorum_votes: 3")
     var reload = RefusedReload(of: started, to: RefusedReload.file())
@@ -102,10 +119,11 @@ struct KeyRecoveryTests {
     var reload = RefusedReload(
       of: RefusedReload.file(totem: Self.cipher), to: RefusedReload.file(totem: rest))
     reload.observed.protection = PacketProtection(hasCipher: true, hash: "sha256")
-    #expect(missing(reload) == [.cipher(hash: "sha256")])
+    #expect(missing(reload) == [.cipher])
     let content = try #require(reload.content())
     #expect(content.file.totem.crypto.effectiveCipher != "none")
-    #expect(content.reconstruction?.draft.totem.crypto.cipher == nil)
+    let draft = content.reconstruction?.draft.totem.crypto
+    #expect(draft?.cipher == nil && draft?.hash?.value == "sha256")
   }
 
   @Test func aDeviceIsRecoveredFromItsStatus() throws {

@@ -58,6 +58,7 @@ struct Transition {
     // A request for the running file itself is one to discard the edit in this node's file.
     let discardsOwn = !asksForNothing && wanted?.changes(to: base).isEmpty == true
     for var edit in running.edits {
+      if let completion { edit.running = completion.file.document.bytes }
       edit.isDiscarded = wanted?.includes(edit.file, over: base) != true
       let isChosen = replacesAll || edit.isOwn && (isOwnChosen || discardsOwn)
       if edit.isDiscarded, !isChosen, !edit.isOutdated, edit.file.isUsable {

@@ -78,11 +78,12 @@ struct TransitionRunner: UsesEditContext {
     let checked = try planner.check(route, survey.request, on: files, by: change)
     if options.isDryRun {
       let outcome = try planner.dryRun(of: route, checked.edit, survey.request)
+        .adding(checked.edit.rebuildWarnings)
       // The outcome of a series has no prepared change from which to learn this.
       guard case .series = outcome else { return outcome }
       let discarded = transition.replaced.filter(\.isDiscarded)
         .map { "the edit of \($0.place) would be saved and replaced" }
-      return outcome.adding(discarded + checked.edit.rebuildWarnings)
+      return outcome.adding(discarded)
     }
     guard planner.confirm(checked) else { throw .declined(checked.edit) }
     if let reason = observer.interruption { throw .interrupted(reason) }
@@ -102,7 +103,8 @@ struct TransitionRunner: UsesEditContext {
       return .single(
         EditOutcome(
           .verified, edit, version: file.configVersion, nodes: files.nodes, state: state,
-          warnings: checked.warnings + savedEdits(transition.replaced.filter(\.isDiscarded))))
+          warnings: checked.warnings + edit.rebuildWarnings
+            + savedEdits(transition.replaced.filter(\.isDiscarded))))
     case .replaced(let file, _): return runOrdinaryRoute(of: edit, from: file)
     }
   }

@@ -32,6 +32,11 @@ struct Completion {
   ///
   /// The rules and the state of the cluster are checked with the rest of the change.
   func check(in context: EditContext, _ mode: PerChangeOptions) throws(SafeEditError) -> String {
+    guard context.options.confirmWithin == nil else {
+      throw .impossible(
+        "--confirm-within could not roll this change back: \(reconstruction.problem)",
+        instead: "leave the option out")
+    }
     let before = worstCase
     let planning = context.planning(from: before)
     var step = planning.contentCheck(mode).check(

@@ -56,7 +56,8 @@ extension RunningFile {
     let others = files.contents.filter { $0.document.bytes != bytes || !winner.isComplete }
     edits = others.map { file in
       let role = files.role(of: file, besides: winner.file, isVerified: isVerified)
-      return files.edit(file, role, besides: winner.file)
+      // Differences are shown against the draft, which has no stand-ins.
+      return files.edit(file, role, besides: winner.reconstruction?.draft ?? winner.file)
     }
     filesOfMembers = files.members.map { members in
       Dictionary(keepingFirst: members.map { ($0.id, $0.file?.document.bytes ?? []) })

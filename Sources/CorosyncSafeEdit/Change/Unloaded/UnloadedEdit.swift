@@ -47,7 +47,7 @@ package struct UnloadedEdit: Sendable {
   let role: Role
 
   /// The content of the file that the cluster runs.
-  let running: [UInt8]
+  var running: [UInt8]
 
   /// True if a change replaces the edit without including all of it.
   package internal(set) var isDiscarded = false

@@ -47,6 +47,9 @@ struct KeyRecovery {
   private var basics: [Correction] {
     var corrections: [Correction] = []
     if file.totem.version == nil { corrections.append(Correction("totem.version", 2)) }
+    if let name = observed.clusterName, file.totem.clusterName == nil {
+      corrections.append(Correction("totem.cluster_name", name))
+    }
     if observed.usesKnet == false, file.totem.transport == .knet {
       corrections.append(Correction(["totem.transport": "udpu"], standingFor: .transport))
     }
@@ -59,17 +62,20 @@ struct KeyRecovery {
   private var encryption: [Correction] {
     guard let protection = observed.protection else { return [] }
     let crypto = file.totem.crypto
-    var values: [CmapKey: String] = [:]
-    if protection.hash.map({ $0 != crypto.effectiveHash }) ?? (crypto.effectiveHash == "none") {
-      values["totem.crypto_hash"] = protection.hash ?? "sha256"
+    var corrections: [Correction] = []
+    // The parser drops any other text than the name of a cipher or a hash.
+    var standIns: [CmapKey: String] = [:]
+    if let hash = protection.hash {
+      if hash != crypto.effectiveHash { corrections.append(Correction("totem.crypto_hash", hash)) }
+    } else if crypto.effectiveHash == "none" {
+      standIns["totem.crypto_hash"] = "sha256"
     }
-    if protection.hasCipher != (crypto.effectiveCipher != "none") {
-      // The parser drops any other text than the name of a cipher.
-      values["totem.crypto_cipher"] = protection.hasCipher ? "aes256" : "none"
+    switch (protection.hasCipher, crypto.effectiveCipher != "none") {
+    case (true, false): standIns["totem.crypto_cipher"] = "aes256"
+    case (false, true): corrections.append(Correction("totem.crypto_cipher", "none"))
+    case (true, true), (false, false): break
     }
-    let lacksCipher = protection.hasCipher && values["totem.crypto_cipher"] != nil
-    let lacksHash = protection.hash == nil && values["totem.crypto_hash"] != nil
-    let missing = MissingSetting.cipher(hash: protection.hash)
-    return [Correction(values, standingFor: lacksCipher || lacksHash ? missing : nil)]
+    let missing: MissingSetting = protection.hash == nil ? .encryption : .cipher
+    return corrections + [Correction(standIns, standingFor: missing)]
   }
 }

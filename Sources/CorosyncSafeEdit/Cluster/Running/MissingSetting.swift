@@ -4,7 +4,10 @@ import CorosyncConf
 ///
 /// Only the user can supply it, and what the user supplies is a change.
 enum MissingSetting: Hashable, Sendable {
-  case cipher(hash: String?)
+  case cipher
+
+  /// Neither the cipher nor the hash is known, as on a node that sends no packets.
+  case encryption
   case name(NodeID)
   case transport
   case linkMode
@@ -24,9 +27,8 @@ enum MissingSetting: Hashable, Sendable {
   /// The keys to add, with the evidence for them, as a noun phrase.
   var description: String {
     switch self {
-    case .cipher(let hash):
-      "the cipher (crypto_cipher) of its encrypted traffic"
-        + (hash.map { ", whose crypto_hash is \(escaped($0))" } ?? "")
+    case .cipher: "the cipher of its encrypted traffic (crypto_cipher)"
+    case .encryption: "whether and how it encrypts (crypto_cipher and crypto_hash)"
     case .name(let id): "the name of the node with nodeid \(id)"
     case .transport: "transport (corosync uses udp or udpu)"
     case .linkMode: "link_mode (several links carry traffic at once)"
@@ -46,14 +48,16 @@ enum MissingSetting: Hashable, Sendable {
     switch self {
     case .name(let id): file.node(id).map { $0.name != nil } ?? true
     case .device: file.quorum.netDevice.map { $0.net.host != nil } ?? true
-    case .cipher, .transport, .linkMode, .tieBreakerNodes, .votes, .offlineNode, .other: true
+    case .cipher, .encryption, .transport, .linkMode, .tieBreakerNodes, .votes, .offlineNode,
+      .other:
+      true
     }
   }
 
   /// True if a key belongs to the setting; `path` is like `nodelist.node[nodeid=2].name`.
   private func includes(_ path: String) -> Bool {
     switch self {
-    case .cipher: Configuration.encryptionKeys.contains(path)
+    case .cipher, .encryption: Configuration.encryptionKeys.contains(path)
     case .name(let id): path == "nodelist.node[nodeid=\(id)].name"
     case .transport: path == "totem.transport"
     case .linkMode: path == "totem.link_mode"

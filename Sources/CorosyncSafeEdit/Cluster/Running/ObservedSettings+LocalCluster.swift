@@ -2,16 +2,19 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
+import SystemPackage
 
 /// What only the real daemon shows: knet's nodes and packets, other nodes' votes, and the device.
 extension ObservedSettings {
   /// The longest wait for packets; an idle cluster sends some within a quarter of its token timeout.
   private static let watchLimit = Duration.seconds(4)
 
-  mutating func addDetails(of cluster: LocalCluster, _ state: ClusterState, within limit: Duration)
-    throws(RuntimeError)
-  {
+  mutating func addDetails(
+    of cluster: LocalCluster, _ state: ClusterState, besides keys: Configuration,
+    within limit: Duration
+  ) throws(RuntimeError) {
     hostName = CorosyncStore.hostName()
+    clusterName = ProxmoxMembers.here()?.clusterName
     let traffic = try cluster.traffic(from: state.localNode, within: limit)
     usesKnet = traffic.protectedPackets != nil
     for peer in traffic.peers.subtracting(state.joinedIDs) {
@@ -26,10 +29,24 @@ extension ObservedSettings {
     if quorum?.deviceVotes ?? 0 > 0, let status = try? QdeviceStatusReader.status() {
       device = status.settings
     }
-    // A node without peers sends no packets.
-    guard !traffic.peers.isEmpty else { return }
+    guard usesKnet == true else { return addOwnAddress(in: state) }
+    guard !traffic.peers.isEmpty else {
+      // A node without peers sends no packets. A key file is the only sign that it may encrypt.
+      let isOpen = keys.totem.crypto.secauth == nil && keys.totem.crypto.cipher == nil
+      let hasKey = !LocalFileSystem().isMissing(FilePath(Configuration.usualKeyPath))
+      if isOpen, hasKey { protection = .unidentified }
+      return
+    }
     addPorts(at: nodes[state.localNode.rawValue]?.addresses ?? [:])
     try watch(cluster, from: state.localNode, after: traffic, within: limit)
+  }
+
+  /// Without knet no link names the local address, but no reload can have changed it either.
+  private mutating func addOwnAddress(in state: ClusterState) {
+    // The text is like `r(0) ip(10.0.0.1) `.
+    let text = state.members.first { $0.id == state.localNode }?.addresses ?? ""
+    let address = text.split { $0 == "(" || $0 == ")" }.dropFirst(3).first.flatMap { IPAddress($0) }
+    nodes[state.localNode.rawValue]?.addresses[0] = address?.description
   }
 
   private mutating func addPorts(at addresses: [UInt8: String]) {

@@ -34,6 +34,9 @@ struct ObservedSettings: Codable, Hashable, Sendable {
 
   var hostName: String?
 
+  /// The name that pmxcfs has read from the map before the reload.
+  var clusterName: String?
+
   /// The nodes by their nodeids. Without knet, those that have never been members are missing.
   var nodes: [UInt32: Node] = [:]
 
@@ -68,7 +71,9 @@ extension ObservedSettings {
       quorum = try Quorum(status, of: daemon, within: limit)
     }
     #if Runtime
-    if let daemon = daemon as? LocalCluster { try addDetails(of: daemon, state, within: limit) }
+    if let daemon = daemon as? LocalCluster {
+      try addDetails(of: daemon, state, besides: keys, within: limit)
+    }
     #endif
   }
 

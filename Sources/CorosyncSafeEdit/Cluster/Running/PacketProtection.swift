@@ -15,7 +15,7 @@ struct PacketProtection: Codable, Hashable, Sendable {
 
   static let none = PacketProtection(hasCipher: false, hash: "none")
 
-  /// The assumption for protected packets whose size is unknown.
+  /// The assumption for packets that may be protected, and whose size is unknown.
   static let unidentified = PacketProtection(hasCipher: true, hash: nil)
 
   let hasCipher: Bool

@@ -19,18 +19,15 @@ struct Reconstruction: Sendable {
 
   var isComplete: Bool { missing.isEmpty }
 
-  var lacksCipher: Bool {
-    missing.contains { setting in
-      if case .cipher = setting { true } else { false }
-    }
-  }
+  var lacksCipher: Bool { missing.contains(.cipher) || missing.contains(.encryption) }
 
   /// What the user must know before the file is used, one clause each.
   var warnings: [String] {
     var warnings = [
       "no copy of the running configuration is left, so it was rebuilt from corosync's memory",
       "corosync does not show every setting: if the rejected edit removed a key such as logfile, "
-        + "keyfile, or a crypto_cipher beside secauth, the rebuilt file lacks it too",
+        + "cluster_name, crypto_model, key or keyfile, or a crypto_cipher beside secauth, the rebuilt "
+        + "file lacks it too",
     ]
     if !recovered.isEmpty {
       warnings.append(

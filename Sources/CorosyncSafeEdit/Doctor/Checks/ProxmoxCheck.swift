@@ -38,6 +38,7 @@ enum ProxmoxCheck: MachineCheck {
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
+      if proxmox.file != nil, machine.runsWithoutClusterName { return .found([namelessCluster]) }
       if let loopback { return .found(waiting(.pmxcfsLocal, absence, for: loopback)) }
       return .found([standalone(machine, stop: stop, start: start)])
     case .notJoined:
@@ -46,6 +47,13 @@ enum ProxmoxCheck: MachineCheck {
         .pmxcfsNotJoined, absence.message, commands: isService ? [restart] : [stop, start])
     }
   }
+
+  /// The cause for a pmxcfs that only looks standalone, and whose database is that of the cluster.
+  private static let namelessCluster = Cause(
+    kind: .pmxcfsNotJoined,
+    message: "corosync runs without a cluster_name, so pmxcfs lists no cluster",
+    advice: "make sure that corosync.conf has totem.cluster_name, then run: "
+      + "\(here: "corosync-edit restart")")
 
   /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
   private static func waiting(

@@ -142,6 +142,7 @@ struct RepairPlanner {
     planSharedFile(target, plan.expectedMembers.compactMap { survey[$0] })
     plan.edits = unloadedEdits(besides: chosen.file)
     plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)
+    if target.working == nil { plan.objections += lossOfEncryption(with: chosen.file) }
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
     plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
   }
@@ -156,9 +157,17 @@ struct RepairPlanner {
         return unknown.isEmpty ? reconstruction.warnings : unknown
       }
       let names = list(content.daemons.map { escaped($0.label) })
-      let changes = content.file.describedChanges(to: target).joined(separator: "; ")
+      let changes = reconstruction.draft.describedChanges(to: target).joined(separator: "; ")
+      if changes.isEmpty { return unknown }
       return unknown + ["the file changes what corosync runs on \(names): \(changes)"]
     }
+  }
+
+  /// Returns the objection if daemons start anew with a refused edit that has dropped the encryption.
+  private func lossOfEncryption(with target: Configuration) -> [Objection] {
+    let hazards = running.all.filter { $0.reconstruction != nil }
+      .flatMap { Plan(from: $0.file, to: target).hazards }
+    return hazards.filter { $0.id == "encryption-switched-off" }.prefix(1).map { Objection($0) }
   }
 
   /// Returns the file with a `config_version` above all others; nil unless another content could

@@ -26,7 +26,9 @@ extension RepairTargetChooser {
       if let file = running.all.first(where: { !$0.isComplete })?.reconstruction,
         !contents.hasRun(target.file)
       {
-        return .ambiguous([target], reason: file.problem)
+        let advice =
+          "add that to corosync.conf on \(escaped(target.source)), if it is missing there"
+        return .ambiguous([target], reason: "\(file.problem); \(advice)")
       }
       return askingIfChangeIsUndone(by: target)
     }

@@ -19,7 +19,10 @@ extension ClusterStatus {
     if let running { text += warnings(running, limit) }
     if let joinCheck { text += joinCheck.lines }
     text += keptCopies.flatMap(\.lines)
-    if let task = cluster.configuration.taskBeforeUpgrade { text.append("warning: \(task)") }
+    // The task may be to add the encryption that only an unloaded edit lacks.
+    if otherEncryption == nil, let task = cluster.configuration.taskBeforeUpgrade {
+      text.append("warning: \(task)")
+    }
     return lines + text.map { ColoredLine($0) }
   }
 
