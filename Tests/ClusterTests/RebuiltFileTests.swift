@@ -59,6 +59,8 @@ import Testing
     try refuse("s/crypto_\\w+: \\w+//g", in: lab, on: ["uno"])
     let repair = try lab.edit("doctor", "--fix", "--yes")
     #expect(repair.status == 1 && repair.output.contains("crypto_cipher"), "\(repair)")
+    #expect(!repair.output.contains("no configuration was found"), "\(repair)")
+    #expect(try lab.edit("status").output.contains("unknown encryption running"))
   }
 
   /// The map can't tell this file from the running one.

@@ -85,7 +85,9 @@ extension Configuration {
 
 extension RunningContents.Content {
   fileprivate var encryption: String {
-    file.encryptionText(cipher: reconstruction?.lacksCipher == true ? "unknown" : nil)
+    let missing = reconstruction?.missing ?? []
+    if missing.contains(.encryption) { return "unknown encryption" }
+    return file.encryptionText(cipher: missing.contains(.cipher) ? "unknown" : nil)
   }
 }
 

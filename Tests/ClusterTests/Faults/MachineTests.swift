@@ -22,8 +22,10 @@ struct MachineTests {
     for folder in Self.folders {
       #expect(unlink("\(folder)/\(name)") != 0, "\(folder) is the machine's")
     }
-    let own = try lab.run(["sh", "-c", "cd /var/lib && ls pacemaker pve-cluster && >pve-cluster/x"])
+    let made = "ls pacemaker && mkdir corosync-edit pve-cluster && >pve-cluster/$0"
+    let own = try lab.run(["sh", "-c", "cd /var/lib && \(made)", name])
     #expect(own.status == 0, "the node has these for itself: \(own)")
+    #expect(unlink("/var/lib/pve-cluster/\(name)") != 0)
     #expect(try lab.run(["sh", "-c", ">\(try lab.labFolder)/x"]).status == 0, "/tmp is as it was")
   }
 

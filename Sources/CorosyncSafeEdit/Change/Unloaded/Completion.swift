@@ -65,7 +65,9 @@ struct Completion {
   private var differences: [String] {
     let draft = reconstruction.draft
     let supplied = draft.describedChanges(to: file)
+    // `secauth` can take the place of a cipher, and the hazards say what becomes of the encryption.
     let standIns = Set(draft.changes(to: incomplete).map(\.name))
+      .subtracting(Configuration.encryptionKeys)
     let removed = incomplete.changes(to: file).filter {
       $0.new == nil && standIns.contains($0.name)
     }
