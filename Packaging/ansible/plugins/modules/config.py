@@ -29,7 +29,7 @@ options:
   content:
     description:
       - The complete corosync.conf. Changes made by other means are overwritten.
-      - Omit config_version, which is ignored if present.
+      - The value of config_version is ignored, and the key may be left out.
     type: str
   settings:
     description:
