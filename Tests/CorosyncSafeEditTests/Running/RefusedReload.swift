@@ -31,7 +31,9 @@ struct RefusedReload {
   let started: Configuration
   let refused: Configuration
 
-  /// What the daemon shows. At first that is its nodes, their addresses and its timers.
+  /// What the daemon shows.
+  ///
+  /// At first that is its nodes, their addresses and its timers.
   var observed = ObservedSettings()
 
   /// Takes the files; the edit also gets other addresses on link 0, for which it is refused.

@@ -2,7 +2,9 @@ import CorosyncConf
 
 /// The keys of `quorum`.
 extension KeyRecovery {
-  /// The options that are on. One that is off proves nothing: votequorum turns some off by itself.
+  /// The options that are on.
+  ///
+  /// One that is off proves nothing: votequorum turns some off by itself.
   var quorumOptions: [Correction] {
     guard let seen = observed.quorum else { return [] }
     let written = QuorumSettings(file)

@@ -30,7 +30,9 @@ struct KeyRecovery {
   let file: Configuration
   let observed: ObservedSettings
 
-  /// The daemon's map. A key that it still has needs no recovery, even if it waits for a restart.
+  /// The daemon's map.
+  ///
+  /// A key that it still has needs no recovery, even if it waits for a restart.
   let map: [CmapKey: CmapValue]
 
   /// True if the daemon is seen to use a value that the file lacks or has differently.

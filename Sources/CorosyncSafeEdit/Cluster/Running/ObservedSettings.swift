@@ -37,7 +37,9 @@ struct ObservedSettings: Codable, Hashable, Sendable {
   /// The name that pmxcfs has read from the map before the reload.
   var clusterName: String?
 
-  /// The nodes by their nodeids. Without knet, those that have never been members are missing.
+  /// The nodes by their nodeids.
+  ///
+  /// Without knet, those that have never been members are missing.
   var nodes: [UInt32: Node] = [:]
 
   /// The values of `runtime.config.totem.*`, by their names without that prefix.

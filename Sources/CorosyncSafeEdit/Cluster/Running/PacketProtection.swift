@@ -2,7 +2,9 @@
 ///
 /// All ciphers are AES, whose key length leaves no trace in a packet.
 struct PacketProtection: Codable, Hashable, Sendable {
-  /// The size of a ping in bytes. Source: libknet's `KNET_HEADER_PING_SIZE`.
+  /// The size of a ping in bytes.
+  ///
+  /// Source: libknet's `KNET_HEADER_PING_SIZE`.
   private static let pingSize: UInt64 = 26
 
   /// The size of a ping after it was padded to two blocks of AES, and got one block of salt.

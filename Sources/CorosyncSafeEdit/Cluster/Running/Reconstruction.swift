@@ -11,7 +11,9 @@ struct Reconstruction: Sendable {
   /// See ``KeyRecovery/changingPingTimers``.
   let changingPingTimers: [String]
 
-  /// The settings that only the user can supply. With any, the file is never written or loaded.
+  /// The settings that only the user can supply.
+  ///
+  /// With any, the file is never written or loaded.
   let missing: [MissingSetting]
 
   /// The file without the keys that stand in for the ``missing`` settings, for the user to complete.

@@ -33,7 +33,9 @@ struct RunningContents {
     case tie(Content)
   }
 
-  /// The different contents. A daemon whose file can't be established is in none of them.
+  /// The different contents.
+  ///
+  /// A daemon whose file can't be established is in none of them.
   private(set) var all: [Content] = []
 
   /// Finds the file of each daemon.

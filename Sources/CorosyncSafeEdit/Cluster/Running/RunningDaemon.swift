@@ -9,7 +9,9 @@ struct RunningDaemon {
   let version: UInt64
   let keys: RunningConfiguration
 
-  /// The file on its disk; on Proxmox VE the local copy. Nil if there is none.
+  /// The file on its disk; on Proxmox VE the local copy.
+  ///
+  /// Nil if there is none.
   let file: Configuration?
 
   /// True if it is known to have loaded the ``file``, so that other values were set through cmap.
