@@ -64,7 +64,7 @@ extension MovingClusterTests {
 
     private func closeSharedLogins() throws {
       try shell(
-        "find /run /var/lib/corosync-edit -type s -path '*ssh*' -exec ssh -S {} -O exit dos ';'")
+        "find /run /var/lib -type s -path '*ssh*' -exec ssh -S {} -O exit dos ';'")
     }
 
     private func refusedLogins() throws -> Int {

@@ -48,6 +48,16 @@ struct RunningContentsTests {
     #expect(winner(Self.file("token: 5000"), Self.file()) == nil)
   }
 
+  /// A repair has corrected the file, and the daemon keeps the wrong value until it restarts.
+  @Test(arguments: [false, true])
+  func aStoredFileBeatsOneThatWaitsForARestartOnlyIfItWasVerified(isVerified: Bool) {
+    let started = Self.file("netmtu: 1400")
+    let contents = RunningContents(
+      of: daemons([started]), onDisk: [Self.file("netmtu: 1500")], stored: { [started] },
+      isVerified: { isVerified && $0 === started })
+    #expect(contents.all.first?.file.totem.netMTU?.value == (isVerified ? 1400 : 1500))
+  }
+
   @Test func aMemberWithACopySuppliesWhatADamagedMapLacks() {
     let started = RefusedReload.file(totem: "secauth: on")
     var reload = RefusedReload(of: started, to: RefusedReload.file())

@@ -114,13 +114,6 @@ public struct PreparedEdit: Sendable {
     objections.findings.removeAll { $0.rule == Self.versionNotRaised }
   }
 
-  /// Removes the objection that nodes are offline.
-  mutating func acceptOfflineNodes() {
-    objections = Objections(
-      findings: objections.findings, hazards: objections.hazards,
-      preflight: objections.preflight.filter { $0.check != .members })
-  }
-
   private static let versionNotRaised: RuleID = "config-version-not-raised"
 
   /// The bytes to write.

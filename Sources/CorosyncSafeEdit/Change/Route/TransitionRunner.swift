@@ -20,6 +20,10 @@ struct TransitionRunner: UsesEditContext {
   private var mode: PerChangeOptions {
     var mode = PerChangeOptions(planning.options).forcing(transition.request.waivedChecks)
     mode.usedVersion = transition.usedVersion
+    // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
+    if transition.completion?.isWholeChange == true {
+      mode.forced.insert(Preflight.Check.members.rawValue)
+    }
     return mode
   }
 
@@ -42,8 +46,6 @@ struct TransitionRunner: UsesEditContext {
     edit.replacedEdits = transition.replaced
     edit.rebuildWarnings =
       (running.reconstruction?.warnings ?? []) + [completion].compactMap(\.self)
-    // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
-    if completion != nil, edit.isUnchanged { edit.acceptOfflineNodes() }
     return ChangeSurvey(request: transition.request, edit: edit)
   }
 

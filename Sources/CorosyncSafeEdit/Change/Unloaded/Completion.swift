@@ -13,6 +13,9 @@ struct Completion {
   /// The running file with the user's settings.
   let file: Configuration
 
+  /// True if the user's file is the ``file``, so that no other step follows.
+  let isWholeChange: Bool
+
   /// Takes the missing settings from `wanted`, or throws; nil if no setting is missing.
   ///
   /// The result is also nil for a file with which corosync can't start, which every change refuses
@@ -26,6 +29,7 @@ struct Completion {
     incomplete = running.configuration
     self.reconstruction = reconstruction
     self.file = file
+    isWholeChange = file.document.bytes == wanted.document.bytes
   }
 
   /// Returns the warning that describes the step; throws if it has hazards that are not accepted.

@@ -51,13 +51,13 @@ struct RunningContents {
   ) {
     var unknown: [RunningDaemon] = []
     var found: [Content] = []
-    var known: [Configuration]?
+    var storedFiles: [Configuration]?
     let names = daemons.contains(where: \.keys.isDamaged) ? daemons.nodeNames : [:]
     for daemon in daemons {
       var copy = daemon.startedFile(among: onDisk)
       if copy == nil {
-        known = known ?? onDisk + stored()
-        copy = daemon.copy(among: known ?? [], isVerified: isVerified)
+        storedFiles = storedFiles ?? stored()
+        copy = daemon.copy(onDisk: onDisk, stored: storedFiles ?? [], isVerified: isVerified)
       }
       if let copy {
         found.append(Content(file: copy, reconstruction: nil, daemons: [daemon]))
@@ -177,15 +177,18 @@ extension RunningDaemon {
   }
 
   /// Returns the first of some files that the daemon runs; nil if it runs none of them.
-  fileprivate func copy(among files: [Configuration], isVerified: (Configuration) -> Bool)
-    -> Configuration?
-  {
-    let possible = files.filter(mayRun)
+  fileprivate func copy(
+    onDisk: [Configuration], stored: [Configuration], isVerified: (Configuration) -> Bool
+  ) -> Configuration? {
+    let possible = (onDisk + stored).filter(mayRun)
     if keys.isDamaged, let verified = possible.first(where: isVerified) { return verified }
     if keys.isDamaged, keys.observed == nil { return nil }
+    var exact = possible.filter { keys.match($0) == .exact }
+    // A journal also keeps the wrong files that a repair has replaced.
+    exact.prefer { file in onDisk.contains { $0 === file } || isVerified(file) }
     // A file that the daemon has started with is better evidence than one that waits for a restart.
-    let exact = possible.filter { keys.match($0) == .exact }
-    if let file = exact.first(where: keys.hasStarted) ?? exact.first { return file }
+    exact.prefer(where: keys.hasStarted)
+    if let file = exact.first { return file }
     guard let own = file else { return nil }
     // A file with more keys than the map is what ran before, if the refused file lacks just these.
     return possible.first { keys.hasAllKeys(of: $0, apartFrom: own) } ?? (hasLoadedFile ? own : nil)

@@ -199,11 +199,3 @@ extension KnownContents.Content {
     Set(holders).subtracting(all.filter { $0.bytes != bytes }.flatMap(\.holders))
   }
 }
-
-extension Array {
-  /// Keeps only the elements that pass a test, unless none does.
-  mutating func prefer(where isGood: (Element) -> Bool) {
-    let good = filter(isGood)
-    if !good.isEmpty { self = good }
-  }
-}
