@@ -40,27 +40,10 @@ public struct Hazard: Sendable, Hashable {
   }
 
   /// True if the hazard also concerns daemons that start with the file, and not only running ones.
-  public var concernsStart: Bool { ID.concerningStart.contains(id) }
+  public var concernsStart: Bool { id.concernsStart }
 
   /// True if the hazard stops a change unless the change is made in several steps.
-  public var isRemovedBySteps: Bool { ID.removedBySteps.contains(id) }
-}
-
-extension Hazard.ID {
-  /// The hazards whose only harm is that nodes without the same change are cut off.
-  ///
-  /// They harm nobody if all members have the same encryption key and load the change at once.
-  public static let harmlessTogether: Set<Hazard.ID> = ["crypto-changed", "encryption-switched-on"]
-
-  fileprivate static let concerningStart: Set<Hazard.ID> = [
-    "address-not-here", "device-certificate-outdated", "key-not-read", "never-quorate",
-    "split-brain",
-  ]
-
-  fileprivate static let removedBySteps: Set<Hazard.ID> = [
-    "link-address-changed", "link-transport-changed", "link-port-changed", "all-links-replaced",
-    "last-link-removed", "last-link-of-node-removed",
-  ]
+  public var isRemovedBySteps: Bool { remedy == .steps || remedy == .stepsOrFullStop }
 }
 
 /// A check for one kind of danger in the replacement of a configuration by another.
@@ -117,11 +100,16 @@ public struct HazardRuleSet: Sendable {
 
   /// The rules whose hazards also concern daemons that start with the file.
   static let ofStart = HazardRuleSet(
-    standard.rules.filter { !Hazard.ID.concerningStart.isDisjoint(with: $0.ids) })
+    standard.rules.filter { $0.ids.contains(where: \.concernsStart) })
 
   /// Returns these rules without those that have any of the ids.
   public func without(_ ids: Set<Hazard.ID>) -> HazardRuleSet {
     HazardRuleSet(rules.filter { ids.isDisjoint(with: $0.ids) })
+  }
+
+  /// These rules without those whose hazards arise only in a reload.
+  package var besidesReload: HazardRuleSet {
+    HazardRuleSet(rules.filter { rule in !rule.ids.allSatisfy { $0.remedy != nil } })
   }
 
   /// Returns the hazards of a change, in the order of the rules.

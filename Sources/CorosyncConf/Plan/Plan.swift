@@ -128,6 +128,17 @@ public final class Plan: Sendable {
   /// True if the change is made only in steps, and only if the user asks for steps.
   package var isImpossibleInOneReload: Bool { hazards.contains(where: \.isRemovedBySteps) }
 
+  /// True if no reloads can make the change, but a stop of all nodes can.
+  package var needsFullStop: Bool {
+    hazards.contains { hazard in
+      switch hazard.remedy {
+      case .fullStop: true
+      case .stepsOrFullStop: (try? migration?.get()) == nil
+      case .steps, .automatic, .simultaneousReload, nil: false
+      }
+    }
+  }
+
   /// True if the daemons refuse the reload.
   public var isRefused: Bool {
     !refusals.isEmpty || hazards.contains { $0.kind == .refusedByReload }

@@ -216,7 +216,7 @@ package enum EditorCheckMode: Sendable {
       let hazards = HazardRuleSet.standard.hazards(of: subject).filter {
         // `edit` makes these changes on all nodes at once, where they are no hazard.
         $0.kind != .notice
-          && (options.profile == .proxmox || !Hazard.ID.harmlessTogether.contains($0.id))
+          && (options.profile == .proxmox || $0.remedy != .simultaneousReload)
       }.map {
         Diagnostic($0.id, .error, at: $0.range ?? 0..<0, "\($0.message); hint: \($0.advice)")
       }

@@ -129,9 +129,13 @@ public struct EditOptions: Sendable {
   ///
   /// What remains are those about the present state, without which a rollback could split the
   /// cluster, cut a node off, or never reach the nodes.
-  static let checksWaivedForRollback = forcibleNames.subtracting([
-    "quorum", "members", "version", "base", "quorum-lost", "member-removed", "local-node-removed",
-    "working-link-removed", "last-link-removed", "last-link-of-node-removed", "all-links-replaced",
-    "key-file-unusable", "address-not-here", "config-version-shadowed",
-  ])
+  static let checksWaivedForRollback =
+    forcibleNames
+    .subtracting(["quorum", "members", "version", "base", "config-version-shadowed"])
+    .subtracting(hazardsOfRollback.map(\.rawValue))
+
+  private static let hazardsOfRollback: [Hazard.ID] = [
+    .quorumLost, .memberRemoved, .localNodeRemoved, .workingLinkRemoved, .lastLinkRemoved,
+    .lastLinkOfNodeRemoved, .allLinksReplaced, .keyFileUnusable, .addressNotHere,
+  ]
 }

@@ -79,7 +79,7 @@ public struct EditRequest: Sendable {
   /// A copied or restored key file setting is not new, so it is no reason to refuse the content.
   var waivedChecks: Set<String> {
     switch content {
-    case .copy, .restore: ["key-not-read"]
+    case .copy, .restore: [RuleID.keyNotRead.rawValue]
     case .operations, .candidate: []
     }
   }

@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 
 /// The circumstances of one change, which can differ between the changes of one command.
@@ -34,7 +35,7 @@ struct PerChangeOptions: Sendable {
   var refusesDifferentCopies = false
 
   /// True if the user has agreed that the change may cost the quorum.
-  var acceptsLossOfQuorum: Bool { forced.contains("quorum-lost") }
+  var acceptsLossOfQuorum: Bool { forced.contains(RuleID.quorumLost.rawValue) }
 
   /// Returns this mode with more checks overridden.
   func forcing(_ names: Set<String>) -> PerChangeOptions {

@@ -9,7 +9,7 @@ package struct NewcomerPreflight {
   /// The id of the finding that the machine runs a cluster which may not be stopped.
   static let otherCluster = "other-cluster"
 
-  private static let addressNotHere = Hazard.ID("address-not-here").rawValue
+  private static let addressNotHere = RuleID.addressNotHere.rawValue
 
   private let machine: ReachedMachine
   private let name: String

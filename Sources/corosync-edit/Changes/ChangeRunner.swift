@@ -196,7 +196,7 @@ struct ChangeRunner {
         "hint: to make the change with a restart of the whole cluster, add --restart"
       ]
     default:
-      let losesQuorum = edit.objections.hazards.contains { $0.id == "quorum-lost" }
+      let losesQuorum = edit.objections.hazards.contains { $0.id == .quorumLost }
       return text.objections + (losesQuorum ? [adviceWithoutQuorum].compactMap(\.self) : [])
     }
   }

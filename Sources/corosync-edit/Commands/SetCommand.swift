@@ -38,7 +38,9 @@ struct SetCommand: ChangingCommand {
     do {
       try ChangeRunner(workspace, change).run(.operations(operations))
     } catch {
-      if !change.overridden.force.contains("key-not-read") { tellMeantPaths(operations, workspace) }
+      if !change.overridden.force.contains(RuleID.keyNotRead.rawValue) {
+        tellMeantPaths(operations, workspace)
+      }
       throw error
     }
   }

@@ -3,7 +3,7 @@
 /// The link works until the address moves. Pacemaker also takes the address away when quorum is
 /// lost, so the link can't bring quorum back.
 enum AddressFloatsHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["address-floats"]
+  static let ids: [Hazard.ID] = [.addressFloats]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let floating = subject.host?.machine?.floatingAddresses, !floating.isEmpty else {

@@ -6,7 +6,7 @@
 /// The daemons accept it, but the link is never connected. If it is the only link, the node is
 /// alone. Source: libknet binds a link to the local node's address.
 enum AddressNotHereHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["address-not-here"]
+  static let ids: [Hazard.ID] = [.addressNotHere]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let machine = subject.host?.machine, !machine.addresses.isEmpty else { return [] }

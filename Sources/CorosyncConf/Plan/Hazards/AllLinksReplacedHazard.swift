@@ -4,7 +4,7 @@
 /// work. Source: the daemon's message "A working interface needs to be available to corosync at all
 /// times"; no code enforces it.
 enum AllLinksReplacedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["all-links-replaced"]
+  static let ids: [Hazard.ID] = [.allLinksReplaced]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard !subject.old.links.isEmpty, !subject.new.links.isEmpty, subject.keptLinks.isEmpty else {

@@ -5,7 +5,7 @@
 /// that still has no cipher finds the hash of an encrypted packet valid, and so does not try its
 /// new configuration. Source: libknet's `crypto_authenticate_and_decrypt`.
 enum CipherSwitchedAloneHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["cipher-switched-alone"]
+  static let ids: [Hazard.ID] = [.cipherSwitchedAlone]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let before = subject.old.totem.crypto

@@ -3,7 +3,7 @@
 /// The daemons apply it at the reload, but a node that is offline, refuses the reload or lacks the key
 /// is cut off. Source: the daemon's `totemknet_crypto_set` and its reconfiguration phases.
 enum CryptoChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["crypto-changed"]
+  static let ids: [Hazard.ID] = [.cryptoChanged]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let before = subject.old.totem.crypto

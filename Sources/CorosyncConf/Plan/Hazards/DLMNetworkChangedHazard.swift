@@ -3,7 +3,7 @@
 /// dlm_controld reads a node's addresses only when the node joins, and chooses its protocol only at
 /// startup, so the reload itself goes unnoticed. Source: dlm_controld; `fs/dlm/lowcomms.c` of Linux.
 enum DLMNetworkChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["dlm-network-changed"]
+  static let ids: [Hazard.ID] = [.dlmNetworkChanged]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let dlm = subject.host?.machine?.dlm else { return [] }

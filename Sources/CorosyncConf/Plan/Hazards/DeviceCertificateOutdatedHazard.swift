@@ -4,7 +4,7 @@
 /// the certificate if the cluster has another name. Source: corosync-qdevice's
 /// qnetd-client-msg-received.c; corosync-qdevice-net-certutil(8).
 enum DeviceCertificateOutdatedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["device-certificate-outdated"]
+  static let ids: [Hazard.ID] = [.deviceCertificateOutdated]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let former = subject.old.totem.clusterName?.value,

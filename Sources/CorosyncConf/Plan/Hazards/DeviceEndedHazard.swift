@@ -6,7 +6,7 @@
 /// counts: the device and every node must have 1. Source: corosync-qdevice's qdevice-cmap.c
 /// `qdevice_cmap_heuristics_event`; qdevice-net-algo-ffsplit.c `check_vqinfo_validity`.
 enum DeviceEndedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["device-ended"]
+  static let ids: [Hazard.ID] = [.deviceEnded]
 
   private static let section = "quorum.device.heuristics"
 

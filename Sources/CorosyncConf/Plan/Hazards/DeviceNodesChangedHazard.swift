@@ -5,7 +5,7 @@
 /// does not have them. A new node needs certificates, and corosync-qdevice must run on it. Source:
 /// corosync-qdevice's qdevice-cmap.c; votequorum.c `votequorum_readconfig`.
 enum DeviceNodesChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["device-nodes-changed"]
+  static let ids: [Hazard.ID] = [.deviceNodesChanged]
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

@@ -4,7 +4,7 @@
 /// unencrypted or are not understood. Source: the daemon's `totemknet_crypto_set` and its
 /// reconfiguration phases.
 enum EncryptionSwitchedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["encryption-switched-on", "encryption-switched-off"]
+  static let ids: [Hazard.ID] = [.encryptionSwitchedOn, .encryptionSwitchedOff]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let before = subject.old.totem.crypto
@@ -14,7 +14,7 @@ enum EncryptionSwitchedHazard: HazardRule {
     if after.isOn {
       return [
         Hazard(
-          "encryption-switched-on", .accepted,
+          .encryptionSwitchedOn, .accepted,
           "encryption is enabled, so a node that is offline or lacks the key is cut off from the "
             + "cluster",
           advice: "make sure that all nodes are online and have the same key file, then force the "
@@ -24,7 +24,7 @@ enum EncryptionSwitchedHazard: HazardRule {
     }
     return [
       Hazard(
-        "encryption-switched-off", .accepted,
+        .encryptionSwitchedOff, .accepted,
         "encryption is disabled, so anyone on the network can read and forge cluster traffic, and "
           + "a node that is offline is cut off from the cluster",
         advice: "keep crypto_cipher and crypto_hash", at: range)

@@ -3,7 +3,7 @@
 /// The daemon reads it at every reload, and refuses the reload. Source: the daemon's
 /// `totem_config_keyread`.
 enum KeyFileUnusableHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["key-file-unusable"]
+  static let ids: [Hazard.ID] = [.keyFileUnusable]
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

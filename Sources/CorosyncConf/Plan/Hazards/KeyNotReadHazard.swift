@@ -3,7 +3,7 @@
 /// The daemon stores it as text and goes on with the old setting. Other unknown keys may belong to
 /// a newer release and are accepted.
 enum KeyNotReadHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["key-not-read"]
+  static let ids: [Hazard.ID] = [.keyNotRead]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // A misspelt section is one mistake, however many keys it has.

@@ -8,7 +8,3 @@ enum KnetPluginMissingHazard: HazardRule {
     subject.new.knetPlugins(addedTo: subject.old).hazards(installed: subject.host?.knetPlugins)
   }
 }
-
-extension Hazard.ID {
-  package static let knetPluginMissing: Hazard.ID = "knet-plugin-missing"
-}

@@ -2,7 +2,7 @@
 ///
 /// The daemons accept it, and the node is cut off. Only the links of the local node are known.
 enum LastLinkOfNodeRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["last-link-of-node-removed"]
+  static let ids: [Hazard.ID] = [.lastLinkOfNodeRemoved]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let cluster = subject.cluster else { return [] }

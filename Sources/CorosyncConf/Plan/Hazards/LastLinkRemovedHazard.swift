@@ -3,7 +3,7 @@
 /// The daemons accept it, and every node is alone. Source: the daemon's text "A working interface
 /// needs to be available to corosync at all times", which no code enforces.
 enum LastLinkRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["last-link-removed"]
+  static let ids: [Hazard.ID] = [.lastLinkRemoved]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // If no link stays at all, another rule reports it.

@@ -3,7 +3,7 @@
 /// The daemons refuse the reload, on every node. They look names up again and compare the result
 /// with the address in use. Source: the daemon's `check_things_have_not_changed`.
 enum LinkAddressChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["link-address-changed"]
+  static let ids: [Hazard.ID] = [.linkAddressChanged]
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

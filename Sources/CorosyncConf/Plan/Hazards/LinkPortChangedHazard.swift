@@ -6,7 +6,7 @@
 /// next start. Source: the daemon's `totemknet_member_add`, `totemudpu_iface_check`; a lab of
 /// 3.1.7.
 enum LinkPortChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["link-port-changed"]
+  static let ids: [Hazard.ID] = [.linkPortChanged]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let old = subject.old

@@ -2,7 +2,7 @@
 ///
 /// The daemons refuse the reload. Source: the daemon's `check_things_have_not_changed`.
 enum LinkTransportChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["link-transport-changed"]
+  static let ids: [Hazard.ID] = [.linkTransportChanged]
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

@@ -3,7 +3,7 @@
 /// The daemons start a load test at the reload, and exit when it ends. Source: the daemon's
 /// `pload_read_config`.
 enum LoadTestHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["load-test"]
+  static let ids: [Hazard.ID] = [.loadTest]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let start = subject.new.projection["pload.start"],

@@ -4,7 +4,7 @@
 /// block it, and does not start again after it is stopped. Source: the daemon's `find_local_node`,
 /// which reports no error at a reload.
 enum LocalNodeRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["local-node-removed"]
+  static let ids: [Hazard.ID] = [.localNodeRemoved]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let local = subject.cluster?.localNode,

@@ -4,7 +4,7 @@
 /// that it runs, until something stops it. Source: the daemon's `totemknet_member_remove` and
 /// `block_unlisted_ips`.
 enum MemberRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["member-removed"]
+  static let ids: [Hazard.ID] = [.memberRemoved]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let cluster = subject.cluster else { return [] }

@@ -3,7 +3,7 @@
 /// The daemons accept them, and the cluster starts no services any more. Source: votequorum(5);
 /// votequorum.c `recalculate_quorum`.
 enum NeverQuorateHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["never-quorate"]
+  static let ids: [Hazard.ID] = [.neverQuorate]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let change = NewQuorumDangerFinder(subject)

@@ -5,7 +5,7 @@
 ///
 /// If the id goes from one machine to another, the daemons see a new address, and refuse the reload.
 enum NodeIDChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["node-id-changed"]
+  static let ids: [Hazard.ID] = [.nodeIDChanged]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let shifts = ShiftedNodeIDs(subject).shifts

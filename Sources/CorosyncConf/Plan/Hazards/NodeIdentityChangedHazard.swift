@@ -70,10 +70,6 @@ enum NodeIdentityChangedHazard: HazardRule {
   }
 }
 
-extension Hazard.ID {
-  package static let nodeIdentityChanged: Hazard.ID = "node-identity-changed"
-}
-
 extension Configuration {
   /// True if the names by which machines find their nodes differ, or belong to other nodeids.
   fileprivate func hasOtherNodeNames(than other: Configuration) -> Bool {

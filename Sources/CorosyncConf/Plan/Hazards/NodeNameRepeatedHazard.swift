@@ -5,7 +5,7 @@
 /// forms a cluster of its own. Names are compared byte by byte. Source: the daemon's
 /// `find_local_node`.
 enum NodeNameRepeatedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["node-name-repeated"]
+  static let ids: [Hazard.ID] = [.nodeNameRepeated]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let former = repeatedNames(in: subject.old)

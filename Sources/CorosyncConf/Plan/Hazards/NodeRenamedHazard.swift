@@ -4,7 +4,7 @@
 /// any more as soon as one of its nodes restarts. It also remembers the name of a removed node.
 /// Source: Pacemaker 2.1.5, "share the same cluster nodeid".
 enum NodeRenamedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["node-renamed"]
+  static let ids: [Hazard.ID] = [.nodeRenamed]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let known = subject.host?.machine?.namesInPacemaker else { return [] }

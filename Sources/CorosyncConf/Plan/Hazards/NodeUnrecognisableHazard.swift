@@ -5,7 +5,7 @@
 /// takes its address from another node, and does not start again. Source: the daemon's
 /// `find_local_node`.
 enum NodeUnrecognisableHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["node-unrecognisable"]
+  static let ids: [Hazard.ID] = [.nodeUnrecognisable]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let renamed = renamedNodes(in: subject)

@@ -2,7 +2,7 @@
 ///
 /// The daemons accept it, but don't start without it. Source: file-hierarchy(7).
 enum PathNotPersistentHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["path-not-persistent"]
+  static let ids: [Hazard.ID] = [.pathNotPersistent]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let volatile = subject.host?.volatilePaths, !volatile.isEmpty else { return [] }

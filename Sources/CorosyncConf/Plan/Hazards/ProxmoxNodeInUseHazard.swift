@@ -2,7 +2,7 @@
 ///
 /// Replication jobs can't be removed once their node is gone; all else can. Source: pvecm(1).
 enum ProxmoxNodeInUseHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["replication-left", "node-in-use"]
+  static let ids: [Hazard.ID] = [.replicationLeft, .nodeInUse]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let uses = subject.host?.machine?.usesInProxmox else { return [] }

@@ -3,7 +3,7 @@
 /// The daemons accept it, and the cluster stops what it runs. Source: votequorum.c
 /// `votequorum_refresh_config`, `recalculate_quorum`.
 enum QuorumLostHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["quorum-lost"]
+  static let ids: [Hazard.ID] = [.quorumLost]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let state = subject.cluster, state.quorum?.isQuorate == true,

@@ -3,7 +3,7 @@
 /// They read it with the transport and the IP version that they were started with. Source: the
 /// daemon's `remove_ro_entries`, which comes before `totemconfig_configure_new_params`.
 enum RefusedWithRunningValueHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["refused-with-running-value"]
+  static let ids: [Hazard.ID] = [.refusedWithRunningValue]
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

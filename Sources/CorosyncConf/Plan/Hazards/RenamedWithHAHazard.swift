@@ -3,7 +3,7 @@
 /// The HA manager knows nodes by their names in the member list of pmxcfs, from which the old name
 /// disappears at the reload.
 enum RenamedWithHAHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["renamed-with-ha"]
+  static let ids: [Hazard.ID] = [.renamedWithHA]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard subject.host?.machine?.watchdog?.owner == .proxmoxHA else { return [] }

@@ -3,7 +3,7 @@
 /// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
 /// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the checks of pcs.
 enum SBDNeedsTieBreakerHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["sbd-needs-tie-breaker"]
+  static let ids: [Hazard.ID] = [.sbdNeedsTieBreaker]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard subject.host?.machine?.watchdog?.owner == .sbd else { return [] }

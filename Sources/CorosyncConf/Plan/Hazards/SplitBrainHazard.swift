@@ -3,7 +3,7 @@
 /// The daemons accept them, and data that both parts write to is destroyed. Source: votequorum(5);
 /// votequorum.c `recalculate_quorum`.
 enum SplitBrainHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["split-brain"]
+  static let ids: [Hazard.ID] = [.splitBrain]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let change = NewQuorumDangerFinder(subject)

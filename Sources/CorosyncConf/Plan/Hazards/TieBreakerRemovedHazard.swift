@@ -5,7 +5,7 @@
 /// votequorum skips those that were absent before the split. Source: votequorum.c
 /// `votequorum_readconfig`, `check_auto_tie_breaker`; corosync-qdevice(8).
 enum TieBreakerRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["tie-breaker-removed"]
+  static let ids: [Hazard.ID] = [.tieBreakerRemoved]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let settings = QuorumSettings(subject.old)

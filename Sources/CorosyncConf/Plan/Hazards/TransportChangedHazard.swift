@@ -3,7 +3,7 @@
 /// The daemons keep the running transport, and say so in their log. The first node that is
 /// restarted is then alone. Source: the daemon's `remove_ro_entries`.
 enum TransportChangedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["transport-changed"]
+  static let ids: [Hazard.ID] = [.transportChanged]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let old = subject.old

@@ -3,7 +3,7 @@
 /// The daemon reads these files at every reload, and refuses the reload. Source: the daemon's
 /// `read_uidgid_files_into_icmap`.
 enum UidgidFileInvalidHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["uidgid-file-invalid"]
+  static let ids: [Hazard.ID] = [.uidgidFileInvalid]
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

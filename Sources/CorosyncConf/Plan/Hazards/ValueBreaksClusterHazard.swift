@@ -3,7 +3,7 @@
 /// The daemons accept it, and a reload hides it, because it keeps the links and the membership. A
 /// value that is as bad in the old file may stay, or become better.
 enum ValueBreaksClusterHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["value-breaks-cluster"]
+  static let ids: [Hazard.ID] = [.valueBreaksCluster]
 
   private struct Fault {
     /// The same text for the same kind of fault in both files.

@@ -38,7 +38,3 @@ enum VotesJumpHazard: HazardRule {
     ]
   }
 }
-
-extension Hazard.ID {
-  package static let votesJump: Hazard.ID = "votes-jump"
-}

@@ -3,7 +3,7 @@
 /// Timers that are too long already may stay, or become shorter. Source: watchdog-mux of Proxmox
 /// VE; sbd(8); the checks of pcs and crmsh.
 enum WatchdogTooShortHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["watchdog-too-short"]
+  static let ids: [Hazard.ID] = [.watchdogTooShort]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let watchdog = subject.host?.machine?.watchdog else { return [] }

@@ -1,6 +1,6 @@
 /// The removal of a working link while others stay connected.
 enum WorkingLinkRemovedHazard: HazardRule {
-  static let ids: [Hazard.ID] = ["working-link-removed"]
+  static let ids: [Hazard.ID] = [.workingLinkRemoved]
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {

@@ -1,6 +1,6 @@
 /// A failed read of the state of Pacemaker, SBD, DLM or Proxmox VE HA, which other hazards need.
 package enum WorkloadsUnknownHazard: HazardRule {
-  package static let ids: [Hazard.ID] = ["workloads-unknown"]
+  package static let ids: [Hazard.ID] = [.workloadsUnknown]
 
   package static func hazards(of subject: HazardSubject) -> [Hazard] {
     (subject.host?.machine?.workloadReadFailures ?? []).map(hazard(readFailure:))

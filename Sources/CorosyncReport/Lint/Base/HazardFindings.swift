@@ -19,7 +19,7 @@ struct HazardFindings {
     hazards += renamedAndRenumbered(besides: hazards)
     hazards += renamed(besides: hazards)
     hazards += needingFullStop(besides: hazards)
-    if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
+    if !hazards.contains(where: { $0.id == .neverQuorate }) { hazards += lossOfQuorum }
     hazards = hazards.filter {
       LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
     }
@@ -28,7 +28,7 @@ struct HazardFindings {
     var findings: [Diagnostic] = []
     var moves: [LinkNumber: [Hazard]] = [:]
     for hazard in hazards {
-      if hazard.id == "link-address-changed", let link = hazard.range.flatMap({ links[$0] }) {
+      if hazard.id == .linkAddressChanged, let link = hazard.range.flatMap({ links[$0] }) {
         moves[link, default: []].append(hazard)
       } else {
         findings += finding(about: [hazard], advice)
@@ -45,7 +45,7 @@ struct HazardFindings {
       other.range.map { Diagnostic.Note(at: $0, other.message) }
     }
     let breaksPacemaker =
-      rule.id == "node-renamed" && [.pcs, .crmsh].contains(subject.options.profile)
+      rule.id == .nodeRenamed && [.pcs, .crmsh].contains(subject.options.profile)
     return [
       Diagnostic(
         rule.id, breaksPacemaker ? .error : rule.severity,
@@ -68,7 +68,7 @@ struct HazardFindings {
         name.value != former.value, places.isDisjoint(with: [name.range, id.range])
       else { return nil }
       return Hazard(
-        "node-renamed", .accepted,
+        .nodeRenamed, .accepted,
         "node '\(redacted(former.value))' is renamed to '\(redacted(name.value))', but Pacemaker "
           + "and Proxmox VE know a node by its name",
         advice: "check the change on a node: "
@@ -91,7 +91,7 @@ struct HazardFindings {
         return nil
       }
       return Hazard(
-        "node-id-changed", .accepted,
+        .nodeIDChanged, .accepted,
         "the address of node '\(escaped(former.label))' gets a new name and nodeid \(id.value), "
           + "but running daemons keep the old nodeid and lose the node",
         advice: "keep the nodeid", at: id.range)
@@ -100,13 +100,12 @@ struct HazardFindings {
 
   /// Returns the hazards of values that are only read at a start, and on which all nodes must agree.
   private func needingFullStop(besides known: [Hazard]) -> [Hazard] {
-    let advisingFullStop: Set<Hazard.ID> = ["transport-changed", "refused-with-running-value"]
-    guard advisingFullStop.isDisjoint(with: known.map(\.id)) else { return [] }
+    if known.contains(where: { $0.remedy == .fullStop }) { return [] }
     // corosync runs with only one version, so a change of it is a mistake or the repair of one.
     let changes = Restart.changesNeedingFullStop(in: subject).filter { $0.name != "totem.version" }
     return changes.map { change in
       Hazard(
-        "full-stop-needed", .accepted,
+        .fullStopNeeded, .accepted,
         "\(change.label) changes, but running daemons keep the old value, so a node that restarts "
           + "may be unable to rejoin",
         advice: "stop corosync on all nodes for the change",
@@ -125,7 +124,7 @@ struct HazardFindings {
       let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
       return [
         Hazard(
-          "quorum-lost", .accepted,
+          .quorumLost, .accepted,
           "the change replaces every running node", advice: advice)
       ]
     }
@@ -134,7 +133,7 @@ struct HazardFindings {
     let known = Set(old.nodes.map(\.id?.value))
     return [
       Hazard(
-        "quorum-lost", .accepted,
+        .quorumLost, .accepted,
         "the cluster loses quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
           + "\(needed) are needed after the change",
         advice: "change fewer votes at a time",

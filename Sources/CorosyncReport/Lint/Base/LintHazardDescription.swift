@@ -21,37 +21,37 @@ package struct LintHazardDescription: Sendable {
 
   package static let all = [
     LintHazardDescription(
-      id: "link-address-changed", section: "nodelist",
+      id: .linkAddressChanged, section: "nodelist",
       finds: "A changed node address on an existing link. Every node refuses the reload.",
       fix: inSteps),
     LintHazardDescription(
-      id: "link-transport-changed", section: "totem",
+      id: .linkTransportChanged, section: "totem",
       finds: "A changed knet_transport on an existing link. Every node refuses the reload.",
       fix: inSteps),
     LintHazardDescription(
-      id: "link-port-changed", section: "totem",
+      id: .linkPortChanged, section: "totem",
       finds: "A changed port on an existing link. A node that joins later can't reach the others.",
       fix: inSteps),
     LintHazardDescription(
-      id: "all-links-replaced", section: "nodelist",
+      id: .allLinksReplaced, section: "nodelist",
       finds: "A change that replaces all links. If the new links fail, every node is isolated.",
       fix: inSteps),
     LintHazardDescription(
-      id: "transport-changed", section: "totem",
+      id: .transportChanged, section: "totem",
       finds: "A changed transport. The first node to restart is isolated.",
       fix: whileStopped),
     LintHazardDescription(
-      id: "refused-with-running-value", section: "totem",
+      id: .refusedWithRunningValue, section: "totem",
       finds: "A file that running nodes refuse, because they keep their transport and ip_version.",
       fix: whileStopped),
     LintHazardDescription(
-      id: "full-stop-needed", section: "totem",
+      id: .fullStopNeeded, section: "totem",
       finds: "A changed value that corosync only reads at a start, and on which all nodes must "
         + "agree, such as mcastaddr or cluster_name with transport udp. A node that restarts may "
         + "be unable to rejoin.",
       fix: whileStopped),
     LintHazardDescription(
-      id: "node-id-changed", section: "nodelist",
+      id: .nodeIDChanged, section: "nodelist",
       finds: "A changed nodeid. The other nodes lose the node at the reload.",
       fix: "Stop corosync on the node, remove the node, and add it with the new nodeid."),
     LintHazardDescription(
@@ -60,66 +60,66 @@ package struct LintHazardDescription: Sendable {
         + "the nodeid and addresses of the other node, and can't rejoin.",
       fix: "Name each node after the host that has its addresses."),
     LintHazardDescription(
-      id: "node-renamed", section: "nodelist", severity: .warning,
+      id: .nodeRenamed, section: "nodelist", severity: .warning,
       finds: "A changed node name. A running Pacemaker then stops managing resources, so this is "
         + "an error with --for pcs and --for crmsh.",
       fix: "Use \"corosync-edit node rename\", which checks what depends on the name."),
     LintHazardDescription(
-      id: "node-unrecognisable", section: "nodelist",
+      id: .nodeUnrecognisable, section: "nodelist",
       finds: "A renamed node without link 0. Its corosync can no longer identify the local node.",
       fix: "Keep the name, or an address on link 0."),
     LintHazardDescription(
-      id: "quorum-lost", section: "nodelist",
+      id: .quorumLost, section: "nodelist",
       finds: "A change after which the running nodes have too few votes, such as many new "
         + "nodes at once.",
       fix: "Add one node at a time, with \"corosync-edit node add --start\"."),
     LintHazardDescription(
-      id: "never-quorate", section: "quorum",
+      id: .neverQuorate, section: "quorum",
       finds: "A change after which all nodes together have too few votes.",
       fix: namedSetting),
     LintHazardDescription(
-      id: "split-brain", section: "quorum",
+      id: .splitBrain, section: "quorum",
       finds: "A change that allows split brain: two partitions can both be quorate.",
       fix: namedSetting),
     LintHazardDescription(
-      id: "votes-jump", section: "nodelist", severity: .warning,
+      id: .votesJump, section: "nodelist", severity: .warning,
       finds: "A change of so many votes that two partitions can be quorate if the network fails "
         + "during the reload.",
       fix: "Make the change with \"corosync-edit apply FILE\", which takes several steps."),
     LintHazardDescription(
-      id: "tie-breaker-removed", section: "quorum",
+      id: .tieBreakerRemoved, section: "quorum",
       finds: "The removal of the tie breaker node, which decides which partition of an even split "
         + "stays quorate.",
       fix: "First make another node the tie breaker, and restart all nodes."),
     LintHazardDescription(
-      id: "device-ended", section: "quorum.device",
+      id: .deviceEnded, section: "quorum.device",
       finds: "Values that make corosync-qdevice exit at the reload, so that its votes are lost.",
       fix: namedSetting),
     LintHazardDescription(
-      id: "device-certificate-outdated", section: "totem",
+      id: .deviceCertificateOutdated, section: "totem",
       finds: "A changed name of a cluster with a quorum device, whose certificate has the old "
         + "name.",
       fix: "Keep the name, or generate new certificates."),
     LintHazardDescription(
-      id: "crypto-changed", section: "totem", severity: .warning,
+      id: .cryptoChanged, section: "totem", severity: .warning,
       finds: "A changed cipher, hash or key. A node that loads the change late is cut off.",
       fix: atOnce),
     LintHazardDescription(
-      id: "encryption-switched-on", section: "totem", severity: .warning,
+      id: .encryptionSwitchedOn, section: "totem", severity: .warning,
       finds: "A change that enables encryption. A node that loads it late is cut off.",
       fix: atOnce),
     LintHazardDescription(
-      id: "encryption-switched-off", section: "totem",
+      id: .encryptionSwitchedOff, section: "totem",
       finds: "A change that disables encryption. Anyone on the network can read and forge "
         + "messages.",
       fix: "Keep crypto_cipher and crypto_hash."),
     LintHazardDescription(
-      id: "value-breaks-cluster", section: "totem",
+      id: .valueBreaksCluster, section: "totem",
       finds: "A new timer or packet size with which a restarted node does not rejoin within a "
         + "minute, or large messages are lost.",
       fix: namedSetting),
     LintHazardDescription(
-      id: "cipher-switched-alone", section: "totem",
+      id: .cipherSwitchedAlone, section: "totem",
       finds: "A cipher that is switched off while a hash stays on, or on with the same hash and "
         + "key. The cluster can split during the reload.",
       fix: whileStopped),

@@ -23,23 +23,30 @@ struct SafeChangeCommands {
 
   /// Returns the advice for a hazard, as the end of a message.
   func text(for hazard: Hazard) -> String {
-    let whileStopped = "stop corosync on all nodes, then on each: \(apply)"
-    if hazard.isRemovedBySteps {
-      return areStepsPossible ? "to make the change safely: \(apply) --in-steps" : whileStopped
+    switch hazard.remedy {
+    case .steps, .stepsOrFullStop:
+      areStepsPossible ? "to make the change safely: \(apply) --in-steps" : whileStopped
+    case .simultaneousReload: "to change all nodes at once: \(apply)"
+    // The hazard's own advice on the cipher needs no stop.
+    case .fullStop: hazard.id == .cipherSwitchedAlone ? hazard.advice : whileStopped
+    case .automatic, nil: adviceOnNodes(for: hazard)
     }
+  }
+
+  private var whileStopped: String { "stop corosync on all nodes, then on each: \(apply)" }
+
+  private func adviceOnNodes(for hazard: Hazard) -> String {
     let node = hazard.range.flatMap { nodes[$0] }
     switch hazard.id {
-    case "transport-changed", "refused-with-running-value", "full-stop-needed": return whileStopped
     case .votesJump:
       return hazard.kind == .notice ? "to make the change safely: \(apply)" : whileStopped
-    case "crypto-changed", "encryption-switched-on": return "to change all nodes at once: \(apply)"
-    case "node-id-changed" where hazard.kind == .accepted:
+    case .nodeIDChanged where hazard.kind == .accepted:
       guard let node, formerIDs[node.label] != nil, let addition = Self.addition(of: node) else {
         return whileStopped
       }
       return "stop corosync there, then on another node: "
         + "\(command: "corosync-edit node remove \(node.label) && \(addition)")"
-    case "quorum-lost":
+    case .quorumLost:
       return node.flatMap(Self.addition).map { "add one node at a time: \($0)" } ?? hazard.advice
     default: return hazard.advice
     }

@@ -88,8 +88,8 @@ struct TemplateChange {
   // MARK: Literals
 
   private static let rulesAboutVotes: Set<RuleID> = [
-    "quorum-lost", "never-quorate", "split-brain", "votes-jump", "tie-breaker-removed",
-    "device-ended",
+    .quorumLost, .neverQuorate, .splitBrain, .votesJump, .tieBreakerRemoved,
+    .deviceEnded,
   ]
 
   private static let versionRule = RuleSet.standard.only(["config-version-not-raised"])
@@ -130,8 +130,8 @@ struct TemplateChange {
   /// Returns the keys whose samples would decide a hazard, or appear in its message.
   private static func inputs(of rule: RuleID) -> [String] {
     switch rule {
-    case "link-port-changed", "link-transport-changed": linkPaths
-    case "encryption-switched-on", "encryption-switched-off", "cipher-switched-alone": cryptoPaths
+    case .linkPortChanged, .linkTransportChanged: linkPaths
+    case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone: cryptoPaths
     default: []
     }
   }
@@ -139,7 +139,7 @@ struct TemplateChange {
   /// Returns false if a hazard of the sample files need not be one of the rendered files.
   private func holds(_ rule: RuleID, areNodesComparable: Bool) -> Bool {
     // `TemplateNodeChange` finds these, also in values that are only partly literal.
-    if rule == "node-id-changed" || rule == "link-address-changed" { return false }
+    if rule == .nodeIDChanged || rule == .linkAddressChanged { return false }
     if Self.rulesAboutVotes.contains(rule) { return areVotesKnown && areNodesComparable }
     return areNodesComparable || LintHazardDescription[rule]?.section != "nodelist"
   }

@@ -62,11 +62,11 @@ struct TemplateNodeChange {
     let change = "\(key) changes from \"\(redacted(old.text))\" to \"\(redacted(new.text))\""
     if key == "nodeid" {
       return Diagnostic(
-        "node-id-changed", .error, at: new.range,
+        .nodeIDChanged, .error, at: new.range,
         "\(change), but running daemons keep the old one and lose the node; keep the nodeid")
     }
     return Diagnostic(
-      "link-address-changed", .error, at: new.range,
+      .linkAddressChanged, .error, at: new.range,
       "\(change), which a reload refuses; deploy the rendered file with "
         + "\"corosync-edit apply FILE --owned --in-steps\"")
   }

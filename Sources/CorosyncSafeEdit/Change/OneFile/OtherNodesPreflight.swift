@@ -70,7 +70,7 @@ struct OtherNodesPreflight: ReadsLocalNode {
       .filter { !forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
   }
 
-  private static let missingAddress: Hazard.ID = "address-not-here"
+  private static let missingAddress: Hazard.ID = .addressNotHere
 
   private func warning(_ node: UnreachableNode, about subject: String) -> String {
     "\(escaped(node.label)): could not check \(subject): \(escaped(node.reason))"

@@ -68,7 +68,7 @@ public struct PreparedEdit: Sendable {
 
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
-    let ids = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
+    let ids = Hazard.ID.harmlessTogether.union([.encryptionSwitchedOff])
     return (state?.joined.count ?? 0) > 1 && plan.hazards.contains { ids.contains($0.id) }
   }
 
@@ -82,13 +82,13 @@ public struct PreparedEdit: Sendable {
   /// The change without the objections that don't apply if all nodes are stopped for it.
   var whileStopped: PreparedEdit {
     var edit = self
-    edit.objections.hazards.removeAll { Hazard.ID.avoidedByStop.contains($0.id) }
+    edit.objections.hazards.removeAll { $0.remedy != nil }
     return edit
   }
 
   /// The change with only the objections that remain whichever method is allowed.
   var inBestWay: PreparedEdit {
-    let rest = needsAllStopped ? whileStopped : inSteps
+    let rest = plan.needsFullStop ? whileStopped : inSteps
     return rest.objections.isEmpty ? self : rest
   }
 
@@ -130,31 +130,6 @@ public struct PreparedMigration: Sendable {
 
   /// The steps that lead to the requested file.
   public let migration: Migration
-}
-
-extension PreparedEdit {
-  /// True if no reloads can make the change, but a stop of all nodes can.
-  package var needsAllStopped: Bool {
-    let ids = Set(plan.hazards.map(\.id))
-    if !ids.isDisjoint(with: ["transport-changed", "cipher-switched-alone"]) { return true }
-    if case .success? = plan.migration { return false }
-    return !ids.isDisjoint(with: [
-      "link-address-changed", "link-transport-changed", "link-port-changed",
-    ])
-  }
-}
-
-extension Hazard.ID {
-  /// The hazards that don't apply if corosync is stopped for the change.
-  static let avoidedByStop = ofReload.union(harmlessTogether)
-
-  /// The hazards of a reload, which don't concern nodes that all start with the new file.
-  static let ofReload: Set<Hazard.ID> = [
-    "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
-    "refused-with-running-value", "all-links-replaced", "last-link-removed",
-    "last-link-of-node-removed", "working-link-removed", "crypto-changed", "votes-jump",
-    "cipher-switched-alone",
-  ]
 }
 
 /// A restart of corosync that has passed its checks.

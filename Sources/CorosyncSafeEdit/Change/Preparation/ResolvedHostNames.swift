@@ -22,7 +22,7 @@ struct ResolvedHostNames {
     addresses.sorted { $0.key < $1.key }.compactMap { name, address in
       guard let other = expected[name], other != address else { return nil }
       return Objection(
-        id: "address-not-here",
+        id: RuleID.addressNotHere.rawValue,
         message:
           "\"\(redacted(name))\" resolves to \(address) there, but to \(escaped(other)) here",
         advice: "make /etc/hosts and DNS agree on all nodes, or use the IP address",

@@ -145,8 +145,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private func isRefused(_ hazard: Hazard, _ state: ClusterState?) -> Bool {
     switch hazard.kind {
     case .refusedByReload: true
-    case .accepted
-    where Hazard.ID.harmlessTogether.contains(hazard.id) && members.changesAllNodes(state):
+    case .accepted where hazard.remedy == .simultaneousReload && members.changesAllNodes(state):
       false
     case .accepted: !mode.forced.contains(hazard.id.rawValue)
     case .notice: false

@@ -16,7 +16,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   let refusesDifferentCopies: Bool
 
   /// The overridden checks after which the shared file could not follow the copies.
-  private static let needSharedFile: Set = ["quorum-lost", "config-version-shadowed"]
+  private static let needSharedFile: Set = [RuleID.quorumLost.rawValue, "config-version-shadowed"]
 
   /// Returns the reason why the copies can't be changed; nil if nothing is in the way.
   func obstacle() throws(SafeEditError) -> Objection? {

@@ -16,10 +16,8 @@ extension Route {
   /// there is only the plan from what it runs, and no ``ChangeSurvey``.
   static func verdict(onCopy plan: Plan) -> CopyVerdict {
     let hazards = plan.hazards.filter { $0.kind != .notice }
-    let remaining = hazards.filter {
-      $0.kind == .accepted && !Hazard.ID.avoidedByStop.contains($0.id)
-    }
-    let isRenumbered = hazards.contains { $0.id == "node-id-changed" }
+    let remaining = hazards.filter { $0.kind == .accepted && $0.remedy == nil }
+    let isRenumbered = hazards.contains { $0.id == .nodeIDChanged }
     return CopyVerdict(
       needsRestart: plan.isRefused || isRenumbered || remaining.count < hazards.count,
       objections: remaining.map { Objection($0) })

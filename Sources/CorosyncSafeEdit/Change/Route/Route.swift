@@ -66,7 +66,7 @@ extension Route {
     switch survey.work {
     case .nothing: .unchanged(survey.edit)
     case .reload: .reloadOnly(survey.edit)
-    case .write where methods.contains(.restart) && survey.edit.needsAllStopped:
+    case .write where methods.contains(.restart) && survey.edit.plan.needsFullStop:
       .stopAll(survey.edit.whileStopped)
     case .write: try writing(survey.edit, survey.request, methods, options)
     }

@@ -58,7 +58,7 @@ struct DaemonPlanner {
       cluster: machine.clusterState, host: machine.hostFacts)
     let verdict = Route.verdict(onCopy: Plan(change))
     let objections = verdict.objections.map { objection in
-      guard objection.id == "quorum-lost" else { return objection.on(machine.label) }
+      guard objection.id == RuleID.quorumLost.rawValue else { return objection.on(machine.label) }
       // The usual advice, to start the other nodes first, could cause a split brain here.
       return Objection(
         node: machine.label, id: objection.id, message: objection.message,

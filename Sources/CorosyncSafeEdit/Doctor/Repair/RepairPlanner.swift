@@ -167,7 +167,7 @@ struct RepairPlanner {
   private func lossOfEncryption(with target: Configuration) -> [Objection] {
     let hazards = running.all.filter { $0.reconstruction != nil }
       .flatMap { Plan(from: $0.file, to: target).hazards }
-    return hazards.filter { $0.id == "encryption-switched-off" }.prefix(1).map { Objection($0) }
+    return hazards.filter { $0.id == .encryptionSwitchedOff }.prefix(1).map { Objection($0) }
   }
 
   /// Returns the file with a `config_version` above all others; nil unless another content could

@@ -26,7 +26,7 @@ extension ClusterJob {
     return job
   }
 
-  /// Stops all nodes, changes their file, and starts them: see ``PreparedEdit/needsAllStopped``.
+  /// Stops all nodes, changes their file, and starts them: see `Plan.needsFullStop`.
   package static func restart(with content: EditRequest.Content) -> ClusterJob {
     let checksum = Checksum(Array("\(content)".utf8)).text
     return ClusterJob(subject: "restart with \(checksum)") { context throws(StepFailure) in
@@ -100,7 +100,7 @@ private struct RestartPlanner {
 
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
     let editor = try context.editor { options in
-      options.hazardRules = options.hazardRules.without(Hazard.ID.ofReload)
+      options.hazardRules = options.hazardRules.besidesReload
       options.forced.formUnion(Hazard.ID.harmlessTogether.map(\.rawValue))
     }
     guard !editor.store.isOfProxmox else {

@@ -1,0 +1,49 @@
+extension Hazard {
+  /// A way to make a change that avoids a hazard of a plain reload.
+  ///
+  /// A stop of all nodes avoids every hazard that has a remedy, because nothing is reloaded then.
+  package enum Remedy: Sendable {
+    /// The usual checks and steps of a change, which the user need not ask for.
+    case automatic
+
+    /// One reload after all members have got the file.
+    case simultaneousReload
+
+    /// Several reloads, so that a link connects the nodes at all times.
+    case steps
+
+    /// Several reloads, or a stop of all nodes if no such steps exist.
+    case stepsOrFullStop
+
+    /// A stop of all nodes, which then start with the new file.
+    case fullStop
+  }
+
+  /// The way to avoid the hazard; nil if the new file is harmful however it takes effect.
+  package var remedy: Remedy? { id.remedy }
+}
+
+extension Hazard.ID {
+  /// The hazards whose only harm is that nodes without the same change are cut off.
+  ///
+  /// They harm nobody if all members have the same encryption key and load the change at once.
+  public static let harmlessTogether: Set<Hazard.ID> = [.cryptoChanged, .encryptionSwitchedOn]
+
+  var remedy: Hazard.Remedy? {
+    switch self {
+    case .votesJump, .workingLinkRemoved: .automatic
+    case .allLinksReplaced, .lastLinkRemoved, .lastLinkOfNodeRemoved: .steps
+    case .linkAddressChanged, .linkPortChanged, .linkTransportChanged: .stepsOrFullStop
+    case .cipherSwitchedAlone, .fullStopNeeded, .refusedWithRunningValue, .transportChanged:
+      .fullStop
+    default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil
+    }
+  }
+
+  var concernsStart: Bool {
+    switch self {
+    case .addressNotHere, .deviceCertificateOutdated, .keyNotRead, .neverQuorate, .splitBrain: true
+    default: false
+    }
+  }
+}
