@@ -1,5 +1,3 @@
-import CorosyncConf
-import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
 import TestSupport
@@ -14,24 +12,6 @@ struct ManPageTests {
   @Test func `every subcommand is explained on one page, and no other`() {
     let commands = ManPage.all.flatMap(\.commands).sorted()
     #expect(commands == help.subcommands.map(\.commandName).sorted())
-  }
-
-  @Test func `every check but the rules is explained, and no other`() {
-    let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids.map(\.rawValue) }
-    let devices = [
-      "device-certificates", "device-option-running", "device-host-unknown",
-      "device-program-missing",
-      "qdevice", "add", "set",
-    ]
-    let others =
-      ["base", "hard-links", "link-quality", "knet-mtu-too-high", "daemon-refuses", "apply"]
-      + devices
-    let known =
-      hazards + Preflight.Check.allCases.map(\.rawValue) + others
-      + Workloads.CheckID.allCases.map(\.rawValue)
-    let checks = Set(ManPage.all.flatMap(\.checks))
-    #expect(checks.subtracting(known) == [])
-    #expect(Set(known).subtracting(checks) == [])
   }
 
   @Test(arguments: Stage.allCases)

@@ -1,14 +1,16 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
+import CorosyncSafeEdit
 
 struct ExplainCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "Explain a key, a corosync log message, or a lint rule.",
+    abstract: "Explain a key, a corosync log message, a lint rule, or a check.",
     discussion: """
       It also knows the messages of knet, the quorum device and Proxmox VE. You can paste a log \
-      line with its timestamp and host name. Without an argument it lists the rules.
+      line with its timestamp and host name. The name in brackets at the end of a finding or a \
+      refusal is a rule or a check. Without an argument it lists the rules.
 
         corosync-edit explain totem.token
         journalctl -b | corosync-edit explain -
@@ -16,7 +18,7 @@ struct ExplainCommand: CommandWithOutputOptions {
 
   @Argument(
     help: ArgumentHelp(
-      "A rule, a key, a section, or a message of corosync; - reads a whole log.",
+      "A rule, a check, a key, a section, or a message of corosync; - reads a whole log.",
       valueName: "rule-key-or-message"))
   var words: [String] = []
 
@@ -31,23 +33,35 @@ struct ExplainCommand: CommandWithOutputOptions {
     let text = words.joined(separator: " ")
     if text.isEmpty { return try list() }
     if text == "-" { return try explainLog() }
-    guard let explanation = Explanation(text, release: corosync ?? .newest) else {
-      let nearest = Explanation.nearest(to: text).prefix(3).map { "\"\($0)\"" }
-      let hint =
-        if nearest.isEmpty {
-          "give a complete log line, or a key such as totem.token"
-        } else {
-          "did you mean \(CorosyncConf.list(nearest, "or"))?"
-        }
-      throw CommandError(
-        .refused, "\"\(redacted(text))\" is not a known rule, key or message", hints: [hint])
-    }
-    switch explanation {
-    case .rule(let rule): try console.print(rule, Self.blocks([rule.lines]))
-    case .keys(let keys): try console.print(keys, Self.blocks(keys.map(\.lines)))
-    case .messages(let messages):
+    let isBracketed = text.hasPrefix("[") && text.hasSuffix("]")
+    let id = RuleID(rawValue: isBracketed ? String(text.dropFirst().dropLast()) : text)
+    let check = CheckExplanation(id)
+    if isBracketed, let check { return try console.print(check.json, Self.blocks([check.lines])) }
+
+    let explanation =
+      RuleDescription(id).map(Explanation.rule) ?? Explanation(text, release: corosync ?? .newest)
+    let checks = check.map { [$0.lines] } ?? []
+    switch (explanation, check) {
+    case (.rule(let rule), _): try console.print(rule, Self.blocks([rule.lines] + checks))
+    case (.keys(let keys), _): try console.print(keys, Self.blocks(checks + keys.map(\.lines)))
+    case (_, let check?): try console.print(check.json, Self.blocks(checks))
+    case (.messages(let messages), nil):
       try console.print(messages, Self.blocks(messages.map(\.lines)))
+    case (nil, nil): throw Self.error(aboutUnknown: text)
     }
+  }
+
+  private static func error(aboutUnknown text: String) -> CommandError {
+    let checks = Catalogue.nearest(to: text, in: CheckExplanation.ids.map(\.rawValue))
+    let nearest = (Explanation.nearest(to: text) + checks).uniqued().prefix(3).map { "\"\($0)\"" }
+    let hint =
+      if nearest.isEmpty {
+        "give a complete log line, or a key such as totem.token"
+      } else {
+        "did you mean \(CorosyncConf.list(nearest, "or"))?"
+      }
+    return CommandError(
+      .refused, "\"\(redacted(text))\" is not a known rule, check, key or message", hints: [hint])
   }
 
   private func explainLog() throws {

@@ -36,7 +36,7 @@ struct CompletionValues {
     case "check": ForceOptions.ofChanges.sorted().map { CompletionChoice(text: $0) }
     case "nodes": listed(nodes, typed)
     case "rule": listed(rules, typed)
-    case "rule-key-or-message": rules + steps(configuration.possiblePaths, typed)
+    case "rule-key-or-message": rules + otherChecks + steps(configuration.possiblePaths, typed)
     case "path", "paths", "key": steps(configuration.presentPaths, typed)
     case "path=value": assignments(typed)
     case "key=value":
@@ -62,6 +62,12 @@ struct CompletionValues {
 
   private var rules: [CompletionChoice] {
     LintRules.ids.map { CompletionChoice(text: $0.rawValue) }
+  }
+
+  /// The checks that are not also rules.
+  private var otherChecks: [CompletionChoice] {
+    CheckExplanation.ids.filter { !LintRules.isKnown($0) }
+      .map { CompletionChoice(text: $0.rawValue) }
   }
 }
 

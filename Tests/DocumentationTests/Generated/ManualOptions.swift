@@ -53,11 +53,6 @@ struct ManualOptionsTests {
   /// With COROSYNC_EDIT_REWRITE=1 the test writes the section anew, and fails.
   @Test(arguments: ManPage.all.filter { !$0.section("COMMANDS").isEmpty })
   func `the manual has the options of the help`(_ page: ManPage) throws {
-    let path = "Documentation/\(page.file)"
-    var text = try Repository.text(path)
-    let start = try #require(text.firstRange(of: "\n.Sh OPTIONS\n")).upperBound
-    let end = try #require(text[start...].firstRange(of: ".Sh ")).lowerBound
-    text.replaceSubrange(start..<end, with: ManualOptions(page: page, help: try .load()).section)
-    try GoldenFile(path: Repository.path(path), variable: "COROSYNC_EDIT_REWRITE").expect(text)
+    try page.expect(section: "OPTIONS", toBe: ManualOptions(page: page, help: .load()).section)
   }
 }

@@ -1,4 +1,5 @@
 import TestSupport
+import Testing
 
 /// A page in Markdown, with the rules of GitHub.
 struct Page: CustomStringConvertible {
@@ -113,11 +114,14 @@ struct ManPage: CustomStringConvertible {
     return Set(items.compactMap { $0.split(separator: " ").dropFirst(2).first.map(String.init) })
   }
 
-  /// The names in the section CHECKS: those of list items, and those on lines of their own.
-  var checks: Set<String> {
-    let marked = section("CHECKS").filter { $0.hasPrefix(".It Cm ") || $0.hasPrefix(".Cm ") }
-    let words = marked.flatMap { $0.split(separator: " ").drop { $0 == ".It" }.dropFirst() }
-    return Set(words.filter { $0 != "," }.map(String.init))
+  /// Fails unless a section has this text; with COROSYNC_EDIT_REWRITE=1 it also writes the text.
+  func expect(section name: String, toBe content: String) throws {
+    let path = "Documentation/\(file)"
+    var text = try Repository.text(path)
+    let start = try #require(text.firstRange(of: "\n.Sh \(name)\n")).upperBound
+    let end = try #require(text[start...].firstRange(of: ".Sh ")).lowerBound
+    text.replaceSubrange(start..<end, with: content)
+    try GoldenFile(path: Repository.path(path), variable: "COROSYNC_EDIT_REWRITE").expect(text)
   }
 
   /// The command lines of the examples.

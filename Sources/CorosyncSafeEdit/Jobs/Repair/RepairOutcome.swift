@@ -145,10 +145,10 @@ extension DoctorReport.Finding {
 }
 
 extension Objection {
+  /// Describes a cause that `doctor` has found; that is no check, so the objection has no id.
   init(_ finding: DoctorReport.Finding) {
     self.init(
-      node: finding.node ?? "", id: finding.id, message: finding.cause.message,
-      advice: finding.remedy ?? "")
+      node: finding.node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
   }
 }
 

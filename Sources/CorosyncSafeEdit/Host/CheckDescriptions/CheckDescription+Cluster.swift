@@ -1,0 +1,195 @@
+import CorosyncConf
+
+extension CheckDescription {
+  /// The preflight checks.
+  static let runningCluster: [CheckDescription] = [
+    CheckDescription(
+      "quorum",
+      """
+      The cluster must be quorate. Otherwise, another partition may keep running the old \
+      configuration.
+      """),
+    CheckDescription(
+      "members",
+      """
+      Every node that remains in the nodelist must be a member. If a node rejoins with an old \
+      file, its corosync exits on seeing the new version. Copy the new file to that node before \
+      corosync starts there.
+      """),
+    CheckDescription(
+      "version",
+      """
+      The running config_version must match the file. Otherwise, the reload also applies any other \
+      pending changes in the file.
+      """),
+    CheckDescription(
+      "links",
+      """
+      Every remaining link must be connected to every remaining member. Otherwise, changing the \
+      links can isolate nodes. The members must also reach each other at addresses that the change \
+      gives them. Each member pings the others there, and resolves them with ARP or IPv6 neighbor \
+      discovery. Since firewalls may drop ICMP, this fails only if there is no route, if neighbor \
+      resolution fails, or if some pairs of nodes answer pings or TCP and others don't. Nodes that \
+      are not members are not probed. Without ssh, only the paths from this node are probed.
+      """),
+    CheckDescription(
+      "daemon-refuses",
+      """
+      The new file must pass "corosync -t" on every node. A node that rejects it would fail to \
+      reload or start.
+      """),
+  ]
+
+  /// The checks of what runs on top of corosync.
+  static let stoppingCorosync: [CheckDescription] = [
+    CheckDescription("dlm-running", "DLM has lockspaces, so a node that stops corosync is fenced."),
+    CheckDescription(
+      "pacemaker-unsettled",
+      """
+      Pacemaker has no DC or has an unclean node, or all nodes would stop while one is offline, \
+      which Pacemaker would then fence. Wait, or start Pacemaker on that node.
+      """),
+    CheckDescription(
+      "resources-disrupted",
+      """
+      Pacemaker would stop, move or demote a resource after a restart, a resource could not run \
+      anywhere after a node is removed, or no prediction is available. This also refuses a restart \
+      while a "systemd:" resource requires corosync, and a repair that would stop an active \
+      resource.
+      """),
+    CheckDescription(
+      "sbd-missing",
+      """
+      Pacemaker would start on a node whose SBD setup is missing or incompatible with that of the \
+      other nodes. On a new node, that includes a longer watchdog timeout, and mixing disk-based \
+      and diskless SBD. Copy the SBD configuration, and run "systemctl enable sbd".
+      """),
+    CheckDescription(
+      "watchdog-armed",
+      """
+      Proxmox VE HA is armed, or a node with diskless SBD would lose quorum or its two_node peer.
+      """),
+    CheckDescription(
+      .workloadsUnknown,
+      """
+      The state of Pacemaker, SBD, DLM or Proxmox VE HA can't be read. This also blocks changes \
+      that don't stop corosync. Fix the file or tool that the message names.
+      """),
+  ]
+
+  /// The remaining checks that `--force` overrides.
+  static let others: [CheckDescription] = [
+    CheckDescription(
+      "base",
+      """
+      The live file has changed since the candidate for apply was created. Those changes would be \
+      lost; --merge keeps them.
+      """),
+    CheckDescription(
+      "hard-links",
+      "The file has other hard links, which would keep the old content."),
+    CheckDescription(
+      "knet-mtu-too-high",
+      """
+      totem.knet_mtu is above the MTU of a path between two members, also on a new link. The paths \
+      are measured with pings; if a firewall drops those, only the MTU of the route counts. Large \
+      messages would be lost, and a restarted node could not rejoin.
+      """),
+    CheckDescription(
+      "link-quality",
+      """
+      A new link loses packets, drops large packets (MTU), or has high latency. If any node \
+      detects this, the change is rolled back, because nodes could drop out once the cluster \
+      depends on the link.
+      """),
+    CheckDescription(
+      "device-certificates",
+      """
+      This node has no certificates for corosync-qdevice, which can't start without them. Use \
+      "corosync-edit qdevice setup", or give "--tls off" to "qdevice add".
+      """),
+    CheckDescription(
+      "device-option-running",
+      """
+      corosync is still running with auto_tie_breaker, last_man_standing or allow_downscale. It \
+      rejects a quorum device until it is restarted.
+      """),
+    CheckDescription("device-host-unknown", "This machine can't resolve the qnetd host name."),
+    CheckDescription(
+      "device-program-missing",
+      """
+      A heuristics executable of the quorum device is missing on this machine, so its command \
+      always fails.
+      """),
+    CheckDescription(
+      "other-partition",
+      """
+      The nodes outside this partition can be quorate without it. If they are still running, \
+      "quorum expected" causes a split brain. Power them off first.
+      """),
+    CheckDescription(
+      "workloads-elsewhere",
+      """
+      After "quorum expected", Pacemaker or Proxmox VE HA would start resources that may still be \
+      running on the absent nodes. Power these nodes off first.
+      """),
+  ]
+
+  /// The remaining checks that nothing overrides.
+  static let preconditions: [CheckDescription] = [
+    CheckDescription(
+      "corosync-missing",
+      "corosync is not installed on the new node. Install its package there."),
+    CheckDescription(
+      "corosync-not-asked",
+      """
+      The new node has the static build of corosync-edit, which can't connect to corosync. Install \
+      the full build there.
+      """),
+    CheckDescription(
+      "corosync-stopped",
+      """
+      corosync is stopped on this node, but is or may be running on others, which would not get \
+      the change. Start it here, or run the command on a member. With --here, only this node's \
+      file is changed.
+      """),
+    CheckDescription(
+      "disk-unusable",
+      """
+      The new node can't read its corosync.conf, or can't store a new one. Correct the \
+      permissions, free some space, or remount the file system read-write.
+      """),
+    CheckDescription(
+      "folder-missing",
+      """
+      The new node lacks the directory of the log file, so corosync would not start there. Create \
+      the directory.
+      """),
+    CheckDescription(
+      "job-unfinished",
+      """
+      A job is running, or was interrupted. Wait for it to end. If it was interrupted, \
+      "corosync-edit recover" finishes it, and "corosync-edit recover --back" undoes it.
+      """),
+    CheckDescription(
+      "other-cluster",
+      """
+      corosync on the new node is running with another configuration. Stop it there, and remove \
+      the node from its cluster first.
+      """),
+    CheckDescription(
+      "other-key",
+      "The new node has a different key file, which is never overwritten. Rename that file."),
+    CheckDescription(
+      "service-masked",
+      """
+      The corosync service of the new node is masked. Run "systemctl unmask corosync" there.
+      """),
+    CheckDescription(
+      "unreachable",
+      """
+      A machine that the command needs can't be reached over ssh, or can't run corosync-edit. The \
+      message has the cause. Use --ssh if the machine has another address, port or user.
+      """),
+  ]
+}

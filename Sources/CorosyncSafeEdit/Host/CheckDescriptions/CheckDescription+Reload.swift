@@ -1,0 +1,221 @@
+import CorosyncConf
+
+extension CheckDescription {
+  /// The hazards for which corosync rejects a reload.
+  static let refusedByReload: [CheckDescription] = [
+    CheckDescription(.keyFileUnusable, "The key file can't be read or is too short."),
+    CheckDescription(
+      .linkAddressChanged,
+      "A node's address on an existing link changes. Host names are compared by their addresses."),
+    CheckDescription(.linkTransportChanged, "A link's knet_transport changes."),
+    CheckDescription(
+      .refusedWithRunningValue,
+      """
+      The file is invalid for the transport and IP version that corosync was started with, which a \
+      reload does not change.
+      """),
+    CheckDescription(.uidgidFileInvalid, "A file in uidgid.d is invalid."),
+  ]
+
+  /// The hazards that corosync accepts, and that `--force` overrides.
+  static let harmfulReload: [CheckDescription] = [
+    CheckDescription(
+      .addressFloats,
+      """
+      A link address is a floating IP managed by Pacemaker. Use a static address; --network never \
+      selects a floating one.
+      """),
+    CheckDescription(
+      .addressNotHere,
+      """
+      A node's new address is not on any of its interfaces, one of its addresses is assigned to \
+      another node, or a host name resolves to different addresses on different nodes. The link \
+      would never connect. This is also checked with --no-reload.
+      """),
+    CheckDescription(.allLinksReplaced, "None of the existing links remains."),
+    CheckDescription(
+      .cipherSwitchedAlone,
+      """
+      The cipher is switched off while a hash stays on, or on with the same hash and key. The \
+      cluster can split during the reload; --restart makes the change while all nodes are stopped.
+      """),
+    CheckDescription(
+      .cryptoChanged,
+      """
+      The cipher, the hash or the key changes. Nodes that are offline or have a different key are \
+      cut off.
+      """),
+    CheckDescription(
+      .deviceCertificateOutdated,
+      """
+      The cluster is renamed, but the quorum device certificate contains the old name. From its \
+      next start, the device fails until the certificate is replaced.
+      """),
+    CheckDescription(
+      .deviceEnded,
+      """
+      corosync-qdevice exits on every node when the file is reloaded. This happens if it rejects a \
+      heuristics setting, or if it is running ffsplit and the votes of the device or a node are \
+      set to anything but 1. Changing the algorithm does not help, because that requires a restart \
+      of corosync-qdevice. Remove the device, and add it again with the new algorithm.
+      """),
+    CheckDescription(
+      .dlmNetworkChanged,
+      """
+      DLM has lockspaces, and the first link or rrp_mode changes, or a second link is added with \
+      TCP on Linux before 6.15. A node that restarts could not rejoin the lockspaces.
+      """),
+    CheckDescription(
+      .encryptionSwitchedOff,
+      "Anyone on the network can read and forge cluster traffic."),
+    CheckDescription(
+      .encryptionSwitchedOn,
+      "Nodes that are offline or have no key are cut off."),
+    CheckDescription(
+      .keyNotRead,
+      """
+      corosync ignores the new key, which resembles a known one: it is misspelled or in the wrong \
+      section.
+      """),
+    CheckDescription(
+      .knetPluginMissing,
+      """
+      A node lacks the libknet plugin for the new crypto or compression model. RPM systems have a \
+      package for each plugin. A restart and the jobs that start new nodes check this too.
+      """),
+    CheckDescription(.lastLinkOfNodeRemoved, "The only link that connects a node is removed."),
+    CheckDescription(.lastLinkRemoved, "All connected links are removed."),
+    CheckDescription(
+      .linkPortChanged,
+      """
+      A link's port changes. With knet, the new port is used only for nodes that join later, and \
+      these can't connect. With udpu, all nodes lose contact and then re-form the cluster. With \
+      udp, the port changes only when all nodes are restarted.
+      """),
+    CheckDescription(
+      .loadTest,
+      "The pload section starts a load test, after which corosync exits."),
+    CheckDescription(.localNodeRemoved, "The node on which you run the command is removed."),
+    CheckDescription(
+      .memberRemoved,
+      "A node that is still a member is removed. It continues as a separate cluster."),
+    CheckDescription(.neverQuorate, "The cluster would be inquorate even with all nodes online."),
+    CheckDescription(
+      .nodeIDChanged,
+      """
+      A node's nodeid changes, so it drops out of the membership. This includes nodeids that shift \
+      because a template numbers the nodes in order.
+      """),
+    CheckDescription(
+      .nodeIdentityChanged,
+      """
+      A machine's host name matches the entry of another node, for example after two names were \
+      swapped. At its next start, it takes that node's nodeid and can't rejoin.
+      """),
+    CheckDescription(
+      .nodeListRemoved,
+      "The nodelist is emptied, so corosync drops all members."),
+    CheckDescription(
+      .nodeNameRepeated,
+      """
+      Two nodes have the same name. At its next start, a machine with this name uses the nodeid \
+      and address of the first entry, which may belong to the other machine.
+      """),
+    CheckDescription(
+      .nodeRenamed,
+      """
+      A node is renamed while Pacemaker is running, or a removed node's nodeid is reused before \
+      that node is purged from Pacemaker. Pacemaker then stops managing resources on all nodes.
+      """),
+    CheckDescription(
+      .nodeUnrecognisable,
+      "A renamed node has no link 0 address, so it can't identify itself in the nodelist."),
+    CheckDescription(
+      .pathNotPersistent,
+      """
+      The new key file, log directory or state directory is below /run, /tmp or /dev/shm, so \
+      corosync would not start after a reboot. A path that tmpfiles.d creates is accepted.
+      """),
+    CheckDescription(
+      .quorumLost,
+      """
+      The members have too few votes after the change. If you override this, the change succeeds \
+      without quorum.
+      """),
+    CheckDescription(
+      .renamedWithHA,
+      "A node is renamed while Proxmox VE HA is armed, so it could be fenced. Disarm HA first."),
+    CheckDescription(
+      .replicationLeft,
+      """
+      A Proxmox VE node being removed still has replication jobs. Run "pvesr delete" for each job.
+      """),
+    CheckDescription(
+      .sbdNeedsTieBreaker,
+      """
+      Diskless SBD is running, and the change results in two_node, or an even number of nodes with \
+      neither a tie breaker nor a quorum device.
+      """),
+    CheckDescription(
+      .splitBrain,
+      """
+      Two partitions can be quorate at the same time, after a split or when they start separately. \
+      This check, never-quorate and device-certificate-outdated also apply with --no-reload.
+      """),
+    CheckDescription(
+      .tieBreakerRemoved,
+      """
+      The change removes the last node that is named in quorum.auto_tie_breaker_node or \
+      quorum.device.net.tie_breaker.
+      """),
+    CheckDescription(
+      .transportChanged,
+      "totem.transport changes. The first node that restarts can't connect to the others."),
+    CheckDescription(
+      .valueBreaksCluster,
+      """
+      With a new timer or packet size, a restarted node would not rejoin within a minute, or large \
+      messages would be lost. These values are refused: a send_join that is not below the token \
+      timeout; a merge or join of a minute or more; a ping timeout that expires before the next \
+      ping; timers with which a link takes a minute to come up, such as a token timeout of 80 \
+      seconds with the default ping timers; a netmtu below 102 or above 65536; a knet_mtu below \
+      about 370.
+      """),
+    CheckDescription(
+      .votesJump,
+      """
+      The votes change so much that one group of nodes could be quorate with the new file, and \
+      another with the old. A network partition during the reload or rollback would then cause \
+      split brain. The change is refused if no sequence of safe steps exists, as in some cases \
+      with auto_tie_breaker, and the current members could form both partitions. If the risk comes \
+      only from offline nodes, this is a note.
+      """),
+    CheckDescription(
+      .watchdogTooShort,
+      """
+      The totem or quorum device timeouts are so long that the SBD or Proxmox VE watchdog would \
+      reset the surviving nodes after a node failure. With Proxmox VE HA armed, token plus \
+      consensus must stay below 45 seconds. With diskless SBD, token must not exceed the watchdog \
+      timeout. With either, the quorum device's sync_timeout must stay below the watchdog timeout.
+      """),
+  ]
+
+  /// The hazards that never stop a change.
+  static let notes: [CheckDescription] = [
+    CheckDescription(
+      .deviceNodesChanged,
+      """
+      Nodes are added or removed in a cluster with a quorum device. The note lists the steps \
+      required for the device.
+      """),
+    CheckDescription(
+      .nodeInUse,
+      """
+      A Proxmox VE node being removed still has HA resources or rules, a Ceph monitor or an ssh \
+      key.
+      """),
+    CheckDescription(
+      .workingLinkRemoved,
+      "A connected link is removed, but other links stay connected."),
+  ]
+}

@@ -1,0 +1,47 @@
+package import CorosyncConf
+
+/// The meaning of a check whose name a refusal or a note prints in brackets.
+///
+/// `explain` prints these texts, and the section CHECKS of the manual is generated from them.
+package struct CheckDescription: Sendable {
+  package let id: RuleID
+
+  /// What the check finds, why that matters, and what to do: whole sentences.
+  package let meaning: String
+
+  init(_ id: RuleID, _ meaning: String) {
+    self.id = id
+    self.meaning = meaning
+  }
+}
+
+/// Checks that have the same subject, and the same effect on a change.
+package enum CheckGroup: CaseIterable, Sendable {
+  case runningCluster
+  case refusedByReload
+  case harmfulReload
+  case notes
+  case stoppingCorosync
+  case others
+  case preconditions
+
+  package var checks: [CheckDescription] {
+    switch self {
+    case .runningCluster: CheckDescription.runningCluster
+    case .refusedByReload: CheckDescription.refusedByReload
+    case .harmfulReload: CheckDescription.harmfulReload
+    case .notes: CheckDescription.notes
+    case .stoppingCorosync: CheckDescription.stoppingCorosync
+    case .others: CheckDescription.others
+    case .preconditions: CheckDescription.preconditions
+    }
+  }
+
+  /// True if `--force` accepts the checks; a single refusal may still be final.
+  package var isForcible: Bool {
+    switch self {
+    case .runningCluster, .harmfulReload, .stoppingCorosync, .others: true
+    case .refusedByReload, .notes, .preconditions: false
+    }
+  }
+}

@@ -1,0 +1,66 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import TestSupport
+import Testing
+
+/// The section CHECKS of the manual, made from the texts that `explain` prints.
+enum ManualChecks {
+  static var section: String {
+    let head = """
+      .\\" Made by a test. Edit Sources/CorosyncSafeEdit/Host/CheckDescriptions.
+      If a change is refused, the message ends with the name of the check in brackets.
+      .Ql corosync-edit explain NAME
+      prints its description.
+      To override the check, pass this name to
+      .Fl -force .
+      Some checks can't be overridden.
+      A file that already has a value that would fail at a later start can still be
+      changed.
+
+      """
+    let groups = CheckGroup.allCases.map { group in
+      let items = group.checks.map { ".It Cm \($0.id)\n\(RulesManual.filled($0.meaning))" }
+      return "\(introduction(to: group))\n.Bl -tag -width Ds\n\(items.joined()).El\n"
+    }
+    return head + groups.joined()
+  }
+
+  private static func introduction(to group: CheckGroup) -> String {
+    switch group {
+    case .runningCluster:
+      """
+      .Ss The running cluster
+      These preflight checks run before anything is written, and can all be
+      overridden.
+      """
+    case .refusedByReload:
+      """
+      .Ss The effect of a reload
+      These checks compare the new configuration with the live one and with the
+      running cluster's membership, votes and local links.
+      .Pp
+      corosync rejects the following changes, but only after deleting keys from its
+      running configuration, so
+      .Fl -force
+      can't override these checks:
+      """
+    case .harmfulReload:
+      """
+      .Pp
+      corosync accepts the following changes, but they can harm the cluster.
+      You can override these checks:
+      """
+    case .notes: ".Pp\nThese notes don't block a change:"
+    case .stoppingCorosync: ".Ss Stopping corosync"
+    case .others: ".Ss Other checks"
+    case .preconditions: ".Pp\nThese checks can't be overridden:"
+    }
+  }
+}
+
+struct ManualChecksTests {
+  /// With COROSYNC_EDIT_REWRITE=1 the test writes the section anew, and fails.
+  @Test func `the manual has the texts of explain`() throws {
+    try ManPage("corosync-edit-change.8").expect(section: "CHECKS", toBe: ManualChecks.section)
+  }
+}
