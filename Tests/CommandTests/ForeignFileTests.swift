@@ -111,6 +111,25 @@ import Testing
     #expect(try bench.text().contains(" {\n\t"))
   }
 
+  /// corosync would read the tags as sections, so every value would be invented.
+  @Test(arguments: [
+    "show", "cmap", "draw", "get totem.version", "node list", "link list", "quorum show",
+    "qdevice show",
+  ])
+  func `a template or a conflict has no values to show`(command: String) throws {
+    let drafts = [
+      "template": "{% if fast %}\ntoken: 1000\n{% endif %}",
+      "unfinished-merge": "<<<<<<< ours\ntoken: 1000\n=======\ntoken: 2000\n>>>>>>> theirs",
+    ]
+    for (rule, lines) in drafts {
+      let bench = try Bench(Bench.content("token: 3000", lines))
+      let words = command.split(separator: " ").map(String.init)
+      let result = try bench.runBare(arguments: words + ["--file", bench.live])
+      #expect(result.status == 1 && result.output.isEmpty, "\(result)")
+      #expect(result.errors.contains("[\(rule)]"), "\(result)")
+    }
+  }
+
   /// Lines that corosync can't read, and no section: there is nothing to show of them.
   @Test(arguments: ["show", "cmap", "draw", "status", "lint"])
   func aLetterIsNoConfiguration(command: String) throws {

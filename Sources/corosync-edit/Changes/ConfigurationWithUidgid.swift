@@ -17,7 +17,7 @@ struct ConfigurationWithUidgid {
 
   /// Reads a file, or the standard input for `-`, and the files of `uidgid.d` beside it.
   ///
-  /// Throws ``CommandError`` if the text was saved or copied in a form that hides its sections.
+  /// Throws ``CommandError`` if corosync can't see the sections of the text, as in a template.
   init(_ path: String, for release: Release) throws {
     self.path = InputReader.name(of: path)
     let bytes = try InputReader.read(path)

@@ -42,6 +42,15 @@ final class TargetFile: Sendable {
     return Configuration(Document(ofClusterNode: bytes, release: release))
   }
 
+  /// Like ``configuration()``, but throws for a template and the like, whose values would mislead.
+  ///
+  /// The file of a running daemon is always returned, so that the running state can be shown.
+  func configurationToShow() throws -> Configuration {
+    let configuration = try configuration()
+    if cluster == nil { try configuration.document.requireSections(in: path) }
+    return configuration
+  }
+
   /// The current state of the cluster; nil if no running daemon uses the file.
   func clusterState() throws -> ClusterState? {
     try cluster?.state(within: LocalDaemonProcess.askLimit)

@@ -1,6 +1,7 @@
 /// The reason why corosync can't see the sections of a text, whose values would only mislead.
 package enum SectionFault {
-  /// The text was saved or copied in a form that corosync can't read.
+  /// The text is a template or an unfinished merge, or was saved or copied in a form that corosync
+  /// can't read.
   case unreadable(Diagnostic)
 
   /// The text has no sections.
@@ -14,6 +15,7 @@ extension Document {
     if let finding = findings.first(where: SyntaxRule.hidesSections) ?? garbling {
       return .unreadable(finding)
     }
+    if let draft = findings.first(where: \.rule.isAboutWholeText) { return .unreadable(draft) }
     guard isPlainText else { return nil }
     let misopened = misopenedSection.flatMap { line in
       findings.first { lineIndex(at: $0.range.lowerBound) == line }

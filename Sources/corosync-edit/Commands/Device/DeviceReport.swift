@@ -23,7 +23,7 @@ struct DeviceReport {
 
   init(_ workspace: TargetFile) throws {
     file = workspace.path
-    let configuration = try workspace.configuration().withoutSecrets
+    let configuration = try workspace.configurationToShow().withoutSecrets
     device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
     running = try workspace.cluster?.runningQuorum()
     reason = running == nil ? workspace.reasonForNoCluster ?? "corosync counts no votes" : nil

@@ -26,7 +26,7 @@ struct QuorumShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   func run() throws {
     let workspace = try TargetFile(input.filesForReading, console)
-    let configuration = try workspace.configuration()
+    let configuration = try workspace.configurationToShow()
     try configuration.checkNodeCount(at: workspace.path)
     let report = QuorumShowReport(
       configuration, running: try workspace.cluster?.runningQuorum(),
