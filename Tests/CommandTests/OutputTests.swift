@@ -98,6 +98,22 @@ import Testing
     #expect(one.errors.contains("note: the file already had 1 lint warning\n"), "\(one)")
   }
 
+  @Test(arguments: [
+    (
+      Bench.content("quorum {", "# corosync-edit: ignore two-node-missing soon three\nquorum {"), ""
+    ),
+    (Bench.content, "ignore: two-node-missing\n"),
+    (Bench.content("transport: knet", "transport: udpu\nrrp_mode: none") + "amf {\n}\n", ""),
+  ])
+  func `the old warnings are those that lint shows`(content: String, settings: String) throws {
+    let bench = try Bench(content)
+    try bench.folder.write(".corosync-edit", settings)
+    let shown = try bench.runBare("lint", bench.live).lines.count { $0.contains(": warning: ") }
+    let result = try bench.run("set", "totem.token", "5000", "-y")
+    let counted = result.errors.firstMatch(of: /already had (\d+) lint/).map { Int($0.1) } ?? 0
+    #expect(result.status == 0 && counted == shown, "lint shows \(shown): \(result)")
+  }
+
   @Test func tellsOldFindingsFromNewOnes() throws {
     let bench = try Bench(Bench.content("nodeid: 2", "nodeid: 1"))
     let result = try bench.run("set", "totem.token", "5000", "-y", "--format", "json")

@@ -27,6 +27,35 @@ struct LintAdviceTests {
     #expect(result.output.contains("[old-release-file]") && !result.output.contains("--fix"))
   }
 
+  @Test func `an old file without nodes is left to convert, which is given them`() throws {
+    let bench = try LintBench()
+    let text =
+      "totem {\nversion: 2\ncluster_name: old\nrrp_mode: none\n"
+      + "interface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\n}\n}\n"
+      + "quorum {\nprovider: corosync_votequorum\nexpected_votes: 2\n}\n"
+      + "service {\nname: pacemaker\n}\n"
+    let file = try bench.write("corosync.conf", text)
+    let result = try bench.lint("--fix", "--unsafe", file)
+    #expect(result.output.contains("no nodelist") && result.output.contains("--node NAME=ADDRESS"))
+    #expect(!"\(result)".contains("repaired") && !result.output.contains("--fix"), "\(result)")
+    #expect(try bench.text("corosync.conf") == text)
+
+    let nodes = ["--node", "uno=10.0.0.1", "--node", "dos=10.0.0.2"]
+    let converted = try bench.run(["convert", file] + nodes)
+    #expect(converted.status == 0, "\(converted)")
+    #expect(try bench.lint("--daemon-only", bench.write("new.conf", converted.output)).status == 0)
+  }
+
+  @Test(arguments: [true, false])
+  func `a repair says if corosync still refuses the file`(isRefused: Bool) throws {
+    let bench = try LintBench()
+    let text = LintBench.repairable.replacing("version: 2", with: "version: \(isRefused ? 3 : 2)")
+    let file = try bench.write("corosync.conf", text)
+    let result = try bench.lint("--fix", "--select", "unused-suppression", file)
+    #expect(result.errors.contains("1 repair made"), "\(result)")
+    #expect(result.errors.contains("corosync still refuses the file") == isRefused, "\(result)")
+  }
+
   @Test func `the offered options raise the version, and change nothing else`() throws {
     let bench = try LintBench()
     let old = goodFile.replacing("totem {", with: "totem {\nrrp_mode: passive\ntoken: 4000")

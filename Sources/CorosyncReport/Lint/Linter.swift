@@ -60,6 +60,11 @@ public struct Linter: Sendable {
     return FileReport(source, checked, findings: findings, failsOn: options.failsOn)
   }
 
+  /// Returns the findings that ``lint(_:)`` shows, without their lines of source.
+  package func diagnostics(in source: LintSource) -> [Diagnostic] {
+    check(source).findings.map(\.diagnostic)
+  }
+
   /// Returns the number of faults for which the daemon refuses the file, by rule; findings that are
   /// not shown count too.
   func refusals(_ source: LintSource) -> [RuleID: Int] {

@@ -38,16 +38,27 @@ enum OldReleaseFileCheck {
       let repaired = Configuration(Document(bytes, release: document.release))
       let remaining = check(repaired)
       return replaced(among: remaining, in: repaired).isEmpty
+        && errors(among: remaining).isDisjoint(with: followers)
         && errors(among: remaining).isSubset(of: errors(among: findings))
     }
     let isRefused = own.contains { $0.severity == .error }
     let effect = isRefused ? "does not start with it" : "ignores parts of it"
     let joined = Diagnostic(
       id, isRefused ? .error : .warning, at: first.range,
-      "the file is for corosync 1 or 2, and corosync 3 \(effect); run \"corosync-edit convert "
-        + "FILE\"",
+      "the file is for corosync 1 or 2, and corosync 3 \(effect); "
+        + advice(for: configuration, replacing: own),
       fixIts: fixIts)
     return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
+  }
+
+  /// Returns the command to run; `convert` must be given the nodes that the file does not list.
+  private static func advice(for configuration: Configuration, replacing own: [Diagnostic])
+    -> String
+  {
+    let hasMembers = own.contains { $0.rule == "member-section" }
+    if hasMembers || !configuration.nodes.isEmpty { return "run \"corosync-edit convert FILE\"" }
+    return "it has no nodelist, so run \"corosync-edit convert FILE\" with \"--node NAME=ADDRESS\" "
+      + "for each node"
   }
 
   /// Returns the findings that `convert` fixes; empty unless the file is for an old release.

@@ -99,7 +99,7 @@ struct PreparedChangeText {
     let new = edit.newFindings.filter { !refused.contains($0) }.flatMap { text.lines($0) }
     let old = edit.oldFindings.filter { !refused.contains($0) }
     let errors = old.filter { $0.severity == .error }.flatMap { text.lines($0) }
-    let warnings = old.count { $0.severity == .warning }
+    let warnings = edit.oldLintWarningCount
     var lines = new
     if !errors.isEmpty { lines += ["the file had these errors before:"] + errors }
     if warnings > 0 {

@@ -46,7 +46,9 @@ struct OldReleaseFileCheckTests {
   /// Without a number the section would apply to link 0.
   @Test func theNumberOfARingBecomesThatOfALink() {
     let source = LintSource(name: "-", bytes: Array(Self.rings(2).utf8))
-    let run = FixRun(source, with: Linter(LintOptions()), allowingUnsafe: true)
+    var options = LintOptions()
+    options.ignored = ["old-release-file"]
+    let run = FixRun(source, with: Linter(options), allowingUnsafe: true)
     let text = String(decoding: run.bytes, as: UTF8.self)
     #expect(text.contains("linknumber: 1") && !text.contains("ringnumber: 1"), "\(text)")
     #expect(!findings(text).contains { $0.rule == "interface-repeated" })

@@ -31,6 +31,9 @@ package struct FileRepairResult: Sendable {
   /// The reason why the file was not written; `isFailure` is true for an error of the file system.
   package private(set) var refusal: (reason: String, isFailure: Bool)?
 
+  /// True if repairs were applied, and corosync refuses the file even with them.
+  package private(set) var isStillRefused = false
+
   /// The problems that remain although the file was written.
   private(set) var warnings: [String] = []
 
@@ -51,6 +54,7 @@ package struct FileRepairResult: Sendable {
     }
     applied = run.applied
     source = source.replacing(run.bytes)
+    isStillRefused = !linter.refusals(source).isEmpty
   }
 
   private mutating func write(_ bytes: [UInt8], over old: [UInt8], _ request: Request) {

@@ -83,6 +83,9 @@ struct LintReporter {
           "\(escaped(file.file)):\(repair.line): repaired (\(repair.title)): "
             + "\(repair.message) [\(repair.rule)]")
       }
+      if file.isStillRefused {
+        console.note("\(escaped(file.file)): corosync still refuses the file")
+      }
     }
     let repairs = files.flatMap(\.applied)
     let changes = repairs.count { $0.changesMap }
