@@ -1,11 +1,11 @@
 # make build      builds the program and its libraries for debugging
 # make quick      builds and runs the tests of one MODULE, or those that match a FILTER; no daemon
-# make test       runs the tests for every change; installs the packages that they need
+# make test       runs the tests for every change
 # make test-all   runs all tests at full rounds on the optimized program, and the checks for a release
 # make simulate   runs RUNS changes, and as many of each job, in simulated clusters in which things fail
-# make bench      measures time and memory; needs valgrind and GNU time
+# make bench      measures time and memory
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
-# make demo       changes a real three-node cluster on this machine; installs the packages it needs
+# make demo       changes a real three-node cluster on this machine
 # make picture    records the README's terminal session on such a cluster
 # make install    installs the program, its manual, completion for shells, a systemd unit that is
 #                 not enabled, and the library for C
@@ -17,8 +17,9 @@
 #                 pack that file: with tar, as a wheel, and the archive as a container image
 # make dist, make test-dist, make release, make publish
 #                 the steps of a release; see Packaging/README.md
-# make packages   installs the Debian packages that building and testing need
+# make packages   installs the Debian packages that "make test" needs
 #
+# A target installs the Debian packages that it uses.
 # The tests, bench, demo, picture and packages stop if this machine is a node of a cluster.
 # ON_A_NODE=yes runs them anyway.
 
@@ -65,6 +66,9 @@ pkgconfig_path = $(DESTDIR)$(LIBDIR)/pkgconfig/corosync-conf.pc
 # Packages do this when they are installed.
 update_loader_cache = [ -n "$(DESTDIR)" ] || [ "$$(id -u)" != 0 ] || /sbin/ldconfig
 
+# Installs the Debian packages for a purpose, unless this machine is a node of a cluster.
+install_for = AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install $(1)
+
 .PHONY: build quick test test-all check simulate bench docs demo picture
 .PHONY: install install-library uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
@@ -72,15 +76,18 @@ update_loader_cache = [ -n "$(DESTDIR)" ] || [ "$$(id -u)" != 0 ] || /sbin/ldcon
 build:
 	$(SWIFT) build
 
-quick: packages
+quick:
+	@$(call install_for,quick)
 	@targets=$$(Tests/targets "$(MODULE)" "$$FILTER") && Tests/build tests $$targets
 	@Tests/run quick .build-tests --filter="$$FILTER"
 
-test: packages
+test:
+	@$(call install_for,test)
 	@Tests/build tests
 	@Tests/run standard .build-tests --filter="$$FILTER"
 
-test-all: packages
+test-all:
+	@$(call install_for,test)
 	@Tests/build --optimized tests
 ifndef FILTER
 	.ci/check-libraries .build-optimized/release
@@ -96,23 +103,26 @@ check: quick
 RUNS ?= 20000
 
 # Without Tests/run, so that the runs use both cores and print their results.
-simulate: packages
+simulate:
+	@$(call install_for,simulate)
 	@Tests/build --optimized tests SimulationTests
 	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" \
 	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet
 
-bench: packages
+bench:
+	@$(call install_for,bench)
 	@Tests/Benchmarks/table
 
 docs: build
 	@Tests/reference .build/debug
 
-demo: packages
+demo:
+	@$(call install_for,demo)
 	@Tests/build program
 	Tests/Lab/demo .build-tests/release/corosync-edit
 
-picture: packages
-	@Tests/Lab/install picture
+picture:
+	@$(call install_for,picture)
 	@Tests/build program
 	Tests/Lab/picture .build-tests/release/corosync-edit Documentation/session.svg
 
@@ -210,4 +220,4 @@ publish:
 	@Packaging/publish "$(VERSION)" "$(PACKAGES)"
 
 packages:
-	@AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install
+	@$(call install_for,test)

@@ -60,6 +60,28 @@ struct MakeTests {
     #expect(plan.lines[place...].contains(copy), "\(plan)")
   }
 
+  /// Returns the packages that a target asks for on a machine that has none; nothing is installed.
+  private func packages(of target: String) throws -> Set<Substring> {
+    let plan = try make("--dry-run", target)
+    let installation = try #require(plan.lines.first { $0.contains("Tests/Lab/install") })
+    // Told that every package is there, the script ends after it has asked for each.
+    let query = "#!/bin/sh\nfor last; do :; done\necho \"$last\" >>\(folder[target])\necho ii\n"
+    try folder.write("dpkg-query", query, mode: 0o755)
+    let result = try CommandProcess.run(
+      ["env", "--chdir", Repository.root, "sh", "-c", installation],
+      environment: ["PATH": "\(folder.path):/usr/bin:/bin", "ON_A_NODE": "yes"])
+    try #require(result.status == 0, "\(result)")
+    return Set(try CommandFile.text(folder[target]).split(separator: "\n"))
+  }
+
+  @Test(arguments: ["demo", "quick", "simulate", "picture", "bench"])
+  func `only the whole tests install Pacemaker, editors and shells`(target: String) throws {
+    let large: Set<Substring> = ["pacemaker", "neovim", "fish", "ansible-core", "rpm"]
+    let own = try packages(of: target)
+    #expect(own.contains("libcmap-dev") && own.isDisjoint(with: large), "\(own)")
+    #expect(try packages(of: "test").isSuperset(of: large))
+  }
+
   @Test func `the program of an earlier build in sbin becomes a link`() throws {
     try folder.makeFolder("sbin")
     try folder.write("sbin/corosync-edit", "earlier", mode: 0o755)

@@ -120,6 +120,8 @@ struct MachineTests {
     let plan = try CommandProcess.run(["make", "-n", "-C", Repository.path("."), target])
     #expect(plan.status == 0, "\(plan)")
     let first = plan.lines.first { !$0.hasPrefix("make: ") }
-    #expect(first == "AGAIN=\"make \(target) ON_A_NODE=yes\" Tests/Lab/install", "\(plan)")
+    let purpose = ["quick", "demo"].contains(target) ? target : "test"
+    #expect(
+      first == "AGAIN=\"make \(target) ON_A_NODE=yes\" Tests/Lab/install \(purpose)", "\(plan)")
   }
 }
