@@ -82,7 +82,7 @@ let package = Package(
     .testTarget(
       name: "CorosyncStoreTests",
       dependencies: [
-        "CorosyncStore", "MemoryFiles", "TestSupport",
+        "CSerialTests", "CorosyncStore", "MemoryFiles", "TestSupport",
         .product(name: "SystemPackage", package: "swift-system"),
       ]),
 
@@ -243,6 +243,9 @@ let package = Package(
     .target(
       name: "LintTestSupport", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"],
       path: "Tests/LintTestSupport"),
+
+    // SwiftPM links all test targets into one program, so one of them brings this along for all.
+    .target(name: "CSerialTests", path: "Tests/CSerialTests"),
 
     // A disk in memory that can fail, and lose its power.
     .target(
