@@ -16,6 +16,18 @@ struct ReadmeTests {
     }
   }
 
+  @Test func `the package is built as in the release workflow`() throws {
+    let workflow = try Repository.lines(".github/workflows/release.yml")
+    let job = workflow.drop { $0 != "  build:" }.prefix { !$0.isEmpty }
+    let images = job.compactMap { $0.firstMatch(of: /container: (.+)/)?.1 }
+    let image = try #require(images.first)
+    let steps = job.compactMap { $0.firstMatch(of: /- run: (.+)/)?.1 }
+    let script = steps.map { "  " + $0.replacing("make dist", with: "make deb") }
+    #expect(
+      try Repository.text("README.md").contains(
+        "/\(image) sh -ec '\n\(script.joined(separator: "\n"))'\n"))
+  }
+
   /// Whoever registers such a name would get code run on cluster nodes.
   @Test(.enabled(if: try Repository.text("Packaging/repository").isEmpty, "the names are ours"))
   func `nothing is installed by a name that is not ours`() throws {
