@@ -25,7 +25,7 @@ struct GuardRuleTests {
 
   /// Each possible view of a node, with the action that the model's own expressions give for it.
   @Test(.enabled(if: hasCompiler, "no C compiler is installed"), arguments: [false, true])
-  func theRuleIsThatOfTheModel(needsWord: Bool) throws {
+  func theRuleIsThatOfTheModel(needsConfirmation: Bool) throws {
     let folder = try CommandFolder()
     let model = try Repository.lines("Tests/Protocol/all-nodes.pml")
     let expressions = model.filter { $0.hasPrefix("#") && !$0.hasSuffix("\\") }
@@ -33,14 +33,14 @@ struct GuardRuleTests {
     let source = try folder.write("views.c", Self.program)
     let program = folder["views"]
     let built = try CommandProcess.run(
-      [Self.compiler, "-w", "-o", program, source] + (needsWord ? ["-DCONFIRM"] : []))
+      [Self.compiler, "-w", "-o", program, source] + (needsConfirmation ? ["-DCONFIRM"] : []))
     #expect(built.status == 0, "\(built)")
     let lines = try CommandProcess.run([program]).lines
     #expect(lines.count == 1296)
     for line in lines {
       let words = line.split(separator: " ").map { String($0) }
       let numbers = words.dropLast(2).compactMap { Int($0) }
-      let rule = try #require(Self.rule(numbers, needsWord: needsWord))
+      let rule = try #require(Self.rule(numbers, needsConfirmation: needsConfirmation))
       #expect(["\(rule.waitsOnlyForOfflineNodes)", "\(rule.action)"] == words.suffix(2), "\(rule)")
     }
   }
@@ -49,7 +49,7 @@ struct GuardRuleTests {
   ///
   /// They are the file, the record, 1 if the second and the third node are seen, and the contents
   /// that the three nodes run.
-  private static func rule(_ numbers: [Int], needsWord: Bool) -> GuardRule? {
+  private static func rule(_ numbers: [Int], needsConfirmation: Bool) -> GuardRule? {
     guard numbers.count == 7 else { return nil }
     let versions = numbers[4...].map { RecordedContent.allCases[$0] }
     let seen = [true, numbers[2] == 1, numbers[3] == 1]
@@ -57,7 +57,7 @@ struct GuardRuleTests {
       record: GuardRule.RecordedStage.allCases[numbers[1] - 1],
       file: RecordedContent.allCases[numbers[0]], own: versions[0],
       members: zip(versions, seen).filter(\.1).map(\.0), isWhole: !seen.contains(false),
-      needsWord: needsWord)
+      needsConfirmation: needsConfirmation)
   }
 
   private static let program = """
@@ -67,12 +67,12 @@ struct GuardRuleTests {
     #include "model.h"
     int main(void) {
       for (int i = 0; i < 3; i++) up[i] = late[i] = guard[i] = 1;
-      for (file[0] = 0; file[0] < 3; file[0]++) for (rec[0] = STAGED; rec[0] <= STANDS; rec[0]++)
+      for (file[0] = 0; file[0] < 3; file[0]++) for (rec[0] = STAGED; rec[0] <= COMMITTED; rec[0]++)
       for (int seen = 0; seen < 4; seen++) for (int runs = 0; runs < 27; runs++) {
         cut[1] = !(seen & 1); cut[2] = !(seen & 2);
         ver[0] = runs % 3; ver[1] = runs / 3 % 3; ver[2] = runs / 9;
-        const char *action = BACK(0) || RAISE(0) ? "goBack" : LOAD(0) ? "reload"
-          : !all(0, file[0]) ? "wait" : file[0] == 1 && rec[0] != STANDS ? "stand" : "end";
+        const char *action = BACK(0) || RAISE(0) ? "rollBack" : LOAD(0) ? "reload"
+          : !all(0, file[0]) ? "wait" : file[0] == 1 && rec[0] != COMMITTED ? "commit" : "end";
         printf("%d %d %d %d %d %d %d %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
           WAITS(0) ? "true" : "false", action);
       }

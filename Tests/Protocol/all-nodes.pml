@@ -1,7 +1,7 @@
 /* One change on three nodes that each have a corosync.conf of their own: who decides when everybody
  * may die. README.md says what it is for, check runs it.
  *
- * Versions: 0 = the old content (v)   1 = the new one (v+1)   2 = the way back: the old one with v+2
+ * Versions: 0 = the old content (v)   1 = the new one (v+1)   2 = the rollback: the old one with v+2
  *
  * corosync compares versions only when a daemon that has just started first meets others: the lower
  * one ends, with status 0. A reload has every connected node read its own file, whatever its version.
@@ -10,7 +10,7 @@
  * started again, somebody else reloads. Besides, the program may die at any step, and each deadline may
  * pass at any time.
  *
- * -DCONFIRM   a person's word is needed (--confirm-within)
+ * -DCONFIRM   the user has to confirm (--confirm-within)
  * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
  *             offline ("recover --force members"), even if that one returns after all
  * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
@@ -27,7 +27,7 @@
 #define STAGED    1   /* all contents are on its disk */
 #define PLACED    2   /* told to put the new one in place, so every node is staged */
 #define CONFIRMED 3   /* told that a person confirmed the change */
-#define STANDS    4   /* told that the change stands */
+#define COMMITTED 4   /* told that the change is final */
 
 byte file[3], ver[3], rec[3];
 bool up[3] = true;      /* corosync runs */
@@ -41,10 +41,10 @@ bool cut[3];
 bool lost[3];           /* crashed during the change: the program never opens its connection again */
 bool due[3];            /* a reload is on its way */
 bool guard[3];
-bool late[3];           /* the deadline has passed, or the node was told to go back: it takes no more steps */
+bool late[3];           /* the deadline has passed, or the node was told to roll back: it takes no more steps */
 bool stop, done, fin;   /* the program is gone; it said "done" */
 bool refuses, undone;   /* a disk takes no new file; the program said "nothing was loaded" */
-bool taken;             /* a person was told that the change is taken back */
+bool taken;             /* a person was told that the change is rolled back */
 byte taker;             /* ... by this node, with which the decision is lost if it never returns */
 byte pc, faults = FAULTS;
 
@@ -84,8 +84,8 @@ inline start(i) {
 
 /* The program: one node after the other; whatever fails ends it. */
 #ifdef CONFIRM
-/* A person's word goes to the guard, which can be told that the change stands after its deadline, too. */
-#define hears(i,r)  (!lost[i] && !cut[i] && guard[i] && (r == STANDS && rec[i] >= CONFIRMED || !late[i]))
+/* The confirmation goes to the guard, which can be told to commit after its deadline, too. */
+#define hears(i,r)  (!lost[i] && !cut[i] && guard[i] && (r == COMMITTED && rec[i] >= CONFIRMED || !late[i]))
 #else
 #define hears(i,r)  reach(i)
 #endif
@@ -106,9 +106,9 @@ inline program() {
 #else
   :: pc == 11 -> pc = 14
 #endif
-  :: pc >= 14 && pc < 17 -> tell(pc-14, STANDS)
+  :: pc >= 14 && pc < 17 -> tell(pc-14, COMMITTED)
   :: pc == 17 -> done = true; pc++
-  /* All know that it stands, so nobody has to watch any more. */
+  /* All know that it is committed, so nobody has to watch any more. */
   :: pc >= 18 && pc < 21 -> if :: reach(pc-18) -> guard[pc-18] = false; rec[pc-18] = NONE; pc++ :: else -> stop = true fi
   :: pc == 21 -> stop = true
   /* A disk did not take the new content, and no reload was asked for: all get the exact old one again. */
@@ -123,9 +123,9 @@ inline program() {
  * GuardRule in the code, and a test holds the two together. */
 #define LIVE(i)  (late[i] && guard[i] && up[i])
 #ifdef CONFIRM
-#define keeps(i) (rec[i] == STANDS || (rec[i] == CONFIRMED && file[i] == 1 && all(i,1)))
+#define keeps(i) (rec[i] == COMMITTED || (rec[i] == CONFIRMED && file[i] == 1 && all(i,1)))
 #else
-#define keeps(i) (rec[i] == STANDS || (file[i] == 1 && all(i,1)))
+#define keeps(i) (rec[i] == COMMITTED || (file[i] == 1 && all(i,1)))
 #endif
 #define BACK(i)  (LIVE(i) && file[i] != 2 && (runs(i,2) || (runs(i,1) && !keeps(i))))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))
@@ -133,7 +133,7 @@ inline program() {
 #define OPEN(i)  (BACK(i) || RAISE(i) || LOAD(i))
 inline act(i) {
   d_step { if
-  :: BACK(i) || RAISE(i) -> printf("guard %d: way back, reload\n", i); file[i] = 2; reload(i)
+  :: BACK(i) || RAISE(i) -> printf("guard %d: rollback, reload\n", i); file[i] = 2; reload(i)
   :: else -> printf("guard %d: reload\n", i); reload(i)
   fi }
 }
@@ -141,18 +141,18 @@ inline act(i) {
 /* Seen equal for a whole margin after the deadline: by then every living guard has done what it had to. */
 #define still(j) (late[j] && (j == SLOW || !OPEN(j) && !AGAIN(j) && !due[j]))
 #define EQUAL(i) (LIVE(i) && all(i,file[i]) && still(0) && still(1) && still(2))
-#define KEPT(i)  (EQUAL(i) && file[i] == 1 && rec[i] != STANDS)
+#define KEPT(i)  (EQUAL(i) && file[i] == 1 && rec[i] != COMMITTED)
 #define END(i)   (EQUAL(i) && !KEPT(0) && !KEPT(1) && !KEPT(2))      /* a second margin */
 
-/* A guard that runs the way back alone tells the members that have closed the change to open it again. */
+/* A guard that runs the rollback alone tells the members that have closed the change to open it again. */
 #define calls(j,i) (LIVE(j) && file[j] == 2 && ver[j] == 2 && sees(j,i))
 #define RECALL(i) ((SLOW < 3 || excused[i]) && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
 
-/* The word "back", from another person or because not all nodes know that the change is confirmed. */
+/* A rejection, by another user or because not all nodes know that the change is confirmed. */
 #ifdef CONFIRM
-#define WORD(i)  (pc >= 11 && !taken && !late[i] && guard[i] && file[i] == 1 && rec[i] != STANDS)
+#define REJECT(i)  (pc >= 11 && !taken && !late[i] && guard[i] && file[i] == 1 && rec[i] != COMMITTED)
 #else
-#define WORD(i)  false
+#define REJECT(i)  false
 #endif
 
 /* The members agree, and wait only for an offline node: GuardRule.waitsOnlyForOfflineNodes. */
@@ -173,13 +173,13 @@ inline act(i) {
   :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
   :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
   :: closing[i] -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
-  :: WORD(i) -> d_step { printf("guard %d: told to go back\n", i); rec[i] = PLACED; late[i] = true; taken = true; taker = i } \
+  :: REJECT(i) -> d_step { printf("guard %d: told to roll back\n", i); rec[i] = PLACED; late[i] = true; taken = true; taker = i } \
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet() } \
   :: !late[i] -> late[i] = true \
   :: OPEN(i) -> act(i) \
   :: RECALL(i) -> d_step { printf("guard %d: called back\n", i); guard[i] = true; rec[i] = PLACED } \
-  :: AGAIN(i) -> d_step { printf("guard %d: way back, corosync started again\n", i); file[i] = 2; boot(i) } \
-  :: KEPT(i) -> printf("guard %d: all kept it, it stands\n", i); rec[i] = STANDS \
+  :: AGAIN(i) -> d_step { printf("guard %d: rollback, corosync started again\n", i); file[i] = 2; boot(i) } \
+  :: KEPT(i) -> printf("guard %d: all kept it, it is committed\n", i); rec[i] = COMMITTED \
   :: END(i) -> d_step { printf("guard %d ends\n", i); guard[i] = false; rec[i] = NONE } \
   :: away[i] && !gone[i] -> start(i) \
   :: cut[i] -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \

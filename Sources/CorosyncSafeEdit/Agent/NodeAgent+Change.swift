@@ -13,12 +13,12 @@ extension NodeAgent {
     let editor = editor(proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
-    let wayBack = Configuration(
-      try Self.wayBack(from: new, to: old, version: staging.wayBackVersion))
+    let rollback = Configuration(
+      try Self.rollbackContent(from: new, to: old, version: staging.wayBackVersion))
     let before = try cluster.state(within: LocalDaemonProcess.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
-      wayBackVersion: wayBack.versionText, user: staging.user, login: staging.login,
+      wayBackVersion: rollback.versionText, user: staging.user, login: staging.login,
       members: staging.members
     ).inJob(staging.job, step: staging.step)
     let lock = try store.lock(waiting: editor.options.lockLimit)
@@ -26,7 +26,7 @@ extension NodeAgent {
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }
     try keep(staging.series, under: lock)
     let held = try store.stage(
-      new.document.bytes, wayBack: wayBack.document.bytes, over: snapshot, as: change, id: id,
+      new.document.bytes, wayBack: rollback.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: staging.forced.contains("hard-links"))
     // The deadline is in the past until the user is asked, so the guards undo a change that the
     // user has not seen.
@@ -35,8 +35,7 @@ extension NodeAgent {
     let loader = editor.context.loader(PerChangeOptions(sent: staging.forced), cluster: cluster)
     staged = RecordedChange(
       held: held, loader: loader, options: editor.options, watcher: watcher, old: old, new: new,
-      wayBack: wayBack,
-      before: before, starter: NodeID(rawValue: staging.starter),
+      rollback: rollback, before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
     guard watcher.isRunning(within: .seconds(5)) else {
       throw NodeRefusal("cannot start the guard process there")
@@ -44,7 +43,7 @@ extension NodeAgent {
   }
 
   /// Returns the content that undoes a change.
-  private static func wayBack(
+  private static func rollbackContent(
     from new: Configuration, to old: Configuration, version: UInt64
   ) throws(EditError) -> Document {
     // A rollback changes the encryption again, and so needs the short timers, too.
@@ -83,18 +82,19 @@ extension NodeAgent {
   }
 
   func verify(_ staged: RecordedChange) throws -> ClusterLoadAnswer {
-    let isBack = try store.liveContent(of: staged.held.entry).content == .wayBack
-    let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
+    let isRollback = try store.liveContent(of: staged.held.entry).content == .wayBack
+    let (content, former) = isRollback ? (staged.rollback, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
     let now = try cluster.state(within: LocalDaemonProcess.askLimit)
-    let before = isBack ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
-    let loader = isBack ? staged.loader.acceptingDeadLinks : staged.loader
+    let before =
+      isRollback ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
+    let loader = isRollback ? staged.loader.acceptingDeadLinks : staged.loader
     var losses: [LoadProblem] = []
     let load = try loader.verify(content, over: former, before: before) { state in
       if (try? self.channel.hasInput()) != false { return "given up" }
-      if isBack { return nil }
+      if isRollback { return nil }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
         nextLook = clock.uptime() + .seconds(3)
@@ -133,7 +133,7 @@ extension NodeAgent {
     }.first
   }
 
-  func stand(_ staged: RecordedChange) throws {
+  func commit(_ staged: RecordedChange) throws {
     let version = staged.new.configVersion
     let (content, file) = try store.liveContent(of: staged.held.entry)
     if content == nil {

@@ -23,7 +23,7 @@ package final class NodeAgent {
     let watcher: any GuardProcessHandle
     let old: Configuration
     let new: Configuration
-    let wayBack: Configuration
+    let rollback: Configuration
     let before: ClusterState
     let starter: NodeID
 
@@ -216,7 +216,7 @@ package final class NodeAgent {
       try? change().held.advance(to: .prepared, note: "rolling back")
       return .done(doubts: try place(.wayBack))
     case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))
-    case .stand: try stand(try change())
+    case .stand: try commit(try change())
     case .awaitWord(let seconds):
       try change().held.set(deadline: clock.now().adding(seconds: seconds))
       isLeftToGuard = true
@@ -286,13 +286,13 @@ extension NodeAgent {
     let action = rule?.action
     let offline = entry.change.members?.filter { !state.joinedIDs.contains(NodeID(rawValue: $0)) }
     // A node that has recorded the change as final waits for no decision.
-    let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
+    let seconds = entry.stage == .stands ? nil : entry.secondsToConfirm(at: clock.now())
     let update = SharedFileUpdate(store: live.store)
     let isShared = content.map { !update.isDue(for: $0, of: entry) } ?? false
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,
       isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
-      isAtRest: isShared && (action == .stand || action == .end), process: entry.process.id,
+      isAtRest: isShared && (action == .commit || action == .end), process: entry.process.id,
       offlineNodes: rule?.waitsOnlyForOfflineNodes == true ? offline : nil,
       isSharedFileDue: !isShared)
   }

@@ -34,7 +34,7 @@ struct ChangeRecovery: UsesEditContext {
   /// Waits for the changes of running programs, and completes or undoes those of dead ones.
   func finishOpenChanges() throws(SafeEditError) {
     for entry in try rethrowing(store.openEntries()) {
-      if let seconds = entry.secondsForWord(at: clock.now()), seconds > 0 {
+      if let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0 {
         throw .awaitsWord(entry.id.description, secondsLeft: seconds)
       }
       // All nodes complete this change together once they are connected.

@@ -131,7 +131,7 @@ extension TargetFile {
   }
 
   private func warning(about entry: JournalEntry) throws -> [String] {
-    if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
+    if let seconds = entry.secondsToConfirm(at: SystemClock().now()), seconds > 0 {
       return [
         "warning: change \(entry.id) will be rolled back in \(seconds) s",
         hintLine("to keep it: \(here: "corosync-edit confirm")"),

@@ -8,7 +8,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
 
   /// Returns the change that waits for the user's confirmation; nil if there is none.
   func waitingEntry() throws(SafeEditError) -> JournalEntry? {
-    try rethrowing(store.openEntries()).first { ($0.secondsForWord(at: clock.now()) ?? 0) > 0 }
+    try rethrowing(store.openEntries()).first { ($0.secondsToConfirm(at: clock.now()) ?? 0) > 0 }
   }
 
   /// Passes the user's decision to all nodes; returns the change, or nil if none waits.
@@ -100,7 +100,7 @@ extension [NodeConnection] {
 extension JournalEntry {
   /// Returns the number of seconds in which the user can still decide about the change; nil if the
   /// change waits for no decision.
-  package func secondsForWord(at now: UTCTime) -> Int? {
+  package func secondsToConfirm(at now: UTCTime) -> Int? {
     // A change that is being undone is at the stage `prepared` again.
     guard isOpen, stage != .prepared, let deadline else { return nil }
     return max(0, now.seconds(until: deadline))

@@ -1,8 +1,7 @@
 import CorosyncConf
 import CorosyncRuntime
-package import CorosyncStore
-import Glibc
-package import SystemPackage
+import CorosyncStore
+import SystemPackage
 
 /// Completes or undoes a change of all nodes on this node, after the program that made it is gone.
 package struct ChangeGuard: ReadsLocalNode {
@@ -17,10 +16,6 @@ package struct ChangeGuard: ReadsLocalNode {
   /// others, and undoes the change when its time is over.
   static let lastMargin = Duration.seconds(75)
 
-  /// The number of checks in a row, one a second, that must find a program stopped before the guard
-  /// takes over its change.
-  private static let patience = 10
-
   /// The guard's name in the journal.
   static let command = "corosync-edit guard"
 
@@ -33,171 +28,100 @@ package struct ChangeGuard: ReadsLocalNode {
   let held: HeldEntry
   let cluster: any ClusterRuntime
 
-  private var journal: Journal { store.journal }
-  private var entry: JournalEntry { held.entry }
-
-  /// Waits until no other program works on a change, and completes it if necessary.
-  ///
-  /// A program that is alive but stopped is killed, because the other nodes can't wait for it.
-  /// Throws if the change is no longer recorded.
-  package static func watch(over id: EntryID, state: FilePath?) throws {
-    try watch(over: id, in: StoreAndDaemon(path: nil, state: state, command: command))
-  }
-
-  static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
-    let journal = live.store.journal
-    var timesStopped = 0
-    while true {
-      guard try !journal.isHeldByLivingProcess(id), let held = try journal.hold(id) else {
-        let holder = live.stoppedHolder(of: id)
-        timesStopped = holder == nil ? 0 : timesStopped + 1
-        if timesStopped >= Self.patience, let holder { live.machine.end(holder) }
-        live.store.clock.sleep(for: .seconds(1))
-        continue
-      }
-      defer { held.release() }
-      guard held.entry.isOpen else { return }
-      #if Runtime
-      // The daemon may be down at the moment, but this is still its file.
-      let cluster = live.cluster ?? LocalCluster()
-      #else
-      guard let cluster = live.cluster else { return }
-      #endif
-      // If the guard before this one crashed, this one may crash in the same way.
-      if held.entry.process.command == Self.command { live.store.clock.sleep(for: .seconds(1)) }
-      let editor = SafeEditor(
-        store: live.store, cluster: cluster, options: EditOptions(reachingFrom: live.machine),
-        observer: SilentObserver())
-      // A second guard takes over if this one is killed, which the other nodes would not notice.
-      let next = live.machine.startGuard(of: id, state: journal.directory.path)
-      _ = next.isRunning(within: .seconds(5))
-      let result = editor.context.changeGuard(of: held, cluster: cluster).run()
-      next.dismiss()
-      held.release()
-      UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
-      return
-    }
-  }
-
-  /// Returns the change of all nodes that is not complete on this node, for example after a restart
-  /// of the machine; nil if there is none.
-  package static func openChange(state: FilePath?) throws -> EntryID? {
-    try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))
-  }
-
-  static func openChange(in live: StoreAndDaemon) throws -> EntryID? {
-    try live.store.openEntries().first(where: \.isOfAllNodes)?.id
-  }
+  var journal: Journal { store.journal }
+  var entry: JournalEntry { held.entry }
 
   /// Works until all nodes run the same content and nothing is left to do.
   ///
   /// A guard waits for offline nodes without a limit. A command that does its work gives one.
   func run(within limit: Duration? = nil) -> Recovery.Result {
-    let deadline = limit.map { clock.uptime() + $0 }
-    var idleSince: Duration?
-    var checksAlone = 0
-    var search = UnheardRollbackSearch(localNode: localNode, reach: members.reach)
+    var wait = WaitForNodes(
+      deadline: limit.map { clock.uptime() + $0 },
+      search: UnheardRollbackSearch(localNode: localNode, reach: members.reach))
+    var settledSince: Duration?
     while true {
-      // This shows other programs who holds the change now; a disk may refuse it for a while.
-      if entry.process != journal.process { try? held.advance(to: entry.stage) }
-      guard let content = readContent() else {
-        return close(.abandoned, "someone else changed the file", .overtaken)
-      }
-      let decision = journal.decision(for: entry.id)
-      if decision == .told {
+      let state = nextState()
+      if !state.isSettled { settledSince = nil }
+      switch state {
+      case .overtaken(let reason): return close(.abandoned, reason, .overtaken)
+      case .finalOnAllNodes(let file):
         journal.forgetDecision(for: entry.id)
-        return end(content)
-      }
-      if isOfNoDaemon {
-        return close(.abandoned, "corosync was started with another file", .overtaken)
-      }
-      let state = try? cluster.state(within: .seconds(5))
-      let rule = state.map { GuardRule(entry, file: content, $0) }
-      let isQuorate = state?.quorum?.isQuorate ?? true
-      if let decision {
-        follow(decision, content, rule)
-        journal.forgetDecision(for: entry.id)
-        // On a read-only disk the decision can't be deleted; the pause prevents a busy loop.
-        if journal.decision(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
-        idleSince = nil
-        continue
-      }
-      // A watchdog of Proxmox VE would reset a node without quorum before the user's time is over.
-      if !isQuorate || rule?.isWhole == false, isWaitingForUser, store.forNextStart.isOfProxmox {
-        follow(.back, content, rule)
-      }
-      guard let rule, !isWaitingForUser || rule.isGivenUp else {
-        idleSince = nil
-        rest(for: .seconds(1))
-        continue
-      }
-      switch rule.action {
-      case .goBack, .reload:
-        idleSince = nil
-        // The other nodes need a moment to load their files, and this node to see it.
-        cluster.rest(for: act(rule.action) ? .seconds(1) : .seconds(3))
-      case .wait:
-        if let state, entry.isSuperseded(in: state) {
-          return close(.abandoned, "the other nodes have made a later change", .overtaken)
-        }
-        if let deadline, clock.uptime() > deadline {
-          return .failed(reasons: ["not all nodes of the change are members and run this file"])
-        }
-        idleSince = nil
-        // A node may be offline for days, and the others need the shared file meanwhile.
-        if isQuorate, rule.waitsOnlyForOfflineNodes { _ = share(content) }
-        checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
-        // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the
-        // user.
-        if checksAlone >= 32, checksAlone.nonzeroBitCount == 1 { recallMembers() }
-        if content == .new, !rule.isWhole, let state, search.findsRollback(of: entry, in: state) {
-          _ = act(.goBack)
-        }
-        rest(for: .seconds(1))
-      case .stand, .end:
-        if idleSince == nil {
-          setPings(content)
-          guard share(content) else {
-            rest(for: .seconds(1))
-            continue
-          }
-        }
-        let start = idleSince ?? clock.uptime()
-        idleSince = start
-        let isLast = rule.action == .end && content == .new
-        guard clock.uptime() - start >= (isLast ? Self.lastMargin : Self.margin) else {
-          rest(for: .seconds(1))
-          continue
-        }
-        if isLast {
-          try? held.closeAlone()
-          return .verified
-        }
-        if rule.action == .end { return end(content) }
-        try? held.advance(to: .stands)
-        idleSince = nil
+        return end(file)
+      case .decided(let decision, let node): follow(decision, node)
+      case .withoutDaemon, .awaitingConfirmation: pause()
+      case .mustRollBack: awaitMembers(afterSuccess: rollBack())
+      case .mustReload: awaitMembers(afterSuccess: reload())
+      case .waitingForNodes(let rule, let cluster):
+        if let result = waitForNodes(rule, in: cluster, &wait) { return result }
+      case .settled(let rule):
+        if let result = finish(rule, &settledSince) { return result }
       }
     }
   }
+}
 
-  /// Gives the shared file of Proxmox VE a content that the members run; returns false if that has
-  /// to be repeated.
-  private func share(_ content: RecordedContent) -> Bool {
-    (try? SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(2))) != nil
+// MARK: The states
+
+extension ChangeGuard {
+  /// The situation of the change on this node, which the guard determines anew in each round.
+  private enum State {
+    /// The change has no meaning any more.
+    case overtaken(reason: String)
+    /// Every node knows the result, so no guard has to watch any longer.
+    case finalOnAllNodes(RecordedContent)
+    /// An agent has passed on a decision of the user.
+    case decided(UserDecision, Observation)
+    /// corosync does not answer.
+    case withoutDaemon
+    case awaitingConfirmation
+    case mustRollBack
+    case mustReload
+    /// This node has done its part, but another one is offline or runs another content.
+    case waitingForNodes(GuardRule, ClusterState)
+    /// All nodes run this node's file.
+    case settled(GuardRule)
+
+    var isSettled: Bool { if case .settled = self { true } else { false } }
   }
 
-  /// Tells the other members to undo the change, because they may have closed it as complete.
-  private func recallMembers() {
-    guard let state = try? cluster.state(within: .seconds(5)),
-      let others = try? members.connect(
-        in: state, besides: state.localNode)
-    else { return }
-    _ = others.group.refusals(of: .back, about: entry.id.description)
+  /// This node's file and the view of its daemon, at one moment.
+  struct Observation {
+    let file: RecordedContent
+
+    /// Nil if corosync does not answer, as is ``rule``.
+    let cluster: ClusterState?
+    let rule: GuardRule?
+
+    var isQuorate: Bool { cluster?.quorum?.isQuorate ?? true }
   }
 
-  /// Waits until the user decides or the time is over.
-  private func rest(for limit: Duration) {
-    _ = clock.poll(every: .milliseconds(200), within: limit) { journal.decision(for: entry.id) }
+  private func nextState() -> State {
+    // This shows other programs who holds the change now; a disk may refuse it for a while.
+    if entry.process != journal.process { try? held.advance(to: entry.stage) }
+    guard let file = readContent() else {
+      return .overtaken(reason: "someone else changed the file")
+    }
+    let decision = journal.decision(for: entry.id)
+    if decision == .told { return .finalOnAllNodes(file) }
+    if isOfNoDaemon { return .overtaken(reason: "corosync was started with another file") }
+
+    let node = observe(file)
+    if let decision { return .decided(decision, node) }
+    rejectIfFencingThreatens(node)
+    guard let rule = node.rule, let cluster = node.cluster else { return .withoutDaemon }
+    if isAwaitingConfirmation, !rule.isGivenUp { return .awaitingConfirmation }
+    return switch rule.action {
+    case .rollBack: .mustRollBack
+    case .reload: .mustReload
+    case .wait: .waitingForNodes(rule, cluster)
+    case .commit, .end: .settled(rule)
+    }
+  }
+
+  private func observe(_ file: RecordedContent) -> Observation {
+    let state = try? cluster.state(within: .seconds(5))
+    return Observation(
+      file: file, cluster: state, rule: state.map { GuardRule(entry, file: file, $0) })
   }
 
   /// Returns which of the change's contents the file has.
@@ -224,6 +148,128 @@ package struct ChangeGuard: ReadsLocalNode {
     return false
     #endif
   }
+}
+
+// MARK: Rolling back
+
+extension ChangeGuard {
+  /// Writes the rollback content and reloads; returns false if that has to be repeated.
+  private func rollBack() -> Bool { writeRollback() && reload() }
+
+  /// Returns false if the file could not be replaced.
+  private func writeRollback() -> Bool {
+    try? held.advance(to: .prepared, note: "rolling back")
+    do {
+      let file = try store.ownCopy()
+      let lock = try file.lock(waiting: lockLimit)
+      defer { lock.release() }
+      _ = try file.place(.wayBack, of: held, under: lock)
+      return true
+    } catch {
+      return false
+    }
+  }
+
+  /// Makes all members load their files; returns false if that has to be repeated.
+  private func reload() -> Bool { (try? cluster.reload(within: .seconds(10))) == .accepted }
+
+  /// Gives the other nodes a moment to load their files, and this node to see it.
+  private func awaitMembers(afterSuccess isSuccess: Bool) {
+    cluster.rest(for: isSuccess ? .seconds(1) : .seconds(3))
+  }
+}
+
+// MARK: Waiting for other nodes
+
+extension ChangeGuard {
+  private struct WaitForNodes {
+    /// The uptime at which to give up; nil to wait without a limit.
+    let deadline: Duration?
+    var search: UnheardRollbackSearch
+
+    /// The number of rounds in a row, one a second, in which a member has not followed the rollback.
+    var roundsAhead = 0
+
+    /// True after about 32, 64, 128, … seconds, because ssh may fail every time without the user.
+    var isRecallDue: Bool { roundsAhead >= 32 && roundsAhead.nonzeroBitCount == 1 }
+  }
+
+  /// Waits for one round; returns the result if the wait is over.
+  private func waitForNodes(
+    _ rule: GuardRule, in state: ClusterState, _ wait: inout WaitForNodes
+  ) -> Recovery.Result? {
+    if entry.isSuperseded(in: state) {
+      return close(.abandoned, "the other nodes have made a later change", .overtaken)
+    }
+    if let deadline = wait.deadline, clock.uptime() > deadline {
+      return .failed(reasons: ["not all nodes of the change are members and run this file"])
+    }
+    // A node may be offline for days, and the others need the shared file meanwhile.
+    if state.quorum?.isQuorate != false, rule.waitsOnlyForOfflineNodes { _ = share(rule.file) }
+    wait.roundsAhead = rule.isAheadOfMembers ? wait.roundsAhead + 1 : 0
+    if wait.isRecallDue { recallMembers() }
+    if rule.file == .new, !rule.isWhole, wait.search.findsRollback(of: entry, in: state) {
+      _ = rollBack()
+    }
+    pause()
+    return nil
+  }
+
+  /// Tells the other members to undo the change, because they may have closed it as complete.
+  private func recallMembers() {
+    guard let state = try? cluster.state(within: .seconds(5)),
+      let others = try? members.connect(
+        in: state, besides: state.localNode)
+    else { return }
+    _ = others.group.refusals(of: .back, about: entry.id.description)
+  }
+}
+
+// MARK: Finishing
+
+extension ChangeGuard {
+  /// Commits or closes the change once it has been settled for long enough.
+  ///
+  /// Returns the result if the change is closed.
+  private func finish(_ rule: GuardRule, _ settledSince: inout Duration?) -> Recovery.Result? {
+    if settledSince == nil {
+      setPings(rule.file)
+      guard share(rule.file) else {
+        pause()
+        return nil
+      }
+    }
+    let start = settledSince ?? clock.uptime()
+    settledSince = start
+    let isCommitted = rule.action == .end && rule.file == .new
+    guard clock.uptime() - start >= (isCommitted ? Self.lastMargin : Self.margin) else {
+      pause()
+      return nil
+    }
+    if isCommitted {
+      try? held.closeAlone()
+      return .verified
+    }
+    if rule.action == .end { return end(rule.file) }
+    try? held.advance(to: .stands)
+    settledSince = nil
+    return nil
+  }
+
+  /// Makes all nodes load their files again if links still use the ping timers of the previous
+  /// token timeout.
+  private func setPings(_ content: RecordedContent) {
+    guard content != .old, let bytes = try? store.ownCopy().read().bytes else { return }
+    let failures = try? PingTimerVerifier.failures(
+      of: configuration(bytes), on: cluster, within: .seconds(5))
+    if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
+  }
+
+  /// Gives the shared file of Proxmox VE a content that the members run; returns false if that has
+  /// to be repeated.
+  private func share(_ content: RecordedContent) -> Bool {
+    (try? SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(2))) != nil
+  }
 
   private func end(_ content: RecordedContent) -> Recovery.Result {
     switch content {
@@ -249,108 +295,5 @@ package struct ChangeGuard: ReadsLocalNode {
   ) -> Recovery.Result {
     try? held.advance(to: stage, note: note)
     return result
-  }
-
-  /// Makes all nodes load their files again if links still use the ping timers of the previous
-  /// token timeout.
-  private func setPings(_ content: RecordedContent) {
-    guard content != .old, let bytes = try? store.ownCopy().read().bytes else { return }
-    let failures = try? PingTimerVerifier.failures(
-      of: configuration(bytes), on: cluster, within: .seconds(5))
-    if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
-  }
-
-  /// Writes the rollback content if the action asks for it, and reloads; returns false if that
-  /// failed and has to be repeated.
-  private func act(_ action: GuardRule.Action) -> Bool {
-    do {
-      if action == .goBack {
-        try? held.advance(to: .prepared, note: "rolling back")
-        let file = try store.ownCopy()
-        let lock = try file.lock(waiting: lockLimit)
-        defer { lock.release() }
-        _ = try file.place(.wayBack, of: held, under: lock)
-      }
-      return try cluster.reload(within: .seconds(10)) == .accepted
-    } catch {
-      return false
-    }
-  }
-
-  /// True if the user still has time to decide.
-  ///
-  /// During this time the guard does not act by itself, even if it knows that the change is
-  /// confirmed. The guards of other nodes may not know of the confirmation, and would then undo the
-  /// change when the time is over.
-  private var isWaitingForUser: Bool { entry.secondsForWord(at: clock.now()) ?? 0 > 0 }
-
-  /// Records the user's decision, unless the change was already decided in another way.
-  ///
-  /// The agent that passed the decision on reads the record to see if the guard followed it.
-  private func follow(_ decision: UserDecision, _ content: RecordedContent, _ rule: GuardRule?) {
-    let isOpen = isWaitingForUser && content == .new && entry.stage != .stands
-    do throws(StoreError) {
-      switch decision {
-      case .confirmed where isOpen: try held.advance(to: .confirmed)
-      case .stands where rule?.canStand == true: try held.advance(to: .stands)
-      case .back where isOpen || ![.confirmed, .stands].contains(entry.stage):
-        try held.advance(to: .prepared, note: "rolling back")
-      case .wait(let seconds) where isOpen:
-        try held.set(deadline: clock.now().adding(seconds: seconds))
-        // From now on the change is not confirmed, even if it was.
-        try held.advance(to: .reloaded)
-      case .confirmed, .stands, .told, .back, .wait: break
-      }
-    } catch {
-      // A decision that can't be recorded does not count.
-    }
-  }
-}
-
-extension UserDecision {
-  /// True if a node's record of the change shows that the node follows this decision.
-  ///
-  /// The decision was made after `start`, and the record was read at `end`.
-  func isFollowed(by entry: JournalEntry, from start: UTCTime, to end: UTCTime) -> Bool {
-    switch self {
-    case .confirmed: return [.confirmed, .stands, .verified].contains(entry.stage)
-    case .stands: return [.stands, .verified].contains(entry.stage)
-    case .told: return true
-    case .back: return [.prepared, .rolledBack].contains(entry.stage)
-    case .wait(let seconds):
-      let deadline = start.adding(seconds: seconds)
-      // If the new deadline has already passed, the change may be undone by now.
-      return entry.deadline ?? start >= deadline && (entry.stage == .reloaded || end >= deadline)
-    }
-  }
-}
-
-extension StoreAndDaemon {
-  /// The seconds that must pass after the file was replaced before an agent can count as hanging.
-  private static let usualTime = 10
-
-  /// Returns the process that holds a change but is stopped or hangs; nil if there is none.
-  func stoppedHolder(of id: EntryID) -> Int32? {
-    machine.stoppedHolder(of: id, in: store.journal) { Self.isLeftBehind($0, in: store.journal) }
-  }
-
-  /// True if an agent still has the new content in the file while a member runs the rollback
-  /// content.
-  ///
-  /// The state of the process does not show this: an agent that hangs sleeps just like one that
-  /// waits for work.
-  private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
-    #if Runtime
-    var facts = stat()
-    guard entry.process.command == ChangeGuard.agentCommand, stat(entry.file.string, &facts) == 0,
-      time(nil) - facts.st_mtim.tv_sec >= usualTime,
-      let bytes = try? FileReader.read(entry.file.string),
-      bytes == (try? journal.newBytes(of: entry.id)),
-      let state = try? LocalCluster().state(within: .seconds(2))
-    else { return false }
-    return GuardRule(entry, file: .new, state).isGivenUp
-    #else
-    return false
-    #endif
   }
 }

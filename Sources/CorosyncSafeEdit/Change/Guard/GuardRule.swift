@@ -16,18 +16,18 @@ package struct GuardRule: Sendable, Hashable {
     /// The user confirmed the change.
     case confirmed
     /// The change is final.
-    case stands
+    case committed
   }
 
   package enum Action: Sendable, Hashable {
     /// Write the rollback content and make all nodes load their files.
-    case goBack
+    case rollBack
     /// Make all nodes load their files.
     case reload
     /// Record the new content as final, because all nodes run it.
     ///
     /// The guard first waits until it has had nothing to do for ``ChangeGuard/margin``.
-    case stand
+    case commit
     /// End the guard, because all nodes run the file and nothing is left to record.
     ///
     /// The guard first waits for another ``ChangeGuard/margin``, or longer if the file has the new
@@ -49,17 +49,17 @@ package struct GuardRule: Sendable, Hashable {
   package let isWhole: Bool
 
   /// True if the user has to confirm the change.
-  package let needsWord: Bool
+  package let needsConfirmation: Bool
 
   package var action: Action {
     if file != .wayBack {
-      if runs(.wayBack) || runs(.new) && !isKept { return .goBack }
-      if record == .placed, !runs(.new) { return .goBack }
+      if runs(.wayBack) || runs(.new) && !isKept { return .rollBack }
+      if record == .placed, !runs(.new) { return .rollBack }
     } else if own != .wayBack {
       return .reload
     }
     guard allRun(file) else { return .wait }
-    return file == .new && record != .stands ? .stand : .end
+    return file == .new && record != .committed ? .commit : .end
   }
 
   /// True if a member runs the rollback content, so that all nodes undo the change.
@@ -72,15 +72,15 @@ package struct GuardRule: Sendable, Hashable {
   var waitsOnlyForOfflineNodes: Bool { action == .wait && members.allSatisfy { $0 == file } }
 
   /// True if the node can record the new content as final when it is told to.
-  package var canStand: Bool {
-    let hasConsent = !needsWord || record == .confirmed || record == .stands
-    return file == .new && own == .new && hasConsent
+  package var canCommit: Bool {
+    let isConfirmed = !needsConfirmation || record == .confirmed || record == .committed
+    return file == .new && own == .new && isConfirmed
   }
 
   private var isKept: Bool {
-    if record == .stands { return true }
-    let hasConsent = !needsWord || record == .confirmed
-    return file == .new && allRun(.new) && hasConsent
+    if record == .committed { return true }
+    let isConfirmed = !needsConfirmation || record == .confirmed
+    return file == .new && allRun(.new) && isConfirmed
   }
 
   private func runs(_ content: RecordedContent) -> Bool { members.contains(content) }
@@ -106,7 +106,8 @@ extension GuardRule {
     self.init(
       record: RecordedStage(entry.stage), file: file, own: content(state.loadedVersion),
       members: joined.map { content($0.configVersion) },
-      isWhole: expected.isSubset(of: joined.map(\.id)), needsWord: entry.deadline != nil)
+      isWhole: expected.isSubset(of: joined.map(\.id)),
+      needsConfirmation: entry.deadline != nil)
   }
 }
 
@@ -115,7 +116,7 @@ extension GuardRule.RecordedStage {
     switch stage {
     case .staged: self = .staged
     case .confirmed: self = .confirmed
-    case .stands, .verified: self = .stands
+    case .stands, .verified: self = .committed
     case .prepared, .written, .reloaded, .followed, .completed, .rolledBack, .abandoned, .failed:
       self = .placed
     }

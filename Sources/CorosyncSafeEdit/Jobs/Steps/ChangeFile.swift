@@ -142,7 +142,7 @@ struct ChangeFile: JobStep {
   private func hasTimeLeft(_ context: JobContext) throws(StepFailure) -> Bool {
     guard isGuarded else { return false }
     let editor = try context.editor()
-    let seconds = try refusing(editor.unconfirmedEntry())?.secondsForWord(at: editor.clock.now())
+    let seconds = try refusing(editor.unconfirmedEntry())?.secondsToConfirm(at: editor.clock.now())
     return seconds ?? 0 > 60
   }
 }
