@@ -65,6 +65,60 @@ extension MovingClusterTests {
       #expect(dead.status == 1 && dead.errors.contains("[links]"), "\(dead)")
     }
 
+    /// Rules for the switch that keep pings and TCP from some nodes on network 1.
+    private func firewall(_ ports: String) -> [String] {
+      ["icmp type echo-request", "tcp dport 22"].map { "oifname { \(ports) } \($0) drop" }
+    }
+
+    @Test func oneNodeWithoutAFirewallIsNoReasonToRefuse() throws {
+      let lab = try LabCluster.withSSH()
+      try lab.filter(firewall("uno-1, dos-1"))
+      let result = try lab.edit(move + json)
+      let warnings = try decode(Answer.self, result).warnings ?? []
+      #expect(result.status == 0, "\(result)")
+      #expect(warnings.count { $0.contains("between uno and dos") } == 1, "\(result)")
+    }
+
+    /// In a routed mesh, the nodes share a prefix although some are not neighbors.
+    @Test func aNodeBehindARouterIsNotAskedForWithARP() throws {
+      let lab = try LabCluster.withSSH()
+      try lab.require("ip route add 10.10.1.3/32 via 10.10.1.2", on: "uno")
+      try lab.require("ip route add 10.10.1.1/32 via 10.10.1.2", on: "tres")
+      try lab.filter(
+        firewall("uno-1, dos-1, tres-1") + [
+          "iifname uno-1 oifname tres-1 drop", "iifname tres-1 oifname uno-1 drop",
+        ])
+      let result = try lab.edit(move + ["--dry-run"])
+      #expect(result.status == 0, "\(result)")
+    }
+
+    @Test func aNeighborOutsideThePrefixIsAskedForWithARP() throws {
+      let lab = try LabCluster.withSSH()
+      var addresses: [String] = []
+      for (number, node) in zip(1..., ["uno", "dos", "tres"]) {
+        try lab.require("ip address add 10.10.7.\(number)/32 dev net1", on: node)
+        try lab.require("ip route add 10.10.7.0/24 dev net1", on: node)
+        addresses.append("nodelist.node[name=\(node)].ring1_addr=10.10.7.\(number)")
+      }
+      try lab.filter(firewall("uno-1, dos-1, tres-1"))
+      let filtered = try lab.edit(["set", "--dry-run"] + addresses)
+      #expect(filtered.status == 0, "\(filtered)")
+      try lab.split(1, ["tres"])
+      let dead = try lab.edit(["set", "--dry-run"] + addresses)
+      #expect(dead.status == 1 && dead.errors.contains("[links]"), "\(dead)")
+    }
+
+    @Test func jumboFramesThatCannotBeMeasuredNeedForce() throws {
+      let lab = try LabCluster.withSSH()
+      for node in ["uno", "dos", "tres"] { try lab.require("ip link set net0 mtu 9000", on: node) }
+      try lab.filter(["icmp type echo-request drop"])
+      let change = ["set", "totem.knet_mtu", "9000", "--dry-run"]
+      let refused = try lab.edit(change)
+      #expect(refused.status == 1 && refused.errors.contains("[knet-mtu-unmeasured]"), "\(refused)")
+      let forced = try lab.edit(change + ["--force", "knet-mtu-unmeasured"])
+      #expect(forced.status == 0, "\(forced)")
+    }
+
     @Test func aMoveWhoseFirstStepFailsBlocksNothing() throws {
       let lab = try LabCluster.withSSH(["--networks", "3"])
       let before = try lab.commonFile()

@@ -30,14 +30,20 @@ struct NewNetworkVerdictTests {
       to: configuration(nodes: nodes, networks: new), in: state, resolver: nil)
   }
 
-  private func objections(
+  private func verdict(
     nodes: Int, _ result: (_ from: UInt32, _ to: UInt32) -> PathProbe.Result
-  ) -> [Objection] {
+  ) -> NewNetworkVerdict {
     let probes = paths(nodes: nodes, to: [0: 9]).map {
       ($0, result($0.from.rawValue, $0.to.rawValue))
     }
     let file = configuration(nodes: nodes, networks: [0: 9])
-    return NewNetworkVerdict(probes: probes, configuration: file).objections
+    return NewNetworkVerdict(probes: probes, configuration: file)
+  }
+
+  private func objections(
+    nodes: Int, _ result: (_ from: UInt32, _ to: UInt32) -> PathProbe.Result
+  ) -> [Objection] {
+    verdict(nodes: nodes, result).objections
   }
 
   @Test func onlyNewAddressesOfMembersAreProbed() {
@@ -75,5 +81,29 @@ struct NewNetworkVerdictTests {
     #expect(objections(nodes: 3) { _, _ in .unanswered }.isEmpty)
     #expect(objections(nodes: 3) { _, to in to == 3 ? .unanswered : .answered }.isEmpty)
     #expect(objections(nodes: 3) { $0 == 3 || $1 == 3 ? .untested : .answered }.isEmpty)
+  }
+
+  @Test func silenceBetweenTwoFirewallsIsAWarning() {
+    let found = verdict(nodes: 3) { _, to in to == 3 ? .answered : .unanswered }
+    #expect(found.objections.isEmpty)
+    #expect(
+      found.warnings == [
+        "the new network of link 0 could not be tested in advance between n1 and n2: no ping is "
+          + "answered, probably because of a firewall"
+      ])
+  }
+
+  @Test func aNodeThatGetsNoAnswerFromNodesWithoutAFirewallIsCutOff() {
+    let found = verdict(nodes: 3) { $0 == 3 || $1 == 3 ? .unanswered : .answered }
+    #expect(
+      found.objections.map(\.message) == [
+        "the new network of link 0 does not work between n3 and all other nodes: 10.0.9.1 answers "
+          + "the pings of other nodes, but not those from 10.0.9.3"
+      ])
+    #expect(found.warnings == [])
+  }
+
+  @Test func anAnswerInOneDirectionLeavesNothingUntested() {
+    #expect(verdict(nodes: 3) { _, to in to == 3 ? .unanswered : .answered }.warnings == [])
   }
 }

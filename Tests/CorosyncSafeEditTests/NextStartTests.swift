@@ -30,9 +30,11 @@ struct NextStartTests {
     let edit = try prepare("totem.knet_mtu", "9000")
     let check = try #require(KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forced: [])))
     try #require(check.paths.count == 6)
-    try check.judge(check.paths.map { ($0, nil) })
+    #expect(try check.judge(check.paths.map { ($0, .fits) }) == [])
     let error = #expect(throws: SafeEditError.self) {
-      try check.judge([(check.paths[0], 4000), (check.paths[1], 1500)])
+      try check.judge([
+        (check.paths[0], .tooNarrow(mtu: 4000)), (check.paths[1], .tooNarrow(mtu: 1500)),
+      ])
     }
     #expect(error?.reasons.first?.message.hasSuffix("uno to tres carries only 1500 bytes") == true)
   }

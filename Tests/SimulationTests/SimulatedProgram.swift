@@ -88,7 +88,10 @@ extension SimulatedProgram: MachineEnvironment {
     }
   }
 
-  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?] { paths.map { _ in nil } }
+  func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
+    paths.map { _ in .fits }
+  }
+
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }

@@ -192,7 +192,7 @@ package final class NodeAgent {
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))
     case .probeMTU(let ends, let size):
-      return .lowerMTUs(live.machine.lowerMTUs(of: ends, than: size))
+      return .probedMTU(live.machine.probeMTU(ends, size: size))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):

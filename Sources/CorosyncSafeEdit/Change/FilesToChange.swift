@@ -11,7 +11,7 @@ protocol FilesToChange {
   /// Tells the observer which nodes were reached.
   func announce(_ edit: PreparedEdit)
 
-  /// Throws the objections of the other nodes; returns a warning for each that could not be asked.
+  /// Throws the objections of the other nodes; returns warnings about what could not be checked.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String]
 
   /// Records the change and replaces the files; returns nil if another program was faster.

@@ -28,6 +28,13 @@ struct FaultyPairs {
     }
   }
 
+  /// Returns the places of some of the `known` pairs as one phrase.
+  static func place(of pairs: Set<Pair>, among known: Set<Pair>, in configuration: Configuration)
+    -> String
+  {
+    explaining(pairs, among: known).map { $0.place(in: configuration) }.joined(separator: ", and ")
+  }
+
   /// Returns the place of the fault, such as `between tres and all other nodes`.
   func place(in configuration: Configuration) -> String {
     func names(_ ids: [UInt32]) -> String {

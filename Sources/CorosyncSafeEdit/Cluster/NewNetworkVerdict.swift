@@ -2,8 +2,8 @@ import CorosyncConf
 
 /// The judgment of the probes that the members have sent to each other's new addresses.
 ///
-/// A firewall may drop everything but corosync's packets. So silence alone counts only if other
-/// pairs of nodes answer on the same link.
+/// A firewall may drop everything but corosync's packets. So silence counts only if the silent
+/// machine answers another node on the same link.
 struct NewNetworkVerdict {
   typealias Probe = (path: NewPath, result: PathProbe.Result)
 
@@ -12,25 +12,56 @@ struct NewNetworkVerdict {
 
   /// One objection for each node or group of nodes that is cut off, by link.
   var objections: [Objection] {
-    let tested = probes.filter { $0.result != .untested }
-    return tested.map(\.path.link).uniqued().sorted().flatMap { link in
-      objections(to: tested.filter { $0.path.link == link })
+    probesByLink.flatMap { probes in
+      let failed = failures(among: probes)
+      let tested = probes.filter { $0.result != .untested }
+      return FaultyPairs.explaining(pairs(of: failed), among: pairs(of: tested)).compactMap {
+        fault in
+        let own = failed.filter { fault.pairs.contains($0.path.pair) }
+        let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
+        return clearest.map { objection(to: fault, shownBy: $0) }
+      }
     }
   }
 
-  private func objections(to probes: [Probe]) -> [Objection] {
-    // An answer has passed in both directions.
-    let working = Set(probes.filter { $0.result == .answered }.map(\.path.pair))
-    let failed = probes.filter { probe in
-      if working.contains(probe.path.pair) { return false }
-      return probe.result != .unanswered || !working.isEmpty
+  /// One warning for each link with paths that the probes have shown neither to work nor to fail.
+  var warnings: [String] {
+    probesByLink.compactMap { probes in
+      let decided = workingPairs(among: probes).union(pairs(of: failures(among: probes)))
+      let open = probes.filter { !decided.contains($0.path.pair) }
+      guard let link = open.first?.path.link else { return nil }
+      let place = FaultyPairs.place(
+        of: pairs(of: open), among: pairs(of: probes), in: configuration)
+      let reason =
+        open.contains { $0.result == .unanswered }
+        ? "no ping is answered, probably because of a firewall" : "no ping could be sent"
+      return "the new network of link \(link) could not be tested in advance \(place): \(reason)"
     }
-    let faults = FaultyPairs.explaining(
-      Set(failed.map(\.path.pair)), among: Set(probes.map(\.path.pair)))
-    return faults.compactMap { fault in
-      let own = failed.filter { fault.pairs.contains($0.path.pair) }
-      let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
-      return clearest.map { objection(to: fault, shownBy: $0) }
+  }
+
+  private var probesByLink: [[Probe]] {
+    probes.map(\.path.link).uniqued().sorted().map { link in probes.filter { $0.path.link == link }
+    }
+  }
+
+  private func pairs(of probes: [Probe]) -> Set<FaultyPairs.Pair> { Set(probes.map(\.path.pair)) }
+
+  /// An answer has passed in both directions.
+  private func workingPairs(among probes: [Probe]) -> Set<FaultyPairs.Pair> {
+    pairs(of: probes.filter { $0.result == .answered })
+  }
+
+  /// Returns the probes of one link that are evidence of a fault.
+  private func failures(among probes: [Probe]) -> [Probe] {
+    let working = workingPairs(among: probes)
+    let answering = Set(probes.filter { $0.result == .answered }.map(\.path.to))
+    return probes.filter { probe in
+      if working.contains(probe.path.pair) { return false }
+      return switch probe.result {
+      case .noRoute, .unresolved: true
+      case .unanswered: answering.contains(probe.path.to)
+      case .answered, .untested: false
+      }
     }
   }
 
@@ -57,7 +88,7 @@ struct NewNetworkVerdict {
       cause = "\(path.remote) does not answer \(request)"
       advice = "check the VLAN, the switch ports and the cables"
     case .unanswered, .answered, .untested:
-      cause = "\(path.remote) does not answer pings, although other nodes do"
+      cause = "\(path.remote) answers the pings of other nodes, but not those from \(path.local)"
       advice = "check the firewalls, the netmasks and the routes"
     }
     var objection = Objection(
@@ -68,8 +99,4 @@ struct NewNetworkVerdict {
     objection.risk = "the change fails after the reload if the link does not connect"
     return objection
   }
-}
-
-extension NewPath {
-  fileprivate var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
 }

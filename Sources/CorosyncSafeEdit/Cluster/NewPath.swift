@@ -9,6 +9,7 @@ struct NewPath: Hashable, Sendable {
   let remote: IPAddress
 
   var ends: PathProbe.Ends { PathProbe.Ends(local: "\(local)", remote: "\(remote)") }
+  var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
 
   /// Returns the paths that a change brings into use, in both directions.
   ///

@@ -19,8 +19,8 @@ protocol MachineEnvironment: Sendable {
   /// Returns those of the addresses at which a machine answers within a second.
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
 
-  /// Returns the MTU of each path that is too narrow for a size, and nil for each other one.
-  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?]
+  /// Tests if paths carry packets of a size; returns the results in the order of the paths.
+  func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result]
 
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
@@ -79,7 +79,7 @@ struct RealMachineEnvironment: MachineEnvironment {
     ReachabilityProbe.answering(addresses, within: .seconds(1))
   }
 
-  func lowerMTUs(of paths: [PathProbe.Ends], than size: Int) -> [Int?] {
+  func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
     PathMTUProbe(paths, size: size).run()
   }
 

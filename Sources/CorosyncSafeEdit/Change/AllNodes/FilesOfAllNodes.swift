@@ -110,9 +110,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
-    try NewNetworkCheck(of: edit, options, mode)?.run(on: group)
-    try KnetMTUCheck(of: edit, options, mode)?.run(on: group)
-    return []
+    var warnings = try NewNetworkCheck(of: edit, options, mode)?.run(on: group) ?? []
+    warnings += try KnetMTUCheck(of: edit, options, mode)?.run(on: group) ?? []
+    return warnings
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {

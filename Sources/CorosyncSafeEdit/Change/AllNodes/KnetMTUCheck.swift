@@ -8,9 +8,18 @@ struct KnetMTUCheck {
   /// The name with which `--force` overrides the check.
   static let name = "knet-mtu-too-high"
 
-  typealias Measurement = (path: NewPath, lowerMTU: Int?)
+  /// The name with which `--force` accepts a size that could not be measured.
+  static let unmeasuredName = "knet-mtu-unmeasured"
+
+  /// The size that an Ethernet network carries without being configured for it.
+  private static let standardSize = 1500
+
+  typealias Measurement = (path: NewPath, result: PathMTUProbe.Result)
 
   let paths: [NewPath]
+
+  /// The paths that must be measured, because they get jumbo frames that they did not carry before.
+  private let unproven: Set<NewPath>
   private let size: Int
   private let configuration: Configuration
 
@@ -20,49 +29,95 @@ struct KnetMTUCheck {
     guard mode.step == nil, !mode.forced.contains(Self.name), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
-    paths = NewPath.all(
-      from: edit.live.knetMTU == size ? edit.live : nil, to: edit.candidate, in: state,
-      resolver: options.host?.resolver)
-    if paths.isEmpty { return nil }
+    func paths(besidesRunning isOnlyNew: Bool) -> [NewPath] {
+      NewPath.all(
+        from: isOnlyNew ? edit.live : nil, to: edit.candidate, in: state,
+        resolver: options.host?.resolver)
+    }
+    let former = edit.live.knetMTU ?? 0
+    self.paths = paths(besidesRunning: size == former)
+    if self.paths.isEmpty { return nil }
+    let needsProof = size > Self.standardSize && !mode.forced.contains(Self.unmeasuredName)
+    unproven = needsProof ? Set(paths(besidesRunning: size <= former)) : []
     self.size = size
     configuration = edit.candidate
   }
 
-  /// Lets all nodes measure at the same time; throws if a path is too narrow.
-  func run(on group: [NodeConnection]) throws(SafeEditError) {
+  /// Lets all nodes measure at the same time; throws unless the size is safe.
+  ///
+  /// Returns warnings about the paths that could not be measured.
+  @discardableResult
+  func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
     for node in group { node.ask(.probeMTU(paths(from: node.node).map(\.ends), size: size)) }
     var measurements: [Measurement] = []
     for node in group {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
-      guard case .lowerMTUs(let results) = answer else {
+      guard case .probedMTU(let results) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
       }
       measurements += zip(paths(from: node.node), results).map { ($0, $1) }
     }
-    try judge(measurements)
+    return try judge(measurements)
   }
 
   /// Measures from this node only, for a change that starts no agents.
-  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) {
+  @discardableResult
+  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
+  {
     let own = paths(from: node)
-    try judge(zip(own, machine.lowerMTUs(of: own.map(\.ends), than: size)).map { ($0, $1) })
+    let warnings = try judge(
+      zip(own, machine.probeMTU(own.map(\.ends), size: size)).map { ($0, $1) })
+    if paths.allSatisfy({ $0.from == node || $0.to == node }) { return warnings }
+    return warnings + ["knet_mtu \(size) was tested only from this node"]
   }
 
   private func paths(from node: NodeID) -> [NewPath] { paths.filter { $0.from == node } }
 
-  /// Throws an objection about the narrowest path, if any is too narrow.
-  func judge(_ measurements: [Measurement]) throws(SafeEditError) {
-    guard let mtu = measurements.compactMap(\.lowerMTU).min(),
-      let path = measurements.first(where: { $0.lowerMTU == mtu })?.path
-    else { return }
-    var objection = Objection(
-      id: Self.name,
-      message: "knet_mtu is \(size), but link \(path.link) from "
-        + "\(configuration.label(of: path.from)) to \(configuration.label(of: path.to)) carries "
-        + "only \(mtu) bytes",
+  /// Throws if a path is too narrow, or may be; returns warnings about other unmeasured paths.
+  func judge(_ measurements: [Measurement]) throws(SafeEditError) -> [String] {
+    try refuseNarrowestPath(among: measurements)
+    var warnings: [String] = []
+    for link in measurements.map(\.path.link).uniqued().sorted() {
+      let own = measurements.filter { $0.path.link == link }
+      // The answer to a ping is as large as the ping, so it proves both directions.
+      let proven = Set(own.filter { $0.result == .fits }.map(\.path.pair))
+      let open = own.map(\.path).filter { !proven.contains($0.pair) }
+      if open.isEmpty { continue }
+      let place = FaultyPairs.place(
+        of: Set(open.map(\.pair)), among: Set(own.map(\.path.pair)), in: configuration)
+      let message =
+        "knet_mtu \(size) could not be tested on link \(link) \(place): no ping is answered"
+      guard unproven.isDisjoint(with: open) else {
+        throw refusal(
+          Self.unmeasuredName, message,
+          advice: "allow pings (ICMP echo) between the nodes in the firewall, or leave knet_mtu "
+            + "unset for path MTU discovery",
+          risk: "if a switch drops packets of that size, large messages are lost")
+      }
+      warnings.append(message)
+    }
+    return warnings
+  }
+
+  private func refuseNarrowestPath(among measurements: [Measurement]) throws(SafeEditError) {
+    var narrowest: (path: NewPath, mtu: Int)?
+    for case (let path, .tooNarrow(let mtu)) in measurements where mtu < narrowest?.mtu ?? .max {
+      narrowest = (path, mtu)
+    }
+    guard let (path, mtu) = narrowest else { return }
+    throw refusal(
+      Self.name,
+      "knet_mtu is \(size), but link \(path.link) from \(configuration.label(of: path.from)) to "
+        + "\(configuration.label(of: path.to)) carries only \(mtu) bytes",
       advice: "use at most \(mtu), or leave knet_mtu unset for path MTU discovery",
-      isForcible: true)
-    objection.risk = "large messages are lost, and a restarted node can't rejoin"
-    throw .objected([objection])
+      risk: "large messages are lost, and a restarted node can't rejoin")
+  }
+
+  private func refusal(_ id: String, _ message: String, advice: String, risk: String)
+    -> SafeEditError
+  {
+    var objection = Objection(id: id, message: message, advice: advice, isForcible: true)
+    objection.risk = risk
+    return .objected([objection])
   }
 }

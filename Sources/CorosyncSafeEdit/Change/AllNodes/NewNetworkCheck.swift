@@ -18,7 +18,10 @@ struct NewNetworkCheck {
   }
 
   /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
-  func run(on group: [NodeConnection]) throws(SafeEditError) {
+  ///
+  /// Returns warnings about the paths that could not be tested.
+  @discardableResult
+  func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
     for node in group { node.ask(.probe(paths(from: node.node).map(\.ends))) }
     var probes: [NewNetworkVerdict.Probe] = []
     for node in group {
@@ -28,19 +31,24 @@ struct NewNetworkCheck {
       }
       probes += zip(paths(from: node.node), results).map { ($0, $1) }
     }
-    try judge(probes)
+    return try judge(probes)
   }
 
   /// Probes the others from this node only, for a change that starts no agents.
-  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) {
+  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
+  {
     let own = paths(from: node)
-    try judge(zip(own, machine.probe(own.map(\.ends))).map { ($0, $1) })
+    let warnings = try judge(zip(own, machine.probe(own.map(\.ends))).map { ($0, $1) })
+    if paths.allSatisfy({ $0.from == node || $0.to == node }) { return warnings }
+    return warnings + ["the new addresses were tested only from this node"]
   }
 
   private func paths(from node: NodeID) -> [NewPath] { paths.filter { $0.from == node } }
 
-  private func judge(_ probes: [NewNetworkVerdict.Probe]) throws(SafeEditError) {
-    let objections = NewNetworkVerdict(probes: probes, configuration: configuration).objections
-    if !objections.isEmpty { throw .objected(objections) }
+  private func judge(_ probes: [NewNetworkVerdict.Probe]) throws(SafeEditError) -> [String] {
+    let verdict = NewNetworkVerdict(probes: probes, configuration: configuration)
+    let objections = verdict.objections
+    guard objections.isEmpty else { throw .objected(objections) }
+    return verdict.warnings
   }
 }

@@ -39,8 +39,8 @@ struct OneFile: FilesToChange, UsesEditContext {
     var warnings = try context.otherNodesPreflight.check(edit)
     warnings += try context.memberHostCheck(mode).check(edit)
     if let node = edit.state?.localNode, let machine = options.machine {
-      try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine)
-      try KnetMTUCheck(of: edit, options, mode)?.run(from: node, on: machine)
+      warnings += try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine) ?? []
+      warnings += try KnetMTUCheck(of: edit, options, mode)?.run(from: node, on: machine) ?? []
     }
     if case .copy = request.content { return warnings }
     guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {

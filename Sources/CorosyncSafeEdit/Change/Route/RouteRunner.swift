@@ -113,7 +113,7 @@ struct RouteRunner: UsesEditContext {
     var warnings: [String] = []
     switch try run(request, by: change, &warnings) {
     case .single(let outcome): return .single(change.finish(outcome.adding(warnings)))
-    case .series(let outcome): return .series(outcome)
+    case .series(let outcome): return .series(outcome).adding(warnings)
     }
   }
 

@@ -5,6 +5,16 @@ import CorosyncStore
 ///
 /// If a firewall drops all pings, only the MTU of the route is known.
 struct PathMTUProbe {
+  /// The names of the cases are part of the protocol between the nodes.
+  enum Result: Codable, Hashable, Sendable {
+    /// A ping of the size was answered.
+    case fits
+    /// The route or the answered pings allow only this many bytes.
+    case tooNarrow(mtu: Int)
+    /// The route allows the size, but even small pings are not answered, or can't be sent.
+    case unmeasured
+  }
+
   private static let rounds = 10
   private static let interval = Duration.milliseconds(100)
 
@@ -24,8 +34,8 @@ struct PathMTUProbe {
     }
   }
 
-  /// Returns the MTU of each path that is too narrow for the size, and nil for each other one.
-  func run() -> [Int?] {
+  /// Tests all paths at the same time; returns the results in their order.
+  func run() -> [Result] {
     for _ in 0..<Self.rounds where !undecided.isEmpty {
       for ping in undecided {
         ping.send()
@@ -36,17 +46,18 @@ struct PathMTUProbe {
         return undecided.isEmpty ? true : nil
       }
     }
-    return pings.map { $0.flatMap(lowerMTU) }
+    return pings.map { $0.map(result) ?? .unmeasured }
   }
 
   private var undecided: [ICMPPingProbe] {
     pings.compactMap(\.self).filter { $0.routeMTU >= size && $0.result.passedSize < size }
   }
 
-  private func lowerMTU(of ping: ICMPPingProbe) -> Int? {
-    if ping.routeMTU < size { return ping.routeMTU }
-    let result = ping.result
-    let answersSmallPings = result.answered * 2 > result.sent
-    return answersSmallPings && result.passedSize < size ? result.passedSize : nil
+  private func result(of ping: ICMPPingProbe) -> Result {
+    if ping.routeMTU < size { return .tooNarrow(mtu: ping.routeMTU) }
+    let pings = ping.result
+    if pings.passedSize >= size { return .fits }
+    let answersSmallPings = pings.answered * 2 > pings.sent
+    return answersSmallPings ? .tooNarrow(mtu: pings.passedSize) : .unmeasured
   }
 }

@@ -17,7 +17,7 @@ struct PathProbe {
     case answered
     /// Nothing has answered, which may be due to a firewall that lets corosync's packets pass.
     case unanswered
-    /// The address is in the interface's network, and neighbor resolution has failed.
+    /// The route leads to the address without a router, and neighbor resolution has failed.
     case unresolved
     case noRoute
     /// This process can't send from the local address.
@@ -27,15 +27,24 @@ struct PathProbe {
   private struct Path {
     let remote: IPAddress
     let ping: ICMPPingProbe
-    let neighbors: NeighborResolution
+
+    /// Nil if the other machine is behind a router or a tunnel.
+    let neighbors: NeighborResolution?
+
+    var isResolved: Bool { neighbors?.hasResolved(remote) == true }
 
     var result: Result {
       let pings = ping.result
       if pings.answered > 0 { return .answered }
       if pings.refusal == .noRoute { return .noRoute }
-      let isUnresolved = neighbors.canResolve(remote) && !neighbors.hasResolved(remote)
-      return isUnresolved ? .unresolved : .unanswered
+      return neighbors == nil || isResolved ? .unanswered : .unresolved
     }
+  }
+
+  /// The place from which neighbors are resolved.
+  private struct Origin: Hashable {
+    let local: IPAddress
+    let route: KernelRoute
   }
 
   /// The number of pings to an address that stays silent, and to a neighbor that only drops them.
@@ -48,14 +57,21 @@ struct PathProbe {
 
   init(_ ends: [Ends]) {
     let interfaces = NetworkInterface.all()
-    var resolutions: [IPAddress: NeighborResolution] = [:]
+    var resolutions: [Origin: NeighborResolution] = [:]
+    // The prefix does not tell: a route can lead out of it, or to a neighbor that is outside of it.
+    func neighbors(from local: IPAddress, to remote: IPAddress) -> NeighborResolution? {
+      guard let route = KernelRoute(from: local, to: remote), route.isDirect,
+        let interface = interfaces.first(for: route)
+      else { return nil }
+      let origin = Origin(local: local, route: route)
+      resolutions[origin] = resolutions[origin] ?? NeighborResolution(on: interface, own: local)
+      return resolutions[origin]
+    }
     paths = ends.map { ends in
       guard let local = IPAddress(ends.local), let remote = IPAddress(ends.remote),
         let ping = ICMPPingProbe(from: local, to: remote)
       else { return nil }
-      let neighbors = resolutions[local] ?? NeighborResolution(from: local, among: interfaces)
-      resolutions[local] = neighbors
-      return Path(remote: remote, ping: ping, neighbors: neighbors)
+      return Path(remote: remote, ping: ping, neighbors: neighbors(from: local, to: remote))
     }
     self.resolutions = Array(resolutions.values)
   }
@@ -79,14 +95,12 @@ struct PathProbe {
   private func sendPings() {
     for round in 0..<Self.rounds.silent {
       let waiting = waiting
-      let areResolved = waiting.allSatisfy { $0.neighbors.hasResolved($0.remote) }
+      let areResolved = waiting.allSatisfy(\.isResolved)
       if waiting.isEmpty || areResolved && round >= Self.rounds.resolved { return }
       for path in waiting {
         path.ping.send()
         // The kernel does not ask for a neighbor that it remembers.
-        if round > 0, !path.neighbors.hasResolved(path.remote) {
-          path.neighbors.ask(for: path.remote)
-        }
+        if round > 0, !path.isResolved { path.neighbors?.ask(for: path.remote) }
       }
       awaitAnswers(on: waiting)
     }

@@ -10,7 +10,7 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   /// The result of each path, in the order of the request.
   case probed([PathProbe.Result])
   /// The result of ``PathMTUProbe/run()``.
-  case lowerMTUs([Int?])
+  case probedMTU([PathMTUProbe.Result])
   case key(Data)
   /// The keys that the daemon has loaded, written as a file; see ``RunningConfiguration``.
   case runningKeys(Data, isDamaged: Bool, observed: ObservedSettings?)
