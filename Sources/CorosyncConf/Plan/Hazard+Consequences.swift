@@ -20,10 +20,14 @@ extension [Hazard] {
   }
 
   /// True if a node gets an address that can't work, so that making the change in steps won't help.
-  package var hasWrongAddress: Bool { contains { AddressNotHereHazard.ids.contains($0.id) } }
+  package var hasWrongAddress: Bool { contains(where: \.isOfWrongAddress) }
 
   private var withoutMovesToWrongAddresses: [Hazard] {
-    let wrong = Set(filter { AddressNotHereHazard.ids.contains($0.id) }.map(\.range))
+    let wrong = Set(filter(\.isOfWrongAddress).map(\.range))
     return filter { !$0.isRemovedBySteps || !wrong.contains($0.range) }
   }
+}
+
+extension Hazard {
+  fileprivate var isOfWrongAddress: Bool { id == .addressNotHere || id == .linkAddressUnusable }
 }

@@ -84,6 +84,7 @@ public struct HazardRuleSet: Sendable {
     LinkAddressChangedHazard.self, LinkTransportChangedHazard.self,
     RefusedWithRunningValueHazard.self,
     KeyFileUnusableHazard.self, UidgidFileInvalidHazard.self, AddressNotHereHazard.self,
+    LinkAddressUnusableHazard.self,
     NodeIDChangedHazard.self, NodeListRemovedHazard.self, NodeUnrecognisableHazard.self,
     NodeNameRepeatedHazard.self, NodeRenamedHazard.self, LocalNodeRemovedHazard.self,
     MemberRemovedHazard.self, NodeIdentityChangedHazard.self, KnetPluginMissingHazard.self,

@@ -18,6 +18,7 @@ extension RuleID {
   package static let lastLinkOfNodeRemoved: RuleID = "last-link-of-node-removed"
   package static let lastLinkRemoved: RuleID = "last-link-removed"
   package static let linkAddressChanged: RuleID = "link-address-changed"
+  package static let linkAddressUnusable: RuleID = "link-address-unusable"
   package static let linkPortChanged: RuleID = "link-port-changed"
   package static let linkTransportChanged: RuleID = "link-transport-changed"
   package static let loadTest: RuleID = "load-test"

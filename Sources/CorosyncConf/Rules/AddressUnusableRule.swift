@@ -70,7 +70,7 @@ extension IPAddress {
 
   /// The words for an address that no host can use, such as "a broadcast"; nil for a usable
   /// address.
-  fileprivate var unusableKind: String? {
+  var unusableKind: String? {
     if let specialKind { return specialKind }
     switch self {
     case .v4: return nil

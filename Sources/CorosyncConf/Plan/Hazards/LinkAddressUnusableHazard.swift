@@ -1,0 +1,29 @@
+/// A new link address that other nodes can't reach, such as a loopback or multicast address.
+///
+/// The daemons accept it, but the link is never connected. ``AddressUnusableRule`` only warns,
+/// because it also finds addresses that may work, and those that a running cluster already has.
+enum LinkAddressUnusableHazard: HazardRule {
+  static let ids: [Hazard.ID] = [.linkAddressUnusable]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.new.nodes.count > 1 else { return [] }
+    let known = Set(subject.old.nodes.flatMap(\.addresses.texts))
+    return subject.new.nodes.flatMap { node in
+      node.addresses.compactMap { link, address -> Hazard? in
+        guard !known.contains(address.value), let kind = unusableKind(of: address.value, subject)
+        else { return nil }
+        return hazard(
+          "link \(link) of node '\(escaped(node.label))' would use \"\(redacted(address.value))\", "
+            + "\(kind) address that the other nodes can't reach",
+          advice: "use an address of that node in the link's network", at: address.range)
+      }
+    }
+  }
+
+  private static func unusableKind(of text: String, _ subject: HazardSubject) -> String? {
+    if let address = IPAddress(text) { return address.unmapped.unusableKind }
+    let resolved = subject.new.address(of: text, subject.options.resolver)?.unmapped
+    // A name of the loopback interface is a fault of one machine: see AddressNotHereHazard.
+    return resolved?.isLoopback == true ? nil : resolved?.unusableKind
+  }
+}
