@@ -27,10 +27,12 @@ extension CheckDescription {
       """
       Every remaining link must be connected to every remaining member. Otherwise, changing the \
       links can isolate nodes. The members must also reach each other at addresses that the change \
-      gives them. Each member pings the others there, and resolves them with ARP or IPv6 neighbor \
-      discovery. Since firewalls may drop ICMP, this fails only if there is no route, if neighbor \
-      resolution fails, or if some pairs of nodes answer pings or TCP and others don't. Nodes that \
-      are not members are not probed. Without ssh, only the paths from this node are probed.
+      gives them. Each member pings the others there. If the kernel's route has no gateway, it \
+      also resolves them with ARP or IPv6 neighbor discovery. Since firewalls may drop ICMP, this \
+      fails only if there is no route, if neighbor resolution fails, or if a node answers the \
+      pings or TCP connections of some nodes but not those of others. A warning names the nodes \
+      between which nothing could be tested. Nodes that are not members are not probed. Without \
+      ssh, only the paths from this node are probed.
       """),
     CheckDescription(
       "daemon-refuses",
@@ -92,8 +94,15 @@ extension CheckDescription {
       "knet-mtu-too-high",
       """
       totem.knet_mtu is above the MTU of a path between two members, also on a new link. The paths \
-      are measured with pings; if a firewall drops those, only the MTU of the route counts. Large \
-      messages would be lost, and a restarted node could not rejoin.
+      are measured with pings. Large messages would be lost, and a restarted node could not \
+      rejoin.
+      """),
+    CheckDescription(
+      "knet-mtu-unmeasured",
+      """
+      The change raises totem.knet_mtu above 1500, or brings such a size to a new path, and the \
+      path can't be measured because a firewall drops pings. Allow ICMP echo requests between the \
+      nodes, or leave the key unset. Other sizes that can't be measured get a warning.
       """),
     CheckDescription(
       "link-quality",

@@ -86,6 +86,12 @@ extension CheckDescription {
     CheckDescription(.lastLinkOfNodeRemoved, "The only link that connects a node is removed."),
     CheckDescription(.lastLinkRemoved, "All connected links are removed."),
     CheckDescription(
+      .linkAddressUnusable,
+      """
+      A new link address is a loopback, multicast, broadcast, unspecified or IPv6 link-local \
+      address, which the other nodes can't reach.
+      """),
+    CheckDescription(
       .linkPortChanged,
       """
       A link's port changes. With knet, the new port is used only for nodes that join later, and \
