@@ -128,21 +128,16 @@ struct ScheduleTests {
     }
   }
 
-  /// Starts the daemon of dos; if the others send it away, follows the advice of the program.
+  /// Starts the daemon of dos; if it exits over its version, the guard must bring it back.
   private func startDaemon(and more: () throws -> Void = {}) throws {
     try? lab.startDaemon("dos")
     try more()
     let stays = try poll(within: .seconds(60)) { () -> Bool? in
-      guard let first = try lab.value("totem.config_version", on: "dos") else { return false }
+      guard let first = try lab.value("totem.config_version", on: "dos") else { return nil }
       guard try lab.value("runtime.members.1.status", on: "dos") == "joined" else { return nil }
       sleep(1)
       return try lab.value("totem.config_version", on: "dos") == first ? true : nil
     }
-    if stays == true { return }
-    // The daemon stops answering a moment before it ends.
-    try? lab.stopDaemon("dos")
-    let sync = try lab.edit("sync", "--from", "tres", "--yes", on: "dos")
-    #expect(sync.status == 0, "\(sync)")
-    try lab.startDaemon("dos")
+    #expect(stays == true)
   }
 }

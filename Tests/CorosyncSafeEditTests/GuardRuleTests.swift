@@ -15,6 +15,7 @@ struct GuardRuleTests {
     .verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
     arguments: [
       [], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"],
+      ["-DBLACKOUT"],
     ])
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(

@@ -10,6 +10,7 @@
  * started again, somebody else reloads. Besides, the program may die at any step, and each deadline may
  * pass at any time.
  *
+ * -DBLACKOUT  one of the faults may be that all nodes crash at once; nobody runs "recover"
  * -DCONFIRM   the user has to confirm (--confirm-within)
  * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
  *             offline ("recover --force members"), even if that one returns after all
@@ -36,6 +37,8 @@ bool gone[3];           /* crashed, and never returns */
 bool excused[3];        /* told to close the change without the offline node */
 bool closing[3];        /* ... and has not done so yet */
 bool sent[3];           /* corosync ended by itself: it had the lower version */
+bool heard[3];          /* ... and has logged that a member runs the rollback */
+bool started[3];        /* the guard has started corosync */
 bool met[3] = true;     /* has met others since its start */
 bool cut[3];
 bool lost[3];           /* crashed during the change: the program never opens its connection again */
@@ -57,7 +60,7 @@ byte pc, faults = FAULTS;
 #define lower(i)    (up[i] && !met[i] && ((ver[i] < 2 && runs(i,2)) || (ver[i] < 1 && runs(i,1))))
 
 bool l0, l1, l2, m0, m1, m2;
-#define leave(i)    printf("corosync on %d has %d: sent away\n", i, ver[i]); up[i] = false; sent[i] = true; due[i] = false; ver[i] = 0; met[i] = false
+#define leave(i)    printf("corosync on %d has %d: sent away\n", i, ver[i]); heard[i] = runs(i,2); up[i] = false; sent[i] = true; due[i] = false; ver[i] = 0; met[i] = false
 inline meet() {
   l0 = lower(0); l1 = lower(1); l2 = lower(2);
   m0 = up[0] && !alone(0); m1 = up[1] && !alone(1); m2 = up[2] && !alone(2);
@@ -65,14 +68,12 @@ inline meet() {
   if :: l0 -> leave(0) :: else fi; if :: l1 -> leave(1) :: else fi; if :: l2 -> leave(2) :: else fi;
   l0 = false; l1 = false; l2 = false; m0 = false; m1 = false; m2 = false
 }
-inline boot(i) { up[i] = true; sent[i] = false; ver[i] = file[i]; met[i] = false; due[i] = false; meet() }
+inline boot(i) { up[i] = true; sent[i] = false; heard[i] = false; ver[i] = file[i]; met[i] = false; due[i] = false; meet() }
 
 inline crash(i) {
-  d_step {
-    printf("node %d crashes\n", i); faults--; up[i] = false; away[i] = true; sent[i] = false; ver[i] = 0;
-    due[i] = false; met[i] = false; guard[i] = false; lost[i] = !stop;
-    if :: i == 0 -> stop = true :: else fi
-  }
+  printf("node %d crashes\n", i); up[i] = false; away[i] = true; sent[i] = false; heard[i] = false; ver[i] = 0;
+  due[i] = false; met[i] = false; guard[i] = false; lost[i] = !stop;
+  if :: i == 0 -> stop = true :: else fi
 }
 /* The guard is there again after a restart of the machine. */
 inline start(i) {
@@ -137,7 +138,19 @@ inline act(i) {
   :: else -> printf("guard %d: reload\n", i); reload(i)
   fi }
 }
-#define AGAIN(i) (sent[i] && guard[i])
+/* corosync has exited over a version of the change. Its log, or ssh, must show that a member has rolled back
+ * (MissedRollback). Then the guard writes the rollback and starts corosync, once (StoppedDaemonWatch). A guard
+ * that can't do so ends, and the operator runs "recover" and starts corosync, which starts a guard again. */
+#define back(j)    (up[j] && file[j] == 2)
+#define MISSED(i)  (sent[i] && rec[i] != NONE && (heard[i] || back(0) || back(1) || back(2)))
+#define AGAIN(i)   (MISSED(i) && guard[i] && !started[i])
+#ifdef BLACKOUT
+/* Nobody types a command in these runs. */
+#define RELEASE(i) false
+#else
+#define RELEASE(i) (sent[i] && guard[i])
+#endif
+#define RECOVER(i) (MISSED(i) && !guard[i])
 /* Seen equal for a whole margin after the deadline: by then every living guard has done what it had to. */
 #define still(j) (late[j] && (j == SLOW || !OPEN(j) && !AGAIN(j) && !due[j]))
 #define EQUAL(i) (LIVE(i) && all(i,file[i]) && still(0) && still(1) && still(2))
@@ -178,12 +191,15 @@ inline act(i) {
   :: !late[i] -> late[i] = true \
   :: OPEN(i) -> act(i) \
   :: RECALL(i) -> d_step { printf("guard %d: called back\n", i); guard[i] = true; rec[i] = PLACED } \
-  :: AGAIN(i) -> d_step { printf("guard %d: rollback, corosync started again\n", i); file[i] = 2; boot(i) } \
+  :: AGAIN(i) && file[i] != 2 -> d_step { printf("guard %d: rollback without corosync\n", i); rec[i] = PLACED; file[i] = 2 } \
+  :: AGAIN(i) && file[i] == 2 -> d_step { printf("guard %d: starts corosync\n", i); started[i] = true; boot(i) } \
+  :: RELEASE(i) -> d_step { printf("guard %d leaves the change to recover\n", i); guard[i] = false } \
+  :: RECOVER(i) -> d_step { printf("somebody recovers on %d\n", i); rec[i] = PLACED; file[i] = 2; guard[i] = true; boot(i) } \
   :: KEPT(i) -> printf("guard %d: all kept it, it is committed\n", i); rec[i] = COMMITTED \
   :: END(i) -> d_step { printf("guard %d ends\n", i); guard[i] = false; rec[i] = NONE } \
   :: away[i] && !gone[i] -> start(i) \
   :: cut[i] -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \
-  :: faults > 0 && !away[i] -> crash(i) \
+  :: faults > 0 && !away[i] -> d_step { faults--; crash(i) } \
   :: faults > 0 && !cut[i] -> d_step { printf("node %d cut off\n", i); faults--; cut[i] = true } \
   :: faults > 0 && !cut[i] && due[i] -> d_step { printf("node %d cut off, misses the reload\n", i); faults--; cut[i] = true; due[i] = false } \
   :: faults > 0 && up[i] -> d_step { printf("corosync alone restarts on %d\n", i); faults--; boot(i) } \
@@ -200,6 +216,9 @@ init {
   :: !stop -> printf("program gone before step %d\n", pc); stop = true
   :: !stop && !refuses && pc < 9 -> refuses = true
   :: faults > 0 -> faults = 0             /* no more faults in this run */
+#ifdef BLACKOUT
+  :: faults > 0 -> d_step { faults--; crash(0); crash(1); crash(2) }
+#endif
   EACH(0)
   EACH(1)
   EACH(2)

@@ -215,6 +215,7 @@ extension World.State {
     nodes[node].isUp = false
     nodes[node].kills += 1
     nodes[node].corosync.isRunning = false
+    nodes[node].corosync.mismatch = nil
     nodes[node].pacemaker?.isRunning = false
     for pipe in pipes.indices where pipes[pipe].nodes.contains(node) {
       holdPipe(pipe)

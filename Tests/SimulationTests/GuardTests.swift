@@ -1,4 +1,5 @@
 import CorosyncStore
+import MemoryFiles
 import Synchronization
 import SystemPackage
 import Testing
@@ -72,6 +73,91 @@ import Testing
         startNodes()
         pass(seconds: 30)
         #expect(world.state.withLock { $0.steps } < 5000)
+      }
+    }.get()
+  }
+
+  @Test func aGuardStartsACorosyncThatHasExitedOverTheRollback() throws {
+    try afterMissedRollback { _ in
+      world.state.withLock { $0.startService(on: 2) }
+      pass(seconds: 200)
+      #expect(versions == [9, 9, 9] && lastDaemon.members.count == 3 && lastDaemon.start == 2)
+      #expect(world.state.withLock { $0.living } == [0])
+    }
+  }
+
+  @Test func aGuardStartsCorosyncOnlyOnce() throws {
+    try afterMissedRollback { program in
+      try program.live(command: "guard").store.journal.markDaemonStarted(for: Self.id)
+      world.state.withLock { $0.startService(on: 2) }
+      pass(seconds: 30)
+      #expect(!lastDaemon.isRunning && !isGuardedOnLastNode)
+    }
+  }
+
+  @Test func aGuardLeavesANodeAloneThatHasMissedALaterChange() throws {
+    try afterMissedRollback { _ in
+      world.state.withLock { state in
+        state.nodes[2].corosync.mismatch = VersionMismatch(own: 8, highest: 10)
+        state.startService(on: 2)
+      }
+      pass(seconds: 30)
+      #expect(!lastDaemon.isRunning && !isGuardedOnLastNode)
+      #expect(world.state.withLock { $0.nodes[2].content } == Self.content(8))
+    }
+  }
+
+  /// The log shows no exit since the boot, so somebody may want corosync to stay off.
+  @Test func recoverFollowsTheRollbackWhereTheGuardMayNotStartCorosync() throws {
+    try afterMissedRollback { program in
+      world.state.withLock { state in
+        state.nodes[2].corosync.mismatch = nil
+        state.startService(on: 2)
+      }
+      pass(seconds: 200)
+      #expect(!lastDaemon.isRunning)
+      func recover() throws -> [Recovery.Result] {
+        try program.live(command: "recover", needsCluster: true)
+          .editor(EditOptions(reachingFrom: program), observer: SilentObserver()).recover()
+          .map(\.result)
+      }
+      world.state.withLock { $0.setSSH(2, works: false) }
+      let withoutSSH = try recover()
+      #expect(withoutSSH == [.waitingForOthers])
+      world.state.withLock { $0.setSSH(2, works: true) }
+      let withSSH = try recover()
+      #expect(withSSH == [.waiting(.old, unseenVersion: nil)])
+      world.state.withLock { $0.startCorosync(2) }
+      pass(seconds: 200)
+      #expect(versions == [9, 9, 9] && lastDaemon.members.count == 3)
+      #expect(world.state.withLock { $0.living } == [0])
+    }
+  }
+
+  private var lastDaemon: Corosync { world.state.withLock { $0.nodes[2].corosync } }
+
+  private var isGuardedOnLastNode: Bool {
+    world.state.withLock { state in state.living.contains { state.programs[$0].node == 2 } }
+  }
+
+  /// Lets the last node start with the new content, and exit, after the others have rolled back.
+  ///
+  /// `body` gets a program on that node, which has no guard yet.
+  private func afterMissedRollback(_ body: (SimulatedProgram) throws -> Void) throws {
+    try world.run("the test") { number in
+      Result {
+        defer { Simulation(world: world).end(number) }
+        for node in 0..<3 { try record(on: node, at: .written) }
+        world.state.withLock { state in
+          state.nodes[2].files.put(Node.file, Self.content(8))
+          for node in 0..<2 { state.startCorosync(node) }
+          for node in 0..<2 { state.startService(on: node) }
+        }
+        pass(seconds: 30)
+        world.state.withLock { $0.startCorosync(2) }
+        pass(seconds: 10)
+        #expect(lastDaemon.mismatch == VersionMismatch(own: 8, highest: 9))
+        try body(SimulatedProgram(world: world, number: number, node: 2))
       }
     }.get()
   }

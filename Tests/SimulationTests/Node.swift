@@ -130,6 +130,9 @@ struct Corosync {
   /// True if it has met others since its start; only then versions are compared.
   var hasMet = false
 
+  /// The reason why it has exited by itself, which its log shows until the next start or boot.
+  var mismatch: VersionMismatch?
+
   /// True if it will refuse the next new content; `refused` is the content that it has refused.
   var refuses = false
   var refused: [UInt8]?
@@ -400,6 +403,8 @@ extension World.State {
         nodes[member].corosync.hasMet = true
         if (1..<max(highest, 1)).contains(nodes[member].corosync.version) {
           stopCorosync(member, "others run version \(highest)")
+          nodes[member].corosync.mismatch = VersionMismatch(
+            own: nodes[member].corosync.version, highest: highest)
         }
       }
     }

@@ -179,6 +179,22 @@ extension SimulatedProgram: MachineEnvironment {
     world.state.withLock { $0.kill(Int(process) - 100) }
   }
 
+  var isCorosyncStopped: Bool { world.state.withLock { !$0.nodes[node].corosync.isRunning } }
+
+  func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? {
+    guard world.step(number, "read the log") else { return nil }
+    return world.state.withLock { $0.nodes[node].corosync.mismatch }
+  }
+
+  func startCorosync() throws {
+    guard world.step(number, "start corosync") else { throw Errno.noSuchProcess }
+    world.state.withLock { state in
+      state.startCorosync(node)
+      state.noteChange()
+    }
+    if isCorosyncStopped { throw NodeRefusal("corosync does not start") }
+  }
+
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? { nil }
 
   func objection(

@@ -73,6 +73,9 @@ final class World: Sendable {
     /// The schedule whose fault has not struck yet; nil if there is none.
     var awaited: FaultSchedule?
 
+    /// The power failure that has not struck yet; nil if there is none.
+    var powerCut: PowerCut?
+
     /// True if no message and no reload is late by seconds, as in a calm lab.
     var isPunctual = false
 
@@ -249,6 +252,7 @@ extension World.State {
       begin(fault.fault, caller: program)
       noteChange()
     }
+    cutPowerIfDue(before: call)
     return !programs[program].isDead
   }
 

@@ -78,7 +78,7 @@ struct ChangeRecovery: UsesEditContext {
     // Another program may have completed the change just now.
     guard held.entry.isOpen else { return Recovery(entry: entry, result: held.entry.result) }
     if held.entry.isOfAllNodes {
-      return Recovery(entry: entry, result: finishByRule(held, isKeeping: isKeeping))
+      return Recovery(entry: entry, result: try finishByRule(held, isKeeping: isKeeping))
     }
     let (live, removed) = try rethrowing(removeLeftovers(of: held))
     var warnings: [String] = []
@@ -130,14 +130,28 @@ struct ChangeRecovery: UsesEditContext {
   }
 
   /// Completes a change of all nodes with ``GuardRule``, which every node follows.
-  private func finishByRule(_ held: HeldEntry, isKeeping: Bool) -> Recovery.Result {
+  private func finishByRule(_ held: HeldEntry, isKeeping: Bool) throws(SafeEditError)
+    -> Recovery.Result
+  {
     if isKeeping {
       try? held.advance(to: .abandoned, note: "closed without verification")
       return .kept(reasons: [])
     }
-    guard let cluster else { return .waitingForOthers }
+    guard let cluster else { return try followRollback(held) }
     return context.changeGuard(of: held, cluster: cluster)
       .run(within: options.proofLimit)
+  }
+
+  /// Gives a node whose corosync is stopped the rollback content, if the other nodes have it.
+  private func followRollback(_ held: HeldEntry) throws(SafeEditError) -> Recovery.Result {
+    guard let machine = options.machine else { return .waitingForOthers }
+    guard try rethrowing(store.liveContent(of: held.entry)).content != nil else {
+      return .waitingForOthers
+    }
+    let rollback = context.missedRollback(of: held.entry, on: machine)
+    guard rollback.isEvident(after: rollback.mismatch) else { return .waitingForOthers }
+    try rethrowing(rollback.write(held))
+    return .waiting(.old, unseenVersion: nil)
   }
 
   /// Completes or undoes a change; if that is not possible now and `isKeeping` is true, closes it.

@@ -77,7 +77,14 @@ extension EditContext {
 
   func changeGuard(of held: HeldEntry, cluster: any ClusterRuntime) -> ChangeGuard {
     ChangeGuard(
-      localNode: localNode, members: members, lockLimit: options.lockLimit, held: held,
-      cluster: cluster)
+      localNode: localNode, members: members, machine: options.machine,
+      lockLimit: options.lockLimit, held: held, cluster: cluster)
+  }
+
+  func missedRollback(of entry: JournalEntry, on machine: any MachineEnvironment) -> MissedRollback
+  {
+    MissedRollback(
+      localNode: localNode, reach: options.reach, machine: machine, lockLimit: options.lockLimit,
+      entry: entry)
   }
 }

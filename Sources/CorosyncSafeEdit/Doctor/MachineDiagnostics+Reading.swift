@@ -16,8 +16,7 @@ extension MachineDiagnostics {
 
   /// The higher `config_version` of another node, if corosync has exited because of it.
   var versionThatCausedExit: UInt64? {
-    let line = lastKnownError(of: "corosync")?.line
-    return line?.firstMatch(of: /Received config version \((\d+)\)/).flatMap { UInt64($0.1) }
+    lastKnownError(of: "corosync").flatMap { VersionMismatch(logged: $0.line) }?.highest
   }
 
   /// Returns the state of this machine, after watching its links for some seconds.

@@ -53,6 +53,15 @@ protocol MachineEnvironment: Sendable {
   /// Kills a stopped process, which frees its locks.
   func end(_ process: Int32)
 
+  /// True if no corosync runs; false also for one that hangs.
+  var isCorosyncStopped: Bool { get }
+
+  /// Returns the mismatch that ended corosync's last run; nil unless that was since the last boot.
+  func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch?
+
+  /// Starts the service of corosync, and waits until it runs.
+  func startCorosync() throws
+
   /// Returns a reader of what a daemon reads along with its file; nil to check none of that.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader?
 
@@ -108,6 +117,14 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func end(_ process: Int32) { kill(process, SIGKILL) }
+
+  var isCorosyncStopped: Bool { LocalDaemonProcess.isStopped(LocalDaemonProcess.find()) }
+
+  func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? {
+    VersionMismatch.ofLastRun(settings)
+  }
+
+  func startCorosync() throws { try SystemService.corosync.perform(.start) }
 
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
     .system(beside: file, node: node)

@@ -142,6 +142,9 @@ enum JournalEntryFileNames {
   /// An empty file that marks a change of all nodes as closed while some of them were offline.
   static let offlineNodes = "offline-nodes"
 
+  /// An empty file that says that a guard has started corosync for the change.
+  static let daemonStarted = "daemon-started"
+
   /// The temporary file with the next text of the entry, which then replaces the file ``entry``.
   static let next = "entry.new"
 }
@@ -227,14 +230,27 @@ extension Journal {
 extension Journal {
   /// Records that a change of all nodes is closed although some of them are offline.
   package func markClosedWithoutOfflineNodes(_ id: EntryID) throws(StoreError) {
-    let mark = path(of: id).appending(JournalEntryFileNames.offlineNodes)
-    try calling(fileSystem.writeFile(mark, [], for: .rewriting))
-    try calling(fileSystem.synchronizeDirectory(path(of: id)))
+    try leaveMark(JournalEntryFileNames.offlineNodes, on: id)
   }
 
   /// True if a change was closed without some of its nodes, which may have rolled it back.
   package func wasClosedWithoutOfflineNodes(_ id: EntryID) -> Bool {
     !fileSystem.isMissing(path(of: id).appending(JournalEntryFileNames.offlineNodes))
+  }
+
+  /// Records that a guard starts corosync for a change, which it may do only once.
+  package func markDaemonStarted(for id: EntryID) throws(StoreError) {
+    try leaveMark(JournalEntryFileNames.daemonStarted, on: id)
+  }
+
+  /// True if a guard has started corosync for a change, or has tried to.
+  package func hasStartedDaemon(for id: EntryID) -> Bool {
+    !fileSystem.isMissing(path(of: id).appending(JournalEntryFileNames.daemonStarted))
+  }
+
+  private func leaveMark(_ name: String, on id: EntryID) throws(StoreError) {
+    try calling(fileSystem.writeFile(path(of: id).appending(name), [], for: .rewriting))
+    try calling(fileSystem.synchronizeDirectory(path(of: id)))
   }
 }
 

@@ -19,38 +19,60 @@ extension ChangeGuard {
   }
 
   static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
+    #if Runtime
+    // The daemon may be down at the moment, but this is still its file.
+    let cluster = live.cluster ?? LocalCluster()
+    #else
+    guard let cluster = live.cluster else { return }
+    #endif
+    var options = EditOptions(reachingFrom: live.machine)
+    options.machine = live.machine
+    let context = SafeEditor(
+      store: live.store, cluster: cluster, options: options, observer: SilentObserver()
+    ).context
     let journal = live.store.journal
-    var timesStopped = 0
     while true {
-      guard try !journal.isHeldByLivingProcess(id), let held = try journal.hold(id) else {
-        let holder = live.stoppedHolder(of: id)
-        timesStopped = holder == nil ? 0 : timesStopped + 1
-        if timesStopped >= Self.patience, let holder { live.machine.end(holder) }
+      try awaitRelease(of: id, in: live)
+      if live.machine.isCorosyncStopped {
+        let rollback = context.missedRollback(of: try journal.entry(id), on: live.machine)
+        if try StoppedDaemonWatch(rollback: rollback).run() == .leaveToRecover { return }
+      }
+      guard let held = try journal.hold(id) else {
         live.store.clock.sleep(for: .seconds(1))
         continue
       }
       defer { held.release() }
       guard held.entry.isOpen else { return }
-      #if Runtime
-      // The daemon may be down at the moment, but this is still its file.
-      let cluster = live.cluster ?? LocalCluster()
-      #else
-      guard let cluster = live.cluster else { return }
-      #endif
-      // If the guard before this one crashed, this one may crash in the same way.
-      if held.entry.process.command == Self.command { live.store.clock.sleep(for: .seconds(1)) }
-      let editor = SafeEditor(
-        store: live.store, cluster: cluster, options: EditOptions(reachingFrom: live.machine),
-        observer: SilentObserver())
-      // A second guard takes over if this one is killed, which the other nodes would not notice.
-      let next = live.machine.startGuard(of: id, state: journal.directory.path)
-      _ = next.isRunning(within: .seconds(5))
-      let result = editor.context.changeGuard(of: held, cluster: cluster).run()
-      next.dismiss()
+      let result = context.changeGuard(of: held, cluster: cluster).runWithSuccessor(
+        on: live.machine)
+      if result == .waitingForOthers { continue }
       held.release()
       UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
       return
     }
+  }
+
+  /// Waits until no other program holds a change, and kills one that stays stopped.
+  private static func awaitRelease(of id: EntryID, in live: StoreAndDaemon) throws {
+    var timesStopped = 0
+    while try live.store.journal.isHeldByLivingProcess(id) {
+      let holder = live.stoppedHolder(of: id)
+      timesStopped = holder == nil ? 0 : timesStopped + 1
+      if timesStopped >= Self.patience, let holder { live.machine.end(holder) }
+      live.store.clock.sleep(for: .seconds(1))
+    }
+  }
+
+  /// Works on the change while a second guard is ready to take over if this one is killed.
+  ///
+  /// The other nodes would not notice that.
+  private func runWithSuccessor(on machine: any MachineEnvironment) -> Recovery.Result {
+    // If the guard before this one crashed, this one may crash in the same way.
+    if entry.process.command == Self.command { clock.sleep(for: .seconds(1)) }
+    let successor = machine.startGuard(of: entry.id, state: journal.directory.path)
+    defer { successor.dismiss() }
+    _ = successor.isRunning(within: .seconds(5))
+    return run()
   }
 
   /// Returns the change of all nodes that is not complete on this node, for example after a restart

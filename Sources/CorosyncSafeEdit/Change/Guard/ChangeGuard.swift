@@ -24,6 +24,7 @@ package struct ChangeGuard: ReadsLocalNode {
 
   let localNode: LocalNode
   let members: OtherMemberReader
+  let machine: (any MachineEnvironment)?
   let lockLimit: Duration
   let held: HeldEntry
   let cluster: any ClusterRuntime
@@ -31,7 +32,7 @@ package struct ChangeGuard: ReadsLocalNode {
   var journal: Journal { store.journal }
   var entry: JournalEntry { held.entry }
 
-  /// Works until all nodes run the same content and nothing is left to do.
+  /// Works until all nodes run the same content and nothing is left to do, or corosync stops.
   ///
   /// A guard waits for offline nodes without a limit. A command that does its work gives one.
   func run(within limit: Duration? = nil) -> Recovery.Result {
@@ -48,7 +49,8 @@ package struct ChangeGuard: ReadsLocalNode {
         journal.forgetDecision(for: entry.id)
         return end(file)
       case .decided(let decision, let node): follow(decision, node)
-      case .withoutDaemon, .awaitingConfirmation: pause()
+      case .daemonStopped: return .waitingForOthers
+      case .daemonSilent, .awaitingConfirmation: pause()
       case .mustRollBack: awaitMembers(afterSuccess: rollBack())
       case .mustReload: awaitMembers(afterSuccess: reload())
       case .waitingForNodes(let rule, let cluster):
@@ -71,8 +73,9 @@ extension ChangeGuard {
     case finalOnAllNodes(RecordedContent)
     /// An agent has passed on a decision of the user.
     case decided(UserDecision, Observation)
-    /// corosync does not answer.
-    case withoutDaemon
+    case daemonStopped
+    /// corosync runs, but does not answer.
+    case daemonSilent
     case awaitingConfirmation
     case mustRollBack
     case mustReload
@@ -108,7 +111,9 @@ extension ChangeGuard {
     let node = observe(file)
     if let decision { return .decided(decision, node) }
     rejectIfFencingThreatens(node)
-    guard let rule = node.rule, let cluster = node.cluster else { return .withoutDaemon }
+    guard let rule = node.rule, let cluster = node.cluster else {
+      return machine?.isCorosyncStopped == true ? .daemonStopped : .daemonSilent
+    }
     if isAwaitingConfirmation, !rule.isGivenUp { return .awaitingConfirmation }
     return switch rule.action {
     case .rollBack: .mustRollBack
@@ -154,20 +159,8 @@ extension ChangeGuard {
 
 extension ChangeGuard {
   /// Writes the rollback content and reloads; returns false if that has to be repeated.
-  private func rollBack() -> Bool { writeRollback() && reload() }
-
-  /// Returns false if the file could not be replaced.
-  private func writeRollback() -> Bool {
-    try? held.advance(to: .prepared, note: "rolling back")
-    do {
-      let file = try store.ownCopy()
-      let lock = try file.lock(waiting: lockLimit)
-      defer { lock.release() }
-      _ = try file.place(.wayBack, of: held, under: lock)
-      return true
-    } catch {
-      return false
-    }
+  private func rollBack() -> Bool {
+    (try? store.writeRollback(of: held, waiting: lockLimit)) != nil && reload()
   }
 
   /// Makes all members load their files; returns false if that has to be repeated.

@@ -94,18 +94,12 @@ extension GuardRule {
   /// Creates the rule's input from the node's record of a change, its file and the state of the
   /// cluster.
   init(_ entry: JournalEntry, file: RecordedContent, _ state: ClusterState) {
-    let change = entry.change
-    func content(_ version: UInt64?) -> RecordedContent? {
-      guard let text = version.map({ String($0) }) else { return nil }
-      if text == change.wayBackVersion { return .wayBack }
-      if text == change.newVersion { return .new }
-      return text == change.oldVersion ?? "0" ? .old : nil
-    }
     let joined = state.joined
-    let expected = Set((change.members ?? []).map { NodeID(rawValue: $0) })
+    let expected = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     self.init(
-      record: RecordedStage(entry.stage), file: file, own: content(state.loadedVersion),
-      members: joined.map { content($0.configVersion) },
+      record: RecordedStage(entry.stage), file: file,
+      own: state.loadedVersion.flatMap(entry.content(withVersion:)),
+      members: joined.map { $0.configVersion.flatMap(entry.content(withVersion:)) },
       isWhole: expected.isSubset(of: joined.map(\.id)),
       needsConfirmation: entry.deadline != nil)
   }
@@ -124,6 +118,14 @@ extension GuardRule.RecordedStage {
 }
 
 extension JournalEntry {
+  /// Returns the content of a change of all nodes that has a `config_version`; nil if none has it.
+  func content(withVersion version: UInt64) -> RecordedContent? {
+    let text = String(version)
+    if text == change.wayBackVersion { return .wayBack }
+    if text == change.newVersion { return .new }
+    return text == change.oldVersion ?? "0" ? .old : nil
+  }
+
   /// True if a member runs a later change, which was made while this node was offline.
   func isSuperseded(in state: ClusterState) -> Bool {
     guard let highest = change.wayBackVersion.flatMap({ UInt64($0) }) else { return false }
