@@ -110,7 +110,11 @@ extension MovingClusterTests {
 
     @Test func jumboFramesThatCannotBeMeasuredNeedForce() throws {
       let lab = try LabCluster.withSSH()
-      for node in ["uno", "dos", "tres"] { try lab.require("ip link set net0 mtu 9000", on: node) }
+      for node in ["uno", "dos", "tres"] {
+        // The switch has no jumbo frames, so ssh needs small segments.
+        try lab.require("ip route replace 10.10.0.0/24 dev net0 advmss 1400", on: node)
+        try lab.require("ip link set net0 mtu 9000", on: node)
+      }
       try lab.filter(["icmp type echo-request drop"])
       let change = ["set", "totem.knet_mtu", "9000", "--dry-run"]
       let refused = try lab.edit(change)
