@@ -53,6 +53,47 @@ struct WorkloadTests {
     #expect(watchdog(in: files) == (isArmed ? .proxmoxHA : nil))
   }
 
+  /// Writes the settings of SBD after its process has started.
+  private func machine(editingSBDSettings text: String) throws -> WorkloadFileReader {
+    var files = try machine(with: ["/run/sbd.pid": "7\n"])
+    // The clock of a file system advances only every few milliseconds.
+    repeat {
+      files = try machine(with: ["/etc/default/sbd": text])
+    } while files.changeTime(of: "/etc/default/sbd") == files.changeTime(of: "/run/sbd.pid")
+    return files
+  }
+
+  @Test func aLongerTimeoutCountsOnlyAfterARestartOfSBD() throws {
+    #expect(watchdog(in: try machine(editingSBDSettings: "SBD_WATCHDOG_TIMEOUT=3"))?.seconds == 3)
+    let edited = try machine(editingSBDSettings: "SBD_WATCHDOG_TIMEOUT=35")
+    #expect(watchdog(in: edited) == HAWatchdog(.sbd, seconds: 5, secondsAfterRestart: 35))
+    #expect(watchdog(in: try machine(with: ["/run/sbd.pid": "8"])) == HAWatchdog(.sbd, seconds: 35))
+  }
+
+  @Test func aDiskInEditedSettingsCountsOnlyIfSBDWatchesOne() throws {
+    #expect(watchdog(in: try machine(editingSBDSettings: "SBD_DEVICE=/dev/sdb"))?.owner == .sbd)
+    let watching = try machine(with: [
+      "/proc/7/task/7/children": "8 9 ", "/proc/8/cmdline": "sbd: watcher: Pacemaker",
+      "/proc/9/cmdline": "sbd: watcher: /dev/sdb - slot: 0",
+    ])
+    #expect(watchdog(in: watching) == nil)
+  }
+
+  @Test func onlyLivingNodesOfTheClusterArmHA() throws {
+    func isArmed(by node: String, age: Int64) throws -> Bool {
+      let time = SystemClock().now().secondsSince1970 - age
+      let files = try machine(with: [
+        "/etc/pve/corosync.conf": "nodelist {\nnode {\nname: uno\nring0_addr: 10.0.0.1\n}\n}\n",
+        "/etc/pve/ha/manager_status": "{}",
+        "/etc/pve/nodes/\(node)/lrm_status": #"{"state":"active","timestamp":\#(time)}"#,
+      ])
+      return ProxmoxHAState(in: files).isArmed
+    }
+    #expect(try !isArmed(by: "gone", age: 0))
+    #expect(try !isArmed(by: "uno", age: 3600))
+    #expect(try isArmed(by: "uno", age: 0))
+  }
+
   @Test func pacemakerReportsItsControllerAndItsUncleanNodes() {
     let xml = """
       <current_dc present="true" name="uno" id="1"/>
@@ -157,13 +198,32 @@ struct WorkloadTests {
       try hazards(before: before, [after]) { $0.watchdog = watchdog }.map(\.id)
     }
     let sbd = HAWatchdog(.sbd, seconds: 10)
-    #expect(try ids([], "totem.token=10000", .proxmoxHA) == [])
-    #expect(try ids([], "totem.token=25000", .proxmoxHA) == ["watchdog-too-short"])
+    #expect(try ids([], "totem.token=6000", .proxmoxHA) == [])
+    #expect(try ids([], "totem.token=10000", .proxmoxHA) == [.timersSlowRollback])
+    #expect(
+      try ids([], "totem.token=25000", .proxmoxHA) == [.watchdogTooShort, .timersSlowRollback])
     #expect(try ids(["totem.token=40000"], "totem.token=25000", .proxmoxHA) == [])
-    #expect(try ids([], "totem.token=9000", sbd) == [])
-    #expect(try ids([], "totem.token=10000", sbd) == ["watchdog-too-short"])
+    #expect(try ids([], "totem.token=40000", sbd) == [])
     #expect(try ids([], "quorum.device.model=net", sbd) == ["watchdog-too-short"])
     #expect(try ids([], "quorum.device.model=net", .proxmoxHA) == [])
+  }
+
+  @Test func aDeviceNeedsARestartOfSBDWithALongerTimeout() throws {
+    func advice(nodes: Int, _ watchdog: HAWatchdog) throws -> String {
+      let found = try hazards(nodes: nodes, ["quorum.device.model=net"]) { $0.watchdog = watchdog }
+      return try #require(found.first { $0.id == .watchdogTooShort }).advice
+    }
+    let usual = try advice(nodes: 4, HAWatchdog(.sbd, seconds: 5))
+    #expect(usual.contains("SBD_WATCHDOG_TIMEOUT=35 "))
+    #expect(usual.hasSuffix("-v 70 && corosync-edit restart"))
+    let edited = try advice(nodes: 2, HAWatchdog(.sbd, seconds: 5, secondsAfterRestart: 40))
+    #expect(edited.hasSuffix("-v 80 && corosync-edit restart --all"))
+  }
+
+  @Test func aDeviceWeakensSBDWithADisk() throws {
+    let device = ["quorum.device.model=net"]
+    #expect(try hazards(device) { $0.hasSBDDisk = true }.map(\.id) == [.deviceWeakensSBD])
+    #expect(try hazards(before: device, ["totem.token=4000"]) { $0.hasSBDDisk = true } == [])
   }
 
   @Test func sbdWithoutADiskNeedsOneHalfToWin() throws {

@@ -9,7 +9,12 @@ package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible 
   }
 
   package let owner: Owner
+
+  /// The timeout that can be relied on now.
   package let seconds: UInt32
+
+  /// A longer timeout in settings that the running daemon may not have read; nil if there is none.
+  package let secondsAfterRestart: UInt32?
 
   package static let proxmoxHA = HAWatchdog(.proxmoxHA, seconds: 60)
 
@@ -17,12 +22,16 @@ package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible 
     "run \"ha-manager crm-command disarm-ha freeze\" first, and \"ha-manager crm-command arm-ha\" "
     + "afterwards; on versions without these, stop pve-ha-lrm on all nodes, then pve-ha-crm"
 
-  package init(_ owner: Owner, seconds: UInt32) {
+  package init(_ owner: Owner, seconds: UInt32, secondsAfterRestart: UInt32? = nil) {
     self.owner = owner
     self.seconds = seconds
+    self.secondsAfterRestart = secondsAfterRestart
   }
 
   package var description: String {
-    "\(owner == .sbd ? "diskless SBD" : "armed HA") (watchdog: \(seconds) s)"
+    let name = owner == .sbd ? "diskless SBD" : "armed HA"
+    guard let secondsAfterRestart else { return "\(name) (watchdog: \(seconds) s)" }
+    return "\(name) (watchdog: \(secondsAfterRestart) s after a restart of sbd, assumed to be "
+      + "\(seconds) s until then)"
   }
 }

@@ -17,6 +17,9 @@ extension Hazard {
 
     /// A stop of all nodes, which then start with the new file.
     case fullStop
+
+    /// The usual change while no watchdog is armed.
+    case noWatchdog
   }
 
   /// The way to avoid the hazard; nil if the new file is harmful however it takes effect.
@@ -36,6 +39,7 @@ extension Hazard.ID {
     case .linkAddressChanged, .linkPortChanged, .linkTransportChanged: .stepsOrFullStop
     case .cipherSwitchedAlone, .fullStopNeeded, .refusedWithRunningValue, .transportChanged:
       .fullStop
+    case .rollbackNeedsQuorum, .rollbackTooSlow, .splitResetsNodes: .noWatchdog
     default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil
     }
   }

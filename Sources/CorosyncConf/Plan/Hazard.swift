@@ -42,6 +42,9 @@ public struct Hazard: Sendable, Hashable {
   /// True if the hazard also concerns daemons that start with the file, and not only running ones.
   public var concernsStart: Bool { id.concernsStart }
 
+  /// True for a notice that is too serious to be called a note, though it refuses nothing.
+  package var isWarning: Bool { id == .splitResetsNodes || id == .timersSlowRollback }
+
   /// True if the hazard stops a change unless the change is made in several steps.
   public var isRemovedBySteps: Bool { remedy == .steps || remedy == .stepsOrFullStop }
 }
@@ -97,6 +100,8 @@ public struct HazardRuleSet: Sendable {
     SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
     DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self, RenamedWithHAHazard.self,
     PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
+    RollbackTooSlowHazard.self, RollbackNeedsQuorumHazard.self, SplitResetsNodesHazard.self,
+    TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self,
   ])
 
   /// The rules whose hazards also concern daemons that start with the file.

@@ -14,6 +14,9 @@ public struct HazardSubject: Sendable {
   /// Facts and choices beyond the file, for the rules that check the new file.
   public let options: RuleOptions
 
+  /// True if the change reaches the nodes only through the shared file of Proxmox VE.
+  package var changesOnlySharedFile = false
+
   /// Creates a subject from a change and what is known of the cluster and this host.
   public init(
     from old: Configuration, to new: Configuration, cluster: ClusterState? = nil,
@@ -164,6 +167,9 @@ public struct HostFacts: Sendable, Hashable {
 
     /// The watchdog that resets the machine if it has no quorum; nil if there is none.
     package var watchdog: HAWatchdog?
+
+    /// True if SBD runs with a disk.
+    package var hasSBDDisk = false
 
     /// The uses that Proxmox VE has for nodes, by their names.
     package var usesInProxmox: [String: NodeUsesInProxmox] = [:]

@@ -134,7 +134,7 @@ public final class Plan: Sendable {
       switch hazard.remedy {
       case .fullStop: true
       case .stepsOrFullStop: (try? migration?.get()) == nil
-      case .steps, .automatic, .simultaneousReload, nil: false
+      case .steps, .automatic, .simultaneousReload, .noWatchdog, nil: false
       }
     }
   }

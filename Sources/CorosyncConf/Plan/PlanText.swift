@@ -67,6 +67,7 @@ public struct PlanText: Sendable {
     for hazard in plan.hazards where hazard.kind == kind {
       counts[hazard.id, default: 0] += 1
       if counts[hazard.id, default: 0] > Self.hazardLimit { continue }
+      let word = hazard.isWarning ? "warning" : word
       lines += "\(word): \(hazard.message) [\(hazard.id)]".wrapped(width)
       if hazard.kind == .accepted { lines += "hint: \(hazard.advice)".wrapped(width, indent: 2) }
     }

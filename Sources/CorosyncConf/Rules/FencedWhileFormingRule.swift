@@ -11,7 +11,7 @@ enum FencedWhileFormingRule: Rule {
     source: "corosync.conf(5); pvecm(1); watchdog-mux")
 
   /// The lowest sum of both timeouts that is reported, in milliseconds.
-  static let limit = 45_000.0
+  private static let limit = TimeBudget.outageAllowed(by: .proxmoxHA) / .milliseconds(1)
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let totem = subject.totem

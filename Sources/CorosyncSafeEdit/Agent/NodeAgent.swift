@@ -34,11 +34,6 @@ package final class NodeAgent {
   /// Returns the solution for an error message of corosync; nil if the message is unknown.
   package typealias MessageAdvice = @Sendable (_ message: String) -> String?
 
-  /// The time without quorum and without a request after which the guard takes over.
-  ///
-  /// It leaves the guard enough time to roll back before a watchdog of 60 seconds resets the machine.
-  private static let patienceWithoutQuorum = Duration.seconds(12)
-
   let live: StoreAndDaemon
 
   /// The file that this node's daemon reads; on Proxmox VE its local copy.
@@ -137,7 +132,8 @@ package final class NodeAgent {
   private func next() -> NodeTaskEnvelope? {
     let limit = (staged?.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
-    var lastQuorum = clock.uptime()
+    // The last vote of a lost quorum device counts for a while, so patience runs from the split.
+    var lastWhole = clock.uptime()
     while clock.uptime() < deadline {
       do {
         if try channel.hasInput(within: .seconds(staged == nil ? 60 : 1)) {
@@ -152,10 +148,13 @@ package final class NodeAgent {
       guard state.joining(of: staged.starter) == staged.before.joining(of: staged.starter) else {
         return nil
       }
-      if state.quorum?.isQuorate != false || staged.before.quorum?.isQuorate == false {
-        lastQuorum = clock.uptime()
+      let hasLostQuorum =
+        state.quorum?.isQuorate == false && staged.before.quorum?.isQuorate != false
+      if hasLostQuorum {
+        if clock.uptime() - lastWhole >= TimeBudget.patienceWithoutQuorum { return nil }
+      } else if staged.before.joinedIDs.isSubset(of: state.joinedIDs) {
+        lastWhole = clock.uptime()
       }
-      if clock.uptime() - lastQuorum >= Self.patienceWithoutQuorum { return nil }
     }
     return nil
   }
@@ -245,7 +244,7 @@ package final class NodeAgent {
 
 extension NodeAgent {
   private func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
-    let editor = editor(proof: .seconds(30))
+    let editor = live.editor()
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
     if let open, !isDryRun {
       try watch(over: open.id)

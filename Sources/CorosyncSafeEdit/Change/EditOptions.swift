@@ -1,4 +1,5 @@
 public import CorosyncConf
+import CorosyncStore
 
 /// The options of a change.
 public struct EditOptions: Sendable {
@@ -24,7 +25,16 @@ public struct EditOptions: Sendable {
   public var lockLimit: Duration = .seconds(30)
 
   /// The timeout for verifying the new configuration, and again for verifying a rollback.
-  public var proofLimit: Duration = .seconds(30)
+  ///
+  /// If you don't set it, it is 30 seconds, or as long as a rollback can take with the timers of the
+  /// cluster if that is longer.
+  public var proofLimit: Duration {
+    get { chosenProofLimit ?? defaultProofLimit }
+    set { chosenProofLimit = newValue }
+  }
+
+  private var chosenProofLimit: Duration?
+  private var defaultProofLimit = Duration.seconds(30)
 
   /// The time that nodes with a shared file have to load it before they are asked again.
   ///
@@ -107,6 +117,21 @@ public struct EditOptions: Sendable {
     reach?.machine = machine
     copyReader = machine.copyReader
     clusterLog = machine.clusterLog
+  }
+
+  /// Returns these options with a default ``proofLimit`` that covers the outage of a budget.
+  func allowing(_ budget: TimeBudget) -> EditOptions {
+    var options = self
+    let outage = min(budget.outageWithCommand, .seconds(3600))
+    options.defaultProofLimit = max(defaultProofLimit, outage)
+    return options
+  }
+
+  /// Returns these options with a default ``proofLimit`` for the timers in the file of a daemon.
+  func allowingForTimers(inFileAt path: String?) -> EditOptions {
+    guard let path, let bytes = try? FileReader.readInTime(path) else { return self }
+    let running = Configuration(Document(bytes))
+    return allowing(TimeBudget(from: running, to: running))
   }
 
   /// The names that ``forced`` accepts.

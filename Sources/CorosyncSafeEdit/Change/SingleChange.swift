@@ -98,6 +98,8 @@ struct SingleChange: UsesEditContext {
   func reachFiles(
     for edit: PreparedEdit, _ request: EditRequest, isRepeated: Bool
   ) throws(SafeEditError) -> any FilesToChange {
+    let budget = TimeBudget(from: edit.live, to: edit.candidate)
+    let context = context.with(options: options.allowing(budget))
     if let files = try FilesOfAllNodes(for: edit, request, context, mode) { return files }
     guard mode.confirmWithin == nil else {
       throw .impossible(

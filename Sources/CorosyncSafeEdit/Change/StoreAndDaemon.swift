@@ -99,7 +99,7 @@ package struct StoreAndDaemon: Sendable {
   package func editor(
     _ options: EditOptions = EditOptions(), observer: any EditObserver = SilentObserver()
   ) -> SafeEditor {
-    var options = options
+    var options = options.allowingForTimers(inFileAt: cluster == nil ? nil : daemonFile)
     options.release = options.chosenRelease ?? release()
     options.isFileOfStoppedDaemon = isFileOfStoppedDaemon
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil

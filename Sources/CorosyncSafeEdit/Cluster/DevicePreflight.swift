@@ -85,6 +85,14 @@ package enum DevicePreflight {
       forcedBy: CheckID.runningOption,
       "\(option) is incompatible with a quorum device, and stays in effect until corosync is "
         + "restarted",
-      advice: "remove quorum.\(option), then do a rolling restart of corosync")
+      advice: wayToRemove(option))
+  }
+
+  private static func wayToRemove(_ option: String) -> String {
+    guard option == "auto_tie_breaker", SBDSettings(in: WorkloadFileReader())?.hasDisk == false
+    else { return "remove quorum.\(option), then do a rolling restart of corosync" }
+    return "without it, diskless SBD resets all nodes in an even split, so add the device right "
+      + "after this: corosync-edit unset quorum.\(option) --force \(RuleID.sbdNeedsTieBreaker) && "
+      + "corosync-edit restart --all"
   }
 }

@@ -91,7 +91,9 @@ extension HostReader {
         let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
-        machine.watchdog = HAWatchdog(ha, SBDSettings(in: files))
+        let sbd = SBDSettings(in: files)
+        machine.watchdog = HAWatchdog(ha, sbd)
+        machine.hasSBDDisk = sbd?.hasDisk == true
         machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
         machine.dlm = DLMState(in: files)
         machine.workloadReadFailures = files.failures

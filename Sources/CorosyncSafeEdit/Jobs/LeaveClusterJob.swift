@@ -71,7 +71,7 @@ extension LeaveClusterJob {
     let ids = try members(labels, of: live, state, context)
     let removals = ids.map { RemoveNode($0, settingTwoNode: $0 == ids.last) }
     let change = try context.dryRun(removals) {
-      $0.hazardRules = $0.hazardRules.without([.memberRemoved])
+      $0.hazardRules = $0.hazardRules.afterStopOfRemovedNodes
     }
     let wanted = try refusing(rethrowing(live.document.applying(removals), as: SafeEditError.edit))
     let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }

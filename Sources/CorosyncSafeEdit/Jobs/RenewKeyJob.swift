@@ -120,7 +120,21 @@ extension RenewKeyJob {
     if !crypto.isOn {
       notes.append("traffic is not encrypted now: aes256 and sha256 will be enabled")
     }
+    if begun == nil { notes += try checkWatchdog(for: job, live, state, context) }
     return JobPlan(job: job, notes: notes + away.map(\.note), isPastReturn: begun != nil)
+  }
+
+  /// Throws if a split could get nodes fenced and that can be avoided; otherwise returns warnings.
+  private static func checkWatchdog(
+    for job: RenewKeyJob, _ live: Configuration, _ state: ClusterState, _ context: JobContext
+  ) throws(StepFailure) -> [String] {
+    let editor = try context.editor()
+    let subject = HazardSubject(
+      from: live, to: editor.configuration(Array(job.contents[1])), cluster: state,
+      host: HostFacts(machine: editor.options.host?.machine()))
+    let hazards = editor.options.hazardRules.ofSplit.hazards(of: subject)
+    try context.refuse(hazards.filter { $0.kind != .notice }.map { Objection($0) })
+    return hazards.map { "warning: \($0.message) [\($0.id)]" }
   }
 
   private static func check(

@@ -87,8 +87,8 @@ struct PreparedChangeText {
     }
     return remaining.map { hazard in
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
-      return
-        "\(hazard.kind == .notice ? "note" : "warning"): \(hazard.message)\(remedy) [\(hazard.id)]"
+      let word = hazard.kind == .notice && !hazard.isWarning ? "note" : "warning"
+      return "\(word): \(hazard.message)\(remedy) [\(hazard.id)]"
     }
   }
 

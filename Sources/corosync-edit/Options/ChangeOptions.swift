@@ -124,13 +124,15 @@ struct ForceOptions: ParsableArguments {
 struct TimeoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "How long to wait for the cluster to load a file, 1 to 3600 seconds.", valueName: "seconds"))
-  var timeout = Seconds(30)
+      "How long to wait for the cluster to load a file, 1 to 3600 seconds. "
+        + "Default: 30, or more with a long token timeout.",
+      valueName: "seconds"))
+  var timeout: Seconds?
 
-  var limit: Duration { .seconds(timeout.count) }
+  var limit: Duration? { timeout.map { .seconds($0.count) } }
 
   func validate() throws {
-    guard (1...3600).contains(timeout.count) else {
+    if let timeout, !(1...3600).contains(timeout.count) {
       throw ValidationError("--timeout takes 1 to 3600 seconds, not \(timeout.count)")
     }
   }
@@ -197,6 +199,6 @@ extension EditOptions {
     self.isDryRun = isDryRun
     self.reach = reach
     self.forced = Set(forced)
-    proofLimit = limit ?? proofLimit
+    if let limit { proofLimit = limit }
   }
 }

@@ -9,9 +9,7 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
     guard subject.host?.machine?.watchdog?.owner == .sbd else { return [] }
     var old = QuorumSettings(subject.old)
     var new = QuorumSettings(subject.new)
-    let advice =
-      "use a quorum device and no two_node, or first: corosync-edit quorum set auto_tie_breaker=1 "
-      + "wait_for_all=1 --restart"
+    let advice = advice(for: subject.old)
     // sbd reads the key itself, and doesn't care whether a tie breaker overrides it in votequorum.
     if subject.new.quorum.twoNode?.value == true, subject.old.quorum.twoNode?.value != true {
       return [
@@ -30,6 +28,17 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
         "if the \(new.members.count) nodes split evenly, both partitions lose quorum, and diskless "
           + "SBD resets all nodes", advice: advice)
     ]
+  }
+
+  private static func advice(for old: Configuration) -> String {
+    // corosync does not accept a tie breaker together with a device.
+    if old.quorum.device != nil { return "keep the quorum device, or first give SBD a disk" }
+    if QuorumSettings(old).tieBreaker != .off {
+      return "keep auto_tie_breaker in effect, without two_node; if it was set after corosync "
+        + "started, first run: \(old.commandToRestartUnderSBD)"
+    }
+    return "use a quorum device and no two_node, or first run: corosync-edit quorum set "
+      + "auto_tie_breaker=1 wait_for_all=1 && \(old.commandToRestartUnderSBD)"
   }
 
   private static func canTie(_ settings: QuorumSettings) -> Bool {

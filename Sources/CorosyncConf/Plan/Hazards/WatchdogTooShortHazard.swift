@@ -1,53 +1,65 @@
-/// Timers with which corosync waits so long for a lost node that a watchdog resets the others.
+/// Timers with which corosync waits so long for a lost node or device that a watchdog resets nodes.
 ///
-/// Timers that are too long already may stay, or become shorter. Source: watchdog-mux of Proxmox
-/// VE; sbd(8); the checks of pcs and crmsh.
+/// Timers that are too long already may stay, or become shorter. The token timeout does not matter
+/// to SBD, which goes on feeding its watchdog while a membership forms. Source: watchdog-mux of
+/// Proxmox VE; sbd's `sbd_cpg_membership_health_update`.
 enum WatchdogTooShortHazard: HazardRule {
   static let ids: [Hazard.ID] = [.watchdogTooShort]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard let watchdog = subject.host?.machine?.watchdog else { return [] }
-    let old = subject.old
-    let new = subject.new
-    let timeout = UInt64(watchdog.seconds) * 1000
-    func found(
-      _ name: String, _ time: (Configuration) -> UInt64, from limit: UInt64, at range: Range<Int>?
-    ) -> [Hazard] {
-      guard time(new) >= limit, time(new) > time(old) else { return [] }
-      let raising =
-        if watchdog.owner == .sbd {
-          ", or first raise SBD_WATCHDOG_TIMEOUT and stonith-watchdog-timeout"
-        } else {
-          ""
-        }
-      return [
-        hazard(
-          "\(name) would be \(time(new)) ms, too long for \(watchdog): one failed node can reset "
-            + "all others",
-          advice: "stay below \(limit) ms\(raising)", at: range)
-      ]
-    }
-    let timers =
-      switch watchdog.owner {
-      case .sbd:
-        found(
-          "the token timeout", { UInt64($0.timers.token.rawValue) }, from: timeout + 1,
-          at: new.totem.token?.range)
-      case .proxmoxHA:
-        found(
-          "token plus consensus",
-          { UInt64($0.timers.token.rawValue) + UInt64($0.timers.consensus.rawValue) },
-          from: UInt64(FencedWhileFormingRule.limit),
-          at: (new.totem.token ?? new.totem.consensus)?.range)
-      }
-    return timers
-      + found(
-        "the quorum device's sync_timeout", syncTimeout(of:), from: timeout,
-        at: new.quorum.device?.syncTimeout?.range)
+    guard let watchdog = subject.watchdog else { return [] }
+    return [ofToken(subject, watchdog), ofDevice(subject, watchdog)].compactMap(\.self)
   }
 
-  /// Returns the milliseconds for which the device can keep votequorum waiting; 0 without a device.
-  private static func syncTimeout(of configuration: Configuration) -> UInt64 {
-    UInt64(configuration.quorum.device?.effectiveSyncTimeout ?? 0)
+  private static func ofToken(_ subject: HazardSubject, _ watchdog: HAWatchdog) -> Hazard? {
+    let new = subject.new
+    let allowed = TimeBudget.outageAllowed(by: watchdog)
+    let outage = TimeBudget.timeToFormMembership(new.timers)
+    guard watchdog.owner == .proxmoxHA, outage >= allowed,
+      outage > TimeBudget.timeToFormMembership(subject.old.timers)
+    else { return nil }
+    return hazard(
+      "one failed node could get all others fenced: they would need \(outage.components.seconds) s "
+        + "to form a new membership, and HA allows less than \(allowed.components.seconds) s",
+      advice: new.adviceOnToken { TimeBudget.timeToFormMembership($0.timers) < allowed },
+      at: (new.totem.token ?? new.totem.consensus)?.range)
+  }
+
+  private static func ofDevice(_ subject: HazardSubject, _ watchdog: HAWatchdog) -> Hazard? {
+    guard let device = subject.new.quorum.device else { return nil }
+    let timeout = device.effectiveSyncTimeout
+    let allowed = TimeBudget.outageAllowed(by: watchdog)
+    guard .milliseconds(timeout) >= allowed,
+      timeout > subject.old.quorum.device?.effectiveSyncTimeout ?? 0
+    else { return nil }
+    let problem = "the quorum device's sync_timeout of \(timeout) ms is too long for \(watchdog)"
+    let range = device.syncTimeout?.range
+    switch watchdog.owner {
+    case .proxmoxHA:
+      return hazard(
+        "\(problem): one failed node could get all others fenced",
+        advice: "stay below \(allowed.components.seconds * 1000) ms", at: range)
+    case .sbd:
+      return hazard(
+        "\(problem): sbd would reset all nodes",
+        advice: wayToRaise(watchdog, above: timeout / 1000, in: subject), at: range)
+    }
+  }
+
+  /// Returns the steps that give the running sbd a longer timeout.
+  ///
+  /// Pacemaker exits if it starts with a `stonith-watchdog-timeout` below the timeout of sbd.
+  private static func wayToRaise(
+    _ watchdog: HAWatchdog, above least: UInt32, in subject: HazardSubject
+  ) -> String {
+    let pending = watchdog.secondsAfterRestart.flatMap { $0 > least ? $0 : nil }
+    let seconds = pending ?? least + 5
+    let property = "crm_attribute -n stonith-watchdog-timeout -v \(2 * UInt64(seconds))"
+    let restart = subject.old.commandToRestartUnderSBD
+    if pending != nil {
+      return "sbd reads its settings only when it starts; first run: \(property) && \(restart)"
+    }
+    return "first set SBD_WATCHDOG_TIMEOUT=\(seconds) in /etc/default/sbd or /etc/sysconfig/sbd on "
+      + "all nodes, then run: \(property) && \(restart)"
   }
 }

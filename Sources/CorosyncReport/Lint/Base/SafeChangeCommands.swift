@@ -29,7 +29,7 @@ struct SafeChangeCommands {
     case .simultaneousReload: "to change all nodes at once: \(apply)"
     // The hazard's own advice on the cipher needs no stop.
     case .fullStop: hazard.id == .cipherSwitchedAlone ? hazard.advice : whileStopped
-    case .automatic, nil: adviceOnNodes(for: hazard)
+    case .automatic, .noWatchdog, nil: adviceOnNodes(for: hazard)
     }
   }
 

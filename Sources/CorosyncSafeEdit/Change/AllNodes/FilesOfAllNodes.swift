@@ -91,6 +91,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
+      .union([RuleID.rollbackNeedsQuorum.rawValue])
     let candidate = CandidateForNode(
       bytes: Data(edit.bytes), forced: forced.sorted(),
       intermediateContents: edit.intermediateContents.map { Data($0) },

@@ -29,8 +29,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let facts =
       host?.facts(for: candidate) { cluster?.stateDirectory }
       ?? localNode.host.map { HostFacts(machine: $0.machine()) }
-    let subject = HazardSubject(
+    var subject = HazardSubject(
       from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
+    subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes
     let preflight =

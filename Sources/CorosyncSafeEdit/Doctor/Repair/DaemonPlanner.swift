@@ -56,7 +56,7 @@ struct DaemonPlanner {
     let change = HazardSubject(
       from: contents.content(runBy: machine.label)?.file ?? running.configuration, to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
-    let verdict = Route.verdict(onCopy: Plan(change))
+    let verdict = Route.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
     let objections = verdict.objections.map { objection in
       guard objection.id == RuleID.quorumLost.rawValue else { return objection.on(machine.label) }
       // The usual advice, to start the other nodes first, could cause a split brain here.

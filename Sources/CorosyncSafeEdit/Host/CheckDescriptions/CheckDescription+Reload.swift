@@ -157,6 +157,23 @@ extension CheckDescription {
       A Proxmox VE node being removed still has replication jobs. Run "pvesr delete" for each job.
       """),
     CheckDescription(
+      .rollbackNeedsQuorum,
+      """
+      Proxmox VE HA is armed, and a change that can split the cluster would be made only in the \
+      shared file, which is read-only without quorum. Make the change with ssh to all members, or \
+      disarm HA first.
+      """),
+    CheckDescription(
+      .rollbackTooSlow,
+      """
+      Proxmox VE HA is armed, the change moves or removes a link or changes the encryption, and \
+      the rollback of a split may take longer than the 45 seconds that the watchdog allows. The \
+      outage consists of one token timeout for the failover from a dead link, token plus consensus \
+      for the new membership, 15 seconds to react, and the time in which a link comes up. With \
+      otherwise default timers, that fits up to a token timeout in effect of 7.1 seconds, or 5.9 \
+      seconds with a quorum device. Disarm HA first.
+      """),
+    CheckDescription(
       .sbdNeedsTieBreaker,
       """
       Diskless SBD is running, and the change results in two_node, or an even number of nodes with \
@@ -200,9 +217,10 @@ extension CheckDescription {
       .watchdogTooShort,
       """
       The totem or quorum device timeouts are so long that the SBD or Proxmox VE watchdog would \
-      reset the surviving nodes after a node failure. With Proxmox VE HA armed, token plus \
-      consensus must stay below 45 seconds. With diskless SBD, token must not exceed the watchdog \
-      timeout. With either, the quorum device's sync_timeout must stay below the watchdog timeout.
+      reset healthy nodes. With Proxmox VE HA armed, the token timeout in effect must stay below \
+      20.4 seconds, and the quorum device's sync_timeout below 45 seconds. With diskless SBD, \
+      sync_timeout must stay below the timeout of the running sbd. If the settings of SBD have \
+      changed since sbd started, at most 5 seconds count until it is restarted.
       """),
   ]
 
@@ -215,10 +233,28 @@ extension CheckDescription {
       required for the device.
       """),
     CheckDescription(
+      .deviceWeakensSBD,
+      """
+      A quorum device is added, or its sync_timeout raised, while SBD has a disk. If that timeout \
+      is above the watchdog timeout of the disk, a node no longer survives the loss of the disk.
+      """),
+    CheckDescription(
       .nodeInUse,
       """
       A Proxmox VE node being removed still has HA resources or rules, a Ceph monitor or an ssh \
       key.
+      """),
+    CheckDescription(
+      .splitResetsNodes,
+      """
+      The change moves or removes a link or changes the encryption, and diskless SBD would reset \
+      nodes before a split is rolled back.
+      """),
+    CheckDescription(
+      .timersSlowRollback,
+      """
+      Proxmox VE HA is armed, and with the new timers later changes are refused as \
+      rollback-too-slow. The warning names the highest token that avoids this.
       """),
     CheckDescription(
       .workingLinkRemoved,

@@ -7,11 +7,12 @@ extension DLMState {
   init?(in files: WorkloadFileReader) {
     let lockspaces = Self.lockspaces(in: files)
     if lockspaces.isEmpty { return nil }
-    let options = files.variables(in: "/etc/sysconfig/dlm", "/etc/default/dlm")["DLM_CONTROLD_OPTS"]
+    let variables = files.variables(in: ["/etc/sysconfig/dlm", "/etc/default/dlm"])
+    let options = variables["DLM_CONTROLD_OPTS"]
     let match = options?.firstMatch(of: /(?:^|\s)(?:-r|--protocol)[\s=]*(?<name>\w+)/)
     let option = match.map { String($0.name) }
     let configured: NetworkProtocol? =
-      switch option ?? files.variables(in: Self.settingsPath)["protocol"] {
+      switch option ?? files.variables(in: [Self.settingsPath])["protocol"] {
       case "tcp", "0": .tcp
       case "sctp", "1": .sctp
       default: nil

@@ -1,3 +1,5 @@
+import CorosyncConf
+import CorosyncStore
 import FoundationEssentials
 
 /// The state of the HA manager of Proxmox VE.
@@ -18,9 +20,13 @@ struct ProxmoxHAState {
     let state: String?
     let mode: String?
 
-    /// An agent that was stopped leaves its last state behind.
-    var hasWatchdog: Bool {
-      ["active", "maintenance", "lost_agent_lock"].contains(state)
+    /// The seconds since 1970 at which the agent wrote this, which it does every few seconds.
+    let timestamp: Double?
+
+    /// An agent that was stopped, or whose node has died, leaves its last state behind.
+    func hasWatchdog(at now: UTCTime) -> Bool {
+      if let timestamp, Double(now.secondsSince1970) - timestamp > 10 * 60 { return false }
+      return ["active", "maintenance", "lost_agent_lock"].contains(state)
         && !["restart", "shutdown", "reboot"].contains(mode)
     }
   }
@@ -49,11 +55,21 @@ struct ProxmoxHAState {
     if files.exists("/run/watchdog-mux.active") {
       isArmed = true
     } else if let manager, manager.disarm?.state != "disarmed" {
-      isArmed = files.names(in: "/etc/pve/nodes").contains { node in
-        read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)?.hasWatchdog == true
+      let now = SystemClock().now()
+      isArmed = Self.nodesOfCluster(in: files).contains { node in
+        read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)?.hasWatchdog(at: now) == true
       }
     } else {
       isArmed = false
     }
+  }
+
+  /// Returns the directories in `/etc/pve/nodes`, without those that `pvecm delnode` has left.
+  private static func nodesOfCluster(in files: WorkloadFileReader) -> [String] {
+    let directories = files.names(in: "/etc/pve/nodes")
+    let nodes = Configuration(Document(files.bytes(of: "/etc/pve/corosync.conf") ?? [])).nodes
+    let names = Set(nodes.compactMap { $0.name?.value })
+    guard !nodes.isEmpty, names.count == nodes.count else { return directories }
+    return directories.filter(names.contains)
   }
 }

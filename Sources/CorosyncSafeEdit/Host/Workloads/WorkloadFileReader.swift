@@ -27,7 +27,7 @@ final class WorkloadFileReader {
   }
 
   /// Returns the `NAME=value` lines of files, without quotes; the last assignment wins.
-  func variables(in paths: String...) -> [String: String] {
+  func variables(in paths: [String]) -> [String: String] {
     var values: [String: String] = [:]
     for line in paths.flatMap(lines(of:)) {
       guard let match = line.wholeMatch(of: /\s*(?:export\s+)?(\w+)\s*=\s*(.*?)\s*/) else {
@@ -42,6 +42,9 @@ final class WorkloadFileReader {
   func exists(_ path: String) -> Bool {
     read(path) { try BoundedFileSystem().status(at: FilePath($0)) } != nil
   }
+
+  /// Returns the time since 1970 of the last change of a file; nil if it is missing.
+  func changeTime(of path: String) -> Duration? { statusChangeTime(of: root + path) }
 
   /// Returns the names in a folder, sorted.
   func names(in path: String) -> [String] {

@@ -78,7 +78,8 @@ extension Workloads {
   /// `leavesTwoNodePeer` is true if the other node of a `two_node` cluster keeps running.
   func objectionsToStop(costsQuorum: Bool, leavesTwoNodePeer: Bool = false) -> [Objection] {
     var objections = readObjections
-    let stopTogether = "stop all nodes together: corosync-edit restart --all"
+    let stopTogether =
+      "make any change without --restart, and stop all nodes together: corosync-edit restart --all"
     func object(_ check: CheckID, _ message: String, advice: String) {
       objections.append(Objection(forcedBy: check, message, advice: advice))
     }
@@ -137,6 +138,13 @@ extension Workloads {
     guard let own = watchdog?.seconds, let longest = fenced.compactMap(\.watchdog?.seconds).max(),
       own > longest
     else { return nil }
+    if fenced.contains(where: { $0.watchdog?.secondsAfterRestart ?? 0 >= own }) {
+      return Objection(
+        forcedBy: CheckID.sbdMissing,
+        "SBD_WATCHDOG_TIMEOUT is \(own) s, but the members' sbd may still run with a shorter one, "
+          + "because its settings have changed since it started",
+        advice: "first restart the members: corosync-edit restart")
+    }
     return Self.sbdObjection("SBD_WATCHDOG_TIMEOUT is \(own) s, but \(longest) s on the members")
   }
 
@@ -153,7 +161,7 @@ extension HAWatchdog {
     if ha.isArmed {
       self = .proxmoxHA
     } else if let sbd, !sbd.hasDisk {
-      self.init(.sbd, seconds: sbd.watchdogSeconds)
+      self = sbd.watchdog
     } else {
       return nil
     }

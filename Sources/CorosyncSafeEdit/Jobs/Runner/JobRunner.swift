@@ -21,7 +21,7 @@ public struct JobRunner: Sendable {
   /// The command and the user, for the journal.
   private let origin: EditRequest
 
-  /// Creates a runner for the cluster of this machine; reads nothing yet.
+  /// Creates a runner for the cluster of this machine; changes nothing yet.
   ///
   /// - Parameters:
   ///   - command: The name of the program that runs the jobs, for the journal and for messages.
@@ -41,6 +41,7 @@ public struct JobRunner: Sendable {
     for origin: EditRequest, path: String?, state: FilePath?, options: EditOptions,
     observer: any EditObserver
   ) throws(StoreError) {
+    let options = options.allowingForTimers(inFileAt: LocalDaemonProcess.find()?.configurationFile)
     try self.init(
       on: RealMachineEnvironment(), for: origin, path: path, state: state, options, observer)
   }
