@@ -215,7 +215,10 @@ extension Journal {
   ) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
     let folder = seriesFolder
-    guard folder.isGone(id) else { return }
+    let ids = try folder.ids()
+    if ids.complete.contains(id) { return }
+    // After a power cut, a half-written copy of this very record may be in the way.
+    folder.removePartial(ids.partial)
     let series = try ChangeSeries(text: text, at: folder.path(of: id))
     for former in try openSeries(of: file) where former.process.node != process.node {
       if let held = try hold(former) { try end(held, under: lock) }
