@@ -228,6 +228,27 @@ struct DiagnosisTests {
     answers.members(of: 1, [1])
     let text = answers.report.causes.map(\.description).joined()
     #expect(text.contains("quorum expected") == !answer, "\(text)")
+    #expect(text.contains("quorum expected 1 --force other-partition") == !answer, "\(text)")
+    #expect(answers.report.risks.contains { $0.contains("split brain") } == !answer)
+  }
+
+  @Test(arguments: ["cast", "withheld"]) func anOutdatedDeviceIsNotBlamedOnCertificates(
+    vote: String
+  ) {
+    let device = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.0.0.99\n}\n}\n"
+    let file = Data(Bench.old.replacing("quorum {\n", with: "quorum {\n\(device)").utf8)
+    var answers = Answers()
+    for node: UInt32 in 1...3 {
+      var machine = DoctorTests.state(node, file: file)
+      machine.daemon = .init(
+        quorum: .init(
+          isQuorate: true, votes: 3, expected: 4, needed: 3, waitsForAll: false,
+          device: vote))
+      machine.outdatedDeviceSettings = ["host 10.0.0.100 instead of 10.0.0.99"]
+      answers.states[node] = machine
+    }
+    let found = answers.report.causes.filter { $0.problem.contains("corosync-qdevice") }
+    #expect(found.map(\.commands) == [["corosync-edit restart --if-needed"]])
   }
 
   @Test func theKeyFileOfANewProxmoxClusterIsOnlyANote() {

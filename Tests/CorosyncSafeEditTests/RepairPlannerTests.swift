@@ -44,6 +44,7 @@ struct RepairPlannerTests {
     var usesOldAddresses = false
     var openChange: RepairFacts.OpenChange?
     var changes: [RepairFacts.Change] = []
+    var workloads = Workloads()
 
     func surveyed(as number: Int) -> SurveyedMachine {
       let loaded = running.map { Configuration(Document(Array($0.utf8))) }
@@ -64,7 +65,7 @@ struct RepairPlannerTests {
       state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
       state.services = .known(
         Dictionary(keepingFirst: SystemService.stack.map { ($0.name, SystemService.State()) }))
-      state.workloads = .known(Workloads())
+      state.workloads = .known(workloads)
       var facts = RepairFacts()
       facts.running = running.map { Data($0.utf8) }
       facts.keys[Configuration.usualKeyPath] = .init(
@@ -292,6 +293,22 @@ struct RepairPlannerTests {
     #expect(plan(alone, stopped, stopped).question?.reason.contains("crypto_cipher") == true)
     let chosen = plan(alone, stopped, stopped, from: "uno")
     #expect(chosen.objections.map(\.id).contains("encryption-switched-off"))
+    let question = plan(alone, stopped, stopped).lines(showsDifferences: false).joined()
+    #expect(question.contains(" --force encryption-switched-off"), "\(question)")
+    #expect(question.contains("risk of --force encryption-switched-off: "), "\(question)")
+  }
+
+  @Test(arguments: [false, true]) func aRepairIsPrintedWithTheForceThatItNeeds(isNeeded: Bool) {
+    let newer = Self.file(version: 2, token: 9000)
+    let member = Machine(file: newer, running: newer, members: [1, 2])
+    var outsider = Machine(members: [3])
+    if isNeeded { outsider.workloads.readFailures = ["cannot read /etc/default/sbd"] }
+    let report = diagnosis([member, member, outsider]).report()
+    let commands = report.causes.filter(\.cause.isRepairable).flatMap(\.commands)
+    let options = isNeeded ? " --force workloads-unknown" : ""
+    #expect(Set(commands) == ["corosync-edit doctor --fix\(options)"])
+    #expect(report.risks.count == (isNeeded ? 1 : 0))
+    #expect(report.risks.allSatisfy { $0.hasPrefix("risk of --force workloads-unknown: tres: ") })
   }
 
   @Test func aDamagedMapIsReloadedEvenIfItHasAllKeysOfTheFile() {

@@ -233,8 +233,10 @@ extension World.State {
     guard !nodes[node].isUp, !nodes[node].isGone else { return }
     nodes[node].isUp = true
     tell("node \(node + 1) starts")
-    updateCopy(node)
-    if nodes[node].isEnabled { startCorosync(node) }
+    startPmxcfs(on: node)
+    // pve-cluster starts corosync even if a job has disabled that.
+    let isWanted = nodes[node].pmxcfs != nil && nodes[node].wasDisabled
+    if nodes[node].isEnabled || isWanted { startCorosync(node) }
     nodes[node].device.isRunning = nodes[node].device.isEnabled
     if nodes[node].pacemaker?.isEnabled == true { startPacemaker(node) }
     if site != nil, !nodes[node].corosync.isRunning { stopDependents(of: node) }

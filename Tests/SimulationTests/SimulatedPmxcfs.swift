@@ -5,14 +5,32 @@ import Synchronization
 import SystemPackage
 import TestSupport
 
+@testable import CorosyncSafeEdit
+
 /// The cluster file system of one node of Proxmox VE, which behaves as the real one was seen to.
 struct SimulatedPmxcfs {
+  enum Mode {
+    case clustered, stopped
+    /// It was started with `-l`, and is writable whatever its database has.
+    case forcedLocal
+    /// It was started without a corosync.conf in its database, and is writable.
+    case standalone
+  }
+
   static let root: FilePath = "/etc/pve"
   static let file = root.appending("corosync.conf")
   static let lock = root.appending("priv/lock/file-corosync_conf")
 
   /// The files, which survive a power failure.
   let files = MemoryFileSystem(recordsCalls: false)
+
+  var mode = Mode.clustered
+
+  /// What the node shares with the others.
+  var facts = SeparationFacts()
+
+  /// The number of starts, stops and backups of pmxcfs up to the one at which the power fails.
+  var operationsUntilCrash = Int.max
 
   /// The number of changes that the files have had; when nodes meet, the highest one wins.
   var changes = 0
@@ -65,6 +83,11 @@ extension World.State {
 
   /// Returns the error with which pmxcfs refuses a change on a node; nil if it takes it.
   func pmxcfsRefusal(on node: Int) -> Errno? {
+    switch nodes[node].pmxcfs?.mode {
+    case .forcedLocal, .standalone: return nil
+    case .stopped: return .permissionDenied
+    case .clustered, nil: break
+    }
     guard hasQuorum(node) else { return .permissionDenied }
     return isWhole(node) && nodes[node].pmxcfs?.busyUntil ?? 0 <= now ? nil : .resourceBusy
   }
@@ -72,6 +95,10 @@ extension World.State {
   /// Gives the members a change that a node has just made at a path.
   mutating func spreadChange(of path: FilePath, from node: Int) {
     guard let source = nodes[node].pmxcfs else { return }
+    guard source.mode == .clustered else {
+      nodes[node].pmxcfs?.changes += 1
+      return
+    }
     for member in nodes[node].corosync.members.sorted() {
       nodes[member].pmxcfs?.changes = source.changes + 1
       if path == SimulatedPmxcfs.lock { nodes[member].pmxcfs?.lockTime = now }
@@ -97,7 +124,7 @@ extension World.State {
 
   /// Gives the nodes of a new membership the newest files that one of them has.
   mutating func synchronizePmxcfs(of group: Set<Int>) {
-    let members = group.sorted()
+    let members = group.sorted().filter { nodes[$0].pmxcfs?.mode == .clustered }
     guard let newest = members.compactMap({ nodes[$0].pmxcfs }).max(by: { $0.changes < $1.changes })
     else { return }
     let end = now + random.number(0...(.seconds(2)))
@@ -121,7 +148,8 @@ extension World.State {
   /// it did.
   @discardableResult
   mutating func updateCopy(_ node: Int) -> Bool {
-    guard nodes[node].isUp, let shared = nodes[node].pmxcfs?.content, shared != nodes[node].content,
+    guard nodes[node].isUp, nodes[node].pmxcfs?.mode == .clustered,
+      let shared = nodes[node].pmxcfs?.content, shared != nodes[node].content,
       let version = versionForPmxcfs(of: shared),
       version >= versionForPmxcfs(of: nodes[node].content) ?? 0
     else { return false }

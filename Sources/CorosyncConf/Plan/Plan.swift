@@ -106,7 +106,7 @@ public final class Plan: Sendable {
     restart = Restart(for: steps, from: old, to: new, cluster: subject.cluster)
     deviceRestart =
       steps.contains(where: \.effect.isQdeviceRestart) && new.quorum.device != nil ? new.nodes : []
-    quorum = QuorumEffect(from: old, to: new)
+    quorum = QuorumEffect(from: old, to: new, seen: subject.cluster)
     memberVotes = subject.cluster.map { cluster in
       MemberVotes(
         before: QuorumSettings(old).votes(of: cluster.joinedIDs),

@@ -209,7 +209,7 @@ extension PlanText {
     if old.quorum.device == nil {
       return "the device votes once corosync-qdevice is running on \(names)"
     }
-    return "rolling restart of corosync-qdevice: \(names)"
+    return "takes effect when corosync-qdevice is restarted on \(names)"
   }
 
   private var quorum: [String] {

@@ -49,14 +49,30 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     self.init(from: QuorumSettings(old), to: QuorumSettings(new))
   }
 
+  /// Computes the effect on a running cluster, in which a device that gives no votes doesn't count.
+  init(from old: Configuration, to new: Configuration, seen state: ClusterState?) {
+    let isDead = old.quorum.device != nil && state?.isDeviceDead == true
+    let isSameDevice = old.quorum.device?.net.host?.value == new.quorum.device?.net.host?.value
+    self.init(
+      from: QuorumSettings(old), to: QuorumSettings(new),
+      isDeviceDead: (before: isDead, after: isDead && isSameDevice))
+  }
+
   /// The most nodes that are simulated one by one.
   private static let nodeLimit = 128
 
   /// Computes the effect of changed settings on quorum.
   public init(from old: QuorumSettings, to new: QuorumSettings) {
+    self.init(from: old, to: new, isDeviceDead: (before: false, after: false))
+  }
+
+  private init(
+    from old: QuorumSettings, to new: QuorumSettings, isDeviceDead: (before: Bool, after: Bool)
+  ) {
     let isFollowed = max(old.members.count, new.members.count) <= Self.nodeLimit
-    before = State(old, isFollowed: isFollowed)
-    after = old == new ? before : State(new, isFollowed: isFollowed)
+    before = State(old, isFollowed: isFollowed, isDeviceDead: isDeviceDead.before)
+    let isSame = old == new && isDeviceDead.before == isDeviceDead.after
+    after = isSame ? before : State(new, isFollowed: isFollowed, isDeviceDead: isDeviceDead.after)
     guard isFollowed, old != new else {
       isQuorateAfterReload = isFollowed ? before.survivedFailures != nil : nil
       warning = nil
@@ -96,7 +112,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
 
 extension QuorumEffect.State: CustomStringConvertible {
   /// Computes the state of a cluster, or only its votes if `isFollowed` is false.
-  init(_ settings: QuorumSettings, isFollowed: Bool) {
+  init(_ settings: QuorumSettings, isFollowed: Bool, isDeviceDead: Bool = false) {
     let count = settings.count
     isVoting = settings.isVoting
     nodes = settings.members.count
@@ -110,6 +126,7 @@ extension QuorumEffect.State: CustomStringConvertible {
       return
     }
     var surveyor = QuorumSurveyor(settings)
+    surveyor.isDeviceDead = isDeviceDead
     survivedFailures = isVoting ? surveyor.survivedAtOnce() : max(nodes - 1, 0)
     isExact = surveyor.isComplete
     survivesSomeNode = isVoting ? survivedFailures != nil && surveyor.survivesSomeNode() : nodes > 1

@@ -9,6 +9,9 @@ struct QuorumSurveyor {
   private let limit: Int
   private(set) var isComplete = true
 
+  /// True if the quorum device is known to give no votes, so that no failure counts on it.
+  var isDeviceDead = false
+
   init(_ settings: QuorumSettings) {
     self.init(.running(settings), roles: settings.roles)
   }
@@ -52,7 +55,7 @@ struct QuorumSurveyor {
   private func failure(_ kind: NodeCountsByRole, losesDevice: Bool) -> QuorumSurvey.Failure {
     let lost = kind.nodes(of: roles)
     var cluster = running
-    cluster.form([ids.subtracting(lost)], device: losesDevice ? [] : nil)
+    cluster.form([ids.subtracting(lost)], device: losesDevice || isDeviceDead ? [] : nil)
     return QuorumSurvey.Failure(
       nodes: lost.sorted(), counts: kind.counts, isDeviceLost: losesDevice,
       verdict: cluster.verdicts.first)

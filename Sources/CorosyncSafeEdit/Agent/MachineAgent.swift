@@ -95,6 +95,8 @@ package struct MachineAgent {
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
     case .repair(let task):
       return .output(try MachineRepairer(machine: machine, state: state).perform(task))
+    case .separation(let task):
+      return .output(try MachineSeparator(machine: machine, state: state).perform(task))
     case .putPacemakerSnapshot(let snapshot): try folder.write(snapshot)
     case .readPacemakerSnapshot:
       return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))

@@ -147,6 +147,7 @@ public struct EditOptions: Sendable {
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.CheckID.allCases.map(\.rawValue))
+      .union(SeparationCheck.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName, KnetMTUCheck.name]
       ).union([KnetMTUCheck.unmeasuredName])

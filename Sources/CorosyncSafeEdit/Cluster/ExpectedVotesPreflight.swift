@@ -46,7 +46,22 @@ package struct ExpectedVotesPreflight {
         "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
           + effectOfTooMany
       } else { nil }
-    var objections = refusal.map { [Objection(message: $0)] } ?? []
+    objections =
+      (refusal.map { [Objection(message: $0)] } ?? [])
+      + Self.objections(
+        ofAbsentFrom: members, settings, manager: status.isQuorate ? nil : manager)
+    risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
+  }
+
+  /// Returns the objections for the nodes that are not members; `--force` overrides all of them.
+  ///
+  /// `manager` names the program that starts their workloads once there is quorum.
+  static func objections(
+    ofAbsentFrom members: Set<NodeID>, _ settings: QuorumSettings, manager: String?
+  ) -> [Objection] {
+    let names = NodeAndRoleLabels(settings)
+    let away = settings.ids.subtracting(members).sorted()
+    var objections: [Objection] = []
     if let other = Self.competingPartition(of: members, away: away, settings) {
       objections.append(
         Objection(
@@ -56,7 +71,7 @@ package struct ExpectedVotesPreflight {
             + "if they are still running",
           isForcible: true))
     }
-    if let manager, !away.isEmpty, !status.isQuorate {
+    if let manager, !away.isEmpty {
       objections.append(
         Objection(
           id: Self.workloadsElsewhere,
@@ -65,8 +80,15 @@ package struct ExpectedVotesPreflight {
             + "\(names.list(away))",
           isForcible: true))
     }
-    self.objections = objections
-    risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
+    return objections
+  }
+
+  /// Returns the command that gives quorum to the members, for advice about a refused change.
+  static func advice(for state: ClusterState, _ file: Configuration) -> ShellCommand {
+    let ids = objections(ofAbsentFrom: state.joinedIDs, QuorumSettings(file), manager: nil).map(
+      \.id)
+    return WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: 0).command
+      .appending(ids.flatMap { ["--force", $0] })
   }
 
   private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {

@@ -49,16 +49,18 @@ public enum Preflight {
     let staying = Dictionary(
       keepingFirst: candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } })
     return [
-      quorum(state, isNeeded: needsQuorum), members(configuration, state, staying),
+      quorum(configuration, state, isNeeded: needsQuorum), members(configuration, state, staying),
       version(configuration, state),
       links(configuration, state, staying),
     ].compactMap(\.self)
   }
 
-  private static func quorum(_ state: ClusterState, isNeeded: Bool) -> Finding? {
+  private static func quorum(_ configuration: Configuration, _ state: ClusterState, isNeeded: Bool)
+    -> Finding?
+  {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     let advice =
-      "if no other partition is running: corosync-edit quorum expected \(quorum.totalVotes)"
+      "if no other partition is running: \(ExpectedVotesPreflight.advice(for: state, configuration))"
     let reason =
       if quorum.isWaitingForAll {
         "wait_for_all requires all nodes to join first"

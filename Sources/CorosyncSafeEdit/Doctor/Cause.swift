@@ -157,10 +157,23 @@ package struct Cause: Sendable, Hashable {
 
   /// True if a repair corrects the problem; that can be started on any node.
   var isRepairable = false
+
+  /// The repair with which the ``advice`` ends; nil if it names none.
+  var advisedRepair: RepairCommand?
+
+  /// The risks of the `--force` options in the commands or the advice, one clause each.
+  var risks: [String] = []
 }
 
 extension Cause {
   static let repair: ShellCommand = "corosync-edit doctor --fix"
+
+  /// Returns the command that makes a node of Proxmox VE stand alone.
+  ///
+  /// Advice never adds `--force` to it: what it refuses has to be resolved.
+  static func separation(of node: String) -> ShellCommand {
+    "corosync-edit node remove \(node) --stop --with-files"
+  }
 
   /// Returns a problem that `doctor --fix` corrects.
   static func repairable(_ kind: Kind, _ message: String) -> Cause {

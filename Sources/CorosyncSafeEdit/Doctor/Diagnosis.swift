@@ -38,7 +38,10 @@ struct Diagnosis {
   init(
     _ survey: Survey, _ goal: RepairGoal = RepairGoal(), here: String? = nil, named: String? = nil
   ) {
-    let plan = RepairPlanner.plan(for: survey, goal)
+    var plan = RepairPlanner.plan(for: survey, goal)
+    for source in plan.choices {
+      plan.question?.commands[source] = RepairCommand(source: source).checked(against: survey)
+    }
     self.survey = survey
     self.plan = plan
     self.here = here
@@ -127,10 +130,7 @@ struct Diagnosis {
       let cause = plan.obstacles[label] ?? missing.first { $0.label == label }?.cause(in: network)
       return cause.map { [$0] } ?? []
     }
-    // A repair that is started on a machine without a file has to be told where the cluster is.
-    guard let here, survey[here]?.configurations.isEmpty == true, let source = plan.target?.source,
-      source != here
-    else { return causes }
+    guard let source = sourceToName else { return causes }
     return causes.map { cause in
       var cause = cause
       if cause.isRepairable {
@@ -138,6 +138,12 @@ struct Diagnosis {
       }
       return cause
     }
+  }
+
+  /// The node that tells a repair where the cluster is, if it starts on a machine without a file.
+  var sourceToName: String? {
+    guard let here, survey[here]?.configurations.isEmpty == true else { return nil }
+    return plan.target?.source == here ? nil : plan.target?.source
   }
 
   private var causesOfCluster: [Cause] {

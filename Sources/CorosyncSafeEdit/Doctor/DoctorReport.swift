@@ -70,6 +70,7 @@ public struct DoctorReport: Sendable, Encodable {
         "node": node, "cause": id, "severity": severity, "message": cause.message,
         "commands": commands, "commandsOn": commandsOn,
         "advice": commands.isEmpty ? cause.advice : nil,
+        "risks": cause.risks.isEmpty ? nil : cause.risks,
         "nodes": concerned.isEmpty ? nil : concerned.sorted(),
       ]
       try json.encode(to: encoder)
@@ -99,8 +100,17 @@ public struct DoctorReport: Sendable, Encodable {
   /// What `doctor --fix` would do; nil if it has nothing to do or to ask.
   package internal(set) var plan: RepairPlan?
 
-  /// True if the ``plan`` discards an edit that a command of the ``causes`` would finish.
-  package internal(set) var plansToDiscardEdit = false
+  /// The repair if the ``plan`` discards an edit that a command of the ``causes`` would finish.
+  var repairToDiscardEdit: RepairCommand?
+
+  /// The advice to discard that edit; empty if the ``plan`` discards none.
+  package var linesToDiscardEdit: [String] {
+    guard let repair = repairToDiscardEdit else { return [] }
+    return ["to discard the edit instead: \(repair.line)"] + repair.risks.map { "  \($0)" }
+  }
+
+  /// The risks of the `--force` options in the ``causes``, one line each.
+  package var risks: [String] { causes.flatMap(\.cause.risks).uniqued() }
 
   init(
     _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,

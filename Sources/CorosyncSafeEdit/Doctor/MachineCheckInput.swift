@@ -104,20 +104,12 @@ extension SurveyedMachine {
 }
 
 extension MachineState {
-  /// The nodeid in the running cluster; nil if no corosync answers.
-  var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
-
   /// Returns what is wrong with the key file at a path, after its name; nil if nothing is known to be.
   func keyFault(at path: String) -> String? {
     guard let key = keyFile else { return path == Configuration.usualKeyPath ? "is missing" : nil }
     guard key.path == path else { return nil }
     if key.checksum != nil { return key.facts.fault }
     return key.fault.map { "can't be read: \(escaped($0))" } ?? "is missing"
-  }
-
-  /// True if the host name is the name of a node, apart from the domain.
-  func hasName(of node: Node) -> Bool {
-    node.name?.value.prefix { $0 != "." } == hostName.prefix { $0 != "." }
   }
 
   /// Returns the facts about the machine, in the form that the rules need.

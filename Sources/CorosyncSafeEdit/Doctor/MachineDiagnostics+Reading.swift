@@ -118,6 +118,10 @@ extension MachineDiagnostics {
 
   private mutating func readQuorum(_ file: Configuration?) {
     daemon = try? QuorumOfDaemon.here()
+    if daemon?.quorum?.isQuorate == false {
+      resourceManager = Workloads.manager(in: WorkloadFileReader())
+    }
+    outdatedDeviceSettings = file.flatMap(Self.outdatedDeviceSettings(besides:))
     guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
     let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
     let port = device.net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
@@ -126,6 +130,17 @@ extension MachineDiagnostics {
       ?? ReachabilityProbe.Answer.none
     guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
     isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
+  }
+
+  private static func outdatedDeviceSettings(besides file: Configuration) -> [String]? {
+    // Another check reports a corosync-qdevice that does not run or answer.
+    guard let device = file.quorum.device, let status = try? QdeviceStatusReader.status() else {
+      return nil
+    }
+    let clauses = DeviceSettingsToShow(device, in: file).differences(from: status).map {
+      "\($0.key) \(redacted($0.running)) instead of \(redacted($0.file))"
+    }
+    return clauses.isEmpty ? nil : clauses
   }
 
   /// Reads the events of the logs, and adds the changes and stops that this program has made.

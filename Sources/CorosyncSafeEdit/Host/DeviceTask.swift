@@ -10,6 +10,8 @@ enum DeviceTask: Codable, Hashable, Sendable {
   /// On a node: print `missing COMMAND` without the package, and `closed` without a connection.
   case checkNode(server: String, port: UInt16)
   /// On the host: print `missing COMMAND`, `uncertified` or `stopped`, if that is so.
+  ///
+  /// A host that has only the tool for certificates, as with a container, prints `unseen`.
   case checkHost
   /// On the host: print the certificate that signs all others.
   case readAuthority
@@ -35,6 +37,8 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case remove
   /// Print the reason why the device does not vote; nothing if it does.
   case readVote
+  /// Print the status of corosync-qdevice; nothing if it does not run.
+  case readStatus
 
   private static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
 
@@ -44,9 +48,10 @@ enum DeviceTask: Codable, Hashable, Sendable {
     has_key() { certutil -K -d "$d" -f "$d/pwdfile.txt" 2>/dev/null | grep -q "Cluster Cert"; }
     # Prints what a tool said where it failed, and no secret: the tools print none.
     quietly() { o=$("$@" 2>&1) || { echo "$o"; exit 1; }; }
-    # Has a tool read a file with the input, which only root can read meanwhile.
+    # Has a tool read a file with the input, which is no secret. A tool in a container shares
+    # only /tmp with its host, and may run as another user.
     reading() {
-      i=$(mktemp) && cat >"$i" || exit 1
+      i=$(mktemp /tmp/qdevice.XXXXXX) && chmod 644 "$i" && cat >"$i" || exit 1
       o=$("$@" -c "$i" 2>&1); r=$?
       rm -f "$i"
       [ "$r" = 0 ] || { echo "$o"; exit 1; }
@@ -83,6 +88,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
       """
       command -v corosync-qnetd-certutil >/dev/null || { missing corosync-qnetd; exit 0; }
       [ -s \(Self.authority) ] || echo uncertified
+      command -v corosync-qnetd-tool >/dev/null || { echo unseen; exit 0; }
       corosync-qnetd-tool -s >/dev/null 2>&1 || echo stopped
       """
     case .readAuthority: "sed -n \"/BEGIN/,\\$p\" \(Self.authority)"
@@ -109,10 +115,10 @@ enum DeviceTask: Codable, Hashable, Sendable {
       cat "$d/qdevice-net-node.crq"
       """
     case .sign(let cluster, _):
-      // The tool exits with 0 even if it could not sign.
+      // The tool exits with 0 even if it could not sign. Only a container may be able to write there.
       """
       c=/etc/corosync/qnetd/nssdb/cluster-\(command: "\(cluster)").crt
-      [ ! -e "$c" ] || mv "$c" "$c.before" || exit 1
+      [ ! -e "$c" ] || mv "$c" "$c.before" 2>/dev/null
       reading corosync-qnetd-certutil -s -n \(command: "\(cluster)")
       [ -s "$c" ] || { [ ! -e "$c.before" ] || mv "$c.before" "$c"; echo "$o"; exit 1; }
       rm -f "$c.before"
@@ -139,6 +145,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
       """
     case .keep: "rm -rf \"$d.before\" \"$d/unproved\""
     case .remove: "rm -rf \"$d\" \"$d.before\" || exit 1; tidy"
+    case .readStatus: "corosync-qdevice-tool -s -v 2>/dev/null || :"
     case .readVote:
       // "A" tells that the device of a node reports, and "V" that it votes.
       """

@@ -22,6 +22,14 @@ struct JobRecord: Codable, Hashable, Sendable {
       self.isMember = isMember
       addresses = node.addresses.texts
     }
+
+    /// Creates a machine that is no member, and that may be missing from every file.
+    init(outsider name: String, id: NodeID?, addresses: [String]) {
+      self.name = name
+      self.id = id?.rawValue ?? 0
+      self.addresses = addresses
+      isMember = false
+    }
   }
 
   /// One program's work on a job.

@@ -8,13 +8,28 @@ extension ClusterJob {
   /// Pacemaker moves their resources to the other nodes first. The job is refused if a resource
   /// could run on none of them.
   ///
+  /// On Proxmox VE, `puttingFilesAside` must be true, and one node is separated: it ends with a
+  /// writable `/etc/pve` of its own. That node can be this machine if it is no longer a member along
+  /// with others.
+  ///
   /// - Parameters:
-  ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
+  ///   - nodes: The names or nodeids of the members; on other clusters this machine can't be one.
   ///   - puttingFilesAside: True to rename the file and the key on these machines.
   /// - Returns: The job, which can be rolled back until the nodes are out of the file.
   public static func removeNodes(_ nodes: [String], puttingFilesAside: Bool = false) -> ClusterJob {
+    removeNodes(nodes, puttingFilesAside: puttingFilesAside, separatingIfNeeded: false)
+  }
+
+  /// With `separatingIfNeeded`, a separation has nothing to do if the node is not in the file.
+  package static func removeNodes(
+    _ nodes: [String], puttingFilesAside: Bool, separatingIfNeeded: Bool
+  ) -> ClusterJob {
     ClusterJob(subject: "remove \(nodes.sorted())") { context throws(StepFailure) in
-      try LeaveClusterJob.plan(nodes, puttingFilesAside: puttingFilesAside, context)
+      let runner = context.runner
+      if puttingFilesAside, separatesNodes(path: runner.path, in: runner.state.fileSystem) {
+        return try SeparateNodeJob.plan(nodes, ifNeeded: separatingIfNeeded, context)
+      }
+      return try LeaveClusterJob.plan(nodes, puttingFilesAside: puttingFilesAside, context)
     }
   }
 }
@@ -110,7 +125,9 @@ extension LeaveClusterJob {
   ) throws(StepFailure) -> [NodeID] {
     guard try !context.editor().store.isOfProxmox else {
       throw StepFailure(
-        "on Proxmox VE, migrate the guests and power the node off, then run this without --stop")
+        "on Proxmox VE, a node that is only stopped keeps a read-only /etc/pve",
+        advice: "to make it stand alone, add --with-files; or migrate its guests, power it off, "
+          + "and run this without --stop")
     }
     var ids: [NodeID] = []
     for label in labels {

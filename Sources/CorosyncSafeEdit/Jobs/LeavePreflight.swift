@@ -12,13 +12,19 @@ struct LeavePreflight {
 
   var hasPacemaker: Bool { workloads.contains { $0.value.pacemaker != nil } }
 
+  static func keepsQuorum(without ids: Set<NodeID>, _ live: Configuration, _ state: ClusterState)
+    -> Bool
+  {
+    var rest = QuorumCluster(loading: live, over: live, seen: state)
+    rest.leave(ids)
+    return rest.hasQuorum
+  }
+
   /// Throws unless the other nodes keep quorum.
   static func requireQuorum(
     without ids: Set<NodeID>, _ live: Configuration, _ state: ClusterState
   ) throws(StepFailure) {
-    var rest = QuorumCluster(loading: live, over: live, seen: state)
-    rest.leave(ids)
-    guard rest.hasQuorum else {
+    guard keepsQuorum(without: ids, live, state) else {
       let advice =
         if ids.count > 1 {
           "remove the nodes one at a time"

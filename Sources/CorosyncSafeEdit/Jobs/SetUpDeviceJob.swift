@@ -6,8 +6,8 @@ extension ClusterJob {
   /// Sets up a quorum device on all nodes: certificates, the file and the service.
   ///
   /// `host` must run corosync-qnetd, and every node must have corosync-qdevice. If the cluster has
-  /// this device already, only the given settings change. The default algorithm is ffsplit for an
-  /// even number of nodes, and lms for an odd one.
+  /// a device already, only the host and the given settings change; the former host need not
+  /// answer. The default algorithm is ffsplit for an even number of nodes, and lms for an odd one.
   public static func setUpDevice(
     host: String, _ settings: DeviceSettings = DeviceSettings()
   ) -> ClusterJob {
@@ -50,7 +50,7 @@ struct SetUpDeviceJob: Job {
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
     if try StartDevice(job: self).isDone(context) { return }
     try Self.checkCluster(context.cluster().live, for: DeviceSettings(), context)
-    try checkMachines(context)
+    _ = try checkMachines(context)
   }
 
   func summary(on names: [String]) -> String {
@@ -87,7 +87,7 @@ extension SetUpDeviceJob {
     }
     try checkCluster(live, for: settings, context)
     // Objections to the new file are shown before any other machine is contacted.
-    let change = try context.dryRun(try operations(host: host, settings, for: live))
+    let change = try context.dryRun(operations(host: host, settings, for: live))
     try context.reachMembers()
     let net = change.edit.candidate.quorum.device?.net
     let isPlain = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
@@ -98,12 +98,14 @@ extension SetUpDeviceJob {
       host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
-    try job.checkMachines(context)
+    var notes = try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
       settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
-    var notes: [String] = []
+    if let old = live.quorum.device?.net.host?.value, old != host {
+      notes.append("the device at \(redacted(old)) will be replaced; that host is not contacted")
+    }
     if job.makesCertificates {
       notes.append("certificates: new ones on \(names), signed on \(redacted(host))")
     }
@@ -137,18 +139,13 @@ extension SetUpDeviceJob {
   /// Returns the operations that add the device; if it exists, they change only the given settings.
   private static func operations(
     host: String, _ settings: DeviceSettings, for live: Configuration
-  ) throws(StepFailure) -> [any EditOperation] {
+  ) -> [any EditOperation] {
     guard let device = live.quorum.device else {
       return [
         AddDevice(host: host, algorithm: settings.algorithm ?? algorithm(for: live), settings)
       ]
     }
-    guard device.net.host?.value == host else {
-      let other = device.net.host.map { "\"\(redacted($0.value))\"" } ?? "no host"
-      throw StepFailure(
-        "the cluster already has a quorum device, with \(other); remove it first: "
-          + "\(here: "corosync-edit qdevice remove --with-service")")
-    }
+    guard device.net.host?.value == host else { return [SetDevice(settings)] }
     var asked = settings
     asked.host = nil
     asked.hostAddresses = []
@@ -156,7 +153,9 @@ extension SetUpDeviceJob {
   }
 
   /// Throws an objection for each thing that a machine lacks, or that can't be reached.
-  private func checkMachines(_ context: JobContext) throws(StepFailure) {
+  ///
+  /// - Returns: Notes on what could not be checked.
+  private func checkMachines(_ context: JobContext) throws(StepFailure) -> [String] {
     let net = Configuration(Document(Array(contents.last ?? Data()))).quorum.device?.net
     let port = net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
     func lines(_ output: [UInt8]) -> [Substring] {
@@ -164,9 +163,9 @@ extension SetUpDeviceJob {
     }
     /// `line` turns a command for the machine into the command to type on this one.
     func objections(
-      _ label: String, _ output: [UInt8], _ line: (ShellCommand) -> ShellCommand
+      _ label: String, _ findings: [Substring], _ line: (ShellCommand) -> ShellCommand
     ) -> [Objection] {
-      lines(output).compactMap { text in
+      findings.compactMap { text in
         let words = text.split(separator: " ").map(String.init)
         let message: String
         let command: ShellCommand
@@ -185,22 +184,36 @@ extension SetUpDeviceJob {
         return Objection(node: label, message: message, advice: line(command).description)
       }
     }
-    let server = try reachHost(context)
     let check = MachineTask.device(.checkNode(server: host, port: port))
     let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
     var found = outputs.flatMap { node, output in
-      objections(node.name, output) { context[node]?.line($0) ?? $0 }
+      objections(node.name, lines(output)) { context[node]?.line($0) ?? $0 }
     }
-    found += objections(host, try server.output(of: .checkHost), server.line)
-    guard found.isEmpty else { throw StepFailure(found) }
     let closed = outputs.compactMap { node, output in
       lines(output).contains("closed") ? escaped(node.name) : nil
     }
+    let isAnswering = closed.count < context.members.count
+    var notes: [String] = []
+    // Without certificates, nothing is done on the host.
+    if cluster != nil || !isAnswering {
+      let server = try reachHost(context)
+      var findings = lines(try server.output(of: .checkHost))
+      if isAnswering, findings.contains("stopped") || findings.contains("unseen") {
+        findings.removeAll { $0 == "stopped" }
+        notes.append(
+          "note: corosync-qnetd can't be queried on \(redacted(host)), as in a container; only its "
+            + "port was checked")
+      }
+      found += objections(host, findings, server.line)
+    }
+    guard found.isEmpty else { throw StepFailure(found) }
     guard closed.isEmpty else {
       throw StepFailure(
         "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
-        advice: "open that port in the firewalls, or choose another one with --port")
+        advice: "check that it is running, and open that port in the firewalls, or choose another "
+          + "one with --port")
     }
+    return notes
   }
 }
 

@@ -96,6 +96,13 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// True if corosync-qdevice has a session with that host; nil unless the host accepts connections.
   var isDeviceConnected: Bool?
 
+  /// The settings of the running corosync-qdevice that differ from the file, one clause each; nil if
+  /// there are none.
+  var outdatedDeviceSettings: [String]?
+
+  /// The program that starts the workloads of lost nodes; nil if there is none, or with quorum.
+  var resourceManager: String?
+
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
   var proxmox: PmxcfsState?
@@ -142,6 +149,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
+    case outdatedDeviceSettings, resourceManager
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
   }
 }

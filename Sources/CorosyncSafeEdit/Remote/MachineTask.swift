@@ -17,6 +17,7 @@ enum MachineTask: Codable, Hashable, Sendable {
   case device(DeviceTask)
   case pacemaker(PacemakerTask)
   case repair(RepairTask)
+  case separation(SeparationTask)
 
   /// Store the state of Pacemaker until the record is closed.
   case putPacemakerSnapshot(PacemakerSnapshot)

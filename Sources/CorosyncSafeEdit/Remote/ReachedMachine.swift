@@ -72,6 +72,8 @@ extension NodeTask {
       SystemService.answerLimit + .seconds(service.extraSeconds(for: action))
     case .machine(.restoreFiles, _), .machine(.device, _), .machine(.pacemaker, _):
       SystemService.answerLimit
+    case .machine(.separation(.backUp), _): SystemService.answerLimit
+    case .machine(.separation(.standAlone), _): SystemService.answerLimit * 3
     case .machine(.examine, _): .seconds(90)
     default: .seconds(60)
     }

@@ -16,13 +16,10 @@ extension DoctorReport {
       let verdict = history == nil ? "no problems found" : "no current problems found"
       lines.append("\(verdict) on \(counted(machineCount, "node"))")
     }
-    lines += causeLines
+    lines += causeLines + risks
     lines += notes.flatMap(\.lines)
-    if plansToDiscardEdit {
-      lines.append("to discard the edit instead: \(here: "corosync-edit doctor --fix")")
-    } else {
-      lines += plan?.lines(showsDifferences: false) ?? []
-    }
+    if linesToDiscardEdit.isEmpty { lines += plan?.lines(showsDifferences: false) ?? [] }
+    lines += linesToDiscardEdit
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
       lines.append("checks passed: \(subjects.joined(separator: ", "))")

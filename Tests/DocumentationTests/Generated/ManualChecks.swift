@@ -52,6 +52,11 @@ enum ManualChecks {
       """
     case .notes: ".Pp\nThese notes don't block a change:"
     case .stoppingCorosync: ".Ss Stopping corosync"
+    case .separation:
+      """
+      .Ss Separating a Proxmox VE node
+      A separated node has a copy of the whole configuration, and quorum of its own.
+      """
     case .others: ".Ss Other checks"
     case .preconditions: ".Pp\nThese checks can't be overridden:"
     }

@@ -88,7 +88,7 @@ extension SimulatedProgram: JobMachineEnvironment {
   }
 
   /// Makes a call that takes a while, unless the program is dead or a needed disk does not work.
-  private func call<Value>(
+  func call<Value>(
     _ name: String, writes: Bool, _ body: (inout World.State) throws -> Value
   ) throws -> Value {
     guard world.step(number, name) else { throw Errno.noSuchProcess }
@@ -109,6 +109,10 @@ extension SimulatedProgram: JobMachineEnvironment {
       .init(isInstalled: true, isRunning: own.corosync.isRunning, isEnabled: own.isEnabled)
     case .device:
       .init(isInstalled: true, isRunning: own.device.isRunning, isEnabled: own.device.isEnabled)
+    case .pveCluster:
+      .init(
+        isInstalled: own.pmxcfs != nil,
+        isRunning: [.clustered, .standalone].contains(own.pmxcfs?.mode), isEnabled: true)
     case .pacemaker:
       own.pacemaker.map {
         .init(isInstalled: true, isRunning: $0.isRunning, isEnabled: $0.isEnabled)
@@ -122,6 +126,7 @@ extension SimulatedProgram: JobMachineEnvironment {
       state.tell("\(action) \(service) on \(node + 1)")
       guard state.site == nil else { return try state.perform(action, service, on: node) }
       switch (service, action) {
+      case (.pveCluster, _): try state.performOnPveCluster(action, on: node)
       case (.corosync, .enable), (.corosync, .disable):
         state.nodes[node].isEnabled = action == .enable
         state.nodes[node].wasDisabled = action == .disable
@@ -138,7 +143,7 @@ extension SimulatedProgram: JobMachineEnvironment {
   func perform(_ task: DeviceTask) throws -> [UInt8] {
     let reads =
       switch task {
-      case .checkNode, .readCertificates, .readUnverified, .readVote: true
+      case .checkNode, .readCertificates, .readUnverified, .readVote, .readStatus: true
       default: false
       }
     return try call("certutil", writes: !reads) { state in

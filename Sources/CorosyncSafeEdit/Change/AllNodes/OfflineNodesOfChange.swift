@@ -43,8 +43,8 @@ struct OfflineNodesOfChange {
     let names = list(nodes.sorted().map(live.label(of:)))
     let verb = nodes.count == 1 ? "is" : "are"
     var commands: [ShellCommand] = ["corosync-edit recover --force members"]
-    if awaitsQuorum(state), let quorum = state?.quorum {
-      commands.insert("corosync-edit quorum expected \(quorum.totalVotes.description)", at: 0)
+    if awaitsQuorum(state), let state {
+      commands.insert(ExpectedVotesPreflight.advice(for: state, live), at: 0)
     }
     return Objection(
       id: Preflight.Check.members.rawValue,

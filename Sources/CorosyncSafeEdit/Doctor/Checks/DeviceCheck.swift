@@ -11,6 +11,14 @@ enum DeviceCheck: MachineCheck {
     else { return .skipped }
     let service = "corosync-qdevice"
     let isDisabled = diagnostics.services?[service]?.file == "disabled"
+    if let settings = diagnostics.outdatedDeviceSettings {
+      let isVoting = vote == "cast"
+      return .problem(
+        isVoting ? .restartNeeded : .deviceHostAway,
+        "\(service) needs a restart: it still uses \(list(settings))"
+          + (isVoting ? "" : ", and the device is not voting"),
+        commands: ["corosync-edit restart --if-needed"])
+    }
     if vote == "cast" {
       guard isDisabled, diagnostics.services?["corosync"]?.file == "enabled" else { return .sound }
       return .problem(

@@ -73,7 +73,8 @@ enum ProxmoxCheck: MachineCheck {
   ) -> Cause {
     var cause = Cause(kind: .pmxcfsLocal, message: PmxcfsState.Absence.standalone.message)
     if machine.hasOtherFile || machine.isChoiceOpen {
-      cause.advice = "corosync.conf must be repaired first: \(here: Cause.repair)"
+      cause.advice = "corosync.conf must be repaired first: \(RepairCommand().line)"
+      cause.advisedRepair = RepairCommand()
       return cause
     }
     let database = Pmxcfs.database.string

@@ -42,12 +42,24 @@ enum QuorumCheck: MachineCheck {
       } else {
         ""
       }
-    return .problem(
-      .notQuorate, "the cluster has \(votes)\(ending)",
-      advice: reunion
-        ?? "bring the other nodes back online, or if they are permanently lost: "
-        + "\(preparation)\(rescue.command)"
-    )
+    var cause = Cause(
+      kind: .notQuorate, message: "the cluster has \(votes)\(ending)", advice: reunion)
+    if reunion == nil {
+      let objections = objectionsToLowerVotes(machine)
+      let command = rescue.command.appending(objections.flatMap { ["--force", $0.id] })
+      cause.advice =
+        "bring the other nodes back online, or if they are permanently lost: "
+        + "\(preparation)\(command)"
+      cause.risks = objections.map { "risk of --force \($0.id): \($0.message)" }
+    }
+    return .found([cause])
+  }
+
+  private static func objectionsToLowerVotes(_ machine: MachineCheckInput) -> [Objection] {
+    guard let file = machine.configuration, let cluster = machine.state.cluster else { return [] }
+    return ExpectedVotesPreflight.objections(
+      ofAbsentFrom: Set(cluster.members.map { NodeID(rawValue: $0) }), QuorumSettings(file),
+      manager: machine.diagnostics?.resourceManager)
   }
 
   private static func missingProvider(_ machine: MachineCheckInput) -> Cause {

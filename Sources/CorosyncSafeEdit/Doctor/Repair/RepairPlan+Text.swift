@@ -51,7 +51,7 @@ extension RepairPlan {
     let isSplit = Set(candidates.map(\.working?.ids)).count > 1
     var lines = ["cannot choose a \(question.subject.rawValue): \(question.reason)"]
     for candidate in candidates {
-      let command: ShellCommand = "corosync-edit doctor --fix --from \(candidate.source)"
+      let command = question.commands[candidate.source] ?? RepairCommand(source: candidate.source)
       let kept =
         if question.subject == .key {
           "the key of \(escaped(candidate.source))"
@@ -60,7 +60,8 @@ extension RepairPlan {
         } else {
           name(of: candidate)
         }
-      lines.append("  to keep \(kept): \(here: command)")
+      lines.append("  to keep \(kept): \(command.line)")
+      lines += command.risks.map { "    \($0)" }
     }
     guard let first = candidates.first else { return lines }
     for other in candidates.dropFirst() {

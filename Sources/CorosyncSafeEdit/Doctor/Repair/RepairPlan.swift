@@ -50,6 +50,9 @@ package struct RepairPlan: Sendable {
 
     /// The reason, as one clause.
     let reason: String
+
+    /// The commands that give the answers, by their sources; empty until they have been checked.
+    var commands: [String: RepairCommand] = [:]
   }
 
   /// The file that the cluster should run; nil if there is none, or if the user has to choose.

@@ -29,7 +29,7 @@ struct RepairableMachines {
     }
     var able: [SurveyedMachine] = []
     for machine in survey.machines {
-      if let cause = machine.exclusion(from: target, key) {
+      if let cause = survey.removal(concerning: machine) ?? machine.exclusion(from: target, key) {
         exclusions[machine.label] = cause
       } else if !canRun(on: machine) {
         continue
@@ -105,10 +105,11 @@ struct RepairableMachines {
       !ConfigurationDifference(from: own, to: file, in: ["nodelist", "quorum"]).changes.isEmpty
     }
     guard hasOtherKey || hasOtherNodes == true else { return nil }
+    let repair = RepairCommand(forced: [Preflight.Check.members.rawValue])
     return Cause(
       kind: .fileDiffers,
       message: "its nodes, votes or key differ from those of \(escaped(target.source)), and "
         + "\(list(possibleCluster)) may have quorum with either",
-      advice: "if those nodes are down: \(here: "corosync-edit doctor --fix --force members")")
+      advice: "if those nodes are down: \(repair.line)", advisedRepair: repair)
   }
 }

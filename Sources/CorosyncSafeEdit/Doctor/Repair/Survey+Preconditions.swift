@@ -60,14 +60,15 @@ extension Survey {
       known.allSatisfy({ $0.version < version })
     else { return [:] }
     let answering = absentNodes(of: target.file).filter { !isSilent($0) }.map(\.label)
+    let repair = RepairCommand(forced: [Preflight.Check.members.rawValue])
     return unreachable.filter { answering.contains($0.label) }.keyed(by: \.label).mapValues {
       node in
       Cause(
         kind: .machineAway,
         message:
           "it may run config_version \(version), which no reachable node has: \(node.failure)",
-        advice: "\(node.solution); to start with an older file anyway: "
-          + "\(here: "corosync-edit doctor --fix --force members")")
+        advice: "\(node.solution); to start with an older file anyway: \(repair.line)",
+        advisedRepair: repair)
     }
   }
 }

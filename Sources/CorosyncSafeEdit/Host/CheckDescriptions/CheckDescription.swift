@@ -22,6 +22,7 @@ package enum CheckGroup: CaseIterable, Sendable {
   case harmfulReload
   case notes
   case stoppingCorosync
+  case separation
   case others
   case preconditions
 
@@ -32,6 +33,7 @@ package enum CheckGroup: CaseIterable, Sendable {
     case .harmfulReload: CheckDescription.harmfulReload
     case .notes: CheckDescription.notes
     case .stoppingCorosync: CheckDescription.stoppingCorosync
+    case .separation: CheckDescription.separation
     case .others: CheckDescription.others
     case .preconditions: CheckDescription.preconditions
     }
@@ -40,7 +42,7 @@ package enum CheckGroup: CaseIterable, Sendable {
   /// True if `--force` accepts the checks; a single refusal may still be final.
   package var isForcible: Bool {
     switch self {
-    case .runningCluster, .harmfulReload, .stoppingCorosync, .others: true
+    case .runningCluster, .harmfulReload, .stoppingCorosync, .separation, .others: true
     case .refusedByReload, .notes, .preconditions: false
     }
   }

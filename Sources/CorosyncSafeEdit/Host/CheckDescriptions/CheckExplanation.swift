@@ -32,7 +32,7 @@ package struct CheckExplanation: Sendable {
     case .notes: "This is a note, which does not block the change."
     case .refusedByReload: "corosync would reject the reload, so --force can't override this check."
     case .preconditions: "This check can't be overridden."
-    case .runningCluster, .harmfulReload, .stoppingCorosync, .others:
+    case .runningCluster, .harmfulReload, .stoppingCorosync, .separation, .others:
       "If the refusal offers it, \"--force \(check.id)\" overrides this check."
     }
   }

@@ -75,7 +75,8 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     failsToJoin = hasJoined == nil && isQuorate()
   }
 
-  private static func processStartedAlone() -> Int32? {
+  /// Returns the process id of a `pmxcfs -l`; nil if none runs.
+  static func processStartedAlone() -> Int32? {
     guard let id = ProcessTable.processID(inFile: "/run/pve-cluster.pid"),
       let words = ProcessTable().arguments(of: id)
     else { return nil }
@@ -85,7 +86,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
 
 extension PmxcfsState {
   /// A reason why a node does not have the cluster's `/etc/pve`.
-  enum Absence {
+  enum Absence: Equatable {
     case dead, stopped
     /// pmxcfs was started with `-l`, as this process.
     case forcedLocal(Int32)
@@ -102,6 +103,9 @@ extension PmxcfsState {
       }
     }
   }
+
+  /// True if pmxcfs runs as on a machine that is in no cluster, and will do so after a restart.
+  var standsAlone: Bool { absence == .standalone && file == nil }
 
   /// The reason why pmxcfs is not in the cluster; nil if none is known.
   var absence: Absence? {

@@ -10,7 +10,11 @@ extension Diagnosis {
       let message = "no configuration was found that the cluster can run"
       return [Finding(node: nil, cause: Cause(kind: .fileMissing, message: message))]
     }
-    let ofNodes = file.nodes.compactMap { node in
+    // The file of a removed node is not that of the cluster, so nobody falls short of it.
+    let nodes = file.nodes.filter { node in
+      survey[node.label].flatMap(survey.removal(concerning:)) == nil
+    }
+    let ofNodes = nodes.compactMap { node in
       shortfall(of: node, in: file).map { Finding(node: node.label, cause: $0) }
     }
     guard plan.hasWork else { return ofNodes }

@@ -38,7 +38,7 @@ extension ClusterJob {
   ///
   /// It is meant only for a dry run.
   package static func restart(after edit: PreparedEdit) -> ClusterJob {
-    guard let restart = edit.plan.restart else { return .restart(onlyIfNeeded: true) }
+    guard let restart = edit.plan.restart else { return .restartDevices(after: edit) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in
       try RestartPlanner(context).plan(after: edit, restart)
     }
@@ -60,6 +60,7 @@ private struct RestartPlanner {
   func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
     let pending = try context.pendingRestarts()
     if onlyIfNeeded, pending.isEmpty {
+      if let plan = try RestartDeviceJob.plan(context) { return plan }
       let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
       return JobPlan(job: job, whyUnchanged: "no member needs a restart")
     }

@@ -76,7 +76,7 @@ extension JobRecord {
   private static var kinds: [any Job.Type] {
     [
       JoinClusterJob.self, LeaveClusterJob.self, RenewKeyJob.self, RestartClusterJob.self,
-      SetUpDeviceJob.self,
+      RestartDeviceJob.self, SeparateNodeJob.self, SetUpDeviceJob.self,
     ]
   }
 

@@ -48,6 +48,9 @@ protocol JobMachineEnvironment: MachineEnvironment {
   func workloads() -> Workloads
   func perform(_ task: PacemakerTask) throws -> [UInt8]
 
+  func separationFacts() -> SeparationFacts
+  func perform(_ task: PmxcfsTask) throws
+
   /// Reaches the host of corosync-qnetd.
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
 
@@ -110,6 +113,9 @@ extension RealMachineEnvironment: JobMachineEnvironment {
 
   func workloads() -> Workloads { .here() }
   func perform(_ task: PacemakerTask) throws -> [UInt8] { try task.perform() }
+
+  func separationFacts() -> SeparationFacts { .here() }
+  func perform(_ task: PmxcfsTask) throws { try task.perform() }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
     try ShellOnlyDeviceHost(name, by: reach)

@@ -70,8 +70,9 @@ struct DeviceSetCommand: ChangingCommand {
       A new algorithm also changes the votes of the device. You can change from ffsplit only if \
       the device still has 1 vote afterwards, since corosync-qdevice would exit. With more votes, \
       remove the device and add it with the new algorithm. Most settings take effect only when \
-      corosync-qdevice is restarted; the output says how to do that.
+      corosync-qdevice is restarted. --restart does that, one node at a time where possible.
 
+        corosync-edit qdevice set --host 10.0.0.99 --restart
         corosync-edit qdevice set --tie-breaker highest
         corosync-edit qdevice set --algorithm ffsplit
       """)
@@ -106,7 +107,17 @@ struct DeviceSetCommand: ChangingCommand {
     let steps = ManualDeviceStepsText(workspace)
     try ChangeRunner(workspace, change, beforehand: warnings).run(
       .operations([SetDevice(settings)]))
-    if change.output == nil { console.note(steps.afterChanging(settings, isDone: !change.dryRun)) }
+    guard change.output == nil else { return }
+    let manual = steps.afterChanging(settings, isDone: !change.dryRun)
+    // corosync-qdevice is not asked for these two, so no restart is known to be pending for them.
+    let isSeen = settings.connectTimeout == nil && settings.keepsActivePartition == nil
+    guard isSeen, change.reachesCluster(of: workspace), change.nodes.reach(for: console) != nil
+    else { return console.note(manual) }
+    if !change.restart, !manual.isEmpty {
+      console.note(
+        "\(change.dryRun ? "after the change" : "left to do"): corosync-qdevice uses the old "
+          + "settings until it is restarted: \(here: "corosync-edit restart --if-needed")")
+    }
   }
 }
 

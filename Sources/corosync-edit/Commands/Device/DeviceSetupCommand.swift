@@ -8,7 +8,8 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
     discussion: """
       The host must run corosync-qnetd, every node must have corosync-qdevice, and root must be able \
       to log in to all of them with ssh. The command creates the certificates, changes the file and \
-      starts the service on every node. If a step fails, all steps are rolled back.
+      starts the service on every node. If a step fails, all steps are rolled back. A device on \
+      another host is replaced, even if that host is gone.
 
         corosync-edit qdevice setup qnetd.example.org
         corosync-edit qdevice setup 10.0.0.254 --algorithm lms --yes

@@ -131,8 +131,9 @@ struct ManualNodeStepsPrinter {
     let steps: [String]
     if workspace.store.isOfProxmox {
       steps = [
-        "never power it on in this network with its old configuration: reinstall it, or "
-          + "stop pve-cluster and corosync there and remove its files",
+        "never power it on in this network with its old configuration: reinstall it, or to make it "
+          + "stand alone, run there: "
+          + "\(command: "corosync-edit node remove \(label) --stop --with-files")",
         "after migrating its guests: remove /etc/pve/nodes/\(escaped(label))",
       ]
     } else {

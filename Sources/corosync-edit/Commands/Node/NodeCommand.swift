@@ -40,6 +40,8 @@ struct NodeRemoveCommand: ChangingCommand {
     discussion: """
       corosync must be stopped and disabled on these nodes: with its old file it would form a separate cluster. --stop and --with-files take care of that.
 
+      On Proxmox VE, these two options make the node stand alone, with its guests and a writable /etc/pve. On a node that was already removed, has lost its peers or is the last one, give its own name.
+
         corosync-edit node remove cuatro --stop --with-files
       """)
 
@@ -58,6 +60,7 @@ struct NodeRemoveCommand: ChangingCommand {
   func validate() throws { if stop { try change.refuseForJob() } }
 
   func run() throws {
+    if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
     let workspace = try TargetFile(files, console)
     let steps = ManualNodeStepsPrinter(workspace, change)
     let live = try workspace.configuration()
@@ -80,6 +83,15 @@ struct NodeRemoveCommand: ChangingCommand {
     try runner.run(.operations(removals))
     let withoutFiles = archiver.map(putFilesAside) ?? []
     for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
+  }
+
+  /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.
+  private func separate() throws {
+    let reporter = try JobReporter(
+      EditOptions(change, console), files, console, isConfirmed: change.yes)
+    try reporter.perform(
+      .removeNodes(node, puttingFilesAside: true, separatingIfNeeded: ifNeeded.isGiven),
+      asking: "Separate the node?")
   }
 
   /// Returns nil if the removed machines keep their files, or have none of their own.

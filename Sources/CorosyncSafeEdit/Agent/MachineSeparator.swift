@@ -1,0 +1,117 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The part of a ``MachineAgent`` that carries out ``SeparationTask``s.
+struct MachineSeparator {
+  /// The files in `/etc/pve` by which a node with quorum would act on other nodes or their guests.
+  private static let clusterDuties = [
+    "replication.cfg", "ha/resources.cfg", "ha/rules.cfg", "ha/manager_status", "ha/crm_commands",
+  ]
+
+  private static let databaseCopy = "config.db"
+
+  let machine: any JobMachineEnvironment
+  let state: StateDirectory
+
+  private var files: any FileSystem { state.fileSystem }
+  private var copies: FilePath { state.path.appending("replaced") }
+
+  /// Carries out a request; returns its output.
+  func perform(_ task: SeparationTask) throws -> Data {
+    switch task {
+    case .readFacts: return try JSONEncoder().encode(machine.separationFacts())
+    case .readBackup(let name):
+      let directory = copies.appending(name)
+      let isComplete = (try? files.status(at: directory.appending(Self.databaseCopy))) != nil
+      return try JSONEncoder().encode(
+        SeparationBackup(path: directory.string, isComplete: isComplete))
+    case .backUp(let name, let keyPath): try backUp(to: copies.appending(name), keyPath)
+    case .standAlone(let keyPath): try standAlone(keyPath)
+    }
+    return Data()
+  }
+
+  /// The database comes last, and so shows that the backup is complete.
+  private func backUp(to directory: FilePath, _ keyPath: String) throws {
+    try state.prepare()
+    for path in [copies, directory] {
+      try StateDirectory(path: path, user: state.user, fileSystem: files).prepare()
+    }
+    let originals =
+      [("corosync.conf", Pmxcfs().nodeCopy), ("authkey", FilePath(keyPath))]
+      + (["corosync.conf"] + Self.clusterDuties).map { name in
+        ("pve-" + name.replacing("/", with: "-"), Pmxcfs().root.appending(name))
+      }
+    for (name, original) in originals {
+      guard let bytes = try files.contentIfPresent(of: original) else { continue }
+      try files.putWhole(bytes, at: directory.appending(name), permissions: 0o600)
+    }
+    let database = directory.appending(Self.databaseCopy)
+    let partial = files.temporary(for: database)
+    try files.removeWhole(database)
+    try machine.perform(PmxcfsTask.copyDatabase(to: partial))
+    try files.makePrivate(partial)
+    try synchronize(partial, for: .reading)
+    try files.rename(partial, to: database)
+    try synchronize(directory, for: .directory)
+  }
+
+  private func synchronize(_ path: FilePath, for purpose: OpenPurpose) throws {
+    let file = try files.open(path, for: purpose)
+    defer { files.close(file) }
+    try files.synchronize(file)
+  }
+
+  private func standAlone(_ keyPath: String) throws {
+    guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
+    // pve-cluster starts corosync even if that is disabled. Without its key, the node can't rejoin
+    // after a reboot and replace the cluster's database with the one that is edited below.
+    try setAside(FilePath(keyPath))
+    do {
+      try editDatabase()
+    } catch {
+      // A pmxcfs in local mode would keep its forced quorum, and without any, ssh fails.
+      try? startService()
+      throw error
+    }
+    try startService()
+  }
+
+  private func editDatabase() throws {
+    let pmxcfs = machine.separationFacts().pmxcfs
+    if pmxcfs?.standsAlone != true, pmxcfs?.localProcess == nil {
+      try machine.perform(.stop, .pveCluster)
+      try machine.perform(PmxcfsTask.startLocal)
+    }
+    // Without corosync.conf the node has quorum at every start, so that file goes last.
+    for name in Self.clusterDuties { try setAside(Pmxcfs().root.appending(name)) }
+    try setAside(Pmxcfs().sharedFile)
+    try removeStateOfCorosync()
+    try setAside(FilePath(QdeviceStatusReader.certificateFolder))
+    try setAside(Pmxcfs().nodeCopy)
+  }
+
+  private func startService() throws {
+    try machine.perform(PmxcfsTask.stopLocal)
+    try machine.perform(.start, .pveCluster)
+  }
+
+  /// Removes the ring numbers and expected votes, which would carry over to another cluster.
+  private func removeStateOfCorosync() throws {
+    let directory = FilePath(Configuration.usualStateDirectory)
+    if files.isMissing(directory) { return }
+    for name in try files.names(in: directory)
+    where name.string.hasPrefix("ringid_") || name == "ev_tracking" {
+      try files.removeWhole(directory.appending(name))
+    }
+  }
+
+  private func setAside(_ path: FilePath) throws {
+    if files.isMissing(path) { return }
+    _ = try putAside(path.string) { name throws(FileSystemError) in try files.place(path, at: name)
+    }
+    try synchronize(path.removingLastComponent(), for: .directory)
+  }
+}

@@ -1,0 +1,39 @@
+import CorosyncConf
+
+extension CheckDescription {
+  /// The checks before a node of Proxmox VE stands alone.
+  static let separation: [CheckDescription] = [
+    CheckDescription(
+      "shared-storage",
+      """
+      storage.cfg enables a shared storage for the node that is separated, and for others. Storage \
+      locks don't work between clusters. Restrict the storage to the other nodes with pvesm.
+      """),
+    CheckDescription(
+      "ceph-daemon",
+      """
+      The node that is separated has the data of a Ceph monitor, manager, metadata server or OSD. \
+      Destroy these with pveceph.
+      """),
+    CheckDescription(
+      "ha-guests",
+      """
+      A guest of the node that is separated is an HA resource, so the cluster could start it too. \
+      Migrate the guest, or take it out of HA.
+      """),
+    CheckDescription(
+      "ha-watchdog",
+      """
+      The node that is separated has its HA watchdog open, which would reset it. That lasts for \
+      about 10 minutes after the last HA guest has left, and on the HA master as long as the \
+      cluster has HA resources. Stop pve-ha-lrm and pve-ha-crm on that node.
+      """),
+    CheckDescription(
+      "still-counted",
+      """
+      A node is to separate itself, but another node still has it in its nodelist, or can't be \
+      asked. Both sides could then be quorate. Remove the node from the cluster first, unless the \
+      other nodes are gone for good.
+      """),
+  ]
+}

@@ -1,0 +1,153 @@
+import CorosyncConf
+import CorosyncRuntime
+
+extension ClusterJob {
+  /// Returns a job that has the checks and notes of the restart after a change that corosync reloads.
+  ///
+  /// It is meant only for a dry run.
+  static func restartDevices(after edit: PreparedEdit) -> ClusterJob {
+    let pending = ClusterJob.restart(onlyIfNeeded: true)
+    if edit.plan.deviceRestart.isEmpty { return pending }
+    return ClusterJob(subject: pending.subject) { context throws(StepFailure) in
+      try context.reachMembers()
+      if let plan = try RestartDeviceJob.plan(for: edit.candidate, context) { return plan }
+      return try pending.plan(context)
+    }
+  }
+}
+
+/// The job that restarts corosync-qdevice where it runs with other settings than the file has.
+struct RestartDeviceJob: Job {
+  static let name = "qdevice restart"
+
+  /// The names of the nodes in their order; the services of one group are stopped together.
+  let groups: [[String]]
+
+  var steps: [any JobStep] { groups.map { RestartDevices(names: $0) } }
+
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+    try Self.check(context.cluster().live, context)
+  }
+
+  func summary(on _: [String]) -> String {
+    "corosync-qdevice was restarted on \(list(groups.joined().map { escaped($0) })), and is voting"
+  }
+
+  func summaryOfUndoing(_ context: JobContext) -> String? {
+    "the file keeps its settings, but the restart of corosync-qdevice is not complete; to "
+      + "see the state: \(here: "corosync-edit qdevice show")"
+  }
+}
+
+extension RestartDeviceJob {
+  /// Plans the restarts that a file needs; nil if there are none.
+  ///
+  /// `file` is nil for the one that the cluster runs. The members must have been reached.
+  static func plan(for file: Configuration? = nil, _ context: JobContext) throws(StepFailure)
+    -> JobPlan?
+  {
+    let wanted = if let file { file } else { try context.cluster().live }
+    let outdated = try context.outdatedDevices(on: context.members, besides: wanted)
+    if outdated.isEmpty { return nil }
+    try check(wanted, context)
+    let names = outdated.map(\.machine.name)
+    let keys = outdated.flatMap(\.keys).uniqued()
+    // corosync-qnetd refuses a node that differs from the others in these.
+    let stopsAll = keys.contains("algorithm") || keys.contains("tie_breaker")
+    let nodes = list(names.map { escaped($0) })
+    let manner =
+      if stopsAll {
+        "corosync-qdevice will be stopped on \(nodes), and then started on all of them"
+      } else {
+        "rolling restart of corosync-qdevice: \(nodes)"
+      }
+    return JobPlan(
+      job: RestartDeviceJob(groups: stopsAll ? [names] : names.map { [$0] }),
+      notes: ["the restart applies the device's \(list(keys))", manner])
+  }
+
+  /// Throws if the nodes need the device's vote for quorum, or can't reach the host in the file.
+  private static func check(_ file: Configuration, _ context: JobContext) throws(StepFailure) {
+    let (live, state) = try context.cluster()
+    var objections: [Objection] = []
+    if state.quorum?.isQuorate == true, state.quorum?.device == .cast,
+      !QuorumSettings(live).canBeQuorate(state.joinedIDs, withDevice: false)
+    {
+      objections.append(
+        Objection(
+          forcedBy: Preflight.Check.quorum,
+          "the members lose quorum while corosync-qdevice restarts",
+          advice: "first bring the offline nodes back"))
+    }
+    if let net = file.quorum.device?.net, let host = net.host?.value {
+      let port = net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+      let check = MachineTask.device(.checkNode(server: host, port: port))
+      let outputs = try context.outputs(of: check, on: context.members)
+      let closed = zip(context.members, outputs).filter { $1.contains("closed".utf8) }
+      if !closed.isEmpty {
+        objections.append(
+          Objection(
+            message: "\(list(closed.map { machine, _ in escaped(machine.name) })) can't reach "
+              + "corosync-qnetd at \(redacted(host)), TCP port \(port)",
+            advice: "start it there, or open that port in the firewalls"))
+      }
+    }
+    try context.refuse(objections)
+  }
+}
+
+extension JobContext {
+  /// Returns the machines whose corosync-qdevice runs with other values than a file, with those keys.
+  fileprivate func outdatedDevices(
+    on machines: [Participant], besides file: Configuration
+  ) throws(StepFailure) -> [(machine: Participant, keys: [String])] {
+    guard let device = file.quorum.device else { return [] }
+    let settings = DeviceSettingsToShow(device, in: file)
+    let outputs = try outputs(of: .device(.readStatus), on: machines)
+    return zip(machines, outputs).compactMap { machine, output in
+      let status = DeviceStatus(output: String(decoding: output, as: UTF8.self))
+      let keys = status.map { settings.differences(from: $0).map(\.key) } ?? []
+      return keys.isEmpty ? nil : (machine, keys)
+    }
+  }
+}
+
+/// The step that stops corosync-qdevice on nodes, starts it, and waits for its vote.
+private struct RestartDevices: JobStep {
+  let names: [String]
+  var title: String { "restart corosync-qdevice on \(list(names.map { escaped($0) }))" }
+
+  private func machines(_ context: JobContext) -> [Participant] {
+    context.members.filter { names.contains($0.name) }
+  }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    let (live, _) = try context.cluster()
+    let outdated = try context.outdatedDevices(on: machines(context), besides: live)
+    let silent = try context.silentDevices(on: machines(context))
+    return outdated.isEmpty && silent.isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(.device, .stop), on: machines(context))
+    try context.perform(.service(.device, .start), on: machines(context))
+    do {
+      try context.wait { () throws(StepFailure) in try context.silentDevices(on: machines(context))
+      }
+    } catch  where context.interruption == nil {
+      let host = try context.cluster().live.quorum.device?.net.host?.value ?? "HOST"
+      throw StepFailure(
+        error.reasons + [
+          Objection(
+            message: "corosync-qnetd gives no vote with these settings",
+            advice: "if it is a new installation, it needs new certificates: "
+              + "\(here: "corosync-edit qdevice setup \(host)")")
+        ])
+    }
+  }
+
+  /// The former settings are gone from the file, so this only leaves no service stopped.
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(.device, .start), on: machines(context))
+  }
+}

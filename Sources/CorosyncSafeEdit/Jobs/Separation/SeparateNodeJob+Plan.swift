@@ -1,0 +1,178 @@
+import CorosyncConf
+package import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+extension ClusterJob {
+  /// Returns true if the removal of a node with its files, on this machine, is a separation.
+  ///
+  /// `path` is the file that the user has named; nil for none.
+  package static func separatesNodes(
+    path: String?, in files: any FileSystem = LocalFileSystem()
+  ) -> Bool {
+    let ownFiles = [nil, Pmxcfs().sharedFile.string, Pmxcfs().nodeCopy.string]
+    return ownFiles.contains(path) && (try? files.status(at: Pmxcfs.database)) != nil
+  }
+}
+
+extension SeparateNodeJob {
+  static func plan(_ labels: [String], ifNeeded: Bool, _ context: JobContext) throws(StepFailure)
+    -> JobPlan
+  {
+    guard let label = labels.first, Set(labels).count == 1 else {
+      throw StepFailure("on Proxmox VE, nodes are separated one at a time")
+    }
+    let preflight = SeparationPreflight(context)
+    let name = preflight.ownName
+    let file = try preflight.ownFile()
+    if label == name || file?.node(nameOrID: label)?.label == name {
+      return try planHere(file, context)
+    }
+    if ifNeeded, file?.lacksNode(label) != false {
+      return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(label)) is not a node")
+    }
+    return try planOnMember(label, context)
+  }
+
+  /// Plans the local part, for a node that was removed, has lost its peers, or is the last one.
+  private static func planHere(_ file: Configuration?, _ context: JobContext) throws(StepFailure)
+    -> JobPlan
+  {
+    let preflight = SeparationPreflight(context)
+    let name = preflight.ownName
+    let addresses = context.runner.machine.addresses.filter { !$0.isLoopback }
+    try context.reach([
+      Participant(
+        outsider: name, id: file?.node(nameOrID: name)?.id?.value,
+        addresses: addresses.map(\.description))
+    ])
+    guard let file else {
+      guard try preflight.facts().pmxcfs?.standsAlone == true else {
+        throw StepFailure(
+          "it has no corosync.conf, but pmxcfs is not running on its own", on: name,
+          advice: "end any pmxcfs -l, and run: systemctl restart pve-cluster")
+      }
+      return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(name)) is not in a cluster")
+    }
+    let others = file.nodes.map(\.label).filter { $0 != name }
+    try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
+    let job = try SeparateNodeJob(name, in: file, contents: [], withMoreVotes: nil, context)
+    let dissolves = others.isEmpty ? ["\(escaped(name)) is the last node: the cluster ends"] : []
+    return JobPlan(job: job, notes: dissolves + job.notes)
+  }
+
+  private static func planOnMember(_ label: String, _ context: JobContext) throws(StepFailure)
+    -> JobPlan
+  {
+    let (live, state) = try context.settledCluster()
+    let id = try refusing(rethrowing(live.nodeID(of: label), as: SafeEditError.edit))
+    let name = live.node(id)?.label ?? label
+    try requireRemovable(id, name, live, state)
+    let withMoreVotes = try fileWithMoreVotes(without: id, live, state)
+    if withMoreVotes == nil { try LeavePreflight.requireQuorum(without: [id], live, state) }
+    let change = try context.dryRun([RemoveNode(id)]) {
+      $0.hazardRules = $0.hazardRules.afterStopOfRemovedNodes
+    }
+    let wanted = try refusing(
+      rethrowing(RemoveNode(id).apply(to: live.document), as: SafeEditError.edit))
+    let staying = live.nodes(in: state.joinedIDs.subtracting([id]))
+    try context.reach(
+      staying.map { Participant($0, isMember: true) }
+        + live.nodes(in: [id]).map { Participant($0, isMember: false) })
+    for (machine, seen) in try context.statesWithFiles(of: context.outsiders)
+    where seen.cluster?.node != machine.id || !seen.runs(live) || seen.shortHostName != name {
+      throw StepFailure("the machine reached as \(escaped(name)) is not that member")
+    }
+    try SeparationPreflight(context).checkNode(
+      leaving: live.nodes.map(\.label).filter { $0 != name })
+    let job = try SeparateNodeJob(
+      name, in: live, contents: [live.document, wanted], withMoreVotes: withMoreVotes, context)
+    return JobPlan(job: job, notes: job.notes, change: change)
+  }
+
+  private static func requireRemovable(
+    _ id: NodeID, _ name: String, _ live: Configuration, _ state: ClusterState
+  ) throws(StepFailure) {
+    guard id != state.localNode else {
+      throw StepFailure(
+        "\(escaped(name)) is this node, but the host name is another one",
+        advice: "restore the host name first")
+    }
+    guard state.joinedIDs.contains(id) else {
+      throw StepFailure(
+        "\(escaped(name)) is not a member, so it is separated in two steps",
+        advice: "run here: \(here: "corosync-edit node remove \(name)"); then on "
+          + "\(escaped(name)): \(command: Cause.separation(of: name))")
+    }
+    guard live.quorum.device == nil else {
+      throw StepFailure(
+        "Proxmox VE requires that the quorum device is removed before a node",
+        advice: "first run: \(here: "corosync-edit qdevice remove --with-service")")
+    }
+  }
+
+  /// Returns the file that gives this node a majority, if it needs one to lose its only peer.
+  private static func fileWithMoreVotes(
+    without id: NodeID, _ live: Configuration, _ state: ClusterState
+  ) throws(StepFailure) -> Document? {
+    guard live.nodes.count == 2, !LeavePreflight.keepsQuorum(without: [id], live, state),
+      let own = live.node(state.localNode), let peer = live.node(id)
+    else { return nil }
+    let raise = SetQuorum([], votes: [own.position: peer.voteCount &+ 1])
+    return try refusing(rethrowing(raise.apply(to: live.document), as: SafeEditError.edit))
+  }
+
+  private init(
+    _ name: String, in file: Configuration, contents: [Document], withMoreVotes: Document?,
+    _ context: JobContext
+  ) throws(StepFailure) {
+    let backupName = "\(context.runner.machine.clock.now().compact)-separation"
+    let backups = try context.values(
+      SeparationBackup.self, of: .separation(.readBackup(name: backupName)), on: context.outsiders)
+    let states = try context.states(
+      of: context.outsiders, services: Self.services, with: [.dependents])
+    // A key in /etc/pve can't be renamed before the node has left.
+    let keyPath = file.keyPath.flatMap { FilePath($0).starts(with: Pmxcfs().root) ? nil : $0 }
+    self.init(
+      name: name, others: file.nodes.map(\.label).filter { $0 != name },
+      contents: contents.map { Data($0.bytes) },
+      fileWithMoreVotes: withMoreVotes.map { Data($0.bytes) },
+      keyPath: keyPath ?? Configuration.usualKeyPath, backupName: backupName,
+      backupPath: backups.first?.value.path ?? backupName,
+      former: ServiceStatesBeforeJob(stopping: states),
+      facts: try SeparationPreflight(context).facts())
+  }
+
+  private var notes: [String] {
+    let node = escaped(name)
+    var notes = [
+      "pmxcfs's database and the corosync files will be backed up to \(escaped(backupPath)) on "
+        + node,
+      "corosync will be stopped and disabled on \(node), and its files renamed to *.removed",
+      "\(node) will keep its guests, and have its own writable copy of /etc/pve",
+    ]
+    for (kind, ids) in [
+      ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
+    ]
+    where !ids.isEmpty {
+      notes.append("in that copy, the \(kind) will be set aside: \(list(ids.map { escaped($0) }))")
+    }
+    if fileWithMoreVotes != nil {
+      notes.append(
+        "this node will have an extra vote while \(node) stops, so that it stays quorate")
+    }
+    if contents.isEmpty, !others.isEmpty {
+      notes.append("warning: its guests that start at boot may start as soon as it has quorum")
+    }
+    if !others.isEmpty { notes.append("note: Proxmox recommends reinstalling a removed node") }
+    return notes
+  }
+}
+
+/// The job in a plan that has nothing to do; it is never recorded.
+private struct NoSeparation: Job {
+  static let name = SeparateNodeJob.name
+  var steps: [any JobStep] { [] }
+
+  func summary(on names: [String]) -> String { "" }
+}

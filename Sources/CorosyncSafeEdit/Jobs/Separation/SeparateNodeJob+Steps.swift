@@ -1,0 +1,190 @@
+import CorosyncConf
+import FoundationEssentials
+
+extension SeparateNodeJob {
+  /// Stops those of the services that are installed on the node.
+  fileprivate func stop(_ services: [SystemService], _ context: JobContext) throws(StepFailure) {
+    for service in services {
+      let machines = former.machines(context.outsiders, where: service, \.isInstalled)
+      try context.perform(.service(service, .stop), on: machines)
+    }
+  }
+
+  fileprivate func isInFile(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.cluster().live.node(nameOrID: name) != nil
+  }
+
+  /// The node's id in a set, if it is a member of this node's partition; otherwise empty.
+  fileprivate func joinedIDs(in state: ClusterState, _ context: JobContext) -> Set<NodeID> {
+    state.joinedIDs.intersection(context.outsiders.map { NodeID(rawValue: $0.id) })
+  }
+}
+
+/// The step that copies the node's database and files; a rollback leaves the copies.
+struct BackUpNode: JobStep {
+  let job: SeparateNodeJob
+  var title: String { "back up pmxcfs's database and the corosync files on \(escaped(job.name))" }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    let task = MachineTask.separation(.readBackup(name: job.backupName))
+    return try context.values(SeparationBackup.self, of: task, on: context.outsiders)
+      .allSatisfy(\.value.isComplete)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(
+      .separation(.backUp(name: job.backupName, keyPath: job.keyPath)), on: context.outsiders)
+  }
+}
+
+/// The step that gives the remaining one of two nodes a majority.
+///
+/// Unlike `two_node` or lowered expected votes, that never lets both nodes be quorate alone.
+struct GiveMemberMoreVotes: JobStep {
+  let job: SeparateNodeJob
+  let contents: [Data]
+  let title = "give the remaining node an extra vote"
+
+  private var change: ChangeFile { ChangeFile(title: title, contents: contents) }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    guard try job.isInFile(context) else { return true }
+    return try change.isDone(context)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) { try change.run(context) }
+  func undo(_ context: JobContext) throws(StepFailure) { try change.undo(context) }
+}
+
+/// The step that stops HA on the node, and then stops and disables corosync.
+struct StopNodeServices: JobStep {
+  let job: SeparateNodeJob
+  var title: String { "stop HA and corosync on \(escaped(job.name))" }
+
+  private static let disabled: [SystemService] = [.device, .corosync]
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context.outsiders, services: SeparateNodeJob.services)
+      .allSatisfy { _, state in
+        !state.isRunning && !SeparateNodeJob.services.contains { state[$0].isRunning }
+          && !Self.disabled.contains { state[$0].isEnabled }
+      }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let preflight = SeparationPreflight(context)
+    try job.stop(SystemService.proxmoxHA, context)
+    // An HA guest may have arrived since the plan was made.
+    try preflight.checkNode(leaving: job.others)
+    if !context.members.isEmpty {
+      let (live, state) = try context.cluster()
+      try LeavePreflight.requireQuorum(without: job.joinedIDs(in: state, context), live, state)
+    }
+    try job.stop(Self.disabled, context)
+    // From here on, the node's copy of /etc/pve no longer changes.
+    try preflight.checkNode(leaving: job.others)
+    for service in Self.disabled {
+      let machines = job.former.machines(context.outsiders, where: service, \.isInstalled)
+      try context.perform(.service(service, .disable), on: machines)
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    let node = context.outsiders
+    if !context.members.isEmpty {
+      // If the node was removed and added again, its file has an older config_version.
+      let file = try context.cluster().live.document.bytes
+      let outdated = try context.states(of: node).filter {
+        !$0.state.isRunning && $0.state.bytes != file
+      }
+      try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
+    }
+    for service in Self.disabled.reversed() {
+      try context.perform(
+        .service(service, .enable), on: job.former.machines(node, where: service, \.isEnabled))
+      try context.perform(
+        .service(service, .start), on: job.former.machines(node, where: service, \.isRunning))
+    }
+    if !context.members.isEmpty { try context.awaitMembership(of: node) }
+    try RestartHAServices(job: job).run(context)
+    job.former.startDependents(on: node, context)
+  }
+}
+
+/// The step that takes the stopped node, and any extra vote, out of the members' file.
+struct RemoveNodeFromFile: JobStep {
+  let job: SeparateNodeJob
+  let contents: [Data]
+  var title: String { "remove \(escaped(job.name)) from the file" }
+
+  private var change: ChangeFile { ChangeFile(title: title, contents: contents) }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    if try job.isInFile(context) { return false }
+    return try change.isDone(context)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.wait { () throws(StepFailure) in
+      let isMember = !job.joinedIDs(in: try context.cluster().state, context).isEmpty
+      return isMember ? [Objection(node: job.name, message: "it is still a member")] : []
+    }
+    try change.run(context)
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    // The file from before the extra vote is not one of this step.
+    if job.fileWithMoreVotes != nil {
+      let editor = try context.editor()
+      try refusing(editor.awaitOpenChange())
+      if try job.isInFile(context) { return }
+    }
+    try change.undo(context)
+  }
+}
+
+/// The step that gives the node a writable `/etc/pve` without `corosync.conf`.
+struct StandAlone: JobStep {
+  let job: SeparateNodeJob
+  var title: String { "restart pmxcfs on \(escaped(job.name)) without a cluster" }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    let states = try context.states(of: context.outsiders, services: [.pveCluster])
+    let hasNoCorosync = states.allSatisfy { _, state in
+      !state.isRunning && state.file == nil && state.fileFault == nil
+        && state[.pveCluster].isRunning
+    }
+    guard hasNoCorosync else { return false }
+    return try SeparationPreflight(context).facts().pmxcfs?.standsAlone == true
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // A reboot since the earlier steps has started them again.
+    try job.stop(SeparateNodeJob.services, context)
+    try context.perform(.separation(.standAlone(keyPath: job.keyPath)), on: context.outsiders)
+  }
+}
+
+/// The step that starts the HA services that ran before the job.
+struct RestartHAServices: JobStep {
+  let job: SeparateNodeJob
+  var title: String { "start the HA services on \(escaped(job.name)), if they ran before" }
+
+  private func machines(_ service: SystemService, _ context: JobContext) -> [Participant] {
+    job.former.machines(context.outsiders, where: service, \.isRunning)
+  }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    for service in SystemService.proxmoxHA {
+      let states = try context.states(of: machines(service, context), services: [service])
+      if states.contains(where: { !$0.state[service].isRunning }) { return false }
+    }
+    return true
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    for service in SystemService.proxmoxHA.reversed() {
+      try context.perform(.service(service, .start), on: machines(service, context))
+    }
+  }
+}

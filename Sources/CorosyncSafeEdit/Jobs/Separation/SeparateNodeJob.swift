@@ -1,0 +1,117 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// The job that makes a node of Proxmox VE stand alone; it is the only ``JobContext/outsiders``.
+///
+/// On a member, the job also removes the node from the cluster. On the node itself, it has no members.
+struct SeparateNodeJob: Job {
+  static let name = "separate"
+
+  let name: String
+
+  /// The names of the other nodes in its file.
+  let others: [String]
+
+  /// The members' file before and after the removal; empty if the job runs on the node itself.
+  let contents: [Data]
+
+  /// The file with which the member keeps quorum while the node stops; nil if it does so anyway.
+  let fileWithMoreVotes: Data?
+
+  let keyPath: String
+  let backupName: String
+  let backupPath: String
+  let former: ServiceStatesBeforeJob
+
+  /// The facts before the job, for what is said at its end.
+  let facts: SeparationFacts
+
+  /// The services that stop on the node, in this order.
+  static let services = SystemService.proxmoxHA + [.device, .corosync]
+
+  var steps: [any JobStep] {
+    var steps: [any JobStep] = [BackUpNode(job: self)]
+    guard let before = contents.first, let after = contents.last else {
+      return steps + [StopNodeServices(job: self)]
+    }
+    if let fileWithMoreVotes {
+      steps.append(GiveMemberMoreVotes(job: self, contents: [before, fileWithMoreVotes]))
+    }
+    return steps + [
+      StopNodeServices(job: self),
+      RemoveNodeFromFile(job: self, contents: [fileWithMoreVotes ?? before, after]),
+    ]
+  }
+
+  var finalSteps: [any JobStep] { [StandAlone(job: self), RestartHAServices(job: self)] }
+
+  /// The final steps start services again, and stop by themselves what a reboot has started.
+  var lastingSteps: [any JobStep] { [] }
+
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+    try SeparationPreflight(context).checkNode(leaving: others)
+    if contents.isEmpty { try SeparationPreflight(context).checkFormerPeers() }
+  }
+
+  func summaryOfUndoing(_ context: JobContext) -> String? {
+    former.stoppedDependents(on: context.outsiders, context).first
+      .map { "the cluster is unchanged, but on \($0)" }
+  }
+
+  /// A record that is only closed may leave the extra vote.
+  func leftovers(_ context: JobContext) -> [Objection] {
+    guard let fileWithMoreVotes, let live = try? context.cluster().live,
+      live.document.unversionedBytes == Document(Array(fileWithMoreVotes)).unversionedBytes
+    else { return [] }
+    return [
+      Objection(
+        message: "the remaining node still has an extra vote",
+        advice: "once \(escaped(name)) is back, correct quorum_votes: \(here: "corosync-edit edit")"
+      )
+    ]
+  }
+
+  func summary(on _: [String]) -> String {
+    "\(escaped(name)) stands alone, with a backup in \(escaped(backupPath))"
+      + (contents.isEmpty ? "" : "; the cluster continues without it")
+  }
+
+  /// Names what is left on both sides.
+  func finish(_ context: JobContext) -> [Objection] {
+    func directories(_ names: [String]) -> String {
+      list(names.map { "/etc/pve/nodes/\(escaped($0))" })
+    }
+    func keys(_ names: [String]) -> String {
+      "the ssh \(names.count == 1 ? "key" : "keys") of "
+        + "\(list(names.map { "root@\(escaped($0))" })) in /etc/pve/priv/authorized_keys"
+    }
+    var left: [Objection] = []
+    if !facts.otherDirectories.isEmpty {
+      let formerPeers = facts.nodesWithSSHKey.filter { $0 != name }
+      left.append(
+        Objection(
+          node: name,
+          message: "it still has \(directories(facts.otherDirectories))"
+            + (formerPeers.isEmpty ? "" : ", and \(keys(formerPeers))"),
+          advice: "remove what you don't need there; its /etc/pve/priv also has the cluster's "
+            + "passwords and keys"))
+    }
+    if !others.isEmpty {
+      let verb = contents.isEmpty ? "may still have" : "still has"
+      left.append(
+        Objection(
+          message: "the cluster \(verb) \(directories([name]))"
+            + (facts.nodesWithSSHKey.contains(name) ? ", and \(keys([name]))" : ""),
+          advice: "remove what you don't need on \(list(others.map { escaped($0) }, "or"))"))
+    }
+    if !others.isEmpty, !facts.backupJobs.isEmpty {
+      left.append(
+        Objection(
+          node: name,
+          message: "it still runs the backup jobs \(list(facts.backupJobs.map { escaped($0) }))",
+          advice: "check their guests and storages, in Datacenter > Backup"))
+    }
+    return left
+  }
+}

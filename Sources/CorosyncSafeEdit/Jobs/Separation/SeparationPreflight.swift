@@ -1,0 +1,113 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The checks before the node of a ``SeparateNodeJob`` gets quorum of its own.
+struct SeparationPreflight {
+  private let context: JobContext
+
+  init(_ context: JobContext) { self.context = context }
+
+  /// The name that Proxmox VE has for the machine on which this program runs.
+  var ownName: String { String(context.runner.machine.identity.host.prefix { $0 != "." }) }
+
+  /// Returns this machine's file: the shared one, or else its local copy; nil if it has neither.
+  func ownFile() throws(StepFailure) -> Configuration? {
+    let files = context.runner.state.fileSystem
+    for path in [Pmxcfs().sharedFile, Pmxcfs().nodeCopy] {
+      do {
+        guard let bytes = try files.contentIfPresent(of: path) else { continue }
+        return Configuration(Document(ofClusterNode: bytes))
+      } catch {
+        throw StepFailure("\(error)", advice: "to find the cause: \(here: "corosync-edit doctor")")
+      }
+    }
+    return nil
+  }
+
+  /// Returns the current facts of the node that leaves.
+  func facts() throws(StepFailure) -> SeparationFacts {
+    let answers = try context.values(
+      SeparationFacts.self, of: .separation(.readFacts), on: context.outsiders)
+    guard let (machine, facts) = answers.first else { throw StepFailure("the job has no node") }
+    guard facts.pmxcfs != nil else {
+      throw StepFailure("it has no pmxcfs database", on: machine.name)
+    }
+    return facts
+  }
+
+  /// Returns the objections of what the node shares with the `others`.
+  func objectionsOfNode(leaving others: [String]) throws(StepFailure) -> [Objection] {
+    let name = context.outsiders.first?.name ?? ""
+    return try facts().objections(
+      leaving: others, isWritable: !context.members.isEmpty || others.isEmpty
+    )
+    .map { $0.on(name) }
+  }
+
+  func checkNode(leaving others: [String]) throws(StepFailure) {
+    try context.refuse(objectionsOfNode(leaving: others))
+  }
+
+  /// Throws `objections`, along with those of the nodes that may still count this machine.
+  func checkFormerPeers(besides objections: [Objection] = []) throws(StepFailure) {
+    guard let file = try ownFile() else { return try context.refuse(objections) }
+    let name = ownName
+    let peers = file.nodes.filter { $0.label != name }
+    try refuseMembership(with: peers)
+    let reach = context.runner.reach
+    let answers = Array(zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })))
+    // Only a quorate partition can change the file, so the other nodes don't matter then.
+    let isRemoved = answers.contains { _, answer in
+      (try? answer.get())?.hasRemoved(name, whoseFileIs: file) == true
+    }
+    let doubts = isRemoved ? [] : answers.compactMap { objection(of: $0, $1, file) }
+    try context.refuse(objections + doubts)
+  }
+
+  /// Throws if this machine is a member along with other nodes, which have to remove it.
+  private func refuseMembership(with peers: [Node]) throws(StepFailure) {
+    let report = context.runner.machine.report()
+    if report.isRunning, report.cluster == nil {
+      throw StepFailure(
+        "corosync does not respond, so it may still be a member",
+        advice: "to find the cause: \(here: "corosync-edit doctor")")
+    }
+    let members = report.cluster?.members ?? []
+    guard let peer = peers.first(where: { members.contains($0.id?.value.rawValue ?? 0) }) else {
+      return
+    }
+    let separation = Cause.separation(of: ownName)
+    throw StepFailure(
+      "\(escaped(ownName)) is this node, and is still a member along with \(escaped(peer.label))",
+      advice: report.cluster?.isQuorate == true
+        ? "run on \(escaped(peer.label)): \(command: separation)"
+        : "get quorum back and run this on another node, or stop corosync here first")
+  }
+
+  /// Returns nil if a node is known not to count this machine.
+  private func objection(
+    of peer: Node, _ answer: Result<MachineState, UnreachableNode>, _ file: Configuration
+  ) -> Objection? {
+    let name = ownName
+    let removal: ShellCommand = "corosync-edit node remove \(name)"
+    let message: String
+    var advice =
+      "make sure that it is gone for good, or remove \(escaped(name)) there first: "
+      + "\(command: removal)"
+    switch answer {
+    case .failure(let failure): message = "it may still count \(escaped(name)); \(failure.failure)"
+    case .success(let state) where state.fileFault != nil || !state.hasName(of: peer):
+      message = "it may still count \(escaped(name)); its corosync.conf can't be read"
+    case .success(let state):
+      guard let other = state.configuration, other.node(nameOrID: name) != nil,
+        other.isOfSameCluster(as: file)
+      else { return nil }
+      message = "it still has \(escaped(name)) in its nodelist"
+      advice = "first run there: \(state.line(removal))"
+    }
+    var objection = Objection(forcedBy: SeparationCheck.stillCounted, message, advice: advice)
+    objection.risk = "both sides can be quorate, and its HA manager may start this node's guests"
+    return objection.on(peer.label)
+  }
+}

@@ -1,0 +1,116 @@
+import TestSupport
+import Testing
+
+/// Nodes with the real pmxcfs are made to stand alone.
+@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+struct SeparationTests {
+  private static func removal(of node: String) -> String {
+    "node remove \(node) --stop --with-files"
+  }
+  private static func separation(of node: String) -> String {
+    "corosync-edit \(removal(of: node)) --yes"
+  }
+
+  /// Leaves out the file in which every change notes who has the lock.
+  private static let checksums = """
+    cd /etc/pve && find . -type f ! -name '.*' ! -name corosync.conf ! -name corosync.conf.bak |
+    grep -vx ./priv/corosync-edit/lock | sort | xargs sha256sum
+    """
+
+  /// Starts nodes that have a guest each; uno's is an HA resource.
+  private func cluster(of count: Int) throws -> LabCluster {
+    let file = try LabCluster.configuration(["--nodes", "\(count)"])
+      .replacing(/\ *two_node: 1\n/, with: "")
+    let lab = try LabCluster.withSSH(["--pmxcfs", "--nodes", "\(count)"], file: file)
+    for (index, node) in ClusterTests.nodes.prefix(count).enumerated() {
+      let guests = "/etc/pve/nodes/\(node)/qemu-server"
+      try lab.require("mkdir -p \(guests) && echo 'name: \(node)' >\(guests)/10\(index).conf")
+    }
+    try lab.require("mkdir /etc/pve/ha && echo 'vm: 100' >/etc/pve/ha/resources.cfg")
+    return lab
+  }
+
+  private func expectAlone(
+    _ node: String, in lab: LabCluster, sourceLocation: SourceLocation = #_sourceLocation
+  ) throws {
+    let script = """
+      set -ex
+      for round in before after; do
+        echo $round >/etc/pve/probe
+        grep -x 'name: \(node)' /etc/pve/nodes/\(node)/qemu-server/*.conf
+        for file in pve/corosync.conf pve/ha/resources.cfg corosync/corosync.conf corosync/authkey
+        do test ! -e /etc/$file; done
+        test "$(systemctl is-active corosync)" = inactive
+        systemctl is-active pve-cluster && systemctl restart pve-cluster
+      done
+      sqlite3 "$(ls /var/lib/corosync-edit/replaced/*/config.db | head -1)" 'select name from tree' |
+        grep -x corosync.conf
+      test ! -e /var/lib/corosync-edit/job/record
+      """
+    try lab.require(script, on: node, sourceLocation: sourceLocation)
+  }
+
+  @Test func oneOfThreeIsSeparatedOnceItSharesNothing() throws {
+    let lab = try cluster(of: 3)
+    defer { lab.takeDown() }
+    try lab.require("echo 'nfs: nas' >/etc/pve/storage.cfg")
+    try lab.require(Self.separation(of: "tres"), status: 1, prints: "pvesm set nas --nodes uno,dos")
+    try lab.require("echo '  nodes uno,dos' >>/etc/pve/storage.cfg")
+    try lab.require("mkdir /run/dependents; echo active >/run/dependents/pve-ha-crm", on: "tres")
+    let before = try lab.require(Self.checksums)
+    try lab.require(Self.separation(of: "tres"), prints: "/etc/pve/nodes/tres")
+    try expectAlone("tres", in: lab)
+    try lab.require("grep -x active /run/dependents/pve-ha-crm", on: "tres")
+    for node in ["uno", "dos"] { #expect(try lab.require(Self.checksums, on: node) == before) }
+    try lab.require("corosync-edit verify && touch /etc/pve/probe")
+  }
+
+  @Test func twoNodesBecomeTwoMachines() throws {
+    let lab = try cluster(of: 2)
+    defer { lab.takeDown() }
+    let before = try lab.require(Self.checksums)
+    try lab.require(Self.separation(of: "dos"))
+    #expect(try lab.require(Self.checksums) == before)
+    try lab.require(Self.separation(of: "uno"), status: 1, prints: "[ha-guests]")
+    try lab.require(": >/etc/pve/ha/resources.cfg && \(Self.separation(of: "uno"))")
+    for node in ["uno", "dos"] { try expectAlone(node, in: lab) }
+  }
+
+  @Test func aNodeWhosePeerIsDeadStandsAlone() throws {
+    let lab = try cluster(of: 2)
+    defer { lab.takeDown() }
+    try lab.crash("uno")
+    try lab.require("while corosync-quorumtool -s >/dev/null; do sleep 1; done", on: "dos")
+    try lab.require(Self.separation(of: "dos"), on: "dos", status: 1, prints: "[still-counted]")
+    try lab.require("\(Self.separation(of: "dos")) --force still-counted", on: "dos")
+    try expectAlone("dos", in: lab)
+  }
+
+  @Test(arguments: [2, 3]) func aRemovedNodeFollowsTheDoctor(count: Int) throws {
+    let lab = try cluster(of: count)
+    defer { lab.takeDown() }
+    try lab.require("systemctl stop corosync; sleep 3", on: "dos")
+    if count == 2 { try lab.require("corosync-edit quorum expected 1 --yes") }
+    try lab.require("corosync-edit node remove dos --yes")
+    let report = try lab.require(
+      "corosync-edit doctor", on: "dos", status: 1, prints: "was removed")
+    let command = try #require(report.firstMatch(of: /run: (.*)/), "\(report)").1
+    try lab.require("\(command) --yes", on: "dos")
+    try expectAlone("dos", in: lab)
+  }
+
+  @Test func aKilledJobIsRolledBackOrFinished() throws {
+    let lab = try cluster(of: 2)
+    defer { lab.takeDown() }
+    let file = unversioned(try lab.commonFile(of: ["uno", "dos"]))
+    try lab.killJob(Self.removal(of: "dos"), atSystemctl: "disable corosync.service")
+    try lab.require("sleep 5; corosync-quorumtool -s && touch /etc/pve/probe")
+    try lab.require("corosync-edit recover --back")
+    #expect(unversioned(try lab.commonFile(of: ["uno", "dos"])) == file)
+    try lab.killJob(Self.removal(of: "dos"), atSystemctl: "start pve-cluster.service")
+    try lab.require(
+      "corosync-edit recover --back", status: 1, prints: "can no longer be rolled back")
+    try lab.require("corosync-edit recover")
+    try expectAlone("dos", in: lab)
+  }
+}
