@@ -166,7 +166,7 @@ let package = Package(
       dependencies: [
         "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncRuntime",
         "CorosyncSafeEdit", "CorosyncStore", "TestSupport", "check-file", "corosync-edit",
-        "list-nodes", "move-link", "read-token", "set-value",
+        "list-nodes", "move-link", "read-token", "set-token", "set-value",
         .product(name: "SystemPackage", package: "swift-system"),
       ]),
 
@@ -197,6 +197,13 @@ let package = Package(
       ],
       path: "Examples/read-token"),
     .executableTarget(
+      name: "set-token",
+      dependencies: [
+        "CorosyncConf", "CorosyncSafeEdit",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      ],
+      path: "Examples/set-token"),
+    .executableTarget(
       name: "set-value",
       dependencies: [
         "CorosyncConf", .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -210,7 +217,7 @@ let package = Package(
       name: "ClusterTests",
       dependencies: [
         "CorosyncConf", "TestSupport", "async-call", "async-callers", "corosync-edit",
-        "cpg-witness", "unchecked-edit",
+        "cpg-witness", "set-token", "unchecked-edit",
       ]),
     .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
     .executableTarget(

@@ -21,7 +21,7 @@ import Testing
 
   @Test func `a program needs to name only the change`() throws {
     let bench = try Bench()
-    let outcome = try bench.editor().change(SetKey("totem.token", to: "5000"))
+    let outcome = try bench.editor().apply(SetKey("totem.token", to: "5000")).single
     #expect(outcome.result == .verified)
     #expect(try bench.text() == Bench.content(token: 5000, version: 8))
     #expect(try bench.store().journal.list().entries.map(\.change.command) == ["tests"])

@@ -36,7 +36,7 @@ struct LibraryTests {
     }
     #expect(
       try fields(bench.setToken()) == Fields(result: "verified", file: bench.live, version: 8))
-    let series = try #require(try bench.editor().runInSteps(Bench.move))
+    let series = try #require(try bench.editor().apply(Bench.move, allowing: .steps).series)
     #expect(try fields(series) == Fields(result: "completed", file: bench.live, version: 12))
   }
 

@@ -455,7 +455,8 @@ import Testing
 
   @Test func theBackupHasWhatRanBeforeTheFirstStep() throws {
     let bench = try Bench(onPmxcfs: true)
-    guard case .completed? = try bench.editor().runInSteps(Bench.move)?.ending else {
+    guard case .completed? = try bench.editor().apply(Bench.move, allowing: .steps).series?.ending
+    else {
       Issue.record("not completed")
       return
     }
@@ -477,10 +478,11 @@ import Testing
   @Test func theStepsOfAnotherNodeAreLeftToIt() throws {
     let bench = try Bench(onPmxcfs: true)
     bench.witness.whenAtStep { $0.number <= 1 }
-    _ = try bench.editor(on: "dos").runInSteps(Bench.move)
+    _ = try bench.editor(on: "dos").apply(Bench.move, allowing: .steps).series
     bench.witness.whenAtStep { _ in true }
     for body in [
-      { _ = try bench.setToken() }, { _ = try bench.editor().runInSteps(Bench.move) },
+      { _ = try bench.setToken() },
+      { _ = try bench.editor().apply(Bench.move, allowing: .steps).series },
     ] {
       #expect(
         performing: body,

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CorosyncSafeEdit
 
-/// The choice of a route, and what all routes have in common.
+/// What all changes have in common, whatever their ``ChangePlan`` is.
 struct RouteTests {
   private var bench: Bench
   private let cipher = SetKey("totem.crypto_cipher", to: "aes128")
@@ -18,34 +18,6 @@ struct RouteTests {
 
   private func request(_ operations: [any EditOperation]) -> EditRequest {
     EditRequest(.operations(operations), command: "a test", user: 0)
-  }
-
-  private func route(of request: EditRequest, _ methods: ChangeMethods = []) throws -> String {
-    let survey = ChangeSurvey(request: request, edit: try bench.editor().prepare(request))
-    return switch try? Route(survey, allowing: methods, bench.options) {
-    case nil: "refused"
-    case .single: "single"
-    case .series(_, .links): "links"
-    case .series(_, .votes): "votes"
-    case .series(_, .encryption): "encryption"
-    case .stopAll: "stop all"
-    case .unchanged, .reloadOnly: "no write"
-    }
-  }
-
-  @Test mutating func aRouteUsesOnlyTheMethodsThatAreAllowedAndNeeded() throws {
-    bench.options.forced.insert("encryption-switched-off")
-    let udpu = SetKey("totem.transport", to: "udpu")
-    let transport = request([udpu, UnsetKey("totem.crypto_cipher"), UnsetKey("totem.crypto_hash")])
-    #expect(
-      try route(of: request([SetKey("totem.token", to: "5000")]), [.steps, .restart]) == "single")
-    #expect(try route(of: request([cipher])) == "encryption")
-    #expect(try route(of: Bench.move, .restart) == "refused")
-    #expect(try route(of: Bench.move, [.steps, .restart]) == "links")
-    #expect(try route(of: transport, .steps) == "refused")
-    #expect(try route(of: transport, .restart) == "stop all")
-    // udpu has no encryption, so corosync would not start with this file.
-    #expect(try route(of: request([udpu]), .restart) == "refused")
   }
 
   @Test func aMethodIsOfferedOnlyIfTheChangeIsAcceptedWithIt() throws {
@@ -113,7 +85,7 @@ struct RouteTests {
   @Test func theSameChangeRemovesLeftoverTimersHoweverItIsTyped() throws {
     let timers = ShortTimers(insteadOf: try bench.editor().liveConfiguration()).beginning
     let killed = EditRequest(.operations([cipher] + timers), command: "a test --verbose", user: 0)
-    #expect(try bench.editor().run(killed).result == .verified)
+    #expect(try bench.editor().apply(killed).single.result == .verified)
     #expect(try bench.editor().warningOfLeftoverTimers() != nil)
     #expect(try bench.run(.operations([cipher])).result == .verified)
     #expect(try !bench.text().contains("miss_count_const"))

@@ -19,7 +19,7 @@ struct SeriesTests {
   init() throws { bench = try Bench() }
 
   private func move(_ bench: Bench? = nil) throws -> SeriesOutcome {
-    try #require(try (bench ?? self.bench).editor().runInSteps(Bench.move))
+    try #require(try (bench ?? self.bench).editor().apply(Bench.move, allowing: .steps).series)
   }
 
   private var addresses: [LinkNumber: [String]] {
@@ -71,10 +71,10 @@ struct SeriesTests {
     let bench = try Bench(Bench.old.replacing(tres, with: tres + extra.joined()))
     let target = Bench.old.replacing("10.0.0.", with: "10.9.0.")
     #expect {
-      try bench.editor().runInSteps(
+      try bench.editor().apply(
         EditRequest(
           .candidate(Array(target.utf8), base: try CommandFile.read(bench.live)),
-          command: "apply --in-steps", user: geteuid()))
+          command: "apply --in-steps", user: geteuid()), allowing: .steps)
     } throws: { error in
       guard case SafeEditError.migration(.tooManySteps(let count, let limit)) = error else {
         return false
@@ -208,7 +208,7 @@ struct SeriesTests {
       .operations([
         ReaddressLink(.lowest, addresses: [NodeID(rawValue: 1): "10.8.0.1"])
       ]), command: "another move", user: 0)
-    #expect(throws: SafeEditError.self) { try bench.editor().runInSteps(other) }
+    #expect(throws: SafeEditError.self) { try bench.editor().apply(other, allowing: .steps) }
     #expect(try bench.identity() == before)
     #expect(try series() != nil)
   }

@@ -61,7 +61,7 @@ import Testing
     let change = SetKey("totem.crypto_cipher", to: "aes128")
     let timers = ShortTimers(insteadOf: Self.configuration("")).beginning
     let first = EditRequest(.operations([change] + timers), command: "a test", user: 0)
-    #expect(try bench.editor().run(first).result == .verified)
+    #expect(try bench.editor().apply(first).single.result == .verified)
     #expect(try bench.run(.operations([change])).result == .verified)
     let wanted = Bench.content(token: 3000, version: 9).replacing("aes256", with: "aes128")
     #expect(try bench.text() == wanted)

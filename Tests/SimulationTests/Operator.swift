@@ -203,7 +203,8 @@ struct Operator: Sendable {
       let lost = nodes.filter(\.isGone).map { NodeID(rawValue: UInt32($0.number + 1)) }
       content = .operations(lost.filter(live.nodeIDs.contains).map { RemoveNode($0) })
     }
-    let result = try editor.run(EditRequest(content, command: "\(command)", user: 0)).result
+    let result = try editor.apply(EditRequest(content, command: "\(command)", user: 0)).single
+      .result
     guard result == .verified || result == .unchanged else { throw Refusal(text: "\(result)") }
   }
 

@@ -79,8 +79,9 @@ extension Simulation {
         return Answer(kind: .notWritten, line: line, words: "no corosync runs")
       }
       let path = try ConfigurationPath(parsing: key)
-      let outcome = try editor.run(
-        EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0))
+      let outcome = try editor.apply(
+        EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0)
+      ).single
       let kind = Answer.Kind(outcome)
       return Answer(
         kind: kind, line: line, words: "\(outcome.result)", isProved: outcome.result == .verified)
@@ -167,6 +168,7 @@ extension World.State {
 /// A user who confirms everything, and may type Ctrl-C.
 struct Person: EditObserver {
   let world: World
+  var whenAtStep: @Sendable (Int) -> Void = { _ in }
 
   /// Declines a harmful change after the warning that it can't be rolled back.
   func confirm(_ edit: PreparedEdit) -> Bool {
@@ -177,6 +179,7 @@ struct Person: EditObserver {
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {
     world.state.withLock { $0.tell("event: \(event)".prefix(200).description) }
+    if case .step(let step) = event { whenAtStep(step.number) }
   }
 
   var interruption: String? { world.state.withLock { $0.isInterrupted ? "stopped" : nil } }

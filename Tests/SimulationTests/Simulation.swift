@@ -248,7 +248,7 @@ extension Simulation {
         options.clusterLog = program.clusterLog
         let editor = live.editor(options, observer: SilentObserver())
         try editor.leaveToOthers()
-        _ = try editor.run(EditRequest(.copy(bytes), command: "sync", user: 0))
+        _ = try editor.apply(EditRequest(.copy(bytes), command: "sync", user: 0))
       } catch {
         world.state.withLock { $0.tell("sync fails: \(error)") }
       }

@@ -79,6 +79,13 @@ import Testing
     }
   }
 
+  @Test(arguments: SimulatedRuns.starts)
+  func theAdviceFinishesAnyRenumbering(from start: UInt64) {
+    simulate("renumbering", from: start, count: SimulatedRuns.runs(600)) {
+      RenumberingSimulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
+    }
+  }
+
   @Test func aSeedAlwaysGivesTheSameSteps() {
     for seed in 1...UInt64(TestRun.rounds(10)) {
       let mark = SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark

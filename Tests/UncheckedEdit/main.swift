@@ -43,8 +43,7 @@ func edit(_ path: String, _ value: String) throws -> Int32 {
     store: store, cluster: LocalCluster(), options: options,
     observer: Printer(diesWhenWritten: CommandLine.arguments.count > 3))
   let operation = SetKey(try ConfigurationPath(parsing: path), to: value)
-  let outcome = try editor.run(
-    EditRequest(.operations([operation]), command: "unchecked-edit", user: geteuid()))
+  guard case .single(let outcome) = try editor.apply(operation).file else { return 1 }
   switch outcome.result {
   case .unchanged, .dryRun, .written, .verified, .unconfirmed: return 0
   case .rolledBack: return 4
@@ -59,7 +58,8 @@ do {
   if CommandLine.arguments.last == "live" {
     let path = try ConfigurationPath(parsing: CommandLine.arguments[1])
     let editor = try SafeEditor.live(command: "my-tool")
-    print(try editor.change(SetKey(path, to: CommandLine.arguments[2])).result)
+    let outcome = try editor.apply(SetKey(path, to: CommandLine.arguments[2]))
+    if case .single(let change) = outcome.file { print(change.result) }
     exit(0)
   }
   exit(try edit(CommandLine.arguments[1], CommandLine.arguments[2]))

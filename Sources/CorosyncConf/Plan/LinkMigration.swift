@@ -29,6 +29,9 @@ struct LinkMigration {
   /// no number is free.
   private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
 
+  /// True if some of the ``nodes`` are not members.
+  private let hasOfflineNodes: Bool
+
   init(_ subject: HazardSubject) throws(MigrationError) {
     let old = subject.old
     let new = subject.new
@@ -37,6 +40,8 @@ struct LinkMigration {
     self.new = new
     nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
     if nodes.isEmpty { throw .noCommonNode }
+    let members = subject.cluster?.joinedIDs ?? nodes
+    hasOfflineNodes = !nodes.isSubset(of: members)
     let common = subject.keptLinks
     replaced = common.filter { subject.replaces($0) }
     leaving = old.links.filter { !common.contains($0) }
@@ -44,10 +49,14 @@ struct LinkMigration {
     let hasCarrier = common.count > replaced.count || !leaving.isEmpty || !coming.isEmpty
     spare = hasCarrier ? nil : try Self.spareLink(old, new)
     guard replaced.count == old.links.count else { return }
-    let dead = Set((subject.cluster?.links ?? []).filter { !$0.isConnected }.map(\.number))
+    // A member that is alone needs no link, and may have lost its old address.
+    if hasOfflineNodes, members.count == 1 { return }
+    let paths = (subject.cluster?.links ?? []).filter { members.contains($0.peer) }
+    let dead = Set(paths.filter { !$0.isConnected }.map(\.number))
     guard let source = replaced.first(where: { !dead.contains($0) }) else { return }
     let former = addresses(of: source, in: old)
-    if former == addresses(of: source, in: new) { return }
+    let future = addresses(of: source, in: new)
+    if members.allSatisfy({ former[$0] == future[$0] }) { return }
     fallback = (try? Self.spareLink(old, new, besides: spare)).map { ($0, former) }
   }
 
@@ -156,9 +165,12 @@ extension LinkMigration {
     let carrier = spare.map {
       (link: $0, addresses: addresses(of: replaced.first ?? .lowest, in: new))
     }
-    return [carrier, fallback].compactMap(\.self).map {
-      AddLink($0.link, addresses: $0.addresses, allowsSharedAddresses: true, allowsHostNames: true)
-        .trustingAddresses
+    return [carrier, fallback].compactMap(\.self).map { link, addresses in
+      var addition = AddLink(
+        link, addresses: addresses, allowsSharedAddresses: true, allowsHostNames: true)
+      // A machine may have taken over the address of a node that is offline.
+      addition.allowsAddressesOfOthers = hasOfflineNodes
+      return addition.trustingAddresses
     }
   }
 

@@ -15,7 +15,7 @@ extension OperationList {
 
   static func moveLink(_ fields: JSONFields) throws -> any EditOperation {
     let addresses = try linkAddresses(fields)
-    return LazyEditOperation.moveLink(
+    return MoveLink(
       try fields.required("link").link(), to: addresses,
       allowsHostNames: try fields.flag("keepNames"), knownNetworks: addresses.knownNetworks)
   }

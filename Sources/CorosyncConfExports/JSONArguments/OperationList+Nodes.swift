@@ -18,7 +18,7 @@ extension OperationList {
   static func renameNode(_ fields: JSONFields) throws -> any EditOperation {
     let node = try fields.required("node").stringOrDigits()
     let name = try fields.required("name").string()
-    return LazyEditOperation("rename node \(node)") { index throws(EditError) in
+    return LazyEditOperation { index throws(EditError) in
       try RenameNode(Configuration(index.document).nodeID(of: node), to: name).edits(in: index)
     }
   }

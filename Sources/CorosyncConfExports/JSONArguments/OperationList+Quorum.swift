@@ -20,7 +20,7 @@ extension OperationList {
     let votes: [(node: String, count: UInt32)] = try members.map { name, count in
       (name, try count.integer())
     }
-    return LazyEditOperation("set quorum options") { index throws(EditError) in
+    return LazyEditOperation { index throws(EditError) in
       let finder = QuorumMemberFinder(Configuration(index.document))
       var assignments: [SetQuorum.Assignment] = []
       for (option, value) in options {

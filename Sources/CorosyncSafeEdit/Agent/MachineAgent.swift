@@ -47,9 +47,7 @@ package struct MachineAgent {
       return .done(doubts: try take(new))
     case .leave: return .done(doubts: try putFilesAside())
     case .machine(.look(_, _, onlyTurn: true), _): return TurnLock.isHeld(in: state) ? .busy : nil
-    case .machine(.examine(let logAge), _):
-      // This takes seconds, for which no job must have to wait.
-      return try perform(.examine(logAge: logAge))
+    case .machine(let task, _) where task.takesLong: return try perform(task)
     case .machine(let task, let run):
       let isRecord = if case .record = task { true } else { false }
       return try folder.exclusively(makingFolder: isRecord) {
@@ -103,6 +101,9 @@ package struct MachineAgent {
     case .examine(let logAge):
       let answer = DoctorMachineState(state: machine.examine(logAge: logAge))
       return .output(try JSONEncoder().encode(answer))
+    case .changeMembers(let change):
+      let editor = try live().editor(change.options(reachingFrom: machine))
+      return .output(try JSONEncoder().encode(editor.perform(change)))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))
@@ -314,8 +315,8 @@ extension MachineAgent {
     let editor = try live(LocalDaemonProcess.defaultFile).editor(options)
     try editor.leaveToOthers()
     do {
-      return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))
-        .warnings
+      let request = EditRequest(.copy(bytes), command: new.command, user: state.user)
+      return try editor.applyUnattended(request).warnings
     } catch {
       throw error.reasons.first ?? Objection(error)
     }

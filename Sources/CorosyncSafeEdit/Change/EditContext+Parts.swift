@@ -59,8 +59,7 @@ extension EditContext {
 
   func proxmoxFileChoice(_ mode: PerChangeOptions) -> ProxmoxFileChoice {
     ProxmoxFileChoice(
-      localNode: localNode, members: members, wait: openChangeWait, forced: mode.forced,
-      refusesDifferentCopies: mode.refusesDifferentCopies)
+      localNode: localNode, members: members, wait: openChangeWait, forced: mode.forced)
   }
 
   func contentCheck(_ mode: PerChangeOptions) -> RuleAndHazardCheck {

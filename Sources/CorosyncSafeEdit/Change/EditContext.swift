@@ -65,6 +65,7 @@ extension UsesEditContext {
     guard context.daemon != nil else { return }
     let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
     guard let record, record.id != options.job else { return }
+    if record.isOfRepair, options.isPartOfRepair { return }
     throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
   }
 

@@ -99,6 +99,9 @@ public struct EditOptions: Sendable {
   /// The id of the job to which the changes belong; nil for none.
   var job: String?
 
+  /// True if the change belongs to a repair, whose record holds other changes back.
+  var isPartOfRepair = false
+
   /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
   var unaskedDaemon: String?
 

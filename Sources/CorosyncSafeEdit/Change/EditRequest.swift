@@ -33,18 +33,9 @@ public struct EditRequest: Sendable {
   /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
   package var versionRole = ConfigVersionTreatment.content
 
-  /// The link that the operations move, with its new addresses; nil for other changes.
-  package var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
-
-  /// The request with its ``movedLink``, if its only operation gives a link new addresses.
-  var recognizingMovedLink: EditRequest {
-    guard case .operations(let operations) = content, operations.count == 1,
-      let move = operations.first as? ReaddressLink
-    else { return self }
-    var request = self
-    let given = Dictionary(keepingFirst: move.addresses.map { ("\($0.key)", $0.value) })
-    request.movedLink = (move.link, LinkAddresses(given: given))
-    return request
+  /// The move of a link, if that is all that the request asks for; otherwise nil.
+  package var move: MoveLink? {
+    if case .operations(let operations) = content { MoveLink(operations) } else { nil }
   }
 
   /// True if the user sets `config_version`.

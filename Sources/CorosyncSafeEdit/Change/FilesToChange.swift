@@ -29,6 +29,9 @@ indirect enum FileComparison {
   /// The change can be made as it was prepared.
   case asExpected
 
+  /// Other nodes have other files than this one.
+  case different([DifferentFile])
+
   /// All files have the content already.
   case unchanged(PreparedEdit)
 

@@ -30,9 +30,8 @@ struct PerChangeOptions: Sendable {
   /// The highest `config_version` of the edits that the change replaces; 0 if there are none.
   var usedVersion: UInt64 = 0
 
-  /// True if a local copy on Proxmox VE that differs from the shared file is an error, as the file
-  /// of another node is elsewhere; otherwise the change goes through the shared file.
-  var refusesDifferentCopies = false
+  /// True if the nodes may have different files, which the change all replaces.
+  var acceptsDifferentFiles = false
 
   /// True if the user has agreed that the change may cost the quorum.
   var acceptsLossOfQuorum: Bool { forced.contains(RuleID.quorumLost.rawValue) }
@@ -51,8 +50,9 @@ extension PerChangeOptions {
 
   init(_ options: EditOptions) {
     self.init(forced: options.forced, confirmWithin: options.confirmWithin)
+    acceptsDifferentFiles = options.unifiesFiles
     // A node may have a file that its daemon has not loaded yet. Such a file is replaced too.
-    if options.unifiesFiles { forced.insert(Preflight.Check.version.rawValue) }
+    if acceptsDifferentFiles { forced.insert(Preflight.Check.version.rawValue) }
   }
 
   /// Creates the mode that another node has sent as ``namesForNodes``.

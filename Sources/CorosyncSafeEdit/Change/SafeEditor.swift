@@ -1,6 +1,5 @@
-public import CorosyncConf
+import CorosyncConf
 public import CorosyncStore
-import Glibc
 
 /// An editor that changes the configuration file of a running cluster.
 ///
@@ -47,34 +46,10 @@ public struct SafeEditor: Sendable, UsesEditContext {
 // MARK: Changes
 
 extension SafeEditor {
-  /// Applies operations in order, and has the cluster load the result.
-  ///
-  /// The journal records them with the name of this program and its user.
-  ///
-  /// - Returns: The result, which includes problems after the file was replaced.
-  /// - Throws: ``SafeEditError`` if the file was not replaced.
-  public func change(_ operations: any EditOperation...) throws(SafeEditError) -> EditOutcome {
-    let command = store.journal.process.command
-    return try run(EditRequest(.operations(operations), command: command, user: geteuid()))
-  }
-
-  /// Makes a change, like ``apply(_:allowing:)`` without ``ChangeMethods``.
-  ///
-  /// - Parameter request: The change.
-  /// - Returns: The result, which includes problems after the file was replaced.
-  /// - Throws: ``SafeEditError`` if the file was not replaced.
-  public func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    guard case .single(let outcome) = try RouteRunner(context: context, methods: []).run(request)
-    else {
-      preconditionFailure("only a change that may take steps ends as a series")
-    }
-    return outcome
-  }
-
   /// Makes the new content from the current file, and checks it without writing anything.
   ///
   /// This looks only at this node. For the verdict of the commands, which also covers steps and
-  /// edits that the cluster has not loaded, call ``apply(_:allowing:)`` as a dry run.
+  /// edits that the cluster has not loaded, call ``apply(_:allowing:)-(EditRequest,_)`` as a dry run.
   ///
   /// - Parameters:
   ///   - request: The change.
@@ -86,22 +61,6 @@ extension SafeEditor {
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
     try ChangePreparation(context: context, mode: mode).prepare(request, above: usedVersion)
-  }
-
-  /// Makes a change in steps, each only after the cluster runs the one before.
-  ///
-  /// Returns nil if ``run(_:)`` can make the change, which takes the steps for votes by itself.
-  /// An unfinished series with the same result is continued. Throws ``SafeEditError`` if nothing
-  /// was written.
-  public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
-    try refuseDuringJob()
-    if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
-    let runner = RouteRunner(context: context, methods: .steps)
-    if try openSeries().isEmpty, try Route.linkSteps(of: runner.draft(request).survey.edit) == nil {
-      return nil
-    }
-    guard case .series(let outcome) = try runner.run(request) else { return nil }
-    return outcome
   }
 
   /// Makes all members load their current files, and waits until the cluster runs them.

@@ -18,16 +18,28 @@ struct SingleChange: UsesEditContext {
   /// The copies that other nodes keep in place of the shared file, which the change replaces.
   private var newer = OtherNodesPreflight.NewerCopies()
 
+  /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
+  static func obstacle(in context: EditContext, _ mode: PerChangeOptions) throws(SafeEditError)
+    -> ProxmoxFileChoice.Obstacle?
+  {
+    guard context.store.backend.distributes, !context.options.isPreview else { return nil }
+    return try context.proxmoxFileChoice(mode).obstacle()
+  }
+
   /// Finds out through which files a content reaches the nodes of Proxmox VE.
   init(context: EditContext, mode: PerChangeOptions) throws(SafeEditError) {
+    try self.init(context: context, mode: mode, obstacle: Self.obstacle(in: context, mode))
+  }
+
+  init(context: EditContext, mode: PerChangeOptions, obstacle: ProxmoxFileChoice.Obstacle?)
+    throws(SafeEditError)
+  {
     self.context = context
     self.mode = mode
+    self.obstacle = obstacle?.reason
     guard store.backend.distributes else { return }
-    if !options.isPreview {
-      obstacle = try context.proxmoxFileChoice(mode).obstacle()
-    }
     if let obstacle {
-      try acceptSharedFile(because: obstacle)
+      try acceptSharedFile(because: obstacle.reason)
       var options = options
       options.changesOwnCopies = false
       self.context = context.with(options: options)
@@ -46,7 +58,9 @@ struct SingleChange: UsesEditContext {
         instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
     }
     // The copies also differ from the shared file during a step of somebody's series.
-    if mode.series == nil, !options.unifiesFiles { try context.seriesRecords.refuseDuringSeries() }
+    if mode.series == nil, !mode.acceptsDifferentFiles {
+      try context.seriesRecords.refuseDuringSeries()
+    }
   }
 
   /// Makes a change about which nobody is asked, because it is a part of a larger one.
@@ -60,6 +74,7 @@ struct SingleChange: UsesEditContext {
       let files = try reachFiles(for: edit, request, isRepeated: attempt > 1)
       switch try files.compare(with: edit) {
       case .asExpected: break
+      case .different(let files): throw .differentFiles(files)
       case .unchanged(let edit): return EditOutcome(.unchanged, edit, state: edit.state)
       case .revised(let revised):
         guard revised.objections.isEmpty else { throw .refused(revised) }
@@ -74,6 +89,9 @@ struct SingleChange: UsesEditContext {
     }
     throw .outrun(tries: Self.tries)
   }
+
+  /// The warnings about nodes of Proxmox VE whose local copies could not be read.
+  var warningsOfCopies: [String] { newer.warnings }
 
   /// Makes the new content, and checks it on this node.
   func prepare(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
@@ -146,6 +164,6 @@ struct SingleChange: UsesEditContext {
       outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes
     }
     let saved = replaced.compactMap(context.copies().keep)
-    return outcome.adding(saved + newer.warnings + outcome.edit.delivery.warnings)
+    return outcome.adding(saved + warningsOfCopies + outcome.edit.delivery.warnings)
   }
 }

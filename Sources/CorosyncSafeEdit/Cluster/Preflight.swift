@@ -34,7 +34,8 @@ public enum Preflight {
 
   /// Returns the checks that fail for the current configuration, in the order of ``Check``.
   ///
-  /// Nodes and links that the candidate removes are not checked.
+  /// Nodes and links that the candidate removes are not checked, nor is a link that it moves while
+  /// another one stays.
   ///
   /// - Parameters:
   ///   - configuration: The current file.
@@ -51,7 +52,8 @@ public enum Preflight {
     return [
       quorum(configuration, state, isNeeded: needsQuorum), members(configuration, state, staying),
       version(configuration, state),
-      links(configuration, state, staying),
+      links(
+        configuration, state, staying, besides: links(in: configuration, replacedBy: candidate)),
     ].compactMap(\.self)
   }
 
@@ -101,13 +103,24 @@ public enum Preflight {
       advice: "to see how to apply or discard the file: \(here: "corosync-edit doctor")")
   }
 
+  /// Returns the links with new addresses if the first step of the change removes them.
+  ///
+  /// They may be dead already, because another link carries the cluster meanwhile.
+  private static func links(in live: Configuration, replacedBy candidate: Configuration)
+    -> [LinkNumber]
+  {
+    let moved = live.links(movedIn: candidate)
+    return live.links == candidate.links && moved.count < live.links.count ? moved : []
+  }
+
   private static func links(
-    _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node]
+    _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node],
+    besides replaced: [LinkNumber]
   ) -> Finding? {
     let joined = state.joinedIDs
     let down = state.links.filter { link in
       !link.isConnected && joined.contains(link.peer)
-        && configuration.links.contains(link.number)
+        && configuration.links.contains(link.number) && !replaced.contains(link.number)
         && staying[link.peer]?.addresses[link.number] != nil
     }
     if down.isEmpty { return nil }
@@ -133,6 +146,17 @@ extension Objection {
 extension Configuration {
   /// Returns the name of a node for messages: its name in the file, or its nodeid if it has none.
   func label(of id: NodeID) -> String { node(id).map { escaped($0.label) } ?? "nodeid \(id)" }
+
+  /// Returns the links on which another file gives a node another address.
+  func links(movedIn other: Configuration) -> [LinkNumber] {
+    let after = Dictionary(keepingFirst: other.nodes.map { ($0.id?.value, $0) })
+    return links.filter { link in
+      nodes.contains { node in
+        guard let new = after[node.id?.value]?.addresses[link] else { return false }
+        return new.value != node.addresses[link]?.value
+      }
+    }
+  }
 
   /// Returns the node with this name or nodeid; nil if there is none.
   func node(nameOrID text: String) -> Node? {

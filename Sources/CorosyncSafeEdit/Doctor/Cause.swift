@@ -115,6 +115,9 @@ package struct Cause: Sendable, Hashable {
       [.addressMissing, .interfaceDown, .cableOut, .portFiltered, .networkCut].contains(self)
     }
 
+    /// True if the problem is that a machine lacks the address that the file gives it.
+    var isOfAddresses: Bool { [.networkRenumbered, .addressTaken, .addressMissing].contains(self) }
+
     /// True if the cluster lacks the vote of its quorum device while the problem exists.
     var costsVote: Bool { [.deviceStopped, .deviceHostAway, .deviceSilent].contains(self) }
 

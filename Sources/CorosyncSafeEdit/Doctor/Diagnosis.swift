@@ -28,8 +28,10 @@ struct Diagnosis {
   let network: NetworkDiagnosis
   let incidents: [Incident]
 
-  /// The cause if all nodes have moved to another network, and no file has the new addresses.
-  let renumbering: Cause?
+  /// The cause if machines have new addresses, and the cluster's file does not have them yet.
+  ///
+  /// Until it does, all other advice about these machines would lead back to the old ones.
+  let renumbering: (cause: Cause, labels: [String])?
   private let formerTransport: Cause?
 
   /// The edits that the members have not loaded, with their advice; empty if nobody has looked.
@@ -73,7 +75,12 @@ struct Diagnosis {
         ?? MachineCheckResults(input, obstacle: plan.obstacles[label] ?? unread)
     }
     self.results = results
-    renumbering = plan.machines.isEmpty ? MovedNetworkCheck.cause(inputs) : nil
+    if let move = survey.interruptedMove {
+      renumbering = (move, machines.map(\.label))
+    } else {
+      let check = RenumberingCheck(machines: inputs, survey: survey)
+      renumbering = plan.machines.isEmpty ? check.result() : nil
+    }
     formerTransport = FormerTransportCheck.cause(inputs)
 
     let reference = machines.first?.diagnostics
@@ -109,8 +116,15 @@ struct Diagnosis {
 
   /// Returns the findings about some machines, and about their part of the network.
   func findings(on labels: [String]) -> [Finding] {
-    // Until the file has the new addresses, all other advice would lead back to the old ones.
-    if let renumbering { return [Finding(node: nil, cause: renumbering)] }
+    guard let (cause, moved) = renumbering else { return faults(on: labels) }
+    let haveAllMoved = results.keys.allSatisfy { moved.contains($0) || plan.exclusions[$0] != nil }
+    let others = haveAllMoved ? [] : faults(on: labels.filter { !moved.contains($0) })
+    return [Finding(node: nil, cause: cause)]
+      + others.filter { !$0.cause.kind.isLackOfQuorum && $0.concerned.isDisjoint(with: moved) }
+  }
+
+  /// Returns the same findings without regard to a ``renumbering``.
+  func faults(on labels: [String]) -> [Finding] {
     var findings = networkFindings(on: labels)
     for label in labels {
       // A problem that all machines see is reported once.

@@ -41,7 +41,8 @@ struct MissingMachine {
         kind: .machineAway,
         message: "no response from \(list(addresses.map(\.description), "or")): "
           + "the machine is down or unreachable",
-        advice: "check its console, power, NIC, cable and switch port")
+        advice: "check its console, power, NIC, cable and switch port; if it has a new address, "
+          + "run doctor there")
     }
     if let node, let failure, survey.failsToDecrypt(node) {
       return Cause(

@@ -13,7 +13,7 @@ extension SafeEditor {
     }
   }
 
-  /// The asynchronous form of ``apply(_:allowing:)``.
+  /// The asynchronous form of ``apply(_:allowing:)-(EditRequest,_)``.
   ///
   /// Cancelling the task acts as Ctrl-C does: an unverified change is rolled back, and a series pauses.
   /// The call returns only after that. It throws ``SafeEditError/interrupted(_:)`` if nothing was written yet.

@@ -1,4 +1,4 @@
-/// The result of ``SafeEditor/apply(_:allowing:)``.
+/// The result of ``SafeEditor/apply(_:allowing:)-(EditRequest,_)``.
 public struct ChangeOutcome: Sendable {
   /// The result of the restart that a change was allowed to make.
   public indirect enum Restart: Sendable {
@@ -19,10 +19,9 @@ public struct ChangeOutcome: Sendable {
   public internal(set) var file: FileOutcome?
 
   /// The restart; nil if none was allowed, or if changing the file has failed.
+  ///
+  /// It is nil too if nodes were renumbered first. They restart as a part of changing the ``file``.
   public internal(set) var restart: Restart?
-
-  /// The effects that the restart was announced to have, one clause each.
-  package internal(set) var restartNotes: [String] = []
 
   /// True if all that was requested is done, or if a dry run has passed.
   public var isSuccess: Bool {

@@ -1,40 +1,80 @@
+import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
-/// Checks and runs the restart that brings a change into effect.
+/// Checks and runs the phases of a plan that are restart jobs.
 struct ChangeRestarter {
   private let runner: JobRunner
 
   /// Throws if the options keep the change from being final on all nodes.
-  init(_ editor: SafeEditor, _ request: EditRequest) throws(SafeEditError) {
-    var options = editor.options
+  init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
+    var options = context.options
     guard options.isLoaded, !options.leavesOthers, options.confirmWithin == nil else {
       throw .impossible(
         "a restart requires a change that all nodes load without waiting for confirmation",
         instead: "make the change first, and restart when it is final")
     }
     options.unifiesFiles = false
-    let store = editor.store
+    options.forced.formUnion(request.waivedChecks)
+    let store = context.store
     // On Proxmox VE the file in use depends on whether corosync runs.
     let path = store.isOfProxmox ? nil : store.file.path.string
     runner = try rethrowing(
       JobRunner(
         for: request, path: path, state: store.journal.directory.path, options: options,
-        observer: editor.observer))
+        observer: context.observer))
   }
 
-  /// Returns the effects of the restart that will follow a change; throws if it would be refused.
-  func check(after edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    if edit.isUnchanged { return [] }
-    return try runner.prepare(.restart(after: edit)).notes
+  /// Returns a plan with the effects of its restart; throws if that would be refused.
+  func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
+    var plan = draft
+    if plan.phases == [.stopAll] {
+      let job = try runner.prepare(.restart(with: plan.edit))
+      plan.edit = job.edit ?? plan.edit
+      plan.edit.restartNotes = job.notes
+    } else if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
+      plan.edit.restartNotes = try runner.prepare(.restart(after: plan.edit)).notes
+    }
+    return plan
   }
 
-  /// Runs a job; `asks` is false if the user has agreed to it along with the change.
+  /// Runs the last phase of a plan if that is a restart, after its other phases have succeeded.
+  func run(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
+    let isDryRun = runner.options.isDryRun
+    switch plan.phases.last {
+    // The job can only be tried with the running file on disk.
+    case .stopAll where isDryRun && plan.phases.count > 1: return ChangeOutcome(file: file)
+    case .stopAll where isDryRun:
+      return ChangeOutcome(restart: run(.restart(with: plan.edit), asks: true))
+    case .stopAll: return ChangeOutcome(restart: runConfirmed(.restart(with: plan.edit)))
+    case .restart where isDryRun:
+      let restart = run(.restart(after: plan.edit), asks: plan.edit.restartNotes.isEmpty)
+      return ChangeOutcome(file: file, restart: restart)
+    case .restart: return restartIfNeeded(after: file, asks: plan.edit.restartNotes.isEmpty)
+    default: return ChangeOutcome(file: file)
+    }
+  }
+
+  /// Restarts the nodes that need it, which they can tell only with the new file.
+  func restartIfNeeded(after file: FileOutcome, asks: Bool) -> ChangeOutcome {
+    if !runner.options.isDryRun { runner.observer.willRestart(after: file) }
+    return ChangeOutcome(file: file, restart: run(.restart(onlyIfNeeded: true), asks: asks))
+  }
+
+  /// Shows a job and runs it; `asks` is false if the user has agreed to it along with the change.
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
+    runConfirmed(job) { prepared in
+      let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes, wasAnnounced: !asks)
+      return !prepared.hasWork || runner.observer.confirmRestart(restart)
+    }
+  }
+
+  private func runConfirmed(
+    _ job: ClusterJob, if isConfirmed: (any PreparedWork) -> Bool = { _ in true }
+  ) -> ChangeOutcome.Restart {
     do {
       let prepared = try runner.prepareWork(for: job)
-      let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes, wasAnnounced: !asks)
-      if prepared.hasWork, !runner.observer.confirmRestart(restart) { return .declined }
+      guard isConfirmed(prepared) else { return .declined }
       let outcome = try prepared.run()
       if let refusal = outcome.refusal { return .refused(refusal) }
       return .ran(outcome)

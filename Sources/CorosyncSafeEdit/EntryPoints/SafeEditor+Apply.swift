@@ -1,5 +1,6 @@
-import CorosyncConf
+public import CorosyncConf
 import CorosyncStore
+import Glibc
 
 extension SafeEditor {
   /// Brings a change into effect in whichever way it needs, as the commands do.
@@ -12,8 +13,9 @@ extension SafeEditor {
   /// loaded is saved and replaced if the change includes it, or if corosync can't start with it. Any
   /// other such edit makes this throw.
   ///
-  /// If ``ChangeMethods/steps`` is allowed, and the change only moves a link off a network that is
-  /// already dead, corosync is restarted on all nodes with the new addresses.
+  /// If ``ChangeMethods/steps`` is allowed, and the change only gives nodes the addresses that their
+  /// machines have already, corosync restarts on the nodes that have dropped out. A quorate
+  /// partition keeps running meanwhile.
   ///
   /// This blocks the thread. In asynchronous code, call ``applyAsync(_:allowing:)``.
   ///
@@ -32,72 +34,35 @@ extension SafeEditor {
     return try withRestartedDaemon().applyNow(request, methods)
   }
 
+  /// Applies operations in order, like ``apply(_:allowing:)-(EditRequest,_)``.
+  ///
+  /// The journal records them with the name of this program and its user.
+  ///
+  /// - Parameters:
+  ///   - operations: The changes of the file.
+  ///   - methods: The means that may be used besides a reload.
+  /// - Returns: The result, which includes problems of the restart, and those after the file was replaced.
+  /// - Throws: ``SafeEditError`` if the change of the file is refused, and nothing was written.
+  public func apply(_ operations: any EditOperation..., allowing methods: ChangeMethods = [])
+    throws(SafeEditError) -> ChangeOutcome
+  {
+    try apply(request(for: operations), allowing: methods)
+  }
+
+  /// Returns the request of this program and its user.
+  func request(for operations: [any EditOperation]) -> EditRequest {
+    EditRequest(.operations(operations), command: store.journal.process.command, user: geteuid())
+  }
+
   private func applyNow(_ request: EditRequest, _ methods: ChangeMethods) throws(SafeEditError)
     -> ChangeOutcome
   {
-    let request = methods.contains(.steps) ? request.recognizingMovedLink : request
+    let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
+      .read()
     // Without a daemon, nothing would load the steps.
-    let methods = cluster == nil || options.isPreview ? methods.subtracting(.steps) : methods
-    guard methods.contains(.restart) else {
-      return ChangeOutcome(file: try changeFile(request, methods))
-    }
-    let restarter = try ChangeRestarter(self, request)
-    // The change would reach only this node's file, even if an unfinished restart could go on.
-    guard cluster != nil else {
-      return ChangeOutcome(restart: .refused(JobContext.noCluster.error))
-    }
-    let (survey, transition) = try RouteRunner(context: context, methods: methods).draft(request)
-    // If the change is refused, `changeFile` says so after it has waited for open changes.
-    if case .stopAll(let edit)? = try? Route(survey, allowing: methods, options) {
-      guard let transition else {
-        return ChangeOutcome(restart: restarter.run(.restart(with: request.content), asks: true))
-      }
-      return try stopAll(for: edit, after: transition, restarter)
-    }
-    var outcome = ChangeOutcome()
-    do {
-      // Nothing may be written if the restart would be refused.
-      outcome.restartNotes = try restarter.check(after: survey.edit)
-    } catch {
-      return ChangeOutcome(restart: .refused(error))
-    }
-    let file = try changeFile(request, methods, restartNotes: outcome.restartNotes)
-    outcome.file = file
-    guard file.isSuccess else { return outcome }
-    if !options.isDryRun { observer.willRestart(after: file) }
-    // Only with the new file can the nodes tell which of them need a restart.
-    let job: ClusterJob =
-      options.isDryRun ? .restart(after: survey.edit) : .restart(onlyIfNeeded: true)
-    outcome.restart = restarter.run(job, asks: outcome.restartNotes.isEmpty)
-    return outcome
-  }
-
-  /// Puts the running file back, and then stops all nodes for a change.
-  ///
-  /// The job restores the file from before it if it fails, and that must not be an unloaded edit.
-  private func stopAll(
-    for edit: PreparedEdit, after transition: TransitionRunner, _ restarter: ChangeRestarter
-  ) throws(SafeEditError) -> ChangeOutcome {
-    if options.isDryRun {
-      return ChangeOutcome(file: .single(EditOutcome(.dryRun, edit, state: edit.state)))
-    }
-    let restored = try transition.restoreRunningFile()
-    guard restored.isSuccess else { return ChangeOutcome(file: restored) }
-    let content = EditRequest.Content.candidate(edit.bytes, base: edit.snapshot.bytes)
-    return ChangeOutcome(restart: restarter.run(.restart(with: content), asks: true))
-  }
-
-  private func changeFile(
-    _ request: EditRequest, _ methods: ChangeMethods, restartNotes: [String] = []
-  ) throws(SafeEditError) -> FileOutcome {
-    // A cluster that has lost its network needs a repair, because no reload reaches its nodes.
-    if methods.contains(.steps) || request.movedLink != nil, !options.isPreview,
-      let outcome = try MovedNetwork(context: context, request: request)?.run()
-    {
-      return .single(outcome)
-    }
-    return try RouteRunner(context: context, methods: methods, restartNotes: restartNotes).run(
-      request)
+    let canTakeSteps = renumbering != nil || cluster != nil && !options.isPreview
+    let methods = canTakeSteps ? methods : methods.subtracting(.steps)
+    return try PlanRunner(request, allowing: methods, context).run(renumbering)
   }
 
   /// Returns an editor with this node's daemon, if another command was just restarting that.

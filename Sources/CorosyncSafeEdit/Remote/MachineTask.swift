@@ -27,6 +27,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Watch the links, read the logs of the last seconds, and return a ``DoctorMachineState`` as JSON.
   case examine(logAge: Double)
 
+  /// Work on a change of the machine's partition, and return its ``MemberChange/Progress`` as JSON.
+  case changeMembers(MemberChange)
+
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
   /// Return the ``DependentUnits`` as JSON.
@@ -50,4 +53,14 @@ enum MachineTask: Codable, Hashable, Sendable {
   case replaceFiles(FilesForNewcomer)
   /// Stop corosync and bring the former files back, if they were replaced.
   case restoreFiles
+}
+
+extension MachineTask {
+  /// True if the request takes seconds, for which no job must have to wait.
+  var takesLong: Bool {
+    switch self {
+    case .examine, .changeMembers: true
+    default: false
+    }
+  }
 }

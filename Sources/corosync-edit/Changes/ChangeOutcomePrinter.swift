@@ -31,7 +31,8 @@ struct ChangeOutcomePrinter: Sendable {
   func show(_ outcome: ChangeOutcome) throws {
     if let file = outcome.file {
       if file.showsNotesOfDryRun {
-        console.note(beforehand + outcome.restartNotes.map { "then: \($0)" })
+        let restartNotes = file.checkedEdit?.restartNotes ?? []
+        console.note(beforehand + restartNotes.map { "then: \($0)" })
       }
       if let path = options.output, case .single(let change) = file {
         return try write(change, to: path)
@@ -49,6 +50,9 @@ struct ChangeOutcomePrinter: Sendable {
     switch file {
     case .single(let outcome): if console.format == .text { show(outcome) }
     case .series(let outcome):
+      if let edit = outcome.checkedEdit, console.format == .text {
+        console.note(text(of: edit).warnings)
+      }
       SeriesRunner(workspace: workspace, editor: editor).show(outcome, network: network)
     }
   }
@@ -84,9 +88,12 @@ struct ChangeOutcomePrinter: Sendable {
     console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
   }
 
+  private func text(of edit: PreparedEdit) -> PreparedChangeText {
+    PreparedChangeText(edit: edit, path: source, isOwnText: source != workspace.path)
+  }
+
   private func show(_ outcome: EditOutcome) {
-    let text = PreparedChangeText(
-      edit: outcome.edit, path: source, isOwnText: source != workspace.path)
+    let text = text(of: outcome.edit)
     let ending = OutcomeText(
       outcome: outcome, path: workspace.path,
       reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
@@ -132,9 +139,17 @@ extension FileOutcome {
     }
   }
 
+  /// The change as it was checked; nil for a series that was begun or continued.
+  fileprivate var checkedEdit: PreparedEdit? {
+    switch self {
+    case .single(let outcome): outcome.edit
+    case .series(let outcome): outcome.checkedEdit
+    }
+  }
+
   fileprivate var showsNotesOfDryRun: Bool {
     switch self {
-    case .single(let outcome): outcome.result == .dryRun && outcome.edit.delivery != .whileStopped
+    case .single(let outcome): outcome.result == .dryRun && !outcome.edit.delivery.stopsAllNodes
     case .series(let outcome): if case .dryRun = outcome.ending { true } else { false }
     }
   }

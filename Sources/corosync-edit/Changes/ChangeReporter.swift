@@ -55,6 +55,7 @@ struct ChangeReporter: EditObserver {
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
     let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
     let asks = !isConfirmed && !restart.wasAnnounced
+    console.note(restart.edit?.linesAboutReplacedEdits ?? [])
     return JobPrinter(path: path, console: console)
       .confirm(restart.edit, notes: restart.notes, asking: asks ? question : nil)
   }
@@ -62,14 +63,16 @@ struct ChangeReporter: EditObserver {
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
     let text = PreparedChangeText(edit: migration.edit, path: path)
-    let steps = SeriesText.steps(migration.migration.steps.map(\.title))
+    var titles = migration.migration.steps.map(\.title)
+    if case .rejoin(_, let all) = migration.edit.delivery { titles = all }
+    let steps = SeriesText.steps(titles)
     // The plan would describe the single reload, which corosync refuses.
-    let lines = text.difference + text.derivedChanges + steps
+    let lines = text.difference + text.derivedChanges + steps + text.warnings
     if isConfirmed {
       console.note(lines)
       return true
     }
-    console.complain(lines + text.warnings)
+    console.complain(lines)
     guard console.isInteractive else {
       console.complain(.notConfirmed)
       return false
@@ -81,7 +84,7 @@ struct ChangeReporter: EditObserver {
     var notes = edit.linesAboutReplacedEdits
     if edit.state != nil { notes += Workloads.here().note }
     // These are about a cluster that keeps running.
-    if edit.delivery != .whileStopped { notes += beforehand }
+    if !edit.delivery.stopsAllNodes { notes += beforehand }
     notes += edit.restartNotes.map { "then: \($0)" }
     notes += edit.delivery.warnings.map { "warning: \($0)" }
     if edit.usesShortTimers {
@@ -121,7 +124,7 @@ struct ChangeReporter: EditObserver {
 
   func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool {
     console.note(connectionAdvice(edit))
-    let restarts = edit.delivery == .whileStopped || !edit.restartNotes.isEmpty
+    let restarts = edit.delivery.stopsAllNodes || !edit.restartNotes.isEmpty
     let action = restarts ? "restart" : "reload"
     return ask(edit, "Write this to \(list(nodes.map { escaped($0) })), and \(action) corosync?")
   }

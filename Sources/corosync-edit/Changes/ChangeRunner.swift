@@ -35,9 +35,6 @@ struct ChangeRunner {
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
-  /// The link that the change moves, with its new addresses; nil for other changes.
-  var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
-
   /// The signals that can interrupt the change; nil if none are handled yet.
   ///
   /// The handling of signals can be set up only once in a process.
@@ -79,7 +76,6 @@ struct ChangeRunner {
     try refuseImpossibleOptions()
     var request = EditRequest(content)
     request.versionRole = versionRole
-    request.movedLink = movedLink
     var methods: ChangeMethods = []
     if inSteps || options.inSteps { methods.insert(.steps) }
     if options.restart { methods.insert(.restart) }
@@ -90,7 +86,7 @@ struct ChangeRunner {
     let printer = ChangeOutcomePrinter(
       workspace: workspace, options: options, editor: editor, source: source,
       beforehand: beforehand,
-      network: movedLink?.addresses.network)
+      network: request.move?.addresses.network)
     var reporter = ChangeReporter(
       path: workspace.path, isConfirmed: options.yes || options.dryRun, console: console,
       signals: signals)

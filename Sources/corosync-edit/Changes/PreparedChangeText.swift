@@ -83,7 +83,9 @@ struct PreparedChangeText {
   /// The hazards that don't stop the change, which the user must see before it is made.
   var warningsOnCluster: [String] {
     let remaining = edit.plan.hazards.filter { hazard in
-      !edit.objections.hazards.contains(hazard) && !(hazard.isRemovedBySteps && edit.takesLinkSteps)
+      if hazard.isRemovedBySteps, edit.takesLinkSteps { return false }
+      if hazard.remedy != nil, edit.delivery.stopsAllNodes { return false }
+      return !edit.objections.hazards.contains(hazard)
     }
     return remaining.map { hazard in
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""

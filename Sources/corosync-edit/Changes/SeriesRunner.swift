@@ -32,7 +32,7 @@ struct SeriesRunner {
       console.output(text.result(withHealthyMembers: console.isVerbose))
     }
     // Only the warnings of the last step still apply.
-    let warnings = outcome.warnings + (outcome.lastStep?.warnings ?? [])
+    let warnings = (outcome.warnings + (outcome.lastStep?.warnings ?? [])).uniqued()
     console.note(warnings.map { "warning: \($0)" })
     switch outcome.ending {
     case .stopped(let error): console.complain(error.lines(for: workspace.path))

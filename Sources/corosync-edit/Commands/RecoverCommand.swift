@@ -49,6 +49,18 @@ struct RecoverCommand: CommandWithOutputOptions {
       finalLines: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
       status: .uncertain)
     let editor = workspace.editor(options, signals: signals)
+    if let command = editor.unfinishedMove {
+      if direction == .onward { return try finishMove(command, workspace, editor) }
+      // The steps that the members have made can still be rolled back.
+      guard try !editor.openSeries().isEmpty else {
+        throw CommandError(
+          .refused, "\"\(escaped(command))\" can't be undone, because the old addresses are gone",
+          hints: [
+            "to finish it: \(here: "corosync-edit recover")",
+            "to give it up: \(here: "corosync-edit doctor --fix")",
+          ])
+      }
+    }
     for damaged in try workspace.store.journal.list().damaged {
       console.complain("warning: \(damaged.error); it is left as it is")
     }
@@ -89,12 +101,37 @@ struct RecoverCommand: CommandWithOutputOptions {
     }
   }
 
-  private func endJob(_ options: EditOptions) throws {
-    guard options.reach != nil else {
-      throw CommandError(
-        .refused,
-        "the unfinished job needs all nodes", hints: ["leave out --here and COROSYNC_EDIT_HERE"])
+  /// Finishes the move of a link whose nodes were renumbered first.
+  private func finishMove(_ command: String, _ workspace: TargetFile, _ editor: SafeEditor) throws {
+    guard editor.options.reach != nil else { throw Self.needsAllNodes }
+    console.note("\"\(escaped(command))\" was left unfinished")
+    let move: FileOutcome?
+    do throws(SafeEditError) {
+      move = try editor.finishMove()
+    } catch {
+      try console.printIfJSON(JSONObject(failed: workspace.path, error.reasons.map(\.description)))
+      console.complain(error.lines(for: workspace.path) + error.advice)
+      throw error.exitStatus.code
     }
+    let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
+    try console.printIfJSON(json)
+    guard case .single(let outcome) = move else { return }
+    if console.format == .text {
+      console.note(outcome.warnings.map { "warning: \($0)" })
+      console.output(OutcomeText(outcome: outcome, path: workspace.path).summary)
+    }
+    if case .uncertain(let reasons) = outcome.result {
+      console.complain(reasons.map { "error: \($0)" })
+    }
+    try outcome.result.exitStatus.throwUnlessDone()
+  }
+
+  private static let needsAllNodes = CommandError(
+    .refused, "the unfinished job needs all nodes",
+    hints: ["leave out --here and COROSYNC_EDIT_HERE"])
+
+  private func endJob(_ options: EditOptions) throws {
+    guard options.reach != nil else { throw Self.needsAllNodes }
     let reporter = try JobReporter(options, files, console, isConfirmed: true)
     let outcome = try reporter.resume(direction)
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]

@@ -102,7 +102,7 @@ struct Bench {
   @discardableResult
   func run(_ content: EditRequest.Content, withCluster: Bool = true) throws -> EditOutcome {
     try editor(withCluster: withCluster)
-      .run(EditRequest(content, command: "a test", user: geteuid()))
+      .apply(EditRequest(content, command: "a test", user: geteuid())).single
   }
 
   func path(_ text: String) throws -> ConfigurationPath { try ConfigurationPath(parsing: text) }

@@ -113,9 +113,7 @@ struct LibraryUseTests {
   /// Compiled but never called, because it changes the cluster of this machine.
   private func changeCluster() throws {
     let editor = try SafeEditor.live(command: "my-tool")
-    let token = SetKey("totem.token", to: "5000")
-    let request = EditRequest(.operations([token]), command: "my-tool", user: 0)
-    let outcome = try editor.apply(request, allowing: .steps)
+    let outcome = try editor.apply(SetKey("totem.token", to: "5000"), allowing: .steps)
     print(outcome.isSuccess ? "the token is set" : "the change failed")
   }
 

@@ -24,19 +24,24 @@ struct SimulatedCommands {
   /// The content of the file at ``offeredPath``, which is also what the editor of `edit` saves.
   let offered: [UInt8]
 
+  /// Called with the number of each step that begins.
+  var whenAtStep: @Sendable (Int) -> Void = { _ in }
+
   func run(_ words: [String]) -> Reply {
     var options = EditOptions(reachingFrom: program)
     options.forced = Set([value(of: "--force", in: words)].compactMap(\.self))
     options.unifiesFiles = words[0] == "sync"
-    let observer = Person(world: program.world)
+    let observer = Person(world: program.world, whenAtStep: whenAtStep)
     do {
       if words == ["doctor", "--fix"] { return try repair(options) }
+      if words == ["doctor"] { return try diagnose(options) }
       let editor = try program.live(command: "corosync-edit", needsCluster: true)
         .editor(options, observer: observer)
       switch words[0] {
       case "reload": return try reload(editor)
       case "verify": return try verify(editor)
       case "recover":
+        if let move = try editor.finishMove() { return Self.reply(after: move) }
         let report = SeriesCommands(editor: editor).recover(words.count > 1 ? .back : .onward)
         return Reply(kind: report?.kind ?? .verified, output: report?.words ?? "")
       default: return try change(words, editor)
@@ -56,13 +61,19 @@ struct SimulatedCommands {
     var request = EditRequest(try content(words, editor), command: words[0], user: 0)
     if words[0] == "apply" { request.versionRole = words.contains("--owned") ? .ignored : .age }
     let inSteps = words.contains("--in-steps") || words[0] == "link" && words[1] != "add"
-    switch try editor.apply(request, allowing: inSteps ? .steps : []).file {
+    guard let file = try editor.apply(request, allowing: inSteps ? .steps : []).file else {
+      preconditionFailure("only a restart can take the place of the change")
+    }
+    return Self.reply(after: file)
+  }
+
+  private static func reply(after file: FileOutcome) -> Reply {
+    switch file {
     case .single(let outcome):
       return Reply(kind: .init(outcome), output: "\(outcome.result) \(outcome.warnings)")
     case .series(let outcome):
       let isDone = FileOutcome.series(outcome).isSuccess
       return Reply(kind: isDone ? .verified : .uncertain, output: "\(outcome.reasons)")
-    case nil: preconditionFailure("only a restart can take the place of the change")
     }
   }
 
@@ -88,9 +99,35 @@ struct SimulatedCommands {
     return switch words[1] {
     case "add" where words.contains("--if-needed"): EditIfNeeded(AddLink(1, addresses: addresses))
     case "add": AddLink(1, addresses: addresses)
-    case "move": ReaddressLink(0, addresses: addresses)
+    case "move": move(words)
     default: SetLink(0, settings: LinkSettings(port: 5500))
     }
+  }
+
+  private func move(_ words: [String]) -> MoveLink {
+    var given: [String: String] = [:]
+    for (option, value) in zip(words, words.dropFirst()) where option == "--addr" {
+      let parts = value.split(separator: "=").map(String.init)
+      given[parts[0]] = parts[1]
+    }
+    let network = given.isEmpty ? IPNetwork("10.0.\(Networks.new).0/24") : nil
+    return MoveLink(
+      LinkNumber(rawValue: UInt8(words[2]) ?? 0), to: LinkAddresses(given: given, network: network),
+      allowsHostNames: false, knownNetworks: [])
+  }
+
+  private func diagnose(_ options: EditOptions) throws -> Reply {
+    // The simulated diagnostics don't read the records of series, which the real ones do.
+    if program.world.state.withLock({
+      $0.nodes[program.node].hasSeriesRecord && !$0.nodes[program.node].hasJobRecord
+    }) {
+      return Reply(kind: .notWritten, output: "run: corosync-edit recover")
+    }
+    let surveyor = Surveyor(withoutPasswords: options.reach, state: Node.state)
+    let causes = Diagnosis(try surveyor.survey(), here: surveyor.here).report().causes
+    let lines = causes.flatMap { [$0.problem, $0.remedy ?? ""] }
+    return Reply(
+      kind: causes.isEmpty ? .verified : .notWritten, output: lines.joined(separator: "\n"))
   }
 
   private func repair(_ options: EditOptions) throws -> Reply {
@@ -125,6 +162,8 @@ struct SimulatedCommands {
       if edit.obstacles.first?.effectOfForce == .discards {
         lines.append("to replace it with this change, add --force version")
       }
+    case .objected(let objections):
+      lines += objections.filter(\.isForcible).map { "to override: --force \($0.id)" }
     case .differentFiles(let files): lines += files.flatMap { $0.edit?.advice ?? [] }
     default: break
     }

@@ -170,7 +170,7 @@ final class JobSimulation: Sendable {
       return try prepared.run()
     case .recover: return try runner().resume()
     case .recoverBack: return try runner().resume(.back)
-    case .set: _ = try editor()?.run(request)
+    case .set: _ = try editor()?.apply(request)
     case .confirm:
       if try editor()?.decide(.confirmed) != nil {
         knowledge.withLock { $0.failures.append("a second operator confirmed a part of the job") }

@@ -76,8 +76,9 @@ struct SimulatedJob: Sendable {
         return .createCluster(try NewConfiguration(clusterName: "demo", nodes: nodes))
       case .setUpDevice: return .setUpDevice(host: "10.0.0.254")
       case .restart:
-        return isVariant
-          ? .restart(with: .operations([SetKey("totem.hold", to: "170")])) : .restart()
+        guard isVariant else { return .restart() }
+        let hold = SetKey("totem.hold", to: "170")
+        return .restart(with: .operations([hold]), giving: try hold.apply(to: Document(content)))
       }
     }
   }

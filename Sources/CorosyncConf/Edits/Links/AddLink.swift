@@ -19,6 +19,9 @@ public struct AddLink: EditOperation {
 
   package var knownNetworks: [IPNetwork] = []
 
+  /// True if a node may get the address that another node has on another link.
+  var allowsAddressesOfOthers = false
+
   /// Creates the addition of a link.
   public init(
     _ link: LinkNumber, addresses: [NodeID: String], settings: LinkSettings = LinkSettings(),
@@ -90,6 +93,7 @@ public struct AddLink: EditOperation {
     var table = EditedAddressesCheck(
       nodes.configuration, allowsSharedAddresses: allowsSharedAddresses,
       allowsHostNames: allowsHostNames)
+    table.allowsAddressesOfOthers = allowsAddressesOfOthers
     for (row, node) in nodes.nodes.enumerated() {
       guard let id = node.id?.value, let address = addresses[id] else {
         throw .refused(

@@ -7,7 +7,7 @@ extension LazyEditOperation {
     _ link: LinkNumber?, addresses source: LinkAddresses, settings: LinkSettings,
     allowsHostNames: Bool, knownNetworks: [IPNetwork], ifNeeded: Bool
   ) -> LazyEditOperation {
-    LazyEditOperation(link.map { "add link \($0)" } ?? "add a link") { index throws(EditError) in
+    LazyEditOperation { index throws(EditError) in
       try settings.checkPings()
       try settings.checkTimers(over: nil)
       let configuration = Configuration(index.document)
@@ -24,20 +24,9 @@ extension LazyEditOperation {
     }
   }
 
-  /// Gives a link new addresses.
-  package static func moveLink(
-    _ link: LinkNumber, to source: LinkAddresses, allowsHostNames: Bool, knownNetworks: [IPNetwork]
-  ) -> LazyEditOperation {
-    LazyEditOperation("move link \(link)") { index throws(EditError) in
-      let addresses = try source.addresses(in: Configuration(index.document))
-      return try ReaddressLink(link, addresses: addresses, allowsHostNames: allowsHostNames)
-        .knowing(knownNetworks).edits(in: index)
-    }
-  }
-
   /// Exchanges the addresses of two links; their settings stay with the numbers.
   package static func swapLinks(_ first: LinkNumber, _ second: LinkNumber) -> LazyEditOperation {
-    LazyEditOperation("exchange the addresses of links \(first) and \(second)") {
+    LazyEditOperation {
       index throws(EditError) in
       var edits: [SourceEdit] = []
       for (link, other) in [(first, second), (second, first)] {

@@ -155,6 +155,9 @@ struct EditedAddressesCheck {
   private let allowsSharedAddresses: Bool
   private let allowsHostNames: Bool
 
+  /// True if two nodes may have the same address on different links.
+  var allowsAddressesOfOthers = false
+
   init(
     _ configuration: Configuration, allowsSharedAddresses: Bool = false, allowsHostNames: Bool
   ) {
@@ -301,6 +304,7 @@ struct EditedAddressesCheck {
 
   private func refuse(_ cell: CellPosition, like other: CellPosition) throws(EditError) {
     if cell.row != other.row {
+      if allowsAddressesOfOthers, cell.link != other.link { return }
       throw .refused(
         "\(subject(cell)) is the address of node \(rows[other.row].label) on link \(other.link)",
         instead: "give every node a unique address")

@@ -4,7 +4,7 @@ extension LazyEditOperation {
   /// Only the last removal may enable `two_node`. With `ifNeeded`, missing nodes are skipped.
   package static func removeNodes(_ names: [String], ifNeeded: Bool) -> [LazyEditOperation] {
     names.enumerated().map { position, name in
-      LazyEditOperation("remove node \(name)") { index throws(EditError) in
+      LazyEditOperation { index throws(EditError) in
         let file = Configuration(index.document)
         if ifNeeded, file.lacksNode(name) { return [] }
         let isLast = names[(position + 1)...].allSatisfy { later in

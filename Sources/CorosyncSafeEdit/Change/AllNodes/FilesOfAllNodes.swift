@@ -44,8 +44,12 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   var nodes: [String] { group.map(\.label) }
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
+    var wait = wait
+    wait.acceptsDifferentFiles = true
     let views = try wait.states(of: group)
-    if !options.unifiesFiles {
+    if !mode.acceptsDifferentFiles {
+      let different = wait.differentFiles(in: Array(zip(group, views)))
+      guard different.isEmpty else { return .different(different) }
       try context.seriesRecords
         .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
     }

@@ -13,7 +13,7 @@ struct OpenChangeWait: ReadsLocalNode {
 
   /// True if the user lets a change be closed without its offline nodes.
   var excusesOfflineNodes: Bool
-  let acceptsDifferentFiles: Bool
+  var acceptsDifferentFiles: Bool
 
   /// True to look only once, and to leave open changes as they are.
   let isDryRun: Bool
@@ -122,21 +122,29 @@ struct OpenChangeWait: ReadsLocalNode {
     if views.contains(where: { $0.view.open != nil }) { return views.map(\.view) }
     let others = views.dropFirst().filter { $0.view.file != own.file }
     if !others.isEmpty { try refuseStrangers(among: others) }
-    // On Proxmox VE the shared file says which copy is right.
-    if !others.isEmpty, !acceptsDifferentFiles, !store.backend.distributes {
-      throw .differentFiles(
-        others.map {
-          DifferentFile(
-            label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file),
-            ownLabel: group.first?.label)
-        })
-    }
+    let different = acceptsDifferentFiles ? [] : differentFiles(in: views)
+    guard different.isEmpty else { throw .differentFiles(different) }
     // Different configurations can name different key files; the key files of the new content are
     // compared later.
     if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
       throw .nodeRefused(other.node.label, reason: KeyFileComparer.otherKey)
     }
     return views.map(\.view)
+  }
+
+  /// Returns the files that differ from that of the first node, unless an open change explains it.
+  func differentFiles(in views: [(node: NodeConnection, view: NodeFileAndOpenChanges)])
+    -> [DifferentFile]
+  {
+    // On Proxmox VE the shared file says which copy is right.
+    guard let own = views.first, !store.backend.distributes,
+      views.allSatisfy({ $0.view.open == nil })
+    else { return [] }
+    return views.filter { $0.view.file != own.view.file }.map { node, view in
+      DifferentFile(
+        label: node.label, bytes: Array(view.file), own: Array(own.view.file),
+        ownLabel: own.node.label)
+    }
   }
 
   /// Throws if a machine with another file is not the node that it answers for.

@@ -49,7 +49,8 @@ struct ReloadWithoutChange: UsesEditContext {
       configuration, over: loaded, snapshot, before, addedLine: nil, running: found?.configuration,
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
-    _ = try Route(ChangeSurvey(request: request, edit: edit, work: .reload), allowing: [], options)
+    let situation = Situation(request: request, edit: edit, work: .reload)
+    _ = try ChangePlan(for: situation, allowing: [], options)
     _ = try context.memberHostCheck(mode).check(edit)
     if let machine = options.machine {
       try KnetMTUCheck(of: edit, options, mode)?.run(from: before.localNode, on: machine)

@@ -9,6 +9,8 @@ public struct Objections: Sendable, Hashable {
   /// The failed checks of the running cluster.
   public let preflight: [Preflight.Finding]
 
+  static let none = Objections(findings: [], hazards: [], preflight: [])
+
   /// True if there are no objections.
   public var isEmpty: Bool { findings.isEmpty && hazards.isEmpty && preflight.isEmpty }
 

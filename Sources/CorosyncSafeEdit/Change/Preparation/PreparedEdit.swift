@@ -79,11 +79,28 @@ public struct PreparedEdit: Sendable {
     return edit
   }
 
+  /// Returns the change as these steps make it.
+  func inSteps(of migration: Migration) -> PreparedEdit {
+    var edit = inSteps
+    edit.steps = migration.steps
+    return edit
+  }
+
   /// The change without the objections that don't apply if all nodes are stopped for it.
   var whileStopped: PreparedEdit {
     var edit = self
     edit.objections.hazards.removeAll { $0.remedy != nil }
+    edit.delivery = .whileStopped
     return edit
+  }
+
+  /// The change without a prediction of its reload, because all daemons start anew with it.
+  var asColdStart: PreparedEdit {
+    PreparedEdit(
+      path: path, snapshot: snapshot, live: live, candidate: candidate, addedLine: addedLine,
+      newFindings: newFindings, oldFindings: oldFindings,
+      plan: Plan(from: candidate, to: candidate),
+      preflight: [], state: nil, objections: whileStopped.objections)
   }
 
   /// The change with only the objections that remain whichever method is allowed.

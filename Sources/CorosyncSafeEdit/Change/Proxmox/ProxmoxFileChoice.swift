@@ -12,14 +12,19 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   let wait: OpenChangeWait
   let forced: Set<String>
 
-  /// See ``PerChangeOptions/refusesDifferentCopies``.
-  let refusesDifferentCopies: Bool
+  /// The reason why a change has to go through the shared file.
+  struct Obstacle {
+    let reason: Objection
+
+    /// True if a local copy differs from the shared file, which suggests an edit by hand.
+    var isDifferentCopy = false
+  }
 
   /// The overridden checks after which the shared file could not follow the copies.
   private static let needSharedFile: Set = [RuleID.quorumLost.rawValue, "config-version-shadowed"]
 
   /// Returns the reason why the copies can't be changed; nil if nothing is in the way.
-  func obstacle() throws(SafeEditError) -> Objection? {
+  func obstacle() throws(SafeEditError) -> Obstacle? {
     let state = try clusterState()
     guard let (group, missing) = try members.connect(in: state)
     else { return nil }
@@ -27,27 +32,25 @@ struct ProxmoxFileChoice: ReadsLocalNode {
       // A node whose corosync has just died counts as a member for some more seconds. After these,
       // the checks of the change name it.
       let hasLeft = node.isReached && hasLostMember(since: state)
-      return hasLeft ? nil : Objection(message: node.description)
+      return hasLeft ? nil : Obstacle(reason: Objection(message: node.description))
     }
     let views = try wait.states(of: group)
     members.reach?.keep(group)
     if let name = forced.intersection(Self.needSharedFile).min() {
-      return Objection(id: name, message: "the check \(name) is overridden")
+      return Obstacle(reason: Objection(id: name, message: "the check \(name) is overridden"))
     }
     let live = try liveConfiguration()
     guard ProxmoxVersion(firstIn: live.document.bytes)?.value == live.configVersion else {
-      return Objection(
-        message: "Proxmox VE and corosync read different config_versions from the file")
+      let message = "Proxmox VE and corosync read different config_versions from the file"
+      return Obstacle(reason: Objection(message: message))
     }
     if plansFromRunningFile { return nil }
     let bytes = live.document.bytes
-    let different = zip(group, views).filter { !$1.file.elementsEqual(bytes) }.map { node, view in
-      DifferentFile(label: node.label, bytes: Array(view.file), own: bytes)
+    guard let (node, _) = zip(group, views).first(where: { !$1.file.elementsEqual(bytes) }) else {
+      return nil
     }
-    guard let first = different.first else { return nil }
-    if refusesDifferentCopies { throw .differentFiles(different) }
-    return Objection(
-      message: "the local copy on \(escaped(first.label)) differs from the shared file")
+    let message = "the local copy on \(escaped(node.label)) differs from the shared file"
+    return Obstacle(reason: Objection(message: message), isDifferentCopy: true)
   }
 
   /// Waits for at most ten seconds until a member has left; returns true if one has.

@@ -24,6 +24,14 @@ public indirect enum FileOutcome: Sendable {
 }
 
 extension FileOutcome {
+  /// The outcome of a change that was not allowed to take steps.
+  var withoutSteps: EditOutcome {
+    guard case .single(let outcome) = self else {
+      preconditionFailure("only a change that may take steps ends as a series")
+    }
+    return outcome
+  }
+
   /// Returns the same outcome with more warnings.
   func adding(_ warnings: [String]) -> FileOutcome {
     switch self {

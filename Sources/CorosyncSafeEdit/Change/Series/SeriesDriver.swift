@@ -9,13 +9,12 @@ struct SeriesDriver: UsesEditContext {
   private var records: SeriesRecordKeeper { context.seriesRecords }
 
   /// Makes the steps of a change that all nodes have checked, and that the user has confirmed.
-  func run(_ edit: PreparedEdit, _ kind: Route.SeriesKind, _ request: EditRequest)
+  func run(_ edit: PreparedEdit, _ kind: ChangePlan.SeriesKind, _ request: EditRequest)
     throws(SafeEditError) -> FileOutcome
   {
     var mode = mode
     // Nobody is asked about the steps, so they must be as safe as the user was told.
     mode.needsOwnCopies = edit.delivery.promisesRollback
-    mode.refusesDifferentCopies = false
     func begin() throws(SafeEditError) -> SeriesStepLoop {
       let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
       return SeriesStepLoop(context: context, mode: mode, held: held)

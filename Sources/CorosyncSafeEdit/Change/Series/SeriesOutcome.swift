@@ -72,6 +72,9 @@ public struct SeriesOutcome: Sendable {
   /// Nil if the file has none or can't be read, and for a dry run.
   package private(set) var version: UInt64?
 
+  /// The change as a whole, if a dry run has checked it; otherwise nil.
+  package internal(set) var checkedEdit: PreparedEdit?
+
   /// The path of the file, and the release for which its contents are read.
   let file: (path: String, release: Release)
 

@@ -4,7 +4,7 @@ import SystemPackage
 
 /// Finds the commands that apply and discard an ``UnloadedEdit``.
 ///
-/// A command is named only if ``Route`` would take it with those options.
+/// A command is named only if ``ChangePlan`` would accept it with those options.
 struct UnloadedEditAdvisor: UsesEditContext {
   let context: EditContext
   let running: RunningFile
@@ -82,7 +82,8 @@ struct UnloadedEditAdvisor: UsesEditContext {
     )
     .prepare(request, above: running.highestVersionOfEdits)
     do {
-      _ = try Route(ChangeSurvey(request: request, edit: prepared), allowing: [], planning.options)
+      let situation = Situation(request: request, edit: prepared)
+      _ = try ChangePlan(for: situation, allowing: [], options)
       return []
     } catch {
       guard case .refused(let refused) = error, let method = refused.missingMethod else {

@@ -30,6 +30,9 @@ enum AddressCheck: MachineCheck {
         var advice = "assign the address to an interface in the network configuration"
         if machine.others.isEmpty || machine.target?.working == nil {
           advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
+        } else if let name = node.nameOrID {
+          let move: ShellCommand = "corosync-edit link move \(link) --addr \(name + "=ADDRESS")"
+          advice += "; if the node has a new address: \(command: move)"
         }
         cause.advice = advice
         cause.commands = addition(of: address, to: machine)

@@ -8,7 +8,7 @@ struct DaemonPlanner {
   enum Decision {
     case keep, start
 
-    /// With the objections of ``Route``, if a member of the working partition gets other settings.
+    /// With the objections of ``ChangePlan``, if a member of the working partition gets other settings.
     case reload([Objection] = [])
     case restart([Objection] = [])
 
@@ -50,13 +50,14 @@ struct DaemonPlanner {
   private func decision(forMember machine: SurveyedMachine, _ running: RunningConfiguration)
     -> Decision
   {
+    if goal.awaitsMembers { return .keep }
     if machine.runs(file) {
       return mustReloadKey(machine) || mustRestoreMap(machine) ? .reload() : .keep
     }
     let change = HazardSubject(
       from: contents.content(runBy: machine.label)?.file ?? running.configuration, to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
-    let verdict = Route.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
+    let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
     let objections = verdict.objections.map { objection in
       guard objection.id == RuleID.quorumLost.rawValue else { return objection.on(machine.label) }
       // The usual advice, to start the other nodes first, could cause a split brain here.
@@ -148,7 +149,7 @@ struct DaemonPlanner {
 
 extension SurveyedMachine {
   /// The members and votes as its corosync sees them.
-  fileprivate var clusterState: ClusterState? {
+  var clusterState: ClusterState? {
     guard let id = state.nodeID else { return nil }
     let quorum = facts.votes.map { votes in
       ClusterState.QuorumState(

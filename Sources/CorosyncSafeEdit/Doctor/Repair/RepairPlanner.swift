@@ -9,6 +9,15 @@ struct RepairGoal {
   /// The file that all nodes should start with; nil to choose one of theirs.
   var file: Configuration?
 
+  /// The label of a machine whose quorate partition keeps running with ``file``; nil to restart all.
+  var member: String?
+
+  /// True if that partition has yet to change to ``file``, which is not the work of the repair.
+  var awaitsMembers = false
+
+  /// The move that the repair is a part of, for its record; nil for other repairs.
+  var move: RepairRecord.Move?
+
   /// True to restart corosync on all nodes.
   var restartsAll = false
 
@@ -16,7 +25,7 @@ struct RepairGoal {
   var forced: Set<String> = []
 
   /// True if the user has asked for something that restarts every daemon.
-  var startsCold: Bool { restartsAll || file != nil }
+  var startsCold: Bool { restartsAll || file != nil && member == nil }
 
   /// True if the user has chosen the target's partition, and so given up any other quorate one.
   func keepsOnlyPartition(of target: RepairTarget) -> Bool {
@@ -75,7 +84,12 @@ struct RepairPlanner {
 
   private func chooseTarget() -> RepairTargetChooser.Answer {
     if let file = goal.file {
-      return .target(RepairTarget(file: file, source: goal.choice ?? "", reason: "as requested"))
+      let working = survey.quoratePartitions.first { partition in
+        partition.machines.contains { $0.label == goal.member }
+      }
+      return .target(
+        RepairTarget(
+          file: file, source: goal.choice ?? "", reason: "as requested", working: working))
     }
     var chooser = RepairTargetChooser(survey: survey, contents: contents, running: running)
     let evident = chooser.choose()

@@ -41,8 +41,9 @@ struct RepairRisks {
     plan.warnings.append(
       "\(list(quorate.map { escaped($0.label) })) will lose quorum while corosync restarts")
     if plan.machines.contains(where: \.savesDatabase) {
+      let choice = goal.file == nil ? "--from" : "the choice of a partition"
       plan.warnings.append(
-        "--from does not apply to /etc/pve: pmxcfs keeps the database with more writes, and the "
+        "\(choice) does not apply to /etc/pve: pmxcfs keeps the database with more writes, and the "
           + "changes of the other partition remain only in the backup of config.db")
     }
   }

@@ -66,7 +66,7 @@ package struct PreparedRepair {
       throw .objected([error])
     }
     self.goal.forced = runner.options.forced
-    self.goal.choice = goal.file == nil ? surveyor.named : surveyor.here
+    self.goal.choice = goal.file == nil ? surveyor.named : goal.member ?? surveyor.here
     diagnosis = Diagnosis(survey, self.goal)
     let refused = testFile()
     if !refusals.isEmpty { diagnosis = Diagnosis(withRefusals(survey), self.goal) }
@@ -125,22 +125,38 @@ package struct PreparedRepair {
     }
     guard plan.hasWork else {
       let left = findings + diagnosis.shortfalls(besides: findings)
-      return RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
+      var outcome = RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
+      outcome.isWhole = diagnosis.isWhole
+      return outcome
     }
-    let execution: RepairExecution
+    return outcome(of: try execute { $0.run() })
+  }
+
+  /// Only records the repair and stops the daemons that it restarts; returns the failures.
+  ///
+  /// Throws if the cluster has changed since, and nothing was done.
+  func stopDaemons() throws(SafeEditError) -> [Objection] {
+    try execute { $0.stopOnly() }.failures
+  }
+
+  /// Runs steps as the only runner of jobs.
+  private func execute(_ steps: (RepairExecution) -> Void) throws(SafeEditError) -> RepairExecution
+  {
     do {
-      let folder = JobFolder(in: runner.state, clock: runner.machine.clock)
-      guard let ended = try folder.asRunner(runAlone) else {
-        throw JobRecordsOfMachines.otherRunner
+      let ended = try JobFolder(in: runner.state, clock: runner.machine.clock).asRunner {
+        let execution = try confirmedExecution()
+        steps(execution)
+        return execution
       }
-      execution = ended
+      guard let ended else { throw JobRecordsOfMachines.otherRunner }
+      return ended
     } catch {
       throw .objected([Objection(error)])
     }
-    return outcome(of: execution)
   }
 
-  private func runAlone() throws(Objection) -> RepairExecution {
+  /// Returns the execution of the plan; throws if the cluster has changed since it was made.
+  private func confirmedExecution() throws(Objection) -> RepairExecution {
     // Of two runners at least one sees the other, because each has locked its own machine first.
     let before = try surveyor.settled()
     try before.refuseIfJobIsRunning(besides: surveyor.here)
@@ -151,9 +167,7 @@ package struct PreparedRepair {
         advice: "run the command again")
     }
     if let reason = runner.observer.interruption { throw Objection(message: reason) }
-    let execution = RepairExecution(current, before, surveyor, runner)
-    execution.run()
-    return execution
+    return RepairExecution(current, before, surveyor, runner, finishing: goal.move)
   }
 
   /// The repair has worked if a fresh survey shows a whole cluster, which has lost nothing.
@@ -170,6 +184,7 @@ package struct PreparedRepair {
       outcome = RepairOutcome(
         isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
       outcome.losses = losses
+      outcome.isWhole = after.isWhole
       if let file = plan.target?.file {
         outcome.gains = RepairGains(from: execution.survey, to: survey, towards: file).descriptions
       }

@@ -35,7 +35,10 @@ final class RepairExecution {
   var savedEdits: [RepairOutcome.SavedEdit] = []
   private(set) var backups: [String: [String]] = [:]
 
-  init(_ plan: RepairPlan, _ survey: Survey, _ surveyor: Surveyor, _ runner: JobRunner) {
+  init(
+    _ plan: RepairPlan, _ survey: Survey, _ surveyor: Surveyor, _ runner: JobRunner,
+    finishing move: RepairRecord.Move?
+  ) {
     self.plan = plan
     self.survey = survey
     self.surveyor = surveyor
@@ -45,7 +48,7 @@ final class RepairExecution {
     record = JobRecord(
       run: JobRecord.Run(job: id, node: surveyor.here, process: runner.machine.identity.process),
       kind: JobRecord.repairKind,
-      details: RepairRecord(services: services).encoded,
+      details: RepairRecord(services: services, move: move).encoded,
       subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
@@ -70,7 +73,19 @@ final class RepairExecution {
         break
       }
     }
-    closeRecords()
+    // `recover` finishes a move from its record.
+    if failures.isEmpty || record.repair?.move == nil { closeRecords() }
+  }
+
+  /// Writes the record and stops the daemons that have to restart; a later repair starts them.
+  func stopOnly() {
+    runner.observer.willWrite()
+    writeRecords()
+    do {
+      try stop()
+    } catch {
+      failures.append(Objection(error))
+    }
   }
 
   private var phases: [(title: String, isNeeded: Bool, run: () throws -> Void)] {

@@ -42,6 +42,9 @@ public struct RepairOutcome: Sendable {
   /// What the repair has achieved, one clause each.
   var gains: [String] = []
 
+  /// True if all nodes are members of one quorate partition, and run the same file.
+  var isWhole = false
+
   /// False if the machines could not be surveyed after the last step.
   var isChecked = true
 

@@ -27,8 +27,14 @@ extension ClusterJob {
   }
 
   /// Stops all nodes, changes their file, and starts them: see `Plan.needsFullStop`.
-  package static func restart(with content: EditRequest.Content) -> ClusterJob {
-    let checksum = Checksum(Array("\(content)".utf8)).text
+  static func restart(with edit: PreparedEdit) -> ClusterJob {
+    restart(
+      with: .candidate(edit.bytes, base: edit.snapshot.bytes), giving: edit.candidate.document)
+  }
+
+  /// Returns the same job for any content; it is known by its `result`, however that was asked for.
+  static func restart(with content: EditRequest.Content, giving result: Document) -> ClusterJob {
+    let checksum = Checksum(result.unversionedBytes).text
     return ClusterJob(subject: "restart with \(checksum)") { context throws(StepFailure) in
       try RestartPlanner(context).plan(with: content)
     }
@@ -37,10 +43,25 @@ extension ClusterJob {
   /// Returns a job that has the checks and notes of the restart that will follow a change.
   ///
   /// It is meant only for a dry run.
-  package static func restart(after edit: PreparedEdit) -> ClusterJob {
-    guard let restart = edit.plan.restart else { return .restartDevices(after: edit) }
+  static func restart(after edit: PreparedEdit) -> ClusterJob {
+    let stopsAll = edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
+    guard stopsAll || edit.plan.restart != nil else { return .restartDevices(after: edit) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in
-      try RestartPlanner(context).plan(after: edit, restart)
+      try RestartPlanner(context).plan(after: edit, stopsAll: stopsAll)
+    }
+  }
+
+  /// Returns the job of a record if it stops all nodes to give them the settings of a file.
+  ///
+  /// The subject is taken from the record, because earlier builds have made it in another way.
+  static func restart(of record: JobRecord, with file: Configuration) -> ClusterJob? {
+    guard record.kind == RestartClusterJob.name,
+      let job = try? JSONDecoder().decode(RestartClusterJob.self, from: record.details),
+      job.replacesFile,
+      Configuration(file.document.withContent(Array(job.file))).changes(to: file).isEmpty
+    else { return nil }
+    return ClusterJob(subject: record.subject) { context throws(StepFailure) in
+      try RestartPlanner(context).plan(with: .candidate(file.document.bytes, base: nil))
     }
   }
 }
@@ -134,9 +155,9 @@ private struct RestartPlanner {
     try mtuCheck?.run(on: group)
   }
 
-  func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {
+  func plan(after edit: PreparedEdit, stopsAll: Bool) throws(StepFailure) -> JobPlan {
     try checkedPlan(
-      restart.manner == .allStopped ? [context.members] : oneByOne(context.members), file: live,
+      stopsAll ? [context.members] : oneByOne(context.members), file: live,
       formerFile: nil, votesChange: (live, edit.candidate))
   }
 

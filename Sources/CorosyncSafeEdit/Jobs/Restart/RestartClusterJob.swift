@@ -221,7 +221,7 @@ extension RestartClusterJob {
       options.forced.insert("base")
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
-    try context.note(try refusing(editor.run(request)))
+    try context.note(try refusing(editor.applyUnattended(request)))
     for (machine, _) in try context.pendingRestarts() {
       try stopForRollback([machine], context)
       try start(context)

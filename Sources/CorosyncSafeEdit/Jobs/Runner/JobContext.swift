@@ -127,7 +127,7 @@ final class JobContext {
       adjust(&options)
     }
     try refusing(editor.refuseUnloadedEdit())
-    return try refusing(editor.run(runner.request(.operations(operations))))
+    return try refusing(editor.applyUnattended(runner.request(.operations(operations))))
   }
 
   /// Adds a change to ``changes``; throws if it has failed.

@@ -41,7 +41,7 @@ struct ChangeFile: JobStep {
         options.managesShortTimers = isUndo
       }
       let request = context.runner.request(.operations([operation]))
-      try context.note(try refusing(editor.run(request)))
+      try context.note(try refusing(editor.applyUnattended(request)))
     }
     guard next(after: try context.cluster().live, through: contents) == nil else {
       throw StepFailure("the file does not contain the result of this step: \(title)")

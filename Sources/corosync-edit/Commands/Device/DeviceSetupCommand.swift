@@ -42,7 +42,8 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
     let outcome = try reporter.run(prepared, refusesLate: false)
     // Programs read the fields of the change, too.
     let options = EditOptions(reach: nil, isDryRun: job.dryRun)
-    let change = try outcome.change ?? workspace.editor(options).change()
+    let change =
+      try outcome.change ?? workspace.editor(options).applyUnattended(EditRequest(.operations([])))
     let device: JSONObject = [
       "host": host, "votesOn": outcome.machines.map(\.name),
       "hasNewCertificates": prepared.makesCertificates,

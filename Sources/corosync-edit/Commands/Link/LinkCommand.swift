@@ -168,8 +168,8 @@ struct LinkMoveCommand: ChangingCommand {
     commandName: "move", abstract: "Move a link to new addresses, without downtime.",
     discussion: """
       A running corosync refuses a new address for a link. So the link is removed and added again, \
-      while another one carries the traffic; if there is none, temporary links are added. If the \
-      machines have lost their old addresses already, corosync is restarted with the new ones.
+      while another one carries the traffic; if there is none, temporary links are added. Nodes \
+      that have dropped out because they have their new address already are restarted with it.
 
         corosync-edit link move 0 --network 10.20.20.0/24
         corosync-edit link move 0 --addr uno=10.20.20.1 --addr dos=10.20.20.2
@@ -202,11 +202,10 @@ struct LinkMoveCommand: ChangingCommand {
       return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
     }
     let (source, notes) = try addresses.source(workspace, by: runner.reach)
-    let move = LazyEditOperation.moveLink(
+    let move = MoveLink(
       link, to: source, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks)
     runner.beforehand = notes
-    runner.movedLink = (link, source)
     let steps = ManualNodeStepsPrinter(workspace, change)
     let old = steps.configuration
     try runner.run(.operations([move]), inSteps: true)

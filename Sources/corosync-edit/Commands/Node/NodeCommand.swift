@@ -164,7 +164,7 @@ struct NodeRenameCommand: ChangingCommand {
     let machine = try LocalNodeIdentity(workspace)
     let node = node
     let name = name
-    let renaming = LazyEditOperation("rename node \(node)") { index throws(EditError) in
+    let renaming = LazyEditOperation { index throws(EditError) in
       let configuration = Configuration(index.document)
       let id = try configuration.nodeID(of: node)
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)

@@ -2,9 +2,26 @@ import CorosyncConf
 
 /// The addresses that the nodes should have on a link whose network has moved; it asks no machine.
 struct NewLinkAddresses {
-  let link: LinkNumber
-  let wanted: LinkAddresses
-  let live: Configuration
+  private let link: LinkNumber
+  private let wanted: LinkAddresses
+  private let live: Configuration
+
+  init(_ move: MoveLink, in live: Configuration) {
+    link = move.link
+    wanted = move.addresses
+    self.live = live
+  }
+
+  /// True if every node of a file has an address that the user has asked for.
+  func areUsed(in file: Configuration) -> Bool {
+    live.nodes.allSatisfy { node in
+      guard let used = file.node(node.id?.value)?.addresses[link]?.value else { return false }
+      guard givenAddress(of: node) == nil, let network = wanted.network else {
+        return used == likelyAddress(of: node)
+      }
+      return IPAddress(used).map(network.contains) ?? false
+    }
+  }
 
   /// The file with the addresses at which the machines are most likely found.
   var proposal: Configuration {
@@ -36,20 +53,12 @@ struct NewLinkAddresses {
 
   /// Returns the new address of a node whose machine has these; nil if none of them is it.
   func address(of node: Node, among interfaces: [IPAddress]) -> String? {
-    if let likely = likelyAddress(of: node), IPAddress(likely).map(interfaces.contains) ?? false {
+    // Whether a host name leads to the machine is checked when corosync starts there.
+    if let likely = likelyAddress(of: node), IPAddress(likely).map(interfaces.contains) ?? true {
       return likely
     }
     guard givenAddress(of: node) == nil, let network = wanted.network else { return nil }
     let fitting = interfaces.filter(network.contains)
     return fitting.count == 1 ? fitting[0].description : nil
-  }
-
-  /// Returns this machine's node, which may have its new address already; nil if the file lacks it.
-  func node(of machine: ThisMachine) -> Node? {
-    machine.find(among: live.nodes) { node in
-      var candidate = ThisMachine.Candidate(node)
-      candidate.addresses = [likelyAddress(of: node)].compactMap(\.self)
-      return candidate
-    }
   }
 }

@@ -10,9 +10,6 @@ struct Transition {
   /// The step that supplies the settings which the running file lacks; nil if it lacks none.
   let completion: Completion?
 
-  /// The request as the user has made it.
-  let original: EditRequest
-
   /// The request, with the running file as the base of its content.
   private(set) var request: EditRequest
 
@@ -52,7 +49,6 @@ struct Transition {
     }
     self.running = running
     self.request = resolved
-    original = request
     asksForNothing = running.isRunByAll && request.leavesUnchanged([base, own ?? base])
 
     // A request for the running file itself is one to discard the edit in this node's file.
@@ -76,13 +72,6 @@ struct Transition {
 
   /// The file that replaces the edits, and from which the change starts.
   var base: Configuration { completion?.file ?? running.configuration }
-
-  /// The transition that replaces the same edits, and changes nothing else.
-  var withoutChange: Transition {
-    var transition = self
-    transition.request = request.with(.operations([]))
-    return transition
-  }
 
   /// True if a reload of the file on disk is all that a prepared change needs.
   ///

@@ -1,6 +1,6 @@
 import CorosyncConf
 
-extension Route {
+extension ChangePlan {
   /// The way in which a member can take the file of another node.
   struct CopyVerdict {
     /// True if no single reload can load the file.
@@ -13,7 +13,7 @@ extension Route {
   /// Judges a file that a repair gives to a member of a quorate partition.
   ///
   /// The file must arrive byte for byte, which rules steps out. The member may have no file at all, so
-  /// there is only the plan from what it runs, and no ``ChangeSurvey``.
+  /// there is only the plan from what it runs, and no ``Situation``.
   static func verdict(onCopy plan: Plan) -> CopyVerdict {
     let hazards = plan.hazards.filter { $0.kind != .notice }
     let remaining = hazards.filter { $0.kind == .accepted && $0.remedy == nil }

@@ -1,0 +1,186 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The phases that bring a change into effect; the dry run, the question and the run all follow it.
+struct ChangePlan {
+  enum Phase: Equatable {
+    /// The edits on disk are saved, and replaced with the file that the cluster runs.
+    case restoreRunningFile
+
+    /// The daemons load a change that the file has already.
+    case reload
+
+    /// One write and one reload, by ``SingleChange``.
+    case write
+
+    /// Several of them, by ``SeriesDriver``.
+    case series(SeriesKind)
+
+    /// corosync stops on nodes outside of the quorate partition, so that they can't disturb its steps.
+    case stop([String])
+
+    /// A repair starts corosync on these nodes with the new file.
+    case rejoin([String])
+
+    /// A job stops all nodes, writes the file, and starts them.
+    case stopAll
+
+    /// A job restarts the nodes that need it to use the new values.
+    case restart
+  }
+
+  /// The reason why a change takes steps, which also decides what happens if one of them fails.
+  enum SeriesKind: Equatable {
+    /// A reload refuses to change a running link. After a failure the series pauses.
+    case links(Migration)
+
+    /// One reload could let two partitions be quorate. After a failure all steps are rolled back.
+    case votes
+
+    /// Slow nodes need ``ShortTimers``. If these can't be removed again, that is only a warning.
+    case encryption
+  }
+
+  /// The change as a whole, with its steps.
+  var edit: PreparedEdit
+
+  /// The phases in their order; empty if there is nothing to do.
+  var phases: [Phase] = []
+
+  /// The problems that don't stop the change, one clause each.
+  var warnings: [String] = []
+
+  /// The names of the nodes that each get the file; empty for a single file, and before the check.
+  var nodes: [String] = []
+
+  /// False if the file has the change and the cluster has loaded it; a restart may still be due.
+  var changesFile: Bool { phases.contains { $0 != .restart } }
+
+  /// The steps that ``ChangeMethods/steps`` has allowed; nil if the plan has none.
+  var linkSteps: Migration? {
+    for case .series(.links(let migration)) in phases { return migration }
+    return nil
+  }
+
+  /// Returns the outcome of a dry run, which is also that of a plan without work.
+  func preview(of request: EditRequest, in context: EditContext) throws(SafeEditError)
+    -> FileOutcome
+  {
+    let warnings = (warnings + edit.delivery.warnings + edit.rebuildWarnings).uniqued()
+    guard linkSteps != nil else {
+      let result: EditOutcome.Result = changesFile ? .dryRun : .unchanged
+      return .single(EditOutcome(result, edit, state: edit.state, warnings: warnings))
+    }
+    let discarded = edit.replacedEdits.filter(\.isDiscarded)
+      .map { "the edit of \($0.place) would be saved and replaced" }
+    var outcome = SeriesOutcome(
+      try ChangeSeries.Plan(edit, request, context.options), at: 0, .dryRun, of: context.localNode,
+      warnings: warnings + discarded)
+    outcome.checkedEdit = edit
+    return .series(outcome)
+  }
+}
+
+// MARK: The choice
+
+extension ChangePlan {
+  /// Chooses the phases, without reading or asking anything; throws if the change is refused.
+  init(for situation: Situation, allowing methods: ChangeMethods, _ options: EditOptions)
+    throws(SafeEditError)
+  {
+    self = try Self.choose(situation, methods, options)
+    warnings = situation.warnings
+    guard isAccepted else {
+      var refused = edit
+      refused.missingMethod = Self.methodsToOffer(in: situation, options).first { method in
+        !methods.contains(method)
+          && (try? Self.choose(situation, methods.union(method), options))?.isAccepted == true
+      }
+      throw .refused(refused)
+    }
+    if situation.work == .write { try SingleChange.refuseToCutOff(edit, options) }
+  }
+
+  private var isAccepted: Bool { !changesFile || edit.objections.isEmpty }
+
+  private static func choose(
+    _ situation: Situation, _ methods: ChangeMethods, _ options: EditOptions
+  ) throws(SafeEditError) -> ChangePlan {
+    if let renumbering = situation.renumbering {
+      return try finishing(renumbering, situation, methods, options)
+    }
+    var plan =
+      switch situation.work {
+      case .nothing: ChangePlan(edit: situation.edit)
+      case .reload: ChangePlan(edit: situation.edit, phases: [.reload])
+      case .write: try writing(situation, methods, options)
+      }
+    if let transition = situation.transition { plan.start(with: transition) }
+    if methods.contains(.restart), plan.phases.last != .stopAll { plan.phases.append(.restart) }
+    return plan
+  }
+
+  /// Rollbacks restore what was on disk before a change, so that has to be what the cluster runs.
+  private mutating func start(with transition: Transition) {
+    if phases == [.write], transition.needsOnlyReload(for: edit) {
+      phases = [.reload]
+    } else {
+      phases = [.restoreRunningFile] + (edit.isUnchanged ? [] : phases)
+    }
+  }
+
+  /// Returns the methods that the user could allow, the preferred one first.
+  private static func methodsToOffer(in situation: Situation, _ options: EditOptions)
+    -> [ChangeMethods]
+  {
+    if let renumbering = situation.renumbering {
+      return renumbering.members.isEmpty ? [.restart] : [.steps, .restart]
+    }
+    let edit = situation.edit
+    guard edit.state != nil, !options.isPreview else { return [] }
+    // `/etc/pve` can't be written while all nodes are stopped.
+    let canStopAll =
+      options.reach != nil && options.confirmWithin == nil && edit.live.document.isOfProxmox != true
+    return canStopAll ? [.steps, .restart] : [.steps]
+  }
+
+  private static func writing(
+    _ situation: Situation, _ methods: ChangeMethods, _ options: EditOptions
+  ) throws(SafeEditError) -> ChangePlan {
+    var edit = situation.edit
+    if methods.contains(.restart), edit.plan.needsFullStop {
+      return ChangePlan(edit: edit.whileStopped, phases: [.stopAll])
+    }
+    edit.usesShortTimers = needsShortTimers(edit, options)
+    if methods.contains(.steps), let migration = try linkSteps(of: edit) {
+      return ChangePlan(edit: edit.inSteps(of: migration), phases: [.series(.links(migration))])
+    }
+    // Another node's file must arrive byte for byte, and steps would raise its `config_version`.
+    if case .copy = situation.request.content { return ChangePlan(edit: edit, phases: [.write]) }
+    if !situation.filesMayDiffer, !options.leavesOthers, let migration = voteSteps(of: edit) {
+      edit.steps = migration.steps
+      return ChangePlan(edit: edit, phases: [.series(.votes)])
+    }
+    return ChangePlan(edit: edit, phases: [edit.usesShortTimers ? .series(.encryption) : .write])
+  }
+
+  /// Returns the steps of a change that one reload can't make; nil for other changes.
+  static func linkSteps(of edit: PreparedEdit) throws(SafeEditError) -> Migration? {
+    guard edit.plan.isImpossibleInOneReload, let planned = edit.plan.migration else { return nil }
+    let migration = try rethrowing(planned.get(), as: SafeEditError.migration)
+    return migration.steps.count > 1 ? migration : nil
+  }
+
+  /// Returns the steps that a change of votes needs; nil if it needs none, or can't take them.
+  private static func voteSteps(of edit: PreparedEdit) -> Migration? {
+    let daemonRunsFile = edit.state != nil && !edit.preflight.contains { $0.check == .version }
+    guard daemonRunsFile, !edit.plan.isImpossibleInOneReload else { return nil }
+    return try? edit.plan.migration?.get()
+  }
+
+  private static func needsShortTimers(_ edit: PreparedEdit, _ options: EditOptions) -> Bool {
+    guard options.managesShortTimers, edit.changesEncryptionOfMembers else { return false }
+    return ShortTimers(from: edit.live, to: edit.candidate, confirmWithin: options.confirmWithin)
+      != nil
+  }
+}

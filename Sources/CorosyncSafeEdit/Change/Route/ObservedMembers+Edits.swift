@@ -1,0 +1,64 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The phase that replaces edits by hand.
+extension ObservedMembers {
+  /// Puts the running file back, and then runs the rest of a plan; nil if the files have changed.
+  func run(_ plan: ChangePlan, after transition: Transition) throws(SafeEditError) -> FileOutcome? {
+    // This also leaves the connections to the nodes for the next step.
+    try files?.waitForOtherChange()
+    let edit = plan.edit
+    let replacer = UnloadedEditReplacer(
+      context: context, mode: change.mode, running: transition.running,
+      completedFile: transition.completion?.file,
+      includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded })
+    switch try replacer.run() {
+    case .outdated:
+      observer.report(.startingOver)
+      return nil
+    case .failed(let reasons):
+      let outcome = EditOutcome(.uncertain(reasons: reasons), edit, state: try? clusterState())
+      return .single(outcome.adding(savedEdits(transition.replaced)))
+    case .replaced(let file, let state) where edit.isUnchanged || plan.phases.contains(.stopAll):
+      let saved = savedEdits(transition.replaced.filter(\.isDiscarded))
+      return .single(
+        EditOutcome(
+          .verified, edit, version: file.configVersion, nodes: plan.nodes, state: state,
+          warnings: plan.warnings + edit.rebuildWarnings + saved))
+    case .replaced(let file, _):
+      let outcome = write(edit, over: file)
+      return outcome.adding(
+        savedEdits(transition.replaced.filter { $0.isDiscarded || !outcome.isSuccess }))
+    }
+  }
+
+  /// Makes the confirmed change, now that the files are what the cluster runs.
+  private func write(_ edit: PreparedEdit, over file: Configuration) -> FileOutcome {
+    var mode = change.mode
+    // Nobody is asked again, so the change must be as safe as the user was told.
+    mode.needsOwnCopies = edit.delivery.promisesRollback
+    let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
+    do {
+      return try UnattendedChange(context: context, methods: methods.subtracting(.restart))
+        .write(request, mode: mode, scope: .file)
+    } catch {
+      // The files no longer have the edit, so "nothing was written" would be wrong.
+      let state = try? clusterState()
+      let runsFile = state?.joined.allSatisfy { $0.configVersion ?? 0 == file.version } == true
+      let reasons = error.reasons.map(\.description)
+      observer.report(.rollingBack(reasons))
+      return .single(
+        EditOutcome(
+          runsFile ? .rolledBack(reasons: reasons) : .uncertain(reasons: []), edit,
+          version: file.configVersion, state: state))
+    }
+  }
+
+  /// Returns the warnings for edits that are no longer on disk, and that are not in effect.
+  private func savedEdits(_ edits: [UnloadedEdit]) -> [String] {
+    edits.map { edit in
+      "the edit of \(edit.place) is saved as \(escaped(store.pathOfSavedEdit(edit.bytes).string))"
+    }
+  }
+}

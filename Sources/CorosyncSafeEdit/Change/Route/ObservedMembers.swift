@@ -1,0 +1,121 @@
+import CorosyncConf
+import CorosyncStore
+
+/// This node's file with the members that get it, if there are any.
+struct ObservedMembers: ObservedNodes, UsesEditContext {
+  let context: EditContext
+  let methods: ChangeMethods
+  let change: SingleChange
+  private(set) var situation: Situation
+  private var attempt: ChangeAttempt
+
+  /// The files that the plan replaces; nil before the check, and if it replaces none.
+  private(set) var files: (any FilesToChange)?
+
+  /// Reads the situation; `mode` is nil for that of the user's options.
+  init(
+    for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
+    _ context: EditContext, mode: PerChangeOptions? = nil
+  ) throws(SafeEditError) {
+    let mode = (mode ?? PerChangeOptions(context.options)).forcing(request.waivedChecks)
+    let reader = SituationReader(context: context, request: request, methods: methods, mode: mode)
+    self.context = context
+    self.methods = methods
+    self.attempt = attempt
+    self.attempt.scope = reader.scope(for: attempt.scope)
+    (situation, change) = try reader.read(self.attempt.scope)
+  }
+
+  // MARK: Checking
+
+  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
+    var plan = draft
+    plan.warnings += change.warningsOfCopies
+    if options.isPreview || !plan.changesFile || plan.phases.contains(.stopAll) { return plan }
+    if plan.phases.contains(.reload) {
+      if options.isDryRun { _ = try reloader.check() }
+      return plan
+    }
+
+    let files = try change.reachFiles(
+      for: plan.edit, situation.request, isRepeated: attempt.isRepeated)
+    self.files = files
+    if situation.transition == nil {
+      guard try refine(&plan, with: files) else { return nil }
+      guard plan.changesFile else { return plan }
+      if attempt.announces { files.announce(plan.edit) }
+    }
+    plan.nodes = files.nodes
+    plan.edit.delivery = change.delivery(of: plan.edit)
+    plan.warnings += try files.check(plan.edit)
+    return plan
+  }
+
+  /// Plans again if the other nodes know more than this one; returns false if their files differ.
+  private mutating func refine(_ plan: inout ChangePlan, with files: any FilesToChange)
+    throws(SafeEditError) -> Bool
+  {
+    switch try files.compare(with: situation.edit) {
+    case .asExpected: return true
+    case .different where attempt.scope == .thisNode: return false
+    case .different(let files): throw .differentFiles(files)
+    case .revised(let edit): situation.edit = edit
+    case .unchanged(let edit):
+      situation.edit = edit
+      situation.work = .nothing
+    }
+    plan = try ChangePlan(for: situation, allowing: methods, options)
+    plan.warnings += change.warningsOfCopies
+    return true
+  }
+
+  // MARK: Running
+
+  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    switch (plan.phases.first, situation.transition, files) {
+    case (.restoreRunningFile, let transition?, _): try run(plan, after: transition)
+    case (.reload, _, _): .single(try reload(plan.edit))
+    case (.write, _, let files?):
+      try change.write(plan.edit, to: files, situation.request)
+        .map { .single(change.finish($0.adding(plan.warnings))) }
+    case (.series(let kind), _, let files?): try runSeries(of: plan, kind, on: files)
+    // The plan has nothing to do before its job.
+    default: try plan.preview(of: situation.request, in: context)
+    }
+  }
+
+  private func runSeries(
+    of plan: ChangePlan, _ kind: ChangePlan.SeriesKind, on files: any FilesToChange
+  ) throws(SafeEditError) -> FileOutcome? {
+    // This also leaves the connections to the nodes for the first step.
+    try files.waitForOtherChange()
+    do {
+      let outcome = try SeriesDriver(context: context, mode: change.mode)
+        .run(plan.edit, kind, situation.request)
+      guard case .single(let whole) = outcome else { return outcome.adding(plan.warnings) }
+      return .single(change.finish(whole.adding(plan.warnings)))
+    } catch .staleCandidate, .store(.changedMeanwhile) {
+      // A complete content would overwrite the other program's change.
+      guard case .operations = situation.request.content else {
+        throw .changedMeanwhile(base: plan.edit.snapshot.bytes, live: try rethrowing(store.read()))
+      }
+      observer.report(.startingOver)
+      return nil
+    }
+  }
+
+  private var reloader: ReloadWithoutChange {
+    ReloadWithoutChange(context: context, mode: change.mode)
+  }
+
+  /// Makes the cluster load a change that the file already has.
+  private func reload(_ edit: PreparedEdit) throws(SafeEditError) -> EditOutcome {
+    guard let reloaded = try reloader.run() else {
+      return EditOutcome(.unchanged, edit, state: edit.state)
+    }
+    return EditOutcome(
+      reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), edit,
+      state: reloaded.state,
+      warnings: ["the file already had this change, and the cluster has now loaded it"])
+  }
+}

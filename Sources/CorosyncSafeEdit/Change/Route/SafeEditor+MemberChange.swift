@@ -1,0 +1,100 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension SafeEditor {
+  /// Carries out the task of a ``MemberChange`` on this node's partition.
+  func perform(_ change: MemberChange) -> MemberChange.Progress {
+    var options = options
+    options.forced = change.forced
+    options.isPartOfRepair = true
+    options.isDryRun = false
+    var request = EditRequest(
+      .candidate(Array(change.content), base: Array(change.base)), command: change.command,
+      user: change.user, login: change.login)
+    request.versionRole = .age
+
+    var observer = PartObserver(base: observer)
+    do throws(SafeEditError) {
+      // Without a daemon, the change would reach only this node's file.
+      guard cluster != nil else {
+        throw .impossible("corosync is not running", instead: "run the command again")
+      }
+      if change.task == .settleAndCheck { try SafeEditor(context.with(options: options)).settle() }
+      switch change.task {
+      case .dryRun, .settleAndCheck: options.isDryRun = true
+      case .step(let number): observer.lastStep = number
+      }
+      let context = context.with(options: options, observer: observer)
+      var progress = MemberChange.Progress(
+        try UnattendedChange(context: context, methods: .steps).run(request))
+      progress.file = Data(try rethrowing(store.read()).bytes)
+      return progress
+    } catch {
+      return MemberChange.Progress(failures: error.reasons)
+    }
+  }
+
+  /// Waits for a program that still makes a step, and for the guards of one that was killed.
+  private func settle() throws(SafeEditError) {
+    if let series = try openSeries().first {
+      _ = clock.poll(every: .milliseconds(300), within: options.lockLimit + options.proofLimit) {
+        (try? store.journal.isHeldByLivingProcess(series)) == true ? nil : true
+      }
+    }
+    try ChangeRecovery(context: context, mode: mode).finishOpenChanges()
+    var wait = context.openChangeWait
+    wait.acceptsDifferentFiles = true
+    try wait.runOnAllMembers()
+  }
+}
+
+extension MemberChange {
+  /// Returns the options of a member that another node has asked for the change.
+  func options(reachingFrom machine: any MachineEnvironment) -> EditOptions {
+    var options = EditOptions(reachingFrom: machine)
+    options.reach?.targets = targets.compactMapValues { SSHTarget($0) }
+    options.proofLimit = .seconds(proofSeconds)
+    return options
+  }
+}
+
+extension MemberChange.Progress {
+  fileprivate init(_ outcome: FileOutcome) {
+    let reasons: [String]
+    switch outcome {
+    case .single(let single):
+      let titles = single.result == .unchanged ? [] : ["write corosync.conf on the members"]
+      let isMade = outcome.isSuccess && single.result != .dryRun
+      self.init(titles: titles, position: isMade ? titles.count : 0, warnings: single.warnings)
+      reasons = single.result.nameAndReasons.reasons
+    case .series(let series):
+      self.init(titles: series.series.titles, position: series.position, warnings: series.warnings)
+      reasons = series.reasons
+    }
+    failures = reasons.map { Objection(message: $0) }
+  }
+}
+
+/// The observer of a part of a change, whose steps the caller announces itself.
+struct PartObserver: EditObserver {
+  let base: any EditObserver
+
+  /// The number of the step after which a series pauses.
+  var lastStep = Int.max
+
+  var interruption: String? { base.interruption }
+
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func goOn(with step: SeriesStep) -> Bool { step.number <= lastStep }
+  func willWrite() { base.willWrite() }
+
+  func report(_ event: EditEvent) {
+    switch event {
+    // The caller prints the reasons of a failure, also if another node has made the step.
+    case .step, .rollingBack: break
+    default: base.report(event)
+    }
+  }
+}

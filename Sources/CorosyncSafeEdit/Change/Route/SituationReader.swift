@@ -1,0 +1,169 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Compares a request with the file that the cluster runs, and with the files on disk.
+///
+/// Almost always all members have the file that runs, so it starts with this node, which needs no ssh.
+struct SituationReader: UsesEditContext {
+  /// A situation, with the writer of the files through which its change reaches the nodes.
+  typealias Reading = (situation: Situation, change: SingleChange)
+
+  let context: EditContext
+  let request: EditRequest
+  let methods: ChangeMethods
+  let mode: PerChangeOptions
+
+  private var finder: RunningFileFinder { RunningFileFinder(context: context, mode: mode) }
+
+  /// Returns the scope in which to read, given the one that an attempt asks for.
+  ///
+  /// Previews, steps of jobs, copies, and changes in which the user chooses the version start from the
+  /// file as it is.
+  func scope(for wanted: ChangeAttempt.Scope) -> ChangeAttempt.Scope {
+    if case .copy = request.content { return .file }
+    guard wanted != .file, cluster != nil, store.objection == nil, !options.isPreview,
+      options.job == nil, !request.setsVersion
+    else { return .file }
+    return mode.acceptsDifferentFiles ? .allMembers : wanted
+  }
+
+  /// Throws if the new content can't be made, or if an edit by hand is in its way.
+  func read(_ scope: ChangeAttempt.Scope) throws(SafeEditError) -> Reading {
+    if scope != .file, let running = try finder.find(asksAll: scope == .allMembers) {
+      return try read(from: running)
+    }
+    let obstacle = try SingleChange.obstacle(in: context, mode)
+    if scope == .thisNode, obstacle?.isDifferentCopy == true { return try read(.allMembers) }
+
+    let change = try SingleChange(context: context, mode: mode, obstacle: obstacle)
+    let situation = Result { () throws(SafeEditError) in try readFile(for: change) }
+    if scope == .thisNode, suggestsOtherFile(situation) { return try read(.allMembers) }
+    return (try situation.get(), change)
+  }
+
+  /// True if the verdict on this node's file may be wrong, because only this node has loaded it.
+  ///
+  /// A change that goes on would notice that when it compares the members' files.
+  private func suggestsOtherFile(_ result: Result<Situation, SafeEditError>) -> Bool {
+    switch result {
+    case .success(let situation) where situation.work == .nothing:
+      return !store.backend.distributes && context.members.changesAllNodes(situation.edit.state)
+        && !finder.isVerifiedOnAllNodes(situation.edit.live)
+    case .success(let situation):
+      guard situation.edit.objections.concernCluster else { return false }
+    case .failure(let error):
+      guard error.dependsOnLiveFile else { return false }
+    }
+    // If the members can't be compared, the refusal is still the best answer.
+    return (try? finder.runsOwnEdit()) == true
+  }
+}
+
+// MARK: From the file on disk
+
+extension SituationReader {
+  private func readFile(for change: SingleChange) throws(SafeEditError) -> Situation {
+    var situation = Situation(request: request, edit: try change.prepare(request))
+    if let request = removingLeftoverTimers(from: situation.edit.live) {
+      situation = Situation(request: request, edit: try change.prepare(request))
+    }
+    situation.filesMayDiffer = mode.acceptsDifferentFiles
+    let othersMayLackFile = situation.filesMayDiffer && !store.backend.distributes
+    if situation.edit.isUnchanged, !othersMayLackFile {
+      let version = situation.edit.live.version
+      let members = situation.edit.state?.joined ?? []
+      situation.work = members.allSatisfy { $0.configVersion ?? 0 == version } ? .nothing : .reload
+    }
+    return situation
+  }
+
+  /// Returns a request that also removes the short timers which the same change has left; nil if
+  /// it has left none.
+  private func removingLeftoverTimers(from live: Configuration) -> EditRequest? {
+    guard cluster != nil, options.managesShortTimers, options.confirmWithin == nil,
+      case .operations(let operations) = request.content,
+      let interrupted = InterruptedEncryptionChange(leaving: live, in: store),
+      let wanted = try? interrupted.before.document.applying(operations)
+    else { return nil }
+    let timers = ShortTimers(insteadOf: Configuration(wanted))
+    guard timers.isOnlyDifference(in: interrupted.after) || interrupted.command == request.command
+    else { return nil }
+    return request.with(.operations(timers.ending(in: live) + operations))
+  }
+}
+
+// MARK: From the running file
+
+extension SituationReader {
+  /// Prepares the change as if all members had the running file on disk.
+  private func read(from running: RunningFile) throws(SafeEditError) -> Reading {
+    let transition = try Transition(
+      from: running, by: request, store.journal,
+      forcesVersion: options.forced.contains(Preflight.Check.version.rawValue),
+      replacesAll: mode.acceptsDifferentFiles)
+    let planning = preparation(for: transition)
+    let situation: Situation
+    if transition.asksForNothing, !transition.obstacles.isEmpty {
+      situation = Situation(
+        request: request, edit: try planning.prepare(request.with(.operations([]))), work: .nothing,
+        warnings: transition.obstacles.map(\.summary))
+    } else {
+      situation = try self.situation(of: transition)
+    }
+    return (situation, try SingleChange(context: planning.context, mode: planning.mode))
+  }
+
+  private func preparation(for transition: Transition) -> ChangePreparation {
+    let planning = context.planning(from: transition.base)
+    var mode = PerChangeOptions(planning.options).forcing(transition.request.waivedChecks)
+    mode.usedVersion = transition.usedVersion
+    // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
+    if transition.completion?.isWholeChange == true {
+      mode.forced.insert(Preflight.Check.members.rawValue)
+    }
+    return ChangePreparation(context: planning, mode: mode)
+  }
+
+  private func situation(of transition: Transition) throws(SafeEditError) -> Situation {
+    let preparation = preparation(for: transition)
+    let completion = try transition.completion?.check(in: context, preparation.mode)
+    var edit: PreparedEdit
+    do {
+      edit = try preparation.prepareAfterOpenChanges(transition.request)
+    } catch {
+      // The request may only make sense after the edit, such as one for a link that it adds.
+      guard !transition.obstacles.isEmpty, case .edit = error else { throw error }
+      edit = try preparation.prepare(request.with(.operations([])))
+    }
+    let running = transition.running
+    guard transition.obstacles.isEmpty else {
+      throw UnloadedEditAdvisor(context: context, running: running)
+        .refusal(of: edit, for: transition.obstacles, ifForced: effectOfForce(besides: running))
+    }
+    edit.replacedEdits = transition.replaced
+    edit.rebuildWarnings =
+      (running.reconstruction?.warnings ?? []) + [completion].compactMap(\.self)
+    return Situation(request: transition.request, edit: edit, transition: transition)
+  }
+
+  /// Returns what `--force version` would do to the edits; nil if the change would be refused.
+  private func effectOfForce(besides running: RunningFile) -> UnloadedEdit.EffectOfForce? {
+    guard
+      let forced = try? Transition(
+        from: running, by: request, store.journal, forcesVersion: true, replacesAll: false),
+      forced.obstacles.isEmpty, let situation = try? situation(of: forced),
+      (try? ChangePlan(for: situation, allowing: methods, options)) != nil
+    else { return nil }
+    return forced.replaced.first(where: \.isOwn)?.isDiscarded == true ? .discards : .applies
+  }
+}
+
+extension SafeEditError {
+  /// True for refusals that may not apply if the change is planned from another file.
+  fileprivate var dependsOnLiveFile: Bool {
+    switch self {
+    case .edit(.refused), .edit(.noSuchKey), .edit(.noSuchSection), .edit(.notMade): true
+    default: false
+    }
+  }
+}

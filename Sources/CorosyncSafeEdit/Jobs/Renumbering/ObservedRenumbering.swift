@@ -1,0 +1,234 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// The machines of a cluster that has lost members because they have new addresses already.
+///
+/// The move is on record on all machines from its first step, so `recover` or the same command
+/// finishes it on any of them. It only goes forward, because the old addresses are gone.
+struct ObservedRenumbering: ObservedNodes, UsesEditContext {
+  let context: EditContext
+  let situation: Situation
+  private var move: RepairRecord.Move
+  private let runner: JobRunner
+  private let surveyor: Surveyor
+  private let survey: Survey
+
+  /// The repair that restarts nodes; nil before the check.
+  private var repair: PreparedRepair?
+
+  /// The state of the members' change at the check; it has no steps if the plan has no such change.
+  private var progress = MemberChange.Progress()
+
+  init(
+    context: EditContext, situation: Situation, move: RepairRecord.Move, runner: JobRunner,
+    surveyor: Surveyor, survey: Survey
+  ) {
+    self.context = context
+    self.situation = situation
+    self.move = move
+    self.runner = runner
+    self.surveyor = surveyor
+    self.survey = survey
+  }
+
+  private var nodes: [String] { situation.renumbering?.nodes ?? [] }
+
+  // MARK: Checking
+
+  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
+    var plan = draft
+    guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
+    let isColdStart = outsiders == nodes
+    if isColdStart { move.member = nil }
+    let changesMembers = plan.phases.count > 1
+    if changesMembers {
+      progress = askMember(to: options.isDryRun ? .dryRun : .settleAndCheck)
+      guard progress.failures.isEmpty else { throw .objected(progress.failures) }
+    }
+    var goal = goal(for: plan.edit.candidate)
+    goal.awaitsMembers = changesMembers
+    let repair = try PreparedRepair(runner, goal)
+    // A node that is left out would keep the dead addresses.
+    let excluded = nodes.filter { !repair.plan.expectedMembers.contains($0) }
+    guard excluded.isEmpty else { throw .objected(repair.reasons(forLeavingOut: excluded)) }
+    self.repair = repair
+
+    let effects = effects(ofRestarting: outsiders) + repair.plan.warnings + progress.warnings
+    plan.edit.delivery =
+      isColdStart
+      ? .coldStart(effects: effects) : .rejoin(effects: effects, steps: titles(around: outsiders))
+    plan.nodes = nodes
+    return plan
+  }
+
+  private func goal(for file: Configuration) -> RepairGoal {
+    RepairGoal(file: file, member: move.member, move: move)
+  }
+
+  /// Returns the titles of the members' remaining steps, between the stop and the start of the others.
+  private func titles(around outsiders: [String]) -> [String] {
+    let ofMembers = progress.titles.dropFirst(progress.position)
+    if outsiders.isEmpty { return ["record the move"] + ofMembers + ["verify the cluster"] }
+    let names = list(outsiders.map { escaped($0) })
+    return ["stop corosync on \(names)"] + ofMembers + [
+      "start corosync on \(names) with the new file"
+    ]
+  }
+
+  private func effects(ofRestarting outsiders: [String]) -> [String] {
+    if outsiders.isEmpty { return [] }
+    let restart =
+      if outsiders == nodes {
+        "the old network is gone, so corosync restarts on all nodes"
+      } else {
+        "corosync restarts on \(list(outsiders.map { escaped($0) })) to rejoin the cluster"
+      }
+    return ["\(restart), as does Pacemaker if it is running or enabled"]
+  }
+
+  // MARK: Running
+
+  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    guard let repair else { return try plan.preview(of: situation.request, in: context) }
+    guard case .stop(let outsiders) = plan.phases.first else {
+      return outcome(of: plan, after: try repair.run())
+    }
+    let titles = titles(around: outsiders)
+    var steps = titles.enumerated().map { index, title in
+      SeriesStep(number: index + 1, count: titles.count, title: title, isUndone: false)
+    }[...]
+
+    observer.report(.step(steps.removeFirst()))
+    let failures = try repair.stopDaemons()
+    do throws(SafeEditError) {
+      guard failures.isEmpty else { throw .objected(failures) }
+      var progress = progress
+      while progress.position < progress.titles.count, steps.count > 1 {
+        try begin(steps.removeFirst())
+        progress = try makeStep(progress.position + 1)
+      }
+      try begin(steps.removeLast())
+      var runner = runner
+      runner.observer = PartObserver(base: observer)
+      let rejoin = try PreparedRepair(runner, goal(for: configuration(Array(progress.file))))
+      return outcome(of: plan, after: try rejoin.run())
+    } catch {
+      let version = (try? liveConfiguration())?.configVersion
+      return .single(unfinished(plan, error.reasons, version: version))
+    }
+  }
+
+  private func begin(_ step: SeriesStep) throws(SafeEditError) {
+    if let reason = observer.interruption { throw .objected([Objection(message: reason)]) }
+    guard observer.goOn(with: step) else {
+      throw .objected([Objection(message: "the next step was not confirmed")])
+    }
+    observer.report(.step(step))
+  }
+
+  private func makeStep(_ number: Int) throws(SafeEditError) -> MemberChange.Progress {
+    let progress = askMember(to: .step(number))
+    guard progress.failures.isEmpty else { throw .objected(progress.failures) }
+    guard progress.position >= min(number, progress.titles.count) else {
+      let reason = observer.interruption ?? "the members have not made the step"
+      throw .objected([Objection(message: reason)])
+    }
+    return progress
+  }
+
+  private func askMember(to task: MemberChange.Task) -> MemberChange.Progress {
+    let request = situation.request
+    // Until the last step, an offline node may be listed with an address that another one has taken.
+    let forced = options.forced.subtracting([Preflight.Check.quorum.rawValue])
+      .union([Preflight.Check.members.rawValue, "duplicate-address"])
+    let change = MemberChange(
+      task: task, content: move.wanted, base: Data(situation.edit.snapshot.bytes),
+      command: request.command, user: request.user, login: request.login, forced: forced,
+      targets: runner.reach.targets.mapValues(\.description),
+      proofSeconds: Int(options.proofLimit.components.seconds))
+    guard let member = move.member, member != surveyor.here else {
+      return SafeEditor(context).perform(change)
+    }
+    let answer = surveyor[member].flatMap { machine in
+      [machine].values(MemberChange.Progress.self, of: .changeMembers(change), in: nil).first
+    }
+    switch answer {
+    case .success(var progress):
+      progress.failures = progress.failures.map { $0.node.isEmpty ? $0.on(member) : $0 }
+      return progress
+    case .failure(let failure): return MemberChange.Progress(failures: [failure.on(member)])
+    case nil:
+      let failure = Objection(node: member, message: "the connection broke")
+      return MemberChange.Progress(failures: [failure])
+    }
+  }
+
+  // MARK: The outcome
+
+  private func outcome(of plan: ChangePlan, after repair: RepairOutcome) -> FileOutcome {
+    let version = repair.plan.target?.file.configVersion
+    // Another link may have been renumbered too, which the next command corrects.
+    let ofOtherLinks = repair.remaining.filter { repair.isWhole && $0.cause.kind.isOfAddresses }
+      .map { Objection($0) }
+    var failures = repair.objections.filter { !ofOtherLinks.contains($0) }
+    if failures.isEmpty, !repair.isWhole {
+      failures = [Objection(message: "not all nodes are members with the new file")]
+    }
+    guard failures.isEmpty else {
+      return .single(unfinished(plan, failures, version: version))
+    }
+    let warnings = plan.edit.delivery.warnings + ofOtherLinks.map(\.descriptionWithAdvice)
+    return .single(
+      EditOutcome(
+        .verified, plan.edit, version: version, nodes: nodes,
+        state: try? cluster?.state(within: .seconds(5)),
+        warnings: warnings + outdatedManagementAddresses))
+  }
+
+  private func unfinished(_ plan: ChangePlan, _ failures: [Objection], version: UInt64?)
+    -> EditOutcome
+  {
+    var reasons = failures.map(\.descriptionWithAdvice)
+    if (try? jobFolder.record())?.repair?.move != nil {
+      reasons.append("the move is not finished; to continue it: \(here: "corosync-edit recover")")
+    }
+    return EditOutcome(
+      .uncertain(reasons: reasons), plan.edit, version: version, nodes: nodes,
+      state: try? cluster?.state(within: .seconds(5)), warnings: plan.edit.delivery.warnings)
+  }
+
+  /// A warning if Proxmox VE still manages nodes at addresses that they have lost.
+  private var outdatedManagementAddresses: [String] {
+    let outdated = nodes.filter { label in
+      guard let address = runner.machine.managementAddress(of: label).flatMap({ IPAddress($0) })
+      else { return false }
+      return survey[label]?.state.ipAddresses.contains(address) == false
+    }
+    if outdated.isEmpty { return [] }
+    let names = list(outdated.map { escaped($0) })
+    return [
+      "Proxmox VE still uses the old address of \(names): correct /etc/hosts on all nodes, then "
+        + "run on each: systemctl restart pve-cluster"
+    ]
+  }
+}
+
+extension PreparedRepair {
+  /// Returns at least one reason why the plan has no steps for some machines.
+  fileprivate func reasons(forLeavingOut labels: [String]) -> [Objection] {
+    let findings = plan.awaitedChange.map { [$0] } ?? diagnosis.faults(on: labels)
+    guard findings.isEmpty else { return findings.map { Objection($0) } }
+    return [
+      Objection(
+        message: "corosync can't be restarted safely on \(list(labels.map { escaped($0) }))",
+        advice: "to find out why: \(here: "corosync-edit doctor")")
+    ]
+  }
+}
+
+extension Objection {
+  fileprivate var descriptionWithAdvice: String {
+    advice.isEmpty ? description : "\(description); \(advice)"
+  }
+}

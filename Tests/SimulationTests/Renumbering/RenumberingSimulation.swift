@@ -1,0 +1,162 @@
+import CorosyncConf
+import MemoryFiles
+import Synchronization
+import TestSupport
+
+/// A ``RenumberingScenario`` in a simulated cluster.
+final class RenumberingSimulation: RenumberedCluster, Sendable {
+  let prefix = "10.0"
+  let formerFile: String
+
+  private let scenario: RenumberingScenario
+  private let simulation: Simulation
+  private let offered = Mutex<[UInt8]>([])
+
+  /// The program that acts as the user.
+  private let director = 0
+
+  private var world: World { simulation.world }
+  private var nodes: [Node] { world.state.withLock { $0.nodes } }
+
+  /// Makes a run; the same seed always leads to the same one.
+  static func run(seed: UInt64, tellsStory: Bool, results: KnownResults) -> Simulation.Result {
+    let scenario = RenumberingScenario(seed: seed)
+    let world = World(
+      seed: seed, nodes: scenario.nodeCount, content: [], tellsStory: tellsStory, results: results)
+    let run = RenumberingSimulation(scenario, in: world)
+    var result = Simulation.Result()
+    world.run("the simulation") { director in
+      run.startCluster()
+      run.renumber()
+      do {
+        result.failures = try scenario.play(on: run)
+        result.failures += world.state.withLock { $0.networks?.badReloads ?? [] }
+      } catch {
+        result.failures = ["\(error)"]
+      }
+      run.simulation.end(director)
+    }
+    result.addCourse(of: world)
+    return result
+  }
+
+  private init(_ scenario: RenumberingScenario, in world: World) {
+    self.scenario = scenario
+    simulation = Simulation(world: world)
+    var text = Simulation.content(nodes: scenario.nodeCount)
+      .replacing("cipher: none", with: "cipher: aes256")
+      .replacing("hash: none", with: "hash: sha256")
+    if scenario.hasTwoNode { text.replace("quorum {", with: "quorum {\n  two_node: 1") }
+    if scenario.linkCount > 1 {
+      text.replace(/ring0_addr: 10\.0\.0\.(\d)/) { "\($0.0)\n    ring1_addr: 10.0.1.\($0.1)" }
+    }
+    formerFile = text
+  }
+
+  private func startCluster() {
+    world.state.withLock { state in
+      state.tell("\(scenario)")
+      state.oversleep = .seconds(2)
+      state.networks = Networks()
+      state.site = Site(
+        machines: state.nodes.indices.map { node in
+          Site.Machine(
+            managementAddress: IPAddress("192.168.0.\(node + 1)"),
+            nics: nics { [scenario.oldAddress(of: node, on: $0, prefix)] })
+        })
+      for node in state.nodes {
+        node.files.put(Node.file, Array(formerFile.utf8))
+        node.files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)
+      }
+      if scenario.isOnPmxcfs { state.installProxmox() }
+      for node in state.nodes.indices { state.startCorosync(node) }
+    }
+    pause(seconds: 10)
+  }
+
+  private func nics(_ addresses: (_ link: Int) -> [String]) -> [Site.NIC] {
+    (0..<scenario.linkCount).map { Site.NIC(addresses: addresses($0).compactMap { IPAddress($0) }) }
+  }
+
+  private func renumber() {
+    world.state.withLock { state in
+      for node in state.nodes.indices {
+        state.site?.machines[node].nics = nics { scenario.interface(of: node, on: $0, prefix) }
+      }
+      state.schedule(.gather, after: .seconds(8))
+    }
+    pause(seconds: 15)
+    world.state.withLock { state in
+      for node in scenario.moved where scenario.daemon != .untouched {
+        state.stopCorosync(node, "by hand")
+        guard scenario.daemon == .corrected else { continue }
+        state.nodes[node].files.put(Node.file, Array(scenario.renumbering(formerFile, prefix).utf8))
+        state.startCorosync(node)
+      }
+    }
+    pause(seconds: 20)
+    world.state.withLock { state in
+      if state.quoratePartitions.count == 1 { state.beginWatch() }
+    }
+  }
+
+  private func pause(seconds: Int) {
+    world.wait(director, for: .time(world.now + .seconds(seconds)))
+  }
+
+  // MARK: RenumberedCluster
+
+  func offer(_ text: String) -> String {
+    offered.withLock { $0 = Array(text.utf8) }
+    return SimulatedCommands.offeredPath
+  }
+
+  func run(_ words: [String], on node: Int, killedInStep step: Int?) -> (
+    isSuccess: Bool?, output: String
+  ) {
+    let reply = Mutex<SimulatedCommands.Reply?>(nil)
+    let isOver = Mutex(false)
+    let command = world.start(words.joined(separator: " "), on: node) { [self] number in
+      let program = SimulatedProgram(world: world, number: number, node: node)
+      var commands = SimulatedCommands(program: program, offered: offered.withLock { $0 })
+      commands.whenAtStep = { [self] in if $0 == step { kill(number) } }
+      let result = commands.run(words)
+      isOver.withLock { $0 = true }
+      world.state.withLock { state in
+        guard !state.programs[number].isDead else { return }
+        state.tell("TOLD: \(result)")
+        reply.withLock { $0 = result }
+      }
+    }
+    // The user goes on at once, while agents and guards may still be at work.
+    let end = world.now + .seconds(900)
+    while !isOver.withLock({ $0 }), world.now < end { pause(seconds: 3) }
+    world.state.withLock { $0.kill(command) }
+    return reply.withLock { ($0.map { $0.kind == .verified }, $0?.output ?? "") }
+  }
+
+  /// Kills a program now, or in a moment.
+  private func kill(_ program: Int) {
+    let delay = world.state.withLock { state in
+      state.random.number(
+        0...state.random.pick([.milliseconds(5), .milliseconds(300), .seconds(3)]))
+    }
+    world.start("kill", on: scenario.desk, after: delay) { [world] _ in
+      world.state.withLock { $0.kill(program) }
+    }
+  }
+
+  func contents() -> [String] {
+    let files = nodes.map(\.content) + nodes.compactMap(\.pmxcfs?.content)
+    return (files + nodes.map { $0.corosync.loaded?.bytes ?? [] })
+      .map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  func faults() -> [String] {
+    let isWhole = world.state.withLock { $0.quoratePartitions == [Set($0.nodes.indices)] }
+    let isOnRecord = nodes.contains(where: \.hasJobRecord)
+    return (isWhole ? [] : ["not all nodes are members"]) + (isOnRecord ? ["a record is left"] : [])
+  }
+
+  func hasLostQuorum() -> Bool { world.state.withLock { $0.site?.witness.lost.isEmpty == false } }
+}
