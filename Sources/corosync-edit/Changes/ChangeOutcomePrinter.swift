@@ -50,7 +50,7 @@ struct ChangeOutcomePrinter: Sendable {
     switch file {
     case .single(let outcome): if console.format == .text { show(outcome) }
     case .series(let outcome):
-      if let edit = outcome.checkedEdit, console.format == .text {
+      if case .dryRun = outcome.ending, let edit = outcome.checkedEdit, console.format == .text {
         console.note(text(of: edit).warnings)
       }
       SeriesRunner(workspace: workspace, editor: editor).show(outcome, network: network)
@@ -111,7 +111,9 @@ struct ChangeOutcomePrinter: Sendable {
     } else if !wasAsked {
       console.note(text.warningsOnFile)
     }
-    let shown = outcome.edit.rebuildWarnings + (isDryRun ? [] : outcome.edit.delivery.warnings)
+    let shown =
+      outcome.edit.rebuildWarnings
+      + (isDryRun ? [] : outcome.edit.warningsOfChecks + outcome.edit.delivery.warnings)
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     if let id = outcome.entry, outcome.result.exitStatus != .done {
       console.note(
@@ -139,7 +141,7 @@ extension FileOutcome {
     }
   }
 
-  /// The change as it was checked; nil for a series that was begun or continued.
+  /// The change as it was checked; nil for a series that was continued.
   fileprivate var checkedEdit: PreparedEdit? {
     switch self {
     case .single(let outcome): outcome.edit

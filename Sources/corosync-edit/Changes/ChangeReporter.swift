@@ -86,7 +86,7 @@ struct ChangeReporter: EditObserver {
     // These are about a cluster that keeps running.
     if !edit.delivery.stopsAllNodes { notes += beforehand }
     notes += edit.restartNotes.map { "then: \($0)" }
-    notes += edit.delivery.warnings.map { "warning: \($0)" }
+    notes += (edit.warningsOfChecks + edit.delivery.warnings).map { "warning: \($0)" }
     if edit.usesShortTimers {
       notes.append(
         "note: short timers keep slow nodes in the cluster while the encryption changes; they are "

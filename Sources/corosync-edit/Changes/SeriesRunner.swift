@@ -32,7 +32,11 @@ struct SeriesRunner {
       console.output(text.result(withHealthyMembers: console.isVerbose))
     }
     // Only the warnings of the last step still apply.
-    let warnings = (outcome.warnings + (outcome.lastStep?.warnings ?? [])).uniqued()
+    var warnings = (outcome.warnings + (outcome.lastStep?.warnings ?? [])).uniqued()
+    // These were shown before the question, which a dry run does not ask.
+    if !editor.options.isDryRun, let shown = outcome.checkedEdit?.warningsOfChecks {
+      warnings.removeAll(where: shown.contains)
+    }
     console.note(warnings.map { "warning: \($0)" })
     switch outcome.ending {
     case .stopped(let error): console.complain(error.lines(for: workspace.path))

@@ -47,7 +47,8 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     }
     plan.nodes = files.nodes
     plan.edit.delivery = change.delivery(of: plan.edit)
-    plan.warnings += try files.check(plan.edit)
+    plan.edit.warningsOfChecks = try files.check(plan.edit)
+    plan.warnings += plan.edit.warningsOfChecks
     return plan
   }
 
@@ -92,8 +93,12 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     do {
       let outcome = try SeriesDriver(context: context, mode: change.mode)
         .run(plan.edit, kind, situation.request)
-      guard case .single(let whole) = outcome else { return outcome.adding(plan.warnings) }
-      return .single(change.finish(whole.adding(plan.warnings)))
+      switch outcome.adding(plan.warnings) {
+      case .single(let whole): return .single(change.finish(whole))
+      case .series(var series):
+        series.checkedEdit = plan.edit
+        return .series(series)
+      }
     } catch .staleCandidate, .store(.changedMeanwhile) {
       // A complete content would overwrite the other program's change.
       guard case .operations = situation.request.content else {

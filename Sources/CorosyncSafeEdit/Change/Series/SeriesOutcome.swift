@@ -72,7 +72,7 @@ public struct SeriesOutcome: Sendable {
   /// Nil if the file has none or can't be read, and for a dry run.
   package private(set) var version: UInt64?
 
-  /// The change as a whole, if a dry run has checked it; otherwise nil.
+  /// The change as a whole, as the nodes have checked it; nil for a series that was continued.
   package internal(set) var checkedEdit: PreparedEdit?
 
   /// The path of the file, and the release for which its contents are read.
