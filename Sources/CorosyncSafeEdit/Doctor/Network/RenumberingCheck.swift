@@ -12,8 +12,18 @@ struct RenumberingCheck {
     /// Where these machines are now, as one clause.
     let state: String
 
-    /// The options of `link move`; nil if the user has to choose a network.
-    let options: [String]?
+    /// The new addresses; nil if the user has to choose a network.
+    let addresses: LinkAddresses?
+
+    /// The command, without the options that it needs besides the addresses.
+    var command: ShellCommand {
+      let command: ShellCommand = "corosync-edit link move \(link)"
+      guard let addresses, addresses.network == nil else {
+        return command.appending(["--network", addresses?.network?.description ?? "NETWORK"])
+      }
+      let pairs = addresses.given.map { "\($0.key)=\($0.value)" }.sorted()
+      return command.appending(pairs.flatMap { ["--addr", $0] })
+    }
   }
 
   typealias Machine = (label: String, input: MachineCheckInput)
@@ -35,34 +45,57 @@ struct RenumberingCheck {
   }
 
   private func cause(for moves: [Move], in file: Configuration, here: Machine) -> Cause {
-    let choice = PartitionChoice(in: survey, preferring: here.label)
-    var extra = choice.rivals.isEmpty ? [] : ["--force", Preflight.Check.quorum.rawValue]
-    // Only knet can change a link while the members keep running.
-    if !choice.candidates.isEmpty, file.totem.transport != .knet { extra.append("--restart") }
-    let commands = moves.map { move in
-      let command: ShellCommand = "corosync-edit link move \(move.link)"
-      let options = move.options ?? ["--network", "NETWORK"]
-      return here.input.state.line(command.appending(options + extra))
-    }
-    var problems = moves.map { move in
+    let problems = moves.map { move in
       "the link \(move.link) addresses in corosync.conf are outdated: \(move.state)"
     }
-    if !choice.rivals.isEmpty, choice.candidates.count < 2 {
-      let rivals = list(choice.rivals.map { escaped($0) })
-      problems.append("corosync has to restart on \(rivals), and what was changed there may be lost")
-    }
     var cause = Cause(kind: .networkRenumbered, message: problems.joined(separator: "; "))
+    let choice = PartitionChoice(in: survey, preferring: here.label)
+    let question =
+      "\(choice.candidates.count) partitions are quorate, and only one can keep running"
+    guard choice.objection == nil else {
+      cause.advice = "\(question); run doctor on a node of that one"
+      return cause
+    }
+    // Only knet can change a link while the members keep running.
+    let needsRestart = choice.kept != nil && file.totem.transport != .knet
+    let objections = objections(to: moves[0], in: file, choice, keepsMembers: !needsRestart)
+    let options = objections.map(\.id).uniqued().flatMap { ["--force", $0] }
+    // After the first move all nodes are members again.
+    let commands = moves.enumerated().map { index, move in
+      let extra = (index == 0 ? options : []) + (needsRestart ? ["--restart"] : [])
+      return here.input.state.line(move.command.appending(extra))
+    }
+    cause.risks = objections.map { "risk of --force \($0.id): \($0)" }
     let line = ShellCommand(inOrder: commands)
     if choice.candidates.count > 1 {
-      cause.advice =
-        "\(choice.candidates.count) partitions are quorate, and all but one have to restart; run on "
-        + "a node that should keep running: \(line)"
-    } else if moves.contains(where: { $0.options == nil }) {
+      cause.advice = "\(question); to keep another one, run doctor there; to keep this one: \(line)"
+    } else if moves.contains(where: { $0.addresses == nil }) {
       cause.advice = "choose one of these: \(line)"
     } else {
       cause.commands = commands
     }
     return cause
+  }
+
+  /// Returns the objections that the user has to override, because of the nodes that a move restarts.
+  private func objections(
+    to move: Move, in file: Configuration, _ choice: PartitionChoice, keepsMembers: Bool
+  ) -> [Objection] {
+    var objections: [Objection] = []
+    if !choice.rivals.isEmpty {
+      let rivals = list(choice.rivals.map { escaped($0) })
+      let message = "corosync restarts on \(rivals), and what was changed there may be lost"
+      objections.append(Objection(forcedBy: Preflight.Check.quorum, message, advice: ""))
+    }
+    let operation = move.addresses.map {
+      MoveLink(move.link, to: $0, allowsHostNames: true, knownNetworks: [])
+    }
+    guard let moved = try? operation?.apply(to: file.document) else { return objections }
+    let member = keepsMembers ? choice.member : nil
+    let goal = RepairGoal(
+      choice: member, file: Configuration(moved), member: member, awaitsMembers: true,
+      forced: Set(objections.map(\.id)))
+    return objections + RepairPlanner.plan(for: survey, goal).objections.filter(\.isForcible)
   }
 
   // MARK: One link
@@ -84,7 +117,7 @@ struct RenumberingCheck {
       link: link, labels: labels,
       state: "\(subject) \(moved.count == 1 ? "is" : "are") now in "
         + list(networks.map(\.description)),
-      options: networks.count == 1 ? ["--network", "\(first)"] : nil)
+      addresses: networks.count == 1 ? LinkAddresses(network: first) : nil)
   }
 
   private func address(of label: String, on link: LinkNumber, in file: Configuration) -> IPAddress?
@@ -100,7 +133,7 @@ struct RenumberingCheck {
     taken.subtract(moved.compactMap { address(of: $0.label, on: link, in: file) })
     // Pacemaker moves these from node to node.
     taken.formUnion(machines.flatMap { $0.input.state.pacemaker?.floatingAddresses ?? [] })
-    var options: [String] = []
+    var given: [String: String] = [:]
     var states: [String] = []
     for (label, machine) in moved {
       guard let old = address(of: label, on: link, in: file),
@@ -111,10 +144,12 @@ struct RenumberingCheck {
         .filter { !taken.contains($0) }
       guard candidates.count == 1, let new = candidates.first else { return nil }
       taken.insert(new)
-      options += ["--addr", "\(name)=\(new)"]
+      given[name] = "\(new)"
       states.append("\(escaped(label)) now has \(new) in place of \(old)")
     }
-    return Move(link: link, labels: moved.map(\.label), state: list(states), options: options)
+    return Move(
+      link: link, labels: moved.map(\.label), state: list(states),
+      addresses: LinkAddresses(given: given))
   }
 
   /// True if the machines are in another network on the interface that the others use for the link.
