@@ -94,12 +94,17 @@ package struct StoreAndDaemon: Sendable {
       && access(StateDirectory.pathForRoot.string, F_OK) == 0
   }
 
+  /// Returns options whose default timeout allows for the timers of the running daemon.
+  func allowingForTimers(_ options: EditOptions) -> EditOptions {
+    options.allowingForTimers(inFileAt: cluster == nil ? nil : daemonFile)
+  }
+
   /// Returns an editor for the file, with access to the files and names that the daemon reads on
   /// this machine.
   package func editor(
     _ options: EditOptions = EditOptions(), observer: any EditObserver = SilentObserver()
   ) -> SafeEditor {
-    var options = options.allowingForTimers(inFileAt: cluster == nil ? nil : daemonFile)
+    var options = allowingForTimers(options)
     options.release = options.chosenRelease ?? release()
     options.isFileOfStoppedDaemon = isFileOfStoppedDaemon
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil

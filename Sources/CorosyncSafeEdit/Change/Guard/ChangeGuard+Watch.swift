@@ -25,7 +25,7 @@ extension ChangeGuard {
     #else
     guard let cluster = live.cluster else { return }
     #endif
-    var options = EditOptions(reachingFrom: live.machine)
+    var options = live.allowingForTimers(EditOptions(reachingFrom: live.machine))
     options.machine = live.machine
     let context = SafeEditor(
       store: live.store, cluster: cluster, options: options, observer: SilentObserver()

@@ -14,7 +14,7 @@ package struct ChangeGuard: ReadsLocalNode {
   ///
   /// The program that makes the change may have lost only this node. Then it still waits for the
   /// others, and undoes the change when its time is over.
-  static let lastMargin = Duration.seconds(75)
+  private var lastMargin: Duration { localNode.timeLimit + .seconds(45) }
 
   /// The guard's name in the journal.
   static let command = "corosync-edit guard"
@@ -235,7 +235,7 @@ extension ChangeGuard {
     let start = settledSince ?? clock.uptime()
     settledSince = start
     let isCommitted = rule.action == .end && rule.file == .new
-    guard clock.uptime() - start >= (isCommitted ? Self.lastMargin : Self.margin) else {
+    guard clock.uptime() - start >= (isCommitted ? lastMargin : Self.margin) else {
       pause()
       return nil
     }
