@@ -215,7 +215,8 @@ extension RenumberingScenario {
       $0.contains("corosync-edit ") && !$0.contains("\"")
     }
     // If the machines have several unused networks in common, only the user knows the right one.
-    return (text ?? "").replacing("NETWORK", with: "\(cluster.prefix).2.0/24").split(separator: "corosync-edit ", omittingEmptySubsequences: false)
+    let line = (text ?? "").replacing("NETWORK", with: "\(cluster.prefix).2.0/24")
+    return line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)
       .dropFirst().map { $0.split(separator: " ").filter { $0 != "&&" }.map(String.init) }
   }
 
