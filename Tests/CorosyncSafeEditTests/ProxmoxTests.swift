@@ -439,6 +439,21 @@ import Testing
     #expect(objections.preflight.first?.advice?.hasSuffix("quorum expected 1") == true)
   }
 
+  @Test(arguments: [nil, "Proxmox VE HA"])
+  func theWayToQuorumIsForcedOnlyIfResourcesCouldStartTwice(manager: String?) throws {
+    var bench = try Bench(onPmxcfs: true)
+    bench.options.host = HostReader(
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      resourceManager: { manager })
+    bench.cluster.change { cluster in
+      cluster.isQuorate = false
+      cluster.nodes[2].isJoined = false
+    }
+    let advice = try #require(try bench.refusal { try bench.setToken() }?.preflight.first?.advice)
+    #expect(advice.contains("--force workloads-elsewhere") == (manager != nil))
+    #expect(advice.contains("the offline nodes run no resources") == (manager != nil))
+  }
+
   // MARK: Backups that users restore
 
   private func backup(_ bench: Bench) throws -> String {

@@ -84,11 +84,17 @@ package struct ExpectedVotesPreflight {
   }
 
   /// Returns the command that gives quorum to the members, for advice about a refused change.
-  static func advice(for state: ClusterState, _ file: Configuration) -> ShellCommand {
-    let ids = objections(ofAbsentFrom: state.joinedIDs, QuorumSettings(file), manager: nil).map(
-      \.id)
-    return WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: 0).command
-      .appending(ids.flatMap { ["--force", $0] })
+  ///
+  /// The `condition` is what makes that command safe, with each `--force` that it has.
+  static func advice(for state: ClusterState, _ file: Configuration, manager: String?)
+    -> (condition: String, command: ShellCommand)
+  {
+    let ids = objections(ofAbsentFrom: state.joinedIDs, QuorumSettings(file), manager: manager)
+      .map(\.id)
+    var condition = "if no other partition is running"
+    if ids.contains(workloadsElsewhere) { condition += ", and the offline nodes run no resources" }
+    let way = WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: 0)
+    return (condition, way.command.appending(ids.flatMap { ["--force", $0] }))
   }
 
   private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {

@@ -47,22 +47,34 @@ public enum Preflight {
     live configuration: Configuration, candidate: Configuration, in state: ClusterState,
     needsQuorum: Bool = false
   ) -> [Finding] {
+    findings(
+      live: configuration, candidate: candidate, in: state, needsQuorum: needsQuorum, host: nil)
+  }
+
+  /// Returns the same, with advice that allows for what runs on this machine.
+  static func findings(
+    live configuration: Configuration, candidate: Configuration, in state: ClusterState,
+    needsQuorum: Bool, host: HostReader?
+  ) -> [Finding] {
     let staying = Dictionary(
       keepingFirst: candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } })
     return [
-      quorum(configuration, state, isNeeded: needsQuorum), members(configuration, state, staying),
+      quorum(configuration, state, host, isNeeded: needsQuorum),
+      members(configuration, state, staying),
       version(configuration, state),
       links(
         configuration, state, staying, besides: links(in: configuration, replacedBy: candidate)),
     ].compactMap(\.self)
   }
 
-  private static func quorum(_ configuration: Configuration, _ state: ClusterState, isNeeded: Bool)
+  private static func quorum(
+    _ configuration: Configuration, _ state: ClusterState, _ host: HostReader?, isNeeded: Bool
+  )
     -> Finding?
   {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
-    let advice =
-      "if no other partition is running: \(ExpectedVotesPreflight.advice(for: state, configuration))"
+    let (condition, command) = ExpectedVotesPreflight.advice(
+      for: state, configuration, manager: host?.resourceManager())
     let reason =
       if quorum.isWaitingForAll {
         "wait_for_all requires all nodes to join first"
@@ -73,7 +85,7 @@ public enum Preflight {
     return Finding(
       check: .quorum, message: "the cluster is not quorate: \(reason)",
       risk: "another partition may be running with the old configuration",
-      advice: isNeeded ? advice : nil, isForcible: !isNeeded)
+      advice: isNeeded ? "\(condition): \(command)" : nil, isForcible: !isNeeded)
   }
 
   private static func members(

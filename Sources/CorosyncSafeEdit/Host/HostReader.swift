@@ -34,6 +34,9 @@ public struct HostReader: Sendable {
 
   /// Returns true if a reboot removes a file or directory.
   var isVolatile: @Sendable (_ path: String) -> Bool = { _ in false }
+
+  /// Returns the program that starts the workloads of lost nodes; nil if there is none.
+  var resourceManager: @Sendable () -> String? = { nil }
 }
 
 extension HostReader {
@@ -102,7 +105,8 @@ extension HostReader {
       daemonStart: { LocalDaemonProcess.find()?.startTime },
       hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
       knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
-      isVolatile: { VolatilePathCheck().isVolatile($0) })
+      isVolatile: { VolatilePathCheck().isVolatile($0) },
+      resourceManager: { Workloads.manager(in: WorkloadFileReader()) })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

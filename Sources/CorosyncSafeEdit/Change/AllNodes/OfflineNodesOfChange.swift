@@ -39,17 +39,21 @@ struct OfflineNodesOfChange {
   }
 
   /// Returns the objection to other changes, with the commands that close this one.
-  func objection(in live: Configuration, _ state: ClusterState?) -> Objection {
+  func objection(in live: Configuration, _ state: ClusterState?, _ host: HostReader?) -> Objection {
     let names = list(nodes.sorted().map(live.label(of:)))
     let verb = nodes.count == 1 ? "is" : "are"
     var commands: [ShellCommand] = ["corosync-edit recover --force members"]
+    var condition = "anyway"
     if awaitsQuorum(state), let state {
-      commands.insert(ExpectedVotesPreflight.advice(for: state, live), at: 0)
+      let advice = ExpectedVotesPreflight.advice(for: state, live, manager: host?.resourceManager())
+      commands.insert(advice.command, at: 0)
+      condition = advice.condition
     }
     return Objection(
       id: Preflight.Check.members.rawValue,
       message: "change \(entry) is still open, because \(names) \(verb) offline",
       advice:
-        "bring \(names) back online, or continue anyway: \(here: ShellCommand(inOrder: commands))")
+        "bring \(names) back online, or continue \(condition): \(here: ShellCommand(inOrder: commands))"
+    )
   }
 }

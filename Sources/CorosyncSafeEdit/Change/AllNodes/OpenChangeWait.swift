@@ -85,7 +85,7 @@ struct OpenChangeWait: ReadsLocalNode {
     let state = try clusterState()
     guard excusesOfflineNodes, !offline.awaitsQuorum(state)
     else {
-      throw .objected([offline.objection(in: try liveConfiguration(), state)])
+      throw .objected([offline.objection(in: try liveConfiguration(), state, localNode.host)])
     }
   }
 

@@ -36,9 +36,11 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let needsQuorum = isWritten && store.backend.distributes
     let preflight =
       state.map {
-        Preflight.findings(live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum)
-          .filter { $0.check != .version || !plansFromRunningFile }
-          .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
+        Preflight.findings(
+          live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum, host: host
+        )
+        .filter { $0.check != .version || !plansFromRunningFile }
+        .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
       } ?? []
     let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
     // A series was checked as a whole, and each of its steps must remain possible to undo.
