@@ -35,7 +35,7 @@ import Testing
   @Test(arguments: [("90", 90), ("90s", 90), ("5m", 300), ("5min", 300), ("1.5m", 90)])
   func `--confirm-within takes the same units as --timeout`(text: String, count: Int) throws {
     #expect(try ChangeOptions.parse(["--confirm-within", text]).confirmWithin == count)
-    #expect(try TimeoutOptions.parse(["--timeout", text]).timeout.count == count)
+    #expect(try TimeoutOptions.parse(["--timeout", text]).timeout?.count == count)
   }
 
   @Test(arguments: ["4s", "61m", "5500ms", "1h", "m"])
