@@ -59,7 +59,9 @@ extension Survey {
       let version = stopped.compactMap(\.diagnostics?.versionThatCausedExit).max(),
       known.allSatisfy({ $0.version < version })
     else { return [:] }
-    let answering = absentNodes(of: target.file).filter { !isSilent($0) }.map(\.label)
+    // Members are not pinged.
+    let answering = absentNodes(of: target.file).filter { isMember($0) || !isSilent($0) }
+      .map(\.label)
     let repair = RepairCommand(forced: [Preflight.Check.members.rawValue])
     return unreachable.filter { answering.contains($0.label) }.keyed(by: \.label).mapValues {
       node in
