@@ -6,6 +6,9 @@ import SystemPackage
 struct ChangeRestarter {
   private let runner: JobRunner
 
+  /// The stop of all nodes as it was shown; nil if it can be planned only after other phases.
+  private var checkedJob: PreparedJob?
+
   /// Throws if the options keep the change from being final on all nodes.
   init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
     var options = context.options
@@ -26,12 +29,14 @@ struct ChangeRestarter {
   }
 
   /// Returns a plan with the effects of its restart; throws if that would be refused.
-  func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
+  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
     var plan = draft
+    checkedJob = nil
     if plan.phases == [.stopAll] {
       let job = try runner.prepare(.restart(with: plan.edit))
       plan.edit = job.edit ?? plan.edit
       plan.edit.restartNotes = job.notes
+      checkedJob = job
     } else if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
       plan.edit.restartNotes = try runner.prepare(.restart(after: plan.edit)).notes
     }
@@ -46,7 +51,9 @@ struct ChangeRestarter {
     case .stopAll where isDryRun && plan.phases.count > 1: return ChangeOutcome(file: file)
     case .stopAll where isDryRun:
       return ChangeOutcome(restart: run(.restart(with: plan.edit), asks: true))
-    case .stopAll: return ChangeOutcome(restart: runConfirmed(.restart(with: plan.edit)))
+    case .stopAll:
+      let restart = checkedJob.map { run($0) } ?? runConfirmed(.restart(with: plan.edit))
+      return ChangeOutcome(restart: restart)
     case .restart where isDryRun:
       let restart = run(.restart(after: plan.edit), asks: plan.edit.restartNotes.isEmpty)
       return ChangeOutcome(file: file, restart: restart)
@@ -74,7 +81,14 @@ struct ChangeRestarter {
   ) -> ChangeOutcome.Restart {
     do {
       let prepared = try runner.prepareWork(for: job)
-      guard isConfirmed(prepared) else { return .declined }
+      return isConfirmed(prepared) ? run(prepared) : .declined
+    } catch {
+      return .refused(error)
+    }
+  }
+
+  private func run(_ prepared: any PreparedWork) -> ChangeOutcome.Restart {
+    do {
       let outcome = try prepared.run()
       if let refusal = outcome.refusal { return .refused(refusal) }
       return .ran(outcome)

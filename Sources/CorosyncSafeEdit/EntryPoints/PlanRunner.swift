@@ -39,13 +39,14 @@ struct PlanRunner: UsesEditContext {
         attempt.scope = .allMembers
         continue
       }
+      var restarter = restarter
       do {
         plan = try restarter?.check(plan) ?? plan
       } catch {
         return ChangeOutcome(restart: .refused(error))
       }
       if options.isDryRun || !plan.changesFile {
-        return finish(plan, after: try plan.preview(of: request, in: context))
+        return finish(plan, after: try plan.preview(of: request, in: context), with: restarter)
       }
 
       // 4. Ask.
@@ -54,7 +55,7 @@ struct PlanRunner: UsesEditContext {
       if let reason = observer.interruption { throw .interrupted(reason) }
 
       // 5. Run, unless another program was faster.
-      if let file = try nodes.run(plan) { return finish(plan, after: file) }
+      if let file = try nodes.run(plan) { return finish(plan, after: file, with: restarter) }
       attempt.startOver(after: nodes.situation)
     }
     throw .outrun(tries: SingleChange.tries)
@@ -110,7 +111,9 @@ struct PlanRunner: UsesEditContext {
     return ChangeOutcome(restart: .declined)
   }
 
-  private func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
+  private func finish(_ plan: ChangePlan, after file: FileOutcome, with restarter: ChangeRestarter?)
+    -> ChangeOutcome
+  {
     guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
     return restarter.run(plan, after: file)
   }
