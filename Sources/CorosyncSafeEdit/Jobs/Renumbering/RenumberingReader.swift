@@ -72,7 +72,7 @@ struct RenumberingReader: UsesEditContext {
 
   /// True if this machine has none of its addresses; its daemon may not have noticed that.
   private func hasLostAllLinks(in live: Configuration, _ state: ClusterState) -> Bool {
-    guard let node = live.node(state.localNode), let own = options.reach?.machine.addresses else {
+    guard let node = live.node(state.localNode), let own = options.machine?.addresses else {
       return false
     }
     return node.addresses.texts.allSatisfy { IPAddress($0).map(own.contains) == false }
