@@ -23,7 +23,7 @@ import Testing
     let lab = try LabCluster.withSSH(["--crypto", "none"])
     defer { lab.takeDown() }
     let change = "set totem.transport=udpu --restart"
-    try lab.killJob(change, atSystemctl: "stop corosync")
+    try lab.killJob(change, atSystemctl: "stop corosync.service")
     for node in ClusterTests.nodes {
       try lab.require(
         "sed -i 's/restart with /&another subject /' /var/lib/corosync-edit/job/record", on: node)

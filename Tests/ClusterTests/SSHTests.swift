@@ -135,10 +135,12 @@ extension MovingClusterTests {
     @Test func adviceRepeatsSudoAndTheOptionSSH() throws {
       let sudo = [
         "bin/id": "[ \"$SUDO_USER\" ] && echo 0 || echo 1000",
-        "bin/sudo": "shift; SUDO_USER=ann exec \"$@\"", "bin/corosync-qnetd-tool": "exit 1",
+        "bin/sudo": "shift; SUDO_USER=ann exec \"$@\"",
       ]
       let edit = try ["env", "SUDO_USER=ann"] + LabCluster.program
       let option = ["--ssh", "dos=root@10.10.1.2"]
+      try lab.stopDaemon("qnetd")
+      defer { try? lab.startDaemon("qnetd") }
       try with(sudo) {
         let setup = try lab.run(edit + ["qdevice", "setup", "qnetd", "--yes"])
         let start = "hint: sudo ssh qnetd sudo systemctl enable --now corosync-qnetd"

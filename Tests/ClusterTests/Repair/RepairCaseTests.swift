@@ -77,10 +77,12 @@ import Testing
     }
     try lab.require("ip neighbour flush all")
 
+    let move = "corosync-edit link move 0 --addr dos=10.10.0.3 --addr tres=10.10.0.2"
     for command in ["doctor", "doctor --fix --yes"] {
-      let output = try lab.require("corosync-edit \(command)", status: 1)
-      #expect(output.contains(/dos: .* address 10\.10\.0\.2 is in use on tres/), "\(output)")
+      try lab.require("corosync-edit \(command)", status: 1, prints: "run: \(move)\n")
     }
+    let output = try lab.require("\(move) --yes")
+    try lab.expectOneCluster(ClusterTests.nodes, "\(output)")
   }
 
   @Test func aMistypedClusterNameIsCorrectedEvenWithoutAKey() throws {
