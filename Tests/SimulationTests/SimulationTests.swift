@@ -86,6 +86,13 @@ import Testing
     }
   }
 
+  /// In this scenario a node's file was corrected by hand on two links, and one of them is moved.
+  @Test func anInterruptedMoveNeedsOnlyTheAddressesOfItsOwnLink() {
+    simulate("renumbering", from: 1_000_000_193, count: 1) {
+      RenumberingSimulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
+    }
+  }
+
   @Test func aSeedAlwaysGivesTheSameSteps() {
     for seed in 1...UInt64(TestRun.rounds(10)) {
       let mark = SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark

@@ -33,10 +33,17 @@ struct RenumberedNodes {
   private let key: String?
 
   /// `base` is the file that the request changes, and `here` the label of this machine.
-  init(_ wanted: WantedAddresses, over base: Configuration, in survey: Survey, here: String) {
+  ///
+  /// `former` is the file from before an interrupted move. Only the links of that move count then,
+  /// even if a machine's own file has new addresses for other links too.
+  init(
+    _ wanted: WantedAddresses, over base: Configuration, resumingFrom former: Configuration?,
+    in survey: Survey, here: String
+  ) {
     self.wanted = wanted
     self.base = base
-    links = wanted.links(movedIn: [base] + survey.possibleNodes.flatMap(\.configurations))
+    let files = former.map { [$0] } ?? [base] + survey.possibleNodes.flatMap(\.configurations)
+    links = wanted.links(movedIn: files)
     key = survey[here]?.key(for: base)?.checksum
     let proposal = wanted.proposal(over: base)
     for node in base.nodes {

@@ -102,7 +102,8 @@ struct RenumberingReader: UsesEditContext {
     let isResumed = suspicion.move != nil
     let choice = PartitionChoice(in: survey, preferring: suspicion.move?.member ?? here)
     guard let base = base(for: suspicion, choice.kept, survey, here: here) else { return nil }
-    let nodes = RenumberedNodes(wanted, over: base, in: survey, here: here)
+    let former = suspicion.move.map { configuration(Array($0.former)) }
+    let nodes = RenumberedNodes(wanted, over: base, resumingFrom: former, in: survey, here: here)
     guard isResumed || nodes.hasLostAddress || nodes.areAllApart else { return nil }
     guard nodes.missing.isEmpty else {
       // Without a running corosync, the command can still change this node's file alone.
