@@ -193,12 +193,7 @@ private struct StopAndDisableServices: JobStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     let leaving = context.outsiders
-    // If the node was removed and added again, its file has an older config_version.
-    let file = try context.cluster().live.document.bytes
-    let outdated = try context.states(of: leaving).filter {
-      !$0.state.isRunning && $0.state.bytes != file
-    }
-    try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
+    try context.updateFile(ofStopped: leaving)
     for service in SystemService.stack.reversed() {
       try context.perform(
         .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
@@ -248,5 +243,16 @@ private struct RemoveNodesFromPacemaker: JobStep {
         return name.map { (carrier.machine, $0) }
       }
     }
+  }
+}
+
+extension JobContext {
+  /// Gives the cluster's file to those of some machines on which corosync is stopped.
+  ///
+  /// A node that was removed and added again has a file with an older `config_version`.
+  func updateFile(ofStopped machines: [Participant]) throws(StepFailure) {
+    let file = try cluster().live.document.bytes
+    let outdated = try states(of: machines).filter { !$0.state.isRunning && $0.state.bytes != file }
+    try perform(.putFile(file, by: runner.command), on: outdated.map(\.machine))
   }
 }

@@ -92,12 +92,7 @@ struct StopNodeServices: JobStep {
   func undo(_ context: JobContext) throws(StepFailure) {
     let node = context.outsiders
     if !context.members.isEmpty {
-      // If the node was removed and added again, its file has an older config_version.
-      let file = try context.cluster().live.document.bytes
-      let outdated = try context.states(of: node).filter {
-        !$0.state.isRunning && $0.state.bytes != file
-      }
-      try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
+      try context.updateFile(ofStopped: node)
     }
     for service in Self.disabled.reversed() {
       try context.perform(
