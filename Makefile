@@ -78,34 +78,34 @@ build:
 
 quick:
 	@$(call install_for,quick)
-	@targets=$$(Tests/targets "$(MODULE)" "$$FILTER") && Tests/build tests $$targets
-	@Tests/run quick .build-tests --filter="$$FILTER"
+	@targets=$$(Tests/Scripts/find-test-targets "$(MODULE)" "$$FILTER") && Tests/Scripts/build-tests tests $$targets
+	@Tests/Scripts/run-tests quick .build-tests --filter="$$FILTER"
 
 test:
 	@$(call install_for,test)
-	@Tests/build tests
-	@Tests/run standard .build-tests --filter="$$FILTER"
+	@Tests/Scripts/build-tests tests
+	@Tests/Scripts/run-tests standard .build-tests --filter="$$FILTER"
 
 test-all:
 	@$(call install_for,test)
-	@Tests/build --optimized tests
+	@Tests/Scripts/build-tests --optimized tests
 ifndef FILTER
 	.ci/check-libraries .build-optimized/release
-	Tests/reference .build-optimized/release
-	Tests/static
-	Tests/samples --package
+	Tests/Scripts/check-reference .build-optimized/release
+	Tests/Scripts/check-static-program
+	Tests/Scripts/check-samples --package
 endif
-	@Tests/run all .build-optimized --filter="$$FILTER"
+	@Tests/Scripts/run-tests all .build-optimized --filter="$$FILTER"
 
 # The name that packagers expect.
 check: quick
 
 RUNS ?= 20000
 
-# Without Tests/run, so that the runs use both cores and print their results.
+# Without Tests/Scripts/run-tests, so that the runs use both cores and print their results.
 simulate:
 	@$(call install_for,simulate)
-	@Tests/build --optimized tests SimulationTests
+	@Tests/Scripts/build-tests --optimized tests SimulationTests
 	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" \
 	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet
 
@@ -114,16 +114,16 @@ bench:
 	@Tests/Benchmarks/table
 
 docs: build
-	@Tests/reference .build/debug
+	@Tests/Scripts/check-reference .build/debug
 
 demo:
 	@$(call install_for,demo)
-	@Tests/build program
+	@Tests/Scripts/build-tests program
 	Tests/Lab/demo .build-tests/release/corosync-edit
 
 picture:
 	@$(call install_for,picture)
-	@Tests/build program
+	@Tests/Scripts/build-tests program
 	Tests/Lab/picture .build-tests/release/corosync-edit Documentation/session.svg
 
 install: $(PROGRAM)

@@ -278,7 +278,7 @@ for target in package.targets where target.type != .system {
     ]
 }
 
-// MARK: Switches for Tests/build
+// MARK: Switches for Tests/Scripts/build-tests
 
 /// Compiles a target of a release build as a debug build would: file by file, without the optimizer.
 let unoptimized = SwiftSetting.unsafeFlags(

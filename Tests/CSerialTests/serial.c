@@ -1,4 +1,4 @@
-// Makes plain "swift test" run one test at a time, as Tests/run does in each of its processes.
+// Makes plain "swift test" run one test at a time, as Tests/Runner does in each of its processes.
 //
 // Many tests make blocking calls, which wait for a task in Swift's thread pool. If tests occupy all
 // threads of that pool, none of them ever ends. Swift Testing has no trait for a whole package, and

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-// Tests/run gives each suite within these groups a process of its own, and runs several at once.
+// Tests/Runner gives each suite within these groups a process of its own, and runs several at once.
 // The tests of one suite share a lab, and run in the order of their file.
 
 /// Tests of the program in real clusters.

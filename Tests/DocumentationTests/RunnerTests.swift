@@ -42,7 +42,7 @@ struct RunnerTests {
 
       """, mode: 0o755)
     return try CommandProcess.run(
-      [Repository.path("Tests/run"), level, folder.path, "--filter", filter])
+      [Repository.path("Tests/Scripts/run-tests"), level, folder.path, "--filter", filter])
   }
 
   @Test func `a run shows its progress and its slowest tests`() throws {
@@ -94,7 +94,8 @@ struct RunnerTests {
       "swift", "#!/bin/sh\necho '\(error)'\necho '[1/2] Compiling'\nexit 1\n", mode: 0o755)
     let build = try CommandProcess.run(
       [
-        "env", "SWIFT=\(swift)", "TEST_LOGS=\(folder.path)", Repository.path("Tests/build"),
+        "env", "SWIFT=\(swift)", "TEST_LOGS=\(folder.path)",
+        Repository.path("Tests/Scripts/build-tests"),
         "tests",
       ]
     )
@@ -111,7 +112,9 @@ struct RunnerTests {
   func `make quick builds only what it needs`(
     module: String, filter: String, targets: String
   ) throws {
-    let chosen = try CommandProcess.run([Repository.path("Tests/targets"), module, filter])
+    let chosen = try CommandProcess.run([
+      Repository.path("Tests/Scripts/find-test-targets"), module, filter,
+    ])
     #expect(chosen.lines == [targets], "\(chosen)")
   }
 }

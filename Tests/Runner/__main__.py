@@ -36,7 +36,7 @@ def weight(batch: Batch) -> int:
 
 
 def parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="Tests/run", description=__doc__)
+    parser = argparse.ArgumentParser(prog="Tests/Scripts/run-tests", description=__doc__)
     parser.add_argument("level", choices=["quick", "standard", "all"])
     parser.add_argument("build", type=Path, help="the build directory, such as .build-tests")
     parser.add_argument("--filter", default="", help="a regular expression for Target.Suite/test")

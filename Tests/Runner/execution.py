@@ -35,7 +35,7 @@ class Result:
 
 def list_tests(program: Path) -> list[str]:
     if not program.exists():
-        sys.exit(f'{program} is missing; "Tests/build tests" builds it')
+        sys.exit(f'{program} is missing; "Tests/Scripts/build-tests tests" builds it')
     return subprocess.check_output(
         [str(program), *LIBRARY, "--list-tests"], encoding="utf-8").splitlines()
 

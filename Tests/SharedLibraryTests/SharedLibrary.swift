@@ -2,7 +2,7 @@ import Glibc
 import TestSupport
 import Testing
 
-/// The library that `Tests/build` has linked, and a directory in which programs use it.
+/// The library that `Tests/Scripts/build-tests` has linked, and a directory in which programs use it.
 struct SharedLibrary {
   static let soname = "libcorosync-conf.so.1"
   static let example = Repository.path("Examples/corosync.conf")

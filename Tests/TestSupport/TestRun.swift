@@ -16,7 +16,7 @@ public enum TestRun {
 
   /// True if tests can start daemons and trace programs.
   ///
-  /// That takes `Tests/run`, which isolates them from the machine and limits the number of labs.
+  /// That takes `Tests/Runner`, which isolates them from the machine and limits the number of labs.
   public static let hasDaemons = level != .quick
 
   /// True if `COROSYNC_LABS=all` also asks for tests that take many minutes or need a calm machine.
