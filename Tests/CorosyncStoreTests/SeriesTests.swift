@@ -62,6 +62,15 @@ import Testing
     #expect(try journal.hold(series)?.series == series)
   }
 
+  @Test func isNotHeldAfterAnotherProgramHasEndedIt() throws {
+    let held = try Self.begin(bench)
+    let journal = try bench.store(pid: 101).journal
+    let series = try #require(try open().first)
+    try Self.end(bench, held)
+    #expect(try !journal.isHeldByLivingProcess(series))
+    #expect(try journal.hold(series) == nil)
+  }
+
   /// The file system of Proxmox VE can't rename a folder that is not empty.
   @Test func isSeenByAllNodesOnPmxcfs() throws {
     let bench = PmxcfsTests.bench()

@@ -292,15 +292,28 @@ extension Journal {
     }
   }
 
-  /// Takes over a series; returns nil if a running process is working on it.
+  /// Takes over a series; returns nil if a running process is working on it, or has ended it.
   public func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
-    let hold = try seriesFolder(of: series.id).hold(series.id, waiting: .zero)
-    return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
+    let folder = seriesFolder(of: series.id)
+    do {
+      let hold = try folder.hold(series.id, waiting: .zero)
+      return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
+    } catch {
+      // On pmxcfs, any node may end a series that this one has just read.
+      guard folder.isGone(series.id) else { throw error }
+      return nil
+    }
   }
 
   /// True if a running process, including this one, is working on the series.
   public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
-    try !seriesFolder(of: series.id).waitUntilReleased(series.id, within: .zero)
+    let folder = seriesFolder(of: series.id)
+    do {
+      return try !folder.waitUntilReleased(series.id, within: .zero)
+    } catch {
+      guard folder.isGone(series.id) else { throw error }
+      return false
+    }
   }
 
   /// Removes the record of a series that has ended or will not be continued.
