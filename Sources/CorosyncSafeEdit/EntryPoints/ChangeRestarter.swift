@@ -6,9 +6,6 @@ import SystemPackage
 struct ChangeRestarter {
   private let runner: JobRunner
 
-  /// The stop of all nodes as it was shown; nil if it can be planned only after other phases.
-  private var checkedJob: PreparedJob?
-
   /// Throws if the options keep the change from being final on all nodes.
   init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
     var options = context.options
@@ -28,23 +25,27 @@ struct ChangeRestarter {
         observer: context.observer))
   }
 
-  /// Returns a plan with the effects of its restart; throws if that would be refused.
-  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
-    var plan = draft
-    checkedJob = nil
+  /// Adds the effects of its restart to a plan; throws if the restart would be refused.
+  ///
+  /// Returns the job if the plan is only a stop of all nodes. Other restarts can be prepared only
+  /// after the phases before them.
+  func check(_ plan: inout ChangePlan) throws(SafeEditError) -> PreparedJob? {
     if plan.phases == [.stopAll] {
       let job = try runner.prepare(.restart(with: plan.edit))
       plan.edit = job.edit ?? plan.edit
       plan.edit.restartNotes = job.notes
-      checkedJob = job
-    } else if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
+      return job
+    }
+    if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
       plan.edit.restartNotes = try runner.prepare(.restart(after: plan.edit)).notes
     }
-    return plan
+    return nil
   }
 
   /// Runs the last phase of a plan if that is a restart, after its other phases have succeeded.
-  func run(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
+  ///
+  /// `checkedJob` is the result of ``check(_:)``.
+  func run(_ plan: ChangePlan, after file: FileOutcome, checkedJob: PreparedJob?) -> ChangeOutcome {
     let isDryRun = runner.options.isDryRun
     switch plan.phases.last {
     // The job can only be tried with the running file on disk.

@@ -39,14 +39,14 @@ struct PlanRunner: UsesEditContext {
         attempt.scope = .allMembers
         continue
       }
-      var restarter = restarter
+      let restart: PreparedJob?
       do {
-        plan = try restarter?.check(plan) ?? plan
+        restart = try restarter?.check(&plan)
       } catch {
         return ChangeOutcome(restart: .refused(error))
       }
       if options.isDryRun || !plan.changesFile {
-        return finish(plan, after: try plan.preview(of: request, in: context), with: restarter)
+        return finish(plan, after: try plan.preview(of: request, in: context), with: restart)
       }
 
       // 4. Ask.
@@ -55,7 +55,7 @@ struct PlanRunner: UsesEditContext {
       if let reason = observer.interruption { throw .interrupted(reason) }
 
       // 5. Run, unless another program was faster.
-      if let file = try nodes.run(plan) { return finish(plan, after: file, with: restarter) }
+      if let file = try nodes.run(plan) { return finish(plan, after: file, with: restart) }
       attempt.startOver(after: nodes.situation)
     }
     throw .outrun(tries: SingleChange.tries)
@@ -111,10 +111,10 @@ struct PlanRunner: UsesEditContext {
     return ChangeOutcome(restart: .declined)
   }
 
-  private func finish(_ plan: ChangePlan, after file: FileOutcome, with restarter: ChangeRestarter?)
+  private func finish(_ plan: ChangePlan, after file: FileOutcome, with restart: PreparedJob?)
     -> ChangeOutcome
   {
     guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
-    return restarter.run(plan, after: file)
+    return restarter.run(plan, after: file, checkedJob: restart)
   }
 }
