@@ -115,6 +115,7 @@ extension EditSimulation {
   private func playWithFaults(after edited: String?) throws -> (faults: [Fault], [String]) {
     let words = try scenario.words(for: self)
     let loadedBefore = nodes.map(\.contentsRun.count)
+    let ranBefore = runByAll(edited) ?? texts.running
     let faults = world.state.withLock { state in
       // Every third fault strikes early, while the hand edit is being replaced.
       let calls = state.random.chance(35) ? 1500 : scenario.change.needsSteps ? 7000 : 3000
@@ -138,7 +139,7 @@ extension EditSimulation {
       failures += try scenario.differences(of: self, from: wanted)
     }
     if told?.kind == .rolledBack, !hasTimers {
-      failures += try scenario.differences(of: self, from: texts.running)
+      failures += try scenario.differences(of: self, from: ranBefore)
     }
     let loaded = zip(nodes, loadedBefore).flatMap { $0.contentsRun.dropFirst($1) }
     if scenario.handEdit?.content != .wanted, let edited {
@@ -165,6 +166,11 @@ extension EditSimulation {
     }
     guard last.isSuccess else { return (faults, ["the next attempt fails: \(last.output)"]) }
     return (faults, try scenario.differences(of: self, from: wanted))
+  }
+
+  /// Returns a hand edit if every daemon has loaded it, so that it is no longer an edit; else nil.
+  private func runByAll(_ edited: String?) -> String? {
+    nodes.indices.allSatisfy { loadedKeys(on: $0) == edited } ? edited : nil
   }
 }
 
