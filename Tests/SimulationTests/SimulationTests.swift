@@ -86,9 +86,19 @@ import Testing
     }
   }
 
-  /// In this scenario a node's file was corrected by hand on two links, and one of them is moved.
-  @Test func anInterruptedMoveNeedsOnlyTheAddressesOfItsOwnLink() {
-    simulate("renumbering", from: 1_000_000_193, count: 1) {
+  /// Scenarios that are too rare for the sample of `make test`.
+  @Test(arguments: [
+    // A node's file was corrected by hand on two links, and the move of one is interrupted.
+    1_000_000_193,
+    // A majority was corrected by hand, so only the other nodes' files have the old addresses.
+    1_500_000_279,
+    // The move of the first of two links is interrupted, and `doctor` has to name both.
+    1_500_000_216,
+    // All nodes on pmxcfs close the record of the steps at the same time.
+    1_500_000_104,
+  ])
+  func theAdviceFinishesARareRenumbering(seed: UInt64) {
+    simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }

@@ -75,10 +75,10 @@ struct Diagnosis {
         ?? MachineCheckResults(input, obstacle: plan.obstacles[label] ?? unread)
     }
     self.results = results
-    if let move = survey.interruptedMove {
+    let check = RenumberingCheck(machines: inputs, survey: survey)
+    if let move = check.interruptedMove() {
       renumbering = (move, machines.map(\.label))
     } else {
-      let check = RenumberingCheck(machines: inputs, survey: survey)
       renumbering = plan.machines.isEmpty ? check.result() : nil
     }
     formerTransport = FormerTransportCheck.cause(inputs)

@@ -1,4 +1,5 @@
 import CorosyncConf
+import FoundationEssentials
 
 /// The check for machines that have got new addresses before the file has.
 struct RenumberingCheck {
@@ -14,6 +15,8 @@ struct RenumberingCheck {
 
     /// The new addresses; nil if the user has to choose a network.
     let addresses: LinkAddresses?
+
+    var problem: String { "the link \(link) addresses in corosync.conf are outdated: \(state)" }
 
     /// The command, without the options that it needs besides the addresses.
     var command: ShellCommand {
@@ -44,11 +47,27 @@ struct RenumberingCheck {
     return nil
   }
 
-  private func cause(for moves: [Move], in file: Configuration, here: Machine) -> Cause {
-    let problems = moves.map { move in
-      "the link \(move.link) addresses in corosync.conf are outdated: \(move.state)"
+  /// Returns the cause if a move is on record, with the moves of other links that have to follow it.
+  func interruptedMove() -> Cause? {
+    let holders = survey.machines.filter { $0.repairRecord?.move != nil }
+    guard let record = holders.first?.state.record, let recorded = record.repair?.move else {
+      return nil
     }
-    var cause = Cause(kind: .networkRenumbered, message: problems.joined(separator: "; "))
+    let isRunning = survey.machines.contains(where: \.state.hasRunner)
+    let file = Configuration(Document(Array(recorded.wanted)))
+    let later = file.links.compactMap { move(of: $0, in: file) }.filter { $0.addresses != nil }
+    let problems = ["\(UnfinishedJob(record, isRunning: isRunning))"] + later.map(\.problem)
+    let commands = ["corosync-edit recover"] + later.map(\.command)
+    return Cause(
+      kind: .changeUnfinished, message: problems.joined(separator: "; "),
+      commands: isRunning ? [] : commands.map { ShellCommandPrefix.here.line($0) },
+      advice: "try again when it has finished",
+      place: holders.count < survey.machines.count ? holders.first?.label : nil)
+  }
+
+  private func cause(for moves: [Move], in file: Configuration, here: Machine) -> Cause {
+    let problems = moves.map(\.problem).joined(separator: "; ")
+    var cause = Cause(kind: .networkRenumbered, message: problems)
     let choice = PartitionChoice(in: survey, preferring: here.label)
     let question =
       "\(choice.candidates.count) partitions are quorate, and only one can keep running"

@@ -52,18 +52,3 @@ extension SurveyedMachine {
     repairRecord?.heldBack?.contains(.pacemaker) == true && !state[.pacemaker].isRunning
   }
 }
-
-extension Survey {
-  /// The cause if a move of renumbered nodes is on record; otherwise nil.
-  var interruptedMove: Cause? {
-    let holders = machines.filter { $0.repairRecord?.move != nil }
-    guard let record = holders.first?.state.record else { return nil }
-    let isRunning = machines.contains(where: \.state.hasRunner)
-    let job = UnfinishedJob(record, isRunning: isRunning)
-    return Cause(
-      kind: .changeUnfinished, message: "\(job)",
-      commands: isRunning ? [] : [ShellCommandPrefix.here.line("corosync-edit recover")],
-      advice: "try again when it has finished",
-      place: holders.count < machines.count ? holders.first?.label : nil)
-  }
-}

@@ -42,8 +42,8 @@ struct RenumberedNodes {
   ) {
     self.wanted = wanted
     self.base = base
-    let files = former.map { [$0] } ?? [base] + survey.possibleNodes.flatMap(\.configurations)
-    links = wanted.links(movedIn: files)
+    let files = [base] + survey.possibleNodes.flatMap(\.configurations)
+    links = wanted.links(movedIn: former.map { [$0] } ?? files)
     key = survey[here]?.key(for: base)?.checksum
     let proposal = wanted.proposal(over: base)
     for node in base.nodes {
@@ -56,7 +56,7 @@ struct RenumberedNodes {
             ?? Objection(node: node.label, message: "its machine was not found"))
         continue
       }
-      if lacksAddress(of: node, machine) { hasLostAddress = true }
+      if lacksAddress(of: node, in: files, machine) { hasLostAddress = true }
       do {
         found.insert(try identify(node, on: machine), at: machine.label == here ? 0 : found.count)
       } catch {
@@ -70,9 +70,13 @@ struct RenumberedNodes {
     missing.isEmpty && !links.isEmpty && found.allSatisfy { $0.machine.memberIDs.count == 1 }
   }
 
-  /// The machine's own files count too, because it may have missed the move or been corrected by hand.
-  private func lacksAddress(of node: Node, _ machine: SurveyedMachine) -> Bool {
-    let entries = [node] + machine.configurations.compactMap { $0.node(node.id?.value) }
+  /// True if one of the files gives a node an address that its machine does not have.
+  ///
+  /// The files of all machines count, because some may have missed the move or been corrected by hand.
+  private func lacksAddress(of node: Node, in files: [Configuration], _ machine: SurveyedMachine)
+    -> Bool
+  {
+    let entries = files.compactMap { $0.node(node.id?.value) }
     let addresses = entries.flatMap { entry in links.compactMap { entry.addresses[$0]?.value } }
     return !addresses.compactMap { IPAddress($0) }.allSatisfy(machine.state.ipAddresses.contains)
   }
