@@ -118,6 +118,13 @@ struct EarlierJobRecordsTests {
     #expect(try jobFolder(of: bench).unfinishedJob(besides: nil) == nil)
   }
 
+  /// `recover` has nothing to do for such a record, so a refusal would have no way out.
+  @Test func anInterruptedRepairBlocksNoChange() throws {
+    let bench = try Bench(records: "3/repair")
+    let outcome = try bench.run(.operations([SetKey("totem.token", to: "6000")]))
+    #expect(outcome.result == .verified)
+  }
+
   @Test func aNewMachineKnowsWhichFilesARollbackRemoves() throws {
     let bench = try Bench(records: "2/join-newcomer")
     #expect(try record(of: bench) == record(of: Bench(records: "2/join")))

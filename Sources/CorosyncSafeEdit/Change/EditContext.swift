@@ -65,7 +65,11 @@ extension UsesEditContext {
     guard context.daemon != nil else { return }
     let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
     guard let record, record.id != options.job else { return }
-    if record.isOfRepair, options.isPartOfRepair { return }
+    if let repair = record.repair {
+      // Only a move is left for `recover`; any other interrupted repair is simply run again.
+      let isUnfinished = jobFolder.hasRunner || repair.move != nil
+      if options.isPartOfRepair || !isUnfinished { return }
+    }
     throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
   }
 

@@ -66,9 +66,9 @@ struct JobRecord: Codable, Hashable, Sendable {
   /// The `kind` of a repair's record.
   static let repairKind = "repair"
 
-  /// True for a repair, which holds other changes back only while it runs.
+  /// True for a repair, which holds other changes back only while it runs, or has a move to finish.
   ///
-  /// What an interrupted one leaves is a broken cluster, and no half-done job.
+  /// What any other interrupted one leaves is a broken cluster, and no half-done job.
   var isOfRepair: Bool { kind == Self.repairKind }
 
   /// The machines that show if the job is over: the members, or all machines of a new cluster.
