@@ -123,6 +123,33 @@ extension MovingClusterTests {
       #expect(forced.status == 0, "\(forced)")
     }
 
+    @Test func aFullRestartSaysWhatItCouldNotTest() throws {
+      let lab = try LabCluster.withSSH()
+      let folder = try CommandFolder()
+      // No reload can switch the cipher off while the hash stays on.
+      let moved = try lab.commonFile().replacing("10.10.0.", with: "10.10.1.")
+        .replacing("aes256", with: "none")
+      try lab.filter(firewall("uno-1, dos-1"))
+      let result = try lab.edit(
+        "apply", folder.write("moved.conf", moved), "--restart", "--dry-run")
+      #expect(result.status == 0 && result.errors.contains("between uno and dos"), "\(result)")
+    }
+
+    @Test func aReloadSaysWhatItCouldNotTest() throws {
+      let lab = try LabCluster.withSSH()
+      let written = try lab.commonFile()
+        .replacing("totem {", with: "totem {\n  knet_mtu: 1400")
+        .replacing("config_version: 1", with: "config_version: 2")
+      for node in ["uno", "dos", "tres"] {
+        try CommandFile.write(Array(written.utf8), to: lab.configuration(of: node))
+      }
+      try lab.filter(["icmp type echo-request drop"])
+      let result = try lab.edit(["reload"] + json)
+      let warnings = try decode(Answer.self, result).warnings ?? []
+      #expect(result.status == 0, "\(result)")
+      #expect(warnings.contains { $0.contains("knet_mtu 1400 could not be tested") }, "\(result)")
+    }
+
     @Test func aMoveWhoseFirstStepFailsBlocksNothing() throws {
       let lab = try LabCluster.withSSH(["--networks", "3"])
       let before = try lab.commonFile()

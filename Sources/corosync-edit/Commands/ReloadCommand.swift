@@ -37,11 +37,13 @@ struct ReloadCommand: CommandWithOutputOptions {
     }
     let reasons = outcome.reasons
     let version = outcome.configuration.totem.configVersion?.value
+    console.note(outcome.warnings.map { "warning: \($0)" })
     if console.format == .json {
       let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
       let json: JSONObject = [
         "result": reasons.isEmpty ? "verified" : "uncertain", "file": workspace.path,
-        "configVersion": version, "reasons": reasons, "members": members ?? [],
+        "configVersion": version, "reasons": reasons, "warnings": outcome.warnings,
+        "members": members ?? [],
       ]
       try console.output(json: json)
     } else if reasons.isEmpty {

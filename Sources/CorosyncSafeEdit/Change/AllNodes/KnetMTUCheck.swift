@@ -46,7 +46,6 @@ struct KnetMTUCheck {
   /// Lets all nodes measure at the same time; throws unless the size is safe.
   ///
   /// Returns warnings about the paths that could not be measured.
-  @discardableResult
   func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
     for node in group { node.ask(.probeMTU(paths(from: node.node).map(\.ends), size: size)) }
     var measurements: [Measurement] = []
@@ -61,7 +60,6 @@ struct KnetMTUCheck {
   }
 
   /// Measures from this node only, for a change that starts no agents.
-  @discardableResult
   func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
   {
     let own = paths(from: node)

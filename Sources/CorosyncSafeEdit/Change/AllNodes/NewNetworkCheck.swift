@@ -20,7 +20,6 @@ struct NewNetworkCheck {
   /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
   ///
   /// Returns warnings about the paths that could not be tested.
-  @discardableResult
   func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
     for node in group { node.ask(.probe(paths(from: node.node).map(\.ends))) }
     var probes: [NewNetworkVerdict.Probe] = []

@@ -11,6 +11,9 @@ public struct ReloadOutcome: Sendable {
 
   /// The state of the cluster after the reload; nil if the daemon did not answer.
   public let state: ClusterState?
+
+  /// What could not be checked before the reload, one clause each.
+  package let warnings: [String]
 }
 
 /// Makes all members load files that no change of this program has written.
@@ -24,7 +27,8 @@ struct ReloadWithoutChange: UsesEditContext {
     let result = context.loader(mode, cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
-      configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state)
+      configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
+      warnings: edit.warningsOfChecks)
   }
 
   /// Returns the change from the running configuration to the file; throws if it is refused.
@@ -45,15 +49,15 @@ struct ReloadWithoutChange: UsesEditContext {
     let found = try? RunningFileFinder(context: context, mode: mode).find(asksAll: false)
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
-    let edit = context.contentCheck(mode).check(
+    var edit = context.contentCheck(mode).check(
       configuration, over: loaded, snapshot, before, addedLine: nil, running: found?.configuration,
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     let situation = Situation(request: request, edit: edit, work: .reload)
     _ = try ChangePlan(for: situation, allowing: [], options)
-    _ = try context.memberHostCheck(mode).check(edit)
-    if let machine = options.machine {
-      try KnetMTUCheck(of: edit, options, mode)?.run(from: before.localNode, on: machine)
+    edit.warningsOfChecks = try context.memberHostCheck(mode).check(edit)
+    if let machine = options.machine, let check = KnetMTUCheck(of: edit, options, mode) {
+      edit.warningsOfChecks += try check.run(from: before.localNode, on: machine)
     }
     return edit
   }

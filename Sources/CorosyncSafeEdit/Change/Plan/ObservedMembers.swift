@@ -33,7 +33,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     plan.warnings += change.warningsOfCopies
     if options.isPreview || !plan.changesFile || plan.phases.contains(.stopAll) { return plan }
     if plan.phases.contains(.reload) {
-      if options.isDryRun { _ = try reloader.check() }
+      if options.isDryRun { plan.warnings += try reloader.check()?.warningsOfChecks ?? [] }
       return plan
     }
 
@@ -121,6 +121,8 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     return EditOutcome(
       reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), edit,
       state: reloaded.state,
-      warnings: ["the file already had this change, and the cluster has now loaded it"])
+      warnings: reloaded.warnings + [
+        "the file already had this change, and the cluster has now loaded it"
+      ])
   }
 }

@@ -131,16 +131,21 @@ private struct RestartPlanner {
     }
     let edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
-    try refusing(checkOnMembers(edit, editor))
+    let warnings = try refusing(checkOnMembers(edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
       votesChange: (live, edit.candidate))
+    plan.notes += warnings.map { "warning: \($0)" }
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
   }
 
   /// Throws if the members can't use the new addresses, or if some of them have pmxcfs.
-  private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError) {
+  ///
+  /// Returns warnings about the paths that could not be tested.
+  private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError)
+    -> [String]
+  {
     let ofProxmox = context.members.compactMap { context[$0] }
       .filter { $0.report.isOfProxmox == true }
     try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
@@ -149,10 +154,10 @@ private struct RestartPlanner {
     let mtuCheck = KnetMTUCheck(of: edit, editor.options, editor.mode)
     guard networkCheck != nil || mtuCheck != nil,
       let (group, missing) = try editor.context.members.connect(in: state)
-    else { return }
+    else { return [] }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    try networkCheck?.run(on: group)
-    try mtuCheck?.run(on: group)
+    let warnings = try networkCheck?.run(on: group) ?? []
+    return try warnings + (mtuCheck?.run(on: group) ?? [])
   }
 
   func plan(after edit: PreparedEdit, stopsAll: Bool) throws(StepFailure) -> JobPlan {
