@@ -37,7 +37,7 @@ struct RenumberingCheck {
 
   /// Returns the cause, with the machines whose other faults follow from it; nil if there is none.
   func result() -> (cause: Cause, labels: [String])? {
-    guard machines.count > 1, let here = machines.first else { return nil }
+    guard let here = machines.first else { return nil }
     let files = machines.filter { !$0.input.hasOtherVersion }.compactMap(\.input.configuration)
     for file in files.uniqued(on: \.document.bytes) {
       let moves = file.links.compactMap { move(of: $0, in: file) }
@@ -123,7 +123,8 @@ struct RenumberingCheck {
     let moved = machines.filter { label, machine in
       address(of: label, on: link, in: file).map(machine.state.ipAddresses.contains) == false
     }
-    if moved.isEmpty { return nil }
+    // One machine alone does not show where the cluster's network is now.
+    guard machines.count > 1, !moved.isEmpty else { return nil }
     if let move = moveWithinNetwork(of: moved, on: link, in: file) { return move }
     let labels = moved.map(\.label)
     var networks = Self.newNetworks(for: link, in: file, machines.map(\.input))
