@@ -291,8 +291,9 @@ let unoptimized = SwiftSetting.unsafeFlags(
   .when(configuration: .release))
 
 /// Spares a test target a second expansion of its macros, and an index of the standard library.
-let leanTestModule = SwiftSetting.unsafeFlags(
-  ["-no-emit-module-separately", "-index-ignore-system-modules"], .when(configuration: .release))
+let leanTestModule = SwiftSetting.unsafeFlags([
+  "-no-emit-module-separately", "-index-ignore-system-modules",
+])
 
 let skipsOptimizer = Context.environment["COROSYNC_EDIT_UNOPTIMIZED"] != nil
 for target in package.targets where target.type != .system {

@@ -15,3 +15,14 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       target: test-all
+
+  # The commands that work for any Swift package, with only the packages that CONTRIBUTING.md names.
+  swift:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: swift:6.3-bookworm
+    steps:
+      - run: apt-get update && apt-get install --yes --no-install-recommends libcmap-dev libcfg-dev libvotequorum-dev libcpg-dev
+      - uses: actions/checkout@v4
+      - run: swift build
+      - run: swift test

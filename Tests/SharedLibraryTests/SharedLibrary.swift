@@ -40,7 +40,7 @@ struct SharedLibrary {
   @discardableResult
   func run(_ arguments: [String]) throws -> CommandResult {
     var environment = CommandProcess.plainEnvironment
-    environment["LD_LIBRARY_PATH"] = try CommandProcess.path(ofProduct: "")
+    environment["LD_LIBRARY_PATH"] = try CommandProcess.buildDirectory()
     environment["PYTHONPATH"] = Repository.path("Packaging/python")
     environment["PYTHONDONTWRITEBYTECODE"] = "1"
     let result = try CommandProcess.run(arguments, environment: environment, within: .seconds(1800))

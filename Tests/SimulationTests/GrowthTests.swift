@@ -6,7 +6,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// The work for clusters that are larger than a lab can be.
-@Suite struct GrowthTests {
+@Suite(.slowInDebugBuild) struct GrowthTests {
   @Test(arguments: TestRun.inputs([32, 100], every: 2))
   func verifyMakesNoMoreCallsForEachNodeThanInASmallCluster(nodes: Int) throws {
     #expect(try callsForEachNode(of: nodes) <= callsForEachNode(of: 8) * 5 / 4)

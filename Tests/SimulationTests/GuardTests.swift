@@ -2,12 +2,13 @@ import CorosyncStore
 import MemoryFiles
 import Synchronization
 import SystemPackage
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
 /// Guards in situations that random faults lead to only rarely.
-@Suite struct GuardTests {
+@Suite(.slowInDebugBuild) struct GuardTests {
   private static let id = EntryID(time: UTCTime(secondsSince1970: 0), number: 1)
 
   private let world = World(seed: 1, nodes: 3, content: content(7), tellsStory: false)

@@ -7,7 +7,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// Cuts the power of each node, and of all, in every phase of a change; nobody types a command.
-@Suite struct PowerCutTests {
+@Suite(.slowInDebugBuild) struct PowerCutTests {
   enum Command: String, CaseIterable {
     case set
     case linkMove = "link move"

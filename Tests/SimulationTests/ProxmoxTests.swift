@@ -3,12 +3,13 @@ import CorosyncStore
 import MemoryFiles
 import Synchronization
 import SystemPackage
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
 /// Single situations on Proxmox VE.
-@Suite struct ProxmoxTests {
+@Suite(.slowInDebugBuild) struct ProxmoxTests {
   private static let line = "token: 5000"
 
   /// Makes a change on the first of two nodes; returns what the user is told, and the world afterwards.

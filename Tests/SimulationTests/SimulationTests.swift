@@ -4,7 +4,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// Changes of all nodes in simulated clusters; `README.md` says how it works.
-@Suite struct SimulationTests {
+@Suite(.slowInDebugBuild) struct SimulationTests {
   /// The number of failed runs after which the others are not made.
   private static let failureLimit = 20
 

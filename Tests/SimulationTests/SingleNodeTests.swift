@@ -1,9 +1,10 @@
 import Synchronization
 import SystemPackage
+import TestSupport
 import Testing
 
 /// Changes of a cluster of one node, which has no guard.
-@Suite struct SingleNodeTests {
+@Suite(.slowInDebugBuild) struct SingleNodeTests {
   @Test func theUserIsWarnedIfAVerifiedChangeCannotBeClosed() {
     let world = World(
       seed: 1, nodes: 1, content: Array(Simulation.content(nodes: 1).utf8), tellsStory: false)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Faults that do harm only together, and that random runs rarely bring together.
-@Suite struct TwoFaultTests {
+@Suite(.slowInDebugBuild) struct TwoFaultTests {
   private let world = World(
     seed: 1, nodes: 3, content: Array(Simulation.content(nodes: 3).utf8), tellsStory: false)
 

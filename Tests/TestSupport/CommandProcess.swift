@@ -1,4 +1,5 @@
 public import Glibc
+import Testing
 
 /// A running program, whose standard output and standard error are files.
 ///
@@ -109,13 +110,24 @@ extension CommandProcess {
     try CommandProcess(arguments, environment: environment, input: input).wait(within: limit)
   }
 
-  /// The path of a program of this package, which is in the folder of the test program.
+  /// Returns the path of a program of this package.
+  ///
+  /// In a debug build, this skips the test that asks for `corosync-edit`. There ArgumentParser
+  /// validates the options again and again, so that each start takes up to two seconds.
   public static func path(ofProduct name: String) throws -> String {
+    if TestRun.isDebugBuild, name == "corosync-edit" {
+      try Test.cancel(TestRun.reasonForDebugBuild)
+    }
+    return "\(try buildDirectory())/\(name)"
+  }
+
+  /// Returns the directory with the test program and the other products.
+  public static func buildDirectory() throws -> String {
     guard let path = realpath("/proc/self/exe", nil) else {
       throw CommandFailure("cannot tell where the program of the tests stands")
     }
     defer { free(path) }
     let parts = String(cString: path).split(separator: "/")
-    return "/" + (parts.dropLast().map(String.init) + [name]).joined(separator: "/")
+    return "/" + parts.dropLast().joined(separator: "/")
   }
 }

@@ -1,4 +1,5 @@
 import Glibc
+import Testing
 
 /// How much the current run of the tests covers.
 public enum TestRun {
@@ -18,6 +19,17 @@ public enum TestRun {
   ///
   /// That takes `Tests/Runner`, which isolates them from the machine and limits the number of labs.
   public static let hasDaemons = level != .quick
+
+  /// True for plain `swift test`; the make targets use release builds, with or without the optimizer.
+  static var isDebugBuild: Bool {
+    #if DEBUG
+    true
+    #else
+    false
+    #endif
+  }
+
+  static let reasonForDebugBuild: Comment = "too slow in a debug build; \"make quick\" runs it"
 
   /// True if `COROSYNC_LABS=all` also asks for tests that take many minutes or need a calm machine.
   public static let isThorough = variable("COROSYNC_LABS") == "all"

@@ -49,8 +49,11 @@ struct HelpTree: Decodable {
   static func load() throws -> HelpTree { try loaded.get() }
 
   /// Loaded only once, because it takes a second.
+  ///
+  /// This also runs in a debug build, the only one in which ArgumentParser validates the commands.
   private static let loaded = Result {
-    let run = try Repository.run(["--experimental-dump-help"])
+    let program = "\(try CommandProcess.buildDirectory())/corosync-edit"
+    let run = try CommandProcess.run([program, "--experimental-dump-help"])
     return try decode(HelpTree.self, run)
   }
 

@@ -3,12 +3,13 @@ import CorosyncStore
 import FoundationEssentials
 import MemoryFiles
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
 /// Nothing reaches a machine unchecked, even if a job is resumed or corosync is stopped.
-struct JobCheckTests {
+@Suite(.slowInDebugBuild) struct JobCheckTests {
   private static let request = EditRequest(.operations([]), command: "test", user: 0)
 
   /// Runs `body` on the first of three machines, of which the first `members` run corosync.

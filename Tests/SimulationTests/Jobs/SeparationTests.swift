@@ -9,7 +9,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// A node of Proxmox VE is made to stand alone, on the stand-in for pmxcfs.
-@Suite struct SeparationTests {
+@Suite(.slowInDebugBuild) struct SeparationTests {
   @Test(arguments: [2, 3]) func aMemberIsSeparated(count: Int) {
     SeparationBench.run(nodes: count) { bench in
       let before = bench.sharedFiles(on: 0)

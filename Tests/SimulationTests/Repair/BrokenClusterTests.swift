@@ -7,7 +7,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// The simulated daemons in the states of ``BrokenCluster``, before any repair.
-@Suite struct BrokenClusterTests {
+@Suite(.slowInDebugBuild) struct BrokenClusterTests {
   /// Returns the world and the reports of its machines after the mishaps.
   private func suffer(_ cluster: BrokenCluster) -> (state: World.State, reports: [MachineState]) {
     let world = World(seed: 1, nodes: cluster.machines.count, content: [], tellsStory: false)

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// `doctor --fix` on generated broken clusters; `README.md` says what must hold.
-@Suite struct RepairTests {
+@Suite(.slowInDebugBuild) struct RepairTests {
   private static let name = "repair"
 
   @Test(arguments: SimulatedRuns.starts)

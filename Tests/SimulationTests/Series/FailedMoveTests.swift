@@ -2,12 +2,13 @@ import CorosyncConf
 import CorosyncStore
 import MemoryFiles
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
 /// What the user is told if a change of three nodes fails, and whether the machines agree.
-@Suite struct FailedMoveTests {
+@Suite(.slowInDebugBuild) struct FailedMoveTests {
   private static let content = Array(Simulation.content(nodes: 3).utf8)
   private static let deadNIC = Networks.Outage(network: Networks.new, node: 2)
 
