@@ -291,16 +291,18 @@ let unoptimized = SwiftSetting.unsafeFlags(
   .when(configuration: .release))
 
 /// Spares a test target a second expansion of its macros, and an index of the standard library.
-let leanTestModule = SwiftSetting.unsafeFlags([
-  "-no-emit-module-separately", "-index-ignore-system-modules",
-])
+let leanTestModule: [SwiftSetting] = [
+  // No module file is written then, and a debug build needs one for its debugging information.
+  .unsafeFlags(["-no-emit-module-separately"], .when(configuration: .release)),
+  .unsafeFlags(["-index-ignore-system-modules"]),
+]
 
 let skipsOptimizer = Context.environment["COROSYNC_EDIT_UNOPTIMIZED"] != nil
 for target in package.targets where target.type != .system {
   // Optimizing a test takes longer than running it, except for the simulation.
   let isPlainTest = target.isTest && target.name != "SimulationTests"
   if skipsOptimizer || isPlainTest { target.swiftSettings?.append(unoptimized) }
-  if isPlainTest { target.swiftSettings?.append(leanTestModule) }
+  if isPlainTest { target.swiftSettings? += leanTestModule }
 }
 
 // SwiftPM links all test targets into one program, so "swift test --filter" builds them all.
