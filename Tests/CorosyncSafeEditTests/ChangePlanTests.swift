@@ -83,7 +83,7 @@ struct ChangePlanTests {
       Situation.Renumbering(nodes: ["uno", "dos", "tres"], members: $0, rivals: row.rivals)
     }
     var options = bench.options
-    options.reach = NodeReach()
+    options.reach = TwinMachine.reach
     #expect(Self.text(ofPlanFor: situation, row.methods, options) == row.plan)
   }
 

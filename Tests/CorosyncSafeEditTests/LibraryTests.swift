@@ -18,7 +18,7 @@ struct LibraryTests {
 
   @Test func `without the program, a change of all nodes is refused`() throws {
     var bench = try Bench()
-    bench.options.reach = NodeReach()
+    bench.options.reach = TwinMachine.reach
     bench.options.lacksProgram = true
     #expect { try bench.setToken() } throws: { "\($0)".contains("to be installed here") }
     #expect(try bench.text() == Bench.old)

@@ -365,7 +365,7 @@ import Testing
     #expect(refusal?.hasSuffix("to discard it: corosync-edit doctor --fix") == true)
     if keepsRunning {
       // `sync` does the same.
-      let running = try #require(try bench.editor().nodeCopy(of: "uno", by: NodeReach()))
+      let running = try #require(try bench.editor().nodeCopy(of: "uno", by: TwinMachine.reach))
       bench.options.forced = ["version"]
       bench.options.unifiesFiles = true
       #expect(

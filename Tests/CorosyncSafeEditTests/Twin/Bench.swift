@@ -69,7 +69,7 @@ struct Bench {
     }
     cluster = try TwinCluster(live: live, on: pmxcfs)
     if let pmxcfs {
-      options.reach = NodeReach()
+      options.reach = TwinMachine.reach
       // The simulation has the agents and guards that change the own copies.
       options.changesOwnCopies = false
       options.copyReader = pmxcfs.reader

@@ -1,0 +1,88 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// A machine without a network, which starts no programs.
+///
+/// With the real one, an editor would log in at the addresses of a test's file. They may exist in
+/// the network of whoever runs the tests.
+struct TwinMachine: MachineEnvironment {
+  /// The ssh settings with which every other node is unreachable at once.
+  static var reach: NodeReach {
+    var reach = NodeReach()
+    reach.machine = TwinMachine()
+    return reach
+  }
+
+  // MARK: The network
+
+  var addresses: [IPAddress] { [] }
+
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in .untested } }
+
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> { [] }
+
+  func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
+    paths.map { _ in .unmeasured }
+  }
+
+  // MARK: Other nodes
+
+  var loginFolder: FilePath? { nil }
+
+  var copyReader: ProxmoxCopyReader {
+    ProxmoxCopyReader { _, nodes, _ in nodes.map { _ in .success(nil) } }
+  }
+
+  var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }
+
+  func hostKeys(of node: String) -> [String] { [] }
+
+  func managementAddress(of node: String) -> String? { nil }
+
+  func startAgent(
+    of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
+  ) throws -> PipedProcess {
+    throw Errno.networkDown
+  }
+
+  // MARK: Processes
+
+  private struct AbsentGuard: GuardProcessHandle {
+    func isRunning(within limit: Duration) -> Bool { false }
+    func dismiss() {}
+  }
+
+  var clock: any StoreClock { SystemClock() }
+
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle { AbsentGuard() }
+
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+  {
+    nil
+  }
+
+  func end(_ process: Int32) { Issue.record("process \(process) would be killed") }
+
+  // MARK: corosync
+
+  var isCorosyncStopped: Bool { false }
+
+  func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? { nil }
+
+  func startCorosync() { Issue.record("corosync would be started") }
+
+  func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? { nil }
+
+  func objection(
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
+  ) -> Objection? {
+    nil
+  }
+
+  func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] { { [] } }
+}
