@@ -1,5 +1,6 @@
 import MemoryFiles
 import SystemPackage
+import TestSupport
 import Testing
 
 @testable import CorosyncStore
@@ -15,7 +16,7 @@ import Testing
     return bench.files.calls
   }
 
-  @Test(arguments: errors)
+  @Test(.slowInDebugBuild, arguments: errors)
   func theFileIsWhollyOldOrNewAndTheErrorSaysWhich(errno: Errno) throws {
     let calls = try Self.calls(Bench())
     #expect(calls.count > 40)
@@ -24,7 +25,7 @@ import Testing
     }
   }
 
-  @Test(arguments: errors)
+  @Test(.slowInDebugBuild, arguments: errors)
   func onPmxcfsToo(errno: Errno) throws {
     let calls = try Self.calls(PmxcfsTests.bench())
     for index in calls.indices {
@@ -153,7 +154,7 @@ import Testing
     written.entry.release()
   }
 
-  @Test(arguments: End.allCases)
+  @Test(.slowInDebugBuild, arguments: End.allCases)
   func theJournalTellsTheTruth(end: End) throws {
     let dry = Bench()
     dry.files.set(.none)
@@ -163,7 +164,7 @@ import Testing
     }
   }
 
-  @Test(arguments: End.allCases)
+  @Test(.slowInDebugBuild, arguments: End.allCases)
   func onPmxcfsToo(end: End) throws {
     let dry = PmxcfsTests.bench()
     dry.files.set(.none)

@@ -1,6 +1,7 @@
 import MemoryFiles
 import Synchronization
 import SystemPackage
+import TestSupport
 import Testing
 
 @testable import CorosyncStore
@@ -302,7 +303,7 @@ import Testing
   }
 
   /// A new membership makes pmxcfs refuse changes for some seconds, whatever a program is doing.
-  @Test func noMomentIsTooBadToBecomeBusy() throws {
+  @Test(.slowInDebugBuild) func noMomentIsTooBadToBecomeBusy() throws {
     func change(busyFrom first: Int) throws -> Int {
       let clock = ManualClock()
       let bench = Self.bench(clock: clock)
