@@ -166,8 +166,15 @@ private struct QuorumLab {
     if seen == nil { throw CommandFailure("there are not \(votes) votes on \(node)") }
   }
 
-  /// True if a node loses quorum within the limit.
+  /// True if a node loses quorum within the limit, and does not regain it at once.
+  ///
+  /// When several removed members leave together, the others are without quorum for a few
+  /// milliseconds, until they have exchanged their votes in the new membership.
   func losesQuorum(_ node: String, within limit: Duration) throws -> Bool {
-    try poll(within: limit) { try isQuorate(node) ? nil : true } ?? false
+    try poll(within: limit) {
+      if try isQuorate(node) { return nil }
+      let regained = try poll(within: .seconds(1)) { try isQuorate(node) ? true : nil }
+      return regained == nil ? true : nil
+    } ?? false
   }
 }
