@@ -94,6 +94,7 @@ extension SimulatedProgram: MachineEnvironment {
 
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
+  func awaitPmxcfs() {}
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }
 
   var copyReader: ProxmoxCopyReader {

@@ -21,7 +21,9 @@ struct MachineSeparator {
   /// Carries out a request; returns its output.
   func perform(_ task: SeparationTask) throws -> Data {
     switch task {
-    case .readFacts: return try JSONEncoder().encode(machine.separationFacts())
+    case .readFacts:
+      machine.awaitPmxcfs()
+      return try JSONEncoder().encode(machine.separationFacts())
     case .readBackup(let name):
       let directory = copies.appending(name)
       let isComplete = (try? files.status(at: directory.appending(Self.databaseCopy))) != nil

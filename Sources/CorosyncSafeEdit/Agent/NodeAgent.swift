@@ -304,13 +304,19 @@ extension NodeAgent {
     if let running = candidate.runningFile {
       editor = SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
     }
-    let bytes = Array(candidate.bytes)
-    let base = try editor.readFile().bytes
-    let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
-    var edit = try editor.prepare(request)
+    func prepare() throws(SafeEditError) -> PreparedEdit {
+      let base = try editor.readFile().bytes
+      let content = EditRequest.Content.candidate(Array(candidate.bytes), base: base)
+      return try editor.prepare(EditRequest(content, command: "", user: 0))
+    }
+    var edit = try prepare()
+    if edit.objections.preflight.contains(where: { $0.check == .version }) {
+      editor.context.awaitOwnPmxcfs()
+      edit = try prepare()
+    }
     if edit.objections.preflight.contains(where: { $0.check == .links }) {
       ChangePreparation(context: editor.context, mode: editor.mode).waitForLinks()
-      edit = try editor.prepare(request)
+      edit = try prepare()
     }
     return .objections(
       objections(to: edit, candidate, editor),

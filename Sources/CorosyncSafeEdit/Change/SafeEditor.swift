@@ -258,6 +258,7 @@ extension SafeEditor {
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
   func awaitOpenChange() throws(SafeEditError) {
+    context.awaitOwnPmxcfs()
     try context.openChangeWait.run()
   }
 

@@ -28,6 +28,10 @@ protocol MachineEnvironment: Sendable {
   /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
   func managementAddress(of node: String) -> String?
 
+  /// Waits if corosync has just started, because `/etc/pve` is read-only and may be outdated until
+  /// pmxcfs has noticed.
+  func awaitPmxcfs()
+
   /// The reader of the copies that other nodes of Proxmox VE have.
   var copyReader: ProxmoxCopyReader { get }
   var clusterLog: ProxmoxClusterLogWriter { get }
@@ -82,6 +86,14 @@ struct RealMachineEnvironment: MachineEnvironment {
   var addresses: [IPAddress] { NetworkInterface.addresses() }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
+  var daemon: (any ClusterRuntime)? {
+    #if Runtime
+    LocalDaemonProcess.find().map { _ in LocalCluster() }
+    #else
+    nil
+    #endif
+  }
+
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
@@ -95,6 +107,10 @@ struct RealMachineEnvironment: MachineEnvironment {
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 
   func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+
+  func awaitPmxcfs() {
+    PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }
+  }
 
   var copyReader: ProxmoxCopyReader { .ssh }
   var clusterLog: ProxmoxClusterLogWriter { .perl }

@@ -41,6 +41,42 @@ struct PmxcfsMembershipTests {
     }
   }
 
+  /// Starts corosync on dos, after it has missed a change, and just after pmxcfs has looked for it.
+  private func rejoinDosWithOutdatedPmxcfs(in lab: LabCluster) throws {
+    try lab.require("systemctl stop corosync", on: "dos")
+    try lab.require(
+      """
+      until corosync-quorumtool -s | grep -x 'Nodes: *2'; do sleep 0.2; done
+      corosync-edit set totem.token 1500 --yes --force members
+      """)
+    let file = try CommandFile.text(lab.configuration(of: "uno"))
+    try lab.require(
+      """
+      systemctl restart pve-cluster
+      cat >/etc/corosync/corosync.conf <<'END'
+      \(file)END
+      systemctl start corosync
+      until corosync-quorumtool -s | grep -x 'Nodes: *3'; do sleep 0.1; done
+      """, on: "dos")
+  }
+
+  @Test(arguments: ["uno", "dos"])
+  func aChangeWaitsForAPmxcfsThatIsAboutToJoin(starter: String) throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try rejoinDosWithOutdatedPmxcfs(in: lab)
+    let result = try lab.edit("set", "totem.token", "1600", "--yes", on: starter)
+    #expect(result.status == 0 && !result.errors.contains("warning"), "\(result)")
+    #expect(try lab.commonFile().contains("token: 1600"))
+  }
+
+  @Test func aChangeCanFollowARestartAtOnce() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit restart --yes && corosync-edit set totem.token 4000 --yes")
+    try lab.require("grep 'token: 4000' /etc/pve/corosync.conf")
+  }
+
   @Test func aMemberWithoutProxmoxIsNoFault() throws {
     let lab = try LabCluster.withSSH(["--pmxcfs"])
     defer { lab.takeDown() }

@@ -43,6 +43,8 @@ struct TwinMachine: MachineEnvironment {
 
   func managementAddress(of node: String) -> String? { nil }
 
+  func awaitPmxcfs() {}
+
   func startAgent(
     of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
   ) throws -> PipedProcess {

@@ -17,6 +17,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
     _ context: EditContext, mode: PerChangeOptions? = nil
   ) throws(SafeEditError) {
+    context.awaitOwnPmxcfs()
     let mode = (mode ?? PerChangeOptions(context.options)).forcing(request.waivedChecks)
     let reader = SituationReader(context: context, request: request, methods: methods, mode: mode)
     self.context = context

@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 import SystemPackage
@@ -73,6 +74,21 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       isOutside() ? nil : true
     }
     failsToJoin = hasJoined == nil && isQuorate()
+  }
+
+  /// Waits until pmxcfs has joined a quorate corosync, and has the changes that it missed.
+  ///
+  /// `corosync` asks this node's daemon. Without quorum there is nothing to wait for.
+  static func awaitSynchronization(with corosync: () -> ClusterState?) {
+    guard ProxmoxMembers.here()?.hasJoined == false, var state = here() else { return }
+    state.awaitJoin { corosync()?.quorum?.isQuorate == true }
+    guard ProxmoxMembers.here()?.hasJoined == true, let loadedVersion = corosync()?.loadedVersion
+    else { return }
+    // pmxcfs reports that it has joined a moment before it has the changes that it missed.
+    _ = SystemClock().poll(every: .milliseconds(100), within: .seconds(2)) { () -> Bool? in
+      let version = here()?.file.flatMap { ProxmoxVersion(firstIn: Array($0))?.value } ?? 0
+      return version < loadedVersion ? nil : true
+    }
   }
 
   /// Returns the process id of a `pmxcfs -l`; nil if none runs.

@@ -72,14 +72,6 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     try StoreAndDaemon(path: path, state: state, command: command)
   }
 
-  var daemon: (any ClusterRuntime)? {
-    #if Runtime
-    LocalDaemonProcess.find().map { _ in LocalCluster() }
-    #else
-    nil
-    #endif
-  }
-
   func hasChangedSinceDaemonStart(_ path: String) -> Bool {
     LocalDaemonProcess.find()?.startedWithFile(at: path) != true
   }
