@@ -106,6 +106,7 @@ struct SeparationTests {
     try lab.killJob(Self.removal(of: "dos"), atSystemctl: "disable corosync.service")
     try lab.require("sleep 5; corosync-quorumtool -s && touch /etc/pve/probe")
     try lab.require("corosync-edit recover --back")
+    try lab.require("touch /etc/pve/probe", on: "dos")
     #expect(unversioned(try lab.commonFile(of: ["uno", "dos"])) == file)
     try lab.killJob(Self.removal(of: "dos"), atSystemctl: "start pve-cluster.service")
     try lab.require(

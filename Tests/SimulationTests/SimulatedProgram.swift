@@ -94,7 +94,7 @@ extension SimulatedProgram: MachineEnvironment {
 
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
-  func awaitPmxcfs() {}
+  func awaitPmxcfs() -> Bool { true }
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }
 
   var copyReader: ProxmoxCopyReader {

@@ -104,6 +104,7 @@ package struct MachineAgent {
     case .changeMembers(let change):
       let editor = try live().editor(change.options(reachingFrom: machine))
       return .output(try JSONEncoder().encode(editor.perform(change)))
+    case .awaitPmxcfs: return .output(try JSONEncoder().encode(machine.awaitPmxcfs()))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))

@@ -73,7 +73,8 @@ extension SafeEditor {
   ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
   ///   would load different files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
-    try ReloadWithoutChange(context: context, mode: mode).run()
+    context.awaitOwnPmxcfs()
+    return try ReloadWithoutChange(context: context, mode: mode).run()
   }
 }
 
@@ -93,7 +94,8 @@ extension SafeEditor {
   /// If `isKeeping` is true, a change that can't be completed now is closed, and the file stays as
   /// it is.
   public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
-    try ChangeRecovery(context: context, mode: mode).run(isKeeping: isKeeping)
+    context.awaitOwnPmxcfs()
+    return try ChangeRecovery(context: context, mode: mode).run(isKeeping: isKeeping)
   }
 
   /// Closes this node's records of unfinished changes of all nodes, before it gets another node's
@@ -127,7 +129,8 @@ extension SafeEditor {
   public func resume(
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
-    try SeriesDriver(context: context, mode: mode).resume(series, direction)
+    context.awaitOwnPmxcfs()
+    return try SeriesDriver(context: context, mode: mode).resume(series, direction)
   }
 
   /// Throws if a series of changes is unfinished.

@@ -57,6 +57,8 @@ extension SafeEditor {
   private func applyNow(_ request: EditRequest, _ methods: ChangeMethods) throws(SafeEditError)
     -> ChangeOutcome
   {
+    // The records of unfinished series are in /etc/pve too.
+    context.awaitOwnPmxcfs()
     let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
       .read()
     // Without a daemon, nothing would load the steps.

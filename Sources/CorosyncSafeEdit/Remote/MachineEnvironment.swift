@@ -29,8 +29,9 @@ protocol MachineEnvironment: Sendable {
   func managementAddress(of node: String) -> String?
 
   /// Waits if corosync has just started, because `/etc/pve` is read-only and may be outdated until
-  /// pmxcfs has noticed.
-  func awaitPmxcfs()
+  /// pmxcfs has noticed. Returns false if it stays read-only although corosync has quorum.
+  @discardableResult
+  func awaitPmxcfs() -> Bool
 
   /// The reader of the copies that other nodes of Proxmox VE have.
   var copyReader: ProxmoxCopyReader { get }
@@ -108,7 +109,7 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
 
-  func awaitPmxcfs() {
+  func awaitPmxcfs() -> Bool {
     PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }
   }
 

@@ -30,6 +30,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Work on a change of the machine's partition, and return its ``MemberChange/Progress`` as JSON.
   case changeMembers(MemberChange)
 
+  /// Wait until pmxcfs has joined a quorate corosync; return false, as JSON, if that times out.
+  case awaitPmxcfs
+
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
   /// Return the ``DependentUnits`` as JSON.
@@ -59,7 +62,7 @@ extension MachineTask {
   /// True if the request takes seconds, for which no job must have to wait.
   var takesLong: Bool {
     switch self {
-    case .examine, .changeMembers: true
+    case .examine, .changeMembers, .awaitPmxcfs: true
     default: false
     }
   }

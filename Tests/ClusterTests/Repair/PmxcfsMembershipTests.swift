@@ -77,6 +77,66 @@ struct PmxcfsMembershipTests {
     try lab.require("grep 'token: 4000' /etc/pve/corosync.conf")
   }
 
+  @Test(arguments: ["restart", "restart --all"])
+  func aRestartEndsWithAWritableFileSystem(command: String) throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit \(command) --yes && touch /etc/pve/probe")
+    for node in ClusterTests.nodes { try lab.require("touch /etc/pve/probe-\(node)", on: node) }
+  }
+
+  @Test func aReloadWaitsForAPmxcfsThatIsAboutToJoin() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try rejoinDosWithOutdatedPmxcfs(in: lab)
+    try lab.require("corosync-edit reload", on: "dos")
+  }
+
+  @Test func aRecoveryWaitsForTheRecordsThatPmxcfsHasMissed() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try rejoinDosWithOutdatedPmxcfs(in: lab)
+    try lab.require("corosync-edit recover && grep 'token: 1500' /etc/pve/corosync.conf", on: "dos")
+  }
+
+  /// Runs `body` while the pmxcfs of uno is in a network namespace without corosync's sockets.
+  private func withPmxcfsThatCannotJoin(in lab: LabCluster, _ body: () throws -> Void) throws {
+    try lab.require("systemctl stop pve-cluster && unshare --net pmxcfs")
+    defer { _ = try? lab.require("p=$(cat /run/pve-cluster.pid); kill $p") }
+    try body()
+  }
+
+  @Test func aPmxcfsThatNeverJoinsIsNotTakenForLostQuorum() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    let file = try lab.commonFile()
+    try withPmxcfsThatCannotJoin(in: lab) {
+      let printed = try lab.require(
+        "corosync-edit set totem.token 4000 --yes", status: 1, prints: "corosync-edit doctor")
+      #expect(printed.contains("pmxcfs has not joined") && !printed.contains("quorum expected"))
+      #expect(try lab.edit("doctor").output.contains("pmxcfs has not joined"))
+    }
+    #expect(try lab.commonFile() == file)
+  }
+
+  @Test func aRestartWarnsOfAPmxcfsThatNeverJoins() throws {
+    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    defer { lab.takeDown() }
+    try withPmxcfsThatCannotJoin(in: lab) {
+      try lab.require(
+        "corosync-edit restart --yes", prints: "uno: corosync has quorum, but pmxcfs has not joined"
+      )
+    }
+  }
+
+  @Test func aPmxcfsWithoutClusterNameIsNotCalledReadOnly() throws {
+    let file = try LabCluster.configuration([]).replacing(/\ *cluster_name:.*\n/, with: "")
+    let lab = try LabCluster.withSSH(["--pmxcfs"], file: file)
+    defer { lab.takeDown() }
+    let printed = try lab.require("corosync-edit restart --yes && touch /etc/pve/probe")
+    #expect(!printed.contains("read-only"), "\(printed)")
+  }
+
   @Test func aMemberWithoutProxmoxIsNoFault() throws {
     let lab = try LabCluster.withSSH(["--pmxcfs"])
     defer { lab.takeDown() }

@@ -43,7 +43,7 @@ struct TwinMachine: MachineEnvironment {
 
   func managementAddress(of node: String) -> String? { nil }
 
-  func awaitPmxcfs() {}
+  func awaitPmxcfs() -> Bool { true }
 
   func startAgent(
     of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand

@@ -9,6 +9,9 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   private(set) var situation: Situation
   private var attempt: ChangeAttempt
 
+  /// True if `/etc/pve` stays read-only on this node although corosync has quorum.
+  private let isPmxcfsStuck: Bool
+
   /// The files that the plan replaces; nil before the check, and if it replaces none.
   private(set) var files: (any FilesToChange)?
 
@@ -17,7 +20,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
     _ context: EditContext, mode: PerChangeOptions? = nil
   ) throws(SafeEditError) {
-    context.awaitOwnPmxcfs()
+    isPmxcfsStuck = !context.awaitOwnPmxcfs()
     let mode = (mode ?? PerChangeOptions(context.options)).forcing(request.waivedChecks)
     let reader = SituationReader(context: context, request: request, methods: methods, mode: mode)
     self.context = context
@@ -37,6 +40,9 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       if options.isDryRun { plan.warnings += try reloader.check()?.warningsOfChecks ?? [] }
       return plan
     }
+
+    // The write would fail too, but the store can't tell this fault from a loss of quorum.
+    if isPmxcfsStuck { throw .objected([.pmxcfsNotJoined]) }
 
     let files = try change.reachFiles(
       for: plan.edit, situation.request, isRepeated: attempt.isRepeated)

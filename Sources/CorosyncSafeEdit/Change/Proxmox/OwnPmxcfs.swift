@@ -14,7 +14,19 @@ extension SafeEditor {
 
 extension EditContext {
   /// Waits until the shared file is up to date, if this node's corosync has just started.
-  func awaitOwnPmxcfs() {
-    if store.isOfProxmox, cluster != nil { options.machine?.awaitPmxcfs() }
+  ///
+  /// Returns false if the file stays read-only although corosync has quorum.
+  @discardableResult
+  func awaitOwnPmxcfs() -> Bool {
+    guard store.isOfProxmox, cluster != nil, let machine = options.machine else { return true }
+    return machine.awaitPmxcfs()
+  }
+}
+
+extension Objection {
+  static var pmxcfsNotJoined: Objection {
+    Objection(
+      message: "\(PmxcfsState.Absence.notJoined.message), so /etc/pve is read-only",
+      advice: "to find the cause: \(here: "corosync-edit doctor")")
   }
 }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
 import SystemPackage
@@ -55,7 +56,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       state.offlineNodes = members?.offlineNodes
       state.nodeName = members?.nodename
       // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
-      state.isStandalone = members?.knowsCluster == false && status.permissions & 0o200 != 0
+      state.isStandalone = members?.knowsCluster == false && status.isWritableByOwner
       state.address = members?.address(of: String(hostName().prefix { $0 != "." }))
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
@@ -70,8 +71,11 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   mutating func awaitJoin(isQuorate: () -> Bool) {
     func isOutside() -> Bool { ProxmoxMembers.here()?.hasJoined == false }
     guard absence == nil, isOutside(), isQuorate() else { return }
-    let hasJoined = SystemClock().poll(every: .milliseconds(250), within: Self.joinLimit) {
-      isOutside() ? nil : true
+    let clock = SystemClock()
+    var notice = LongWaitNotice(from: clock.uptime())
+    let hasJoined = clock.poll(every: .milliseconds(250), within: Self.joinLimit) { () -> Bool? in
+      notice.tell(at: clock.uptime(), ["pmxcfs"])
+      return isOutside() ? nil : true
     }
     failsToJoin = hasJoined == nil && isQuorate()
   }
@@ -79,16 +83,23 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// Waits until pmxcfs has joined a quorate corosync, and has the changes that it missed.
   ///
   /// `corosync` asks this node's daemon. Without quorum there is nothing to wait for.
-  static func awaitSynchronization(with corosync: () -> ClusterState?) {
-    guard ProxmoxMembers.here()?.hasJoined == false, var state = here() else { return }
+  /// Returns false if the wait times out, and `/etc/pve` is still read-only.
+  static func awaitSynchronization(with corosync: () -> ClusterState?) -> Bool {
+    guard ProxmoxMembers.here()?.hasJoined == false, var state = here() else { return true }
     state.awaitJoin { corosync()?.quorum?.isQuorate == true }
+    if state.absence == .notJoined {
+      // Without a cluster_name, pmxcfs works but never reports a cluster.
+      let status = try? BoundedFileSystem().status(at: "/etc/pve/corosync.conf")
+      return status?.isWritableByOwner == true
+    }
     guard ProxmoxMembers.here()?.hasJoined == true, let loadedVersion = corosync()?.loadedVersion
-    else { return }
+    else { return true }
     // pmxcfs reports that it has joined a moment before it has the changes that it missed.
     _ = SystemClock().poll(every: .milliseconds(100), within: .seconds(2)) { () -> Bool? in
       let version = here()?.file.flatMap { ProxmoxVersion(firstIn: Array($0))?.value } ?? 0
       return version < loadedVersion ? nil : true
     }
+    return true
   }
 
   /// Returns the process id of a `pmxcfs -l`; nil if none runs.
@@ -98,6 +109,11 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     else { return nil }
     return words.contains("-l") || words.contains("--local") ? id : nil
   }
+}
+
+extension FileStatus {
+  /// pmxcfs clears this bit while it is read-only; access(2) would still say yes to root.
+  fileprivate var isWritableByOwner: Bool { permissions & 0o200 != 0 }
 }
 
 extension PmxcfsState {

@@ -287,7 +287,8 @@ package struct PreparedJob: PreparedWork {
         node: $0.node, message: "it still has the record of the job: \($0.message)",
         advice: "run there: \(context.place($0.node).line("corosync-edit recover"))")
     }
-    return outcome(result, for: failure, warnings: warnings + left)
+    let ofPmxcfs = result == .closed ? [] : context.awaitPmxcfs()
+    return outcome(result, for: failure, warnings: warnings + left + ofPmxcfs)
   }
 
   /// Looks at the machines, and returns what it sees.

@@ -31,6 +31,22 @@ extension JobContext {
     try wait { () throws(StepFailure) in try missingMembers(on: joining, of: machines) }
   }
 
+  /// Waits until `/etc/pve` is writable on the connected machines whose corosync has just started.
+  ///
+  /// Returns a warning for each one on which it stays read-only, or that does not answer.
+  func awaitPmxcfs() -> [Objection] {
+    let nodes = machines.compactMap { self[$0] }.filter { $0.report.isOfProxmox == true }
+    let answers = nodes.values(Bool.self, of: .awaitPmxcfs, in: run)
+    return zip(nodes, answers).compactMap { node, answer in
+      switch answer {
+      case .success(true): nil
+      case .success(false): Objection.pmxcfsNotJoined.on(node.label)
+      case .failure(let reason):
+        Objection(node: node.label, message: "its pmxcfs was not checked: \(reason.message)")
+      }
+    }
+  }
+
   /// Returns the reasons why the quorum device does not vote on machines.
   func silentDevices(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     zip(machines, try outputs(of: .device(.readVote), on: machines)).compactMap { machine, output in
