@@ -40,7 +40,7 @@ struct ChangeReporter: EditObserver {
 
   /// Completes the list of steps when a job has ended.
   func didEnd(_ job: JobOutcome) {
-    if job.result == .done { progress.finish(steps: job.steps.count) }
+    if job.result == .done { progress.finish(steps: job.steps.map(\.title)) }
   }
 
   func willWait(forCommandOn machine: String) {

@@ -21,7 +21,7 @@ final class StepProgress: Sendable {
     let heading = SeriesText.heading(step)
     let skipped = state.withLock { state in
       state.heading = heading
-      return state.skipped.lines(before: step.number, of: step.count)
+      return state.skipped.lines(before: step.number, of: step.titles)
     }
     // A rollback stays on the screen, because something has gone wrong.
     if step.isUndone { return console.note(heading) }
@@ -30,8 +30,8 @@ final class StepProgress: Sendable {
   }
 
   /// Ends a job whose steps are all done.
-  func finish(steps count: Int) {
-    let skipped = state.withLock { $0.skipped.lines(before: count + 1, of: count) }
+  func finish(steps titles: [String]) {
+    let skipped = state.withLock { $0.skipped.lines(before: titles.count + 1, of: titles) }
     if !isTransient { console.note(skipped) }
   }
 
@@ -48,14 +48,14 @@ final class StepProgress: Sendable {
 
 /// Finds the steps that had nothing to do, which are not announced and would leave gaps in a log.
 struct SkippedSteps {
-  /// The number of the latest step, by the number of steps: a step of a job can have steps too.
-  private var latest: [Int: Int] = [:]
+  /// The number of the latest step, by the titles of all steps: a step of a job can have steps too.
+  private var latest: [[String]: Int] = [:]
 
   /// Returns a line for each step between the latest one and step `number`.
-  mutating func lines(before number: Int, of count: Int) -> [String] {
-    let previous = latest.updateValue(number, forKey: count) ?? 0
-    return stride(from: previous + 1, to: number, by: 1).map {
-      "step \($0) of \(count): already done"
+  mutating func lines(before number: Int, of titles: [String]) -> [String] {
+    let previous = latest.updateValue(number, forKey: titles) ?? 0
+    return stride(from: previous + 1, to: number, by: 1).map { skipped in
+      "step \(skipped) of \(titles.count): \(titles[skipped - 1]) (already done)"
     }
   }
 }

@@ -25,6 +25,17 @@ public struct SeriesStep: Sendable, Hashable {
 
   /// True if the step is being rolled back.
   public let isUndone: Bool
+
+  /// The titles of all steps of the series, in their order.
+  package let titles: [String]
+
+  init(number: Int, of titles: [String], isUndone: Bool = false) {
+    self.number = number
+    self.titles = titles
+    self.isUndone = isUndone
+    count = titles.count
+    title = titles[number - 1]
+  }
 }
 
 /// The result of a series of changes, with its details.

@@ -34,9 +34,7 @@ struct SeriesStepLoop: UsesEditContext {
     while position != goal {
       let next = direction == .back ? position - 1 : position + 1
       let number = max(position, next)
-      let step = SeriesStep(
-        number: number, count: plan.titles.count, title: plan.titles[number - 1],
-        isUndone: direction == .back)
+      let step = SeriesStep(number: number, of: plan.titles, isUndone: direction == .back)
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {

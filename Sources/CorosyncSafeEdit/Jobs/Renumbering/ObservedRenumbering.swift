@@ -95,9 +95,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       return outcome(of: plan, after: try repair.run())
     }
     let titles = titles(around: outsiders)
-    var steps = titles.enumerated().map { index, title in
-      SeriesStep(number: index + 1, count: titles.count, title: title, isUndone: false)
-    }[...]
+    var steps = titles.indices.map { SeriesStep(number: $0 + 1, of: titles) }[...]
 
     observer.report(.step(steps.removeFirst()))
     let failures = try repair.stopDaemons()

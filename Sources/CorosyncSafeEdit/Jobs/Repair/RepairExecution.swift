@@ -62,8 +62,7 @@ final class RepairExecution {
     writeRecords()
     let phases = phases.filter(\.isNeeded)
     for (index, phase) in phases.enumerated() {
-      let step = SeriesStep(
-        number: index + 1, count: phases.count, title: phase.title, isUndone: false)
+      let step = SeriesStep(number: index + 1, of: phases.map(\.title))
       runner.observer.report(.step(step))
       do {
         try phase.run()

@@ -249,8 +249,7 @@ package struct PreparedJob: PreparedWork {
   }
 
   private func announce(_ index: Int, isUndone: Bool) {
-    let step = SeriesStep(
-      number: index + 1, count: titles.count, title: titles[index], isUndone: isUndone)
+    let step = SeriesStep(number: index + 1, of: titles, isUndone: isUndone)
     context.runner.observer.report(.step(step))
   }
 
