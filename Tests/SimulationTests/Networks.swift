@@ -56,14 +56,15 @@ struct LoadedLink {
   /// The `mcastport` as written; nil if the file has none.
   let port: CmapValue?
 
-  init(_ number: LinkNumber, of configuration: Configuration) {
+  init(_ number: LinkNumber, of configuration: Configuration, hosts: [String: String]) {
     var addresses: [Int: IPAddress] = [:]
     for node in configuration.nodes {
       guard let id = node.id?.value, let text = node.addresses[number]?.value else { continue }
-      addresses[Int(id.rawValue) - 1] = IPAddress(text)
+      addresses[Int(id.rawValue) - 1] = IPAddress(hosts[text] ?? text)
     }
     self.addresses = addresses
-    let first = configuration.nodes.first?.addresses[number]?.value ?? ""
+    let written = configuration.nodes.first?.addresses[number]?.value ?? ""
+    let first = hosts[written] ?? written
     network = Networks.all.first { first.hasPrefix("10.0.\($0).") } ?? 0
     transport = configuration.interfaces[number]?.transport?.value ?? "udp"
     port = configuration.projection["totem.interface.\(number).mcastport"]?.value
@@ -103,7 +104,7 @@ extension World.State {
     if site != nil, [first, second].contains(where: { own.addresses[$0] != other.addresses[$0] }) {
       return false
     }
-    return own.network == other.network && own.transport == other.transport
+    return (site != nil || own.network == other.network) && own.transport == other.transport
   }
 
   private func workingLink(_ number: LinkNumber, at node: Int) -> LoadedLink? {

@@ -178,7 +178,7 @@ final class Loaded: Sendable {
   /// The other keys of `runtime.config.totem`, which no refused reload deletes.
   let settingsInUse: [CmapKey: CmapValue]
 
-  init?(_ bytes: [UInt8]) {
+  init?(_ bytes: [UInt8], hosts: [String: String] = [:]) {
     let document = Document(bytes)
     let configuration = Configuration(document)
     guard document.isWellFormed, !configuration.nodes.isEmpty else { return nil }
@@ -208,7 +208,9 @@ final class Loaded: Sendable {
       configuration.projection.entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
     cipher = keyPath == nil ? nil : map["totem.crypto_cipher"]
     links = Dictionary(
-      uniqueKeysWithValues: configuration.links.map { ($0, LoadedLink($0, of: configuration)) })
+      uniqueKeysWithValues: configuration.links.map {
+        ($0, LoadedLink($0, of: configuration, hosts: hosts))
+      })
     let prefix = "runtime.config.totem.interface.0.knet_ping_"
     var pings: [CmapKey: CmapValue] = [:]
     if let ping = configuration.timers.pings[0] {
@@ -228,8 +230,16 @@ final class Loaded: Sendable {
 
 extension World.State {
   /// A content as a daemon has it; nil if it refuses the content.
-  func load(_ bytes: [UInt8]) -> Loaded? {
-    results.value(for: bytes) { Loaded(bytes) }
+  func load(_ bytes: [UInt8]) -> Loaded? { load(bytes, on: 0) }
+
+  /// The same, with the addresses that its host names have on a machine now.
+  func load(_ bytes: [UInt8], on node: Int) -> Loaded? {
+    struct Input: Hashable {
+      let bytes: [UInt8]
+      let hosts: [String: String]
+    }
+    let hosts = site?.machines[node].hosts ?? [:]
+    return results.value(for: Input(bytes: bytes, hosts: hosts)) { Loaded(bytes, hosts: hosts) }
   }
 
   /// The cluster as the corosync of a node sees it.
@@ -339,7 +349,8 @@ extension World.State {
   }
 
   mutating func startCorosync(_ node: Int) {
-    guard nodes[node].isUp, !nodes[node].corosync.isRunning, let loaded = load(nodes[node].content),
+    guard nodes[node].isUp, !nodes[node].corosync.isRunning,
+      let loaded = load(nodes[node].content, on: node),
       let place = place(of: node, in: loaded), key(of: node, for: loaded) != []
     else { return }
     var corosync = Corosync()
@@ -424,7 +435,7 @@ extension World.State {
     nodes[node].corosync.reloads += 1
     let bytes = nodes[node].content
     let current = nodes[node].corosync.loaded
-    let new = load(bytes)
+    let new = load(bytes, on: node)
     let isNew = new?.bytes != current?.bytes
     if isNew, nodes[node].corosync.refuses {
       nodes[node].corosync.refuses = false

@@ -196,8 +196,6 @@ extension SimulatedProgram: MachineEnvironment {
     if isCorosyncStopped { throw NodeRefusal("corosync does not start") }
   }
 
-  func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? { nil }
-
   func objection(
     to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection? {

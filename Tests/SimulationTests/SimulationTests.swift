@@ -82,7 +82,9 @@ import Testing
   @Test(arguments: SimulatedRuns.starts)
   func theAdviceFinishesAnyRenumbering(from start: UInt64) {
     simulate("renumbering", from: start, count: SimulatedRuns.runs(600)) {
-      RenumberingSimulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
+      RenumberingSimulation.run(
+        RenumberingScenario(seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
+        results: $1)
     }
   }
 
@@ -99,7 +101,9 @@ import Testing
   ])
   func theAdviceFinishesARareRenumbering(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {
-      RenumberingSimulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
+      RenumberingSimulation.run(
+        RenumberingScenario(withAddressesFrom: $0), seed: $0,
+        tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 

@@ -38,6 +38,9 @@ extension BrokenCluster {
     private let formerLines: [String]
     private let cluster: BrokenCluster
 
+    /// The addresses of the host names in the texts, which are the same on all machines.
+    public private(set) var hosts: [String: String] = [:]
+
     /// Returns the address that replaces an IPv4 address in a renumbering: 30 more in the last byte.
     public static func newAddress(for address: String) -> String {
       let bytes = address.split(separator: ".").compactMap { Int($0) }
@@ -74,6 +77,11 @@ extension BrokenCluster {
         let former = formerNetwork + (address.split(separator: ".").last ?? "")
         return ["ring0_addr: \(cluster.past == .linkMoved ? former : address)"]
       }
+      for link in 0..<cluster.linkCount where cluster.usesHostNames {
+        for address in all.compactMap({ $0.value(of: "ring\(link)_addr") }) {
+          hosts["ring\(link)-\(address.suffix(1))"] = address
+        }
+      }
     }
 
     /// Returns the text of a content on the machine at a position, counted from 0.
@@ -97,7 +105,15 @@ extension BrokenCluster {
         case .foreign: foreign(on: machine)
         case .example: [Self.example]
         }
-      return result.joined(separator: "\n")
+      return withHostNames(result).joined(separator: "\n")
+    }
+
+    private func withHostNames(_ lines: [String]) -> [String] {
+      ["ring0_addr", "ring1_addr"].reduce(lines) { lines, key in
+        lines.replacingLine(of: key) { address in
+          ["\(key): \(hosts.first { $0.value == address }?.key ?? address)"]
+        }
+      }
     }
 
     private func version(_ version: Int, token: Int, adding more: [String] = []) -> [String] {

@@ -18,6 +18,8 @@ public struct BrokenCluster: Sendable, Equatable {
     case basic
     /// Also a past, firewalls, disabled services, clones, udpu, and other nodes, votes and links.
     case full
+    /// The same states, some of them with host names in `ringX_addr`, or with a dead machine.
+    case unfriendly
   }
 
   /// A command that was run before the mishaps, and that is in the journals.
@@ -156,6 +158,9 @@ public struct BrokenCluster: Sendable, Equatable {
   /// False if no file has a `config_version`, as with pcs.
   public private(set) var hasVersions = true
 
+  /// True if the files have host names for the old addresses; ``Texts/hosts`` resolves them.
+  public private(set) var usesHostNames = false
+
   /// True for udpu, which has no encryption.
   public private(set) var usesUdpu = false
 
@@ -193,11 +198,15 @@ public struct BrokenCluster: Sendable, Equatable {
     let healthy = Machine(links: Array(repeating: .working, count: linkCount))
     machines = Array(repeating: healthy, count: count)
     sharedFile = isOnPmxcfs ? .current : nil
-    if variety == .full { chooseKindAndPast(using: &random) }
+    if variety != .basic { chooseKindAndPast(using: &random) }
     let mishaps = random.chance(10) ? random.number(4...8) : random.pick([1, 1, 2, 2, 2, 3, 3])
     for _ in 0..<mishaps {
       let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
       suffer(random.pick(choices), on: random.number(0...count - 1), using: &random)
+    }
+    if variety == .unfriendly {
+      usesHostNames = random.chance(40)
+      if random.chance(15) { switchOff(random.number(0...count - 1)) }
     }
     if past == .nodeRemoved {
       var removed = healthy
@@ -206,6 +215,14 @@ public struct BrokenCluster: Sendable, Equatable {
       removed.isRemoved = true
       machines.append(removed)
     }
+  }
+
+  /// Leaves a machine of which nothing answers.
+  private mutating func switchOff(_ index: Int) {
+    history.append("dead \(index + 1)")
+    machines[index].runs = nil
+    machines[index].hasSSH = false
+    machines[index].links = Array(repeating: .cableCut, count: linkCount)
   }
 
   /// True unless `two_node` or the quorum device needs exactly these nodes and votes.
@@ -234,6 +251,7 @@ extension BrokenCluster: CustomStringConvertible {
     if hasTwoNode { traits.append("two_node") }
     if let past { traits.append(past.rawValue) }
     if !hasVersions { traits.append("no config_version") }
+    if usesHostNames { traits.append("host names") }
     if usesUdpu { traits.append("udpu") }
     if freezesResources { traits.append("freeze") }
     traits += filters.map { "no packets from \($0.source + 1) to \($0.target + 1)" }

@@ -14,11 +14,16 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
   }
 
   /// What has happened to the renumbered machines since.
-  public enum Daemon: CaseIterable, Sendable {
-    case untouched, stopped
+  public enum Daemon: Sendable {
+    case untouched, stopped, restarted
 
     /// Its file was corrected by hand, and corosync was restarted with it.
     case corrected
+  }
+
+  /// The machines whose `/etc/hosts` has the new addresses.
+  public enum Hosts: CaseIterable, Sendable {
+    case outdated, corrected, correctedOnMovedMachines
   }
 
   /// The user's first command.
@@ -28,6 +33,20 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
   public var linkCount = 1
   public var isOnPmxcfs = false
   public var hasTwoNode = false
+
+  /// The state of the host names in `ringX_addr`; nil if the file has IP addresses.
+  public var hosts: Hosts?
+
+  /// The position of a machine that is switched off for good; nil for none.
+  public var dead: Int?
+
+  /// The position of a machine that has kept its addresses, and was restarted; nil for none.
+  public var restartedBystander: Int?
+
+  // Only real clusters have these.
+  public var usesIPv6 = false
+  public var hasPacemaker = false
+  public var hasDevice = false
 
   /// The positions of the renumbered machines, from 0.
   public var moved = [2]
@@ -50,7 +69,40 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
   /// Creates the scenario in which the last of three machines has a new address.
   public init(_ adjust: (inout Self) -> Void = { _ in }) { adjust(&self) }
 
+  /// Draws a scenario that may have host names and a dead node.
   public init(seed: UInt64) {
+    self.init(withAddressesFrom: seed)
+    var random = SplitMix64(seed: ~seed)
+    hosts = random.pick([nil, nil, .corrected] + Hosts.allCases)
+    if random.chance(30) || hosts != nil && daemon == .corrected { daemon = .restarted }
+    // With corrected names, there is nothing to edit.
+    if hosts != nil, command == .edit { command = .apply }
+    if random.chance(25) {
+      let victim = random.pick((0..<nodeCount).filter { $0 != desk })
+      dead = victim
+      moved = moved == [victim] ? [desk] : moved.filter { $0 != victim }
+      if nodeCount == 2 || addresses == .rotated && moved.count == 1 { addresses = .unused }
+    }
+    let bystanders = living.filter { !moved.contains($0) }
+    if hosts == .corrected, !bystanders.isEmpty, random.chance(30) {
+      restartedBystander = random.pick(bystanders)
+    }
+  }
+
+  /// Draws a scenario for a real cluster, whose user only follows advice.
+  public init(forLabFrom seed: UInt64) {
+    self.init(seed: seed)
+    var random = SplitMix64(seed: seed ^ 0x1AB)
+    isOnPmxcfs = random.chance(35)
+    hasPacemaker = !isOnPmxcfs && random.chance(45)
+    usesIPv6 = random.chance(35)
+    hasDevice = nodeCount.isMultiple(of: 2) && !hasTwoNode && random.chance(50)
+    command = .advised
+    killedStep = nil
+  }
+
+  /// Draws a scenario with IP addresses and living nodes; the seeds of regression tests depend on it.
+  public init(withAddressesFrom seed: UInt64) {
     var random = SplitMix64(seed: seed)
     nodeCount = random.number(2...5)
     linkCount = random.number(1...2)
@@ -64,7 +116,9 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
       addresses = .unused
     }
     // A machine that is still a member has no reason to be touched.
-    daemon = links.count < linkCount ? .untouched : random.pick([.untouched] + Daemon.allCases)
+    daemon =
+      links.count < linkCount
+      ? .untouched : random.pick([.untouched, .untouched, .stopped, .corrected])
     desk = random.number(0...(nodeCount - 1))
     command = random.pick(Command.allCases)
     killedStep = random.chance(60) ? random.number(1...6) : nil
@@ -75,26 +129,50 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
     let kill = killedStep.map {
       ", killed in step \($0), \(repeatsCommand ? "repeated" : "advised")"
     }
-    return "\(nodeCount) nodes, \(linkCount) links\(isOnPmxcfs ? ", pmxcfs" : "")"
-      + "\(hasTwoNode ? ", two_node" : ""); \(moved) on links \(links): \(addresses), \(daemon); "
+    var traits = ["\(nodeCount) nodes", "\(linkCount) links"]
+    if isOnPmxcfs { traits.append("pmxcfs") }
+    if hasPacemaker { traits.append("Pacemaker") }
+    if hasTwoNode { traits.append("two_node") }
+    if hasDevice { traits.append("quorum device") }
+    if usesIPv6 { traits.append("IPv6") }
+    if let hosts { traits.append("host names \(hosts)") }
+    if let dead { traits.append("\(dead) dead") }
+    if let restartedBystander { traits.append("\(restartedBystander) restarted") }
+    return
+      "\(traits.joined(separator: ", ")); \(moved) on links \(links): \(addresses), \(daemon); "
       + "\(command) on \(desk)\(kill ?? "")"
   }
 
+  /// The positions of the machines that are switched on.
+  public var living: [Int] { (0..<nodeCount).filter { $0 != dead } }
+
   // MARK: Addresses
 
-  /// Returns the address that a machine had on a link; `prefix` has its first two bytes.
+  private func address(_ prefix: String, _ network: Int, _ host: Int) -> String {
+    guard usesIPv6 else { return "\(prefix).\(network).\(host)" }
+    return network == 0 ? "fd00:10::\(host)" : "fd00:10:\(network)::\(host)"
+  }
+
+  /// Returns the network of ``Addresses/otherNetwork``.
+  public func otherNetwork(_ prefix: String) -> String {
+    "\(address(prefix, 2, 0))/\(prefixLength)"
+  }
+
+  public var prefixLength: Int { usesIPv6 ? 64 : 24 }
+
+  /// Returns the address that a machine had on a link; `prefix` has the first two bytes for IPv4.
   public func oldAddress(of node: Int, on link: Int, _ prefix: String) -> String {
-    "\(prefix).\(link).\(node + 1)"
+    address(prefix, link, node + 1)
   }
 
   /// Returns the address that a machine should have in the file.
   public func newAddress(of node: Int, on link: Int, _ prefix: String) -> String {
     let old = oldAddress(of: node, on: link, prefix)
-    guard links.contains(link) else { return old }
+    guard links.contains(link), node != dead || hosts == .corrected else { return old }
     switch (addresses, moved.firstIndex(of: node)) {
-    case (.otherNetwork, _): return "\(prefix).2.\(node + 1)"
+    case (.otherNetwork, _): return address(prefix, 2, node + 1)
     case (_, nil): return old
-    case (.unused, _): return "\(prefix).\(link).\(node + 31)"
+    case (.unused, _): return address(prefix, link, node + 31)
     case (.rotated, let position?):
       return oldAddress(of: moved[(position + 1) % moved.count], on: link, prefix)
     }
@@ -107,132 +185,59 @@ public struct RenumberingScenario: Sendable, CustomStringConvertible {
     return moved.contains(node) || old == new ? [new] : [old, new]
   }
 
-  /// Returns a file with the new addresses.
-  public func renumbering(_ text: String, _ prefix: String) -> String {
-    var replacements: [String: String] = [:]
+  // MARK: Files
+
+  /// Returns the host name of a machine on a link.
+  public static func hostName(of node: Int, on link: Int) -> String { "ring\(link)-\(node + 1)" }
+
+  /// Returns the addresses of the host names on a machine; without one, those before the renumbering.
+  public func hostTable(on machine: Int?, _ prefix: String) -> [String: String] {
+    guard let hosts else { return [:] }
+    let isCorrected = machine.map {
+      hosts == .corrected || hosts != .outdated && moved.contains($0)
+    }
+    let address = isCorrected == true ? newAddress : oldAddress
+    var table: [String: String] = [:]
     for node in 0..<nodeCount {
-      for link in links {
-        replacements[oldAddress(of: node, on: link, prefix)] = newAddress(
-          of: node, on: link, prefix)
+      for link in 0..<linkCount {
+        table[Self.hostName(of: node, on: link)] = address(node, link, prefix)
       }
     }
-    return text.replacing(/\d+\.\d+\.\d+\.\d+/) {
-      replacements[String($0.output)] ?? String($0.output)
+    return table
+  }
+
+  /// Returns a file with the host names or addresses from before the renumbering.
+  public func formerFile(from text: String, _ prefix: String) -> String {
+    replacingAddresses(in: text) { node, link, _ in
+      hosts == nil ? oldAddress(of: node, on: link, prefix) : Self.hostName(of: node, on: link)
     }
   }
-}
 
-/// The machines of a ``RenumberingScenario``, after they were renumbered.
-public protocol RenumberedCluster {
-  /// The first two bytes of the addresses.
-  var prefix: String { get }
+  /// Returns a file with the new addresses, and with the host names that mean them on all machines.
+  public func renumbering(_ text: String, _ prefix: String) -> String {
+    replacingAddresses(in: text) { node, link, written in
+      let new = newAddress(of: node, on: link, prefix)
+      return commonAddress(of: written, prefix) == new ? written : new
+    }
+  }
 
-  /// The file from before the renumbering.
-  var formerFile: String { get }
+  /// Returns the address that a host name has on all living machines; nil if there is none.
+  func commonAddress(of name: String, _ prefix: String) -> String? {
+    let addresses = living.map { hostTable(on: $0, prefix)[name] }
+    return Set(addresses).count == 1 ? addresses[0] : nil
+  }
 
-  /// Makes a file available on all machines, also as the result of `edit`; returns its path.
-  func offer(_ text: String) throws -> String
-
-  /// Runs `corosync-edit`, and agrees to its question; `isSuccess` is nil if it was killed.
-  func run(_ words: [String], on node: Int, killedInStep step: Int?) throws -> (
-    isSuccess: Bool?, output: String
-  )
-
-  /// Returns the files of all machines, and what their daemons run.
-  func contents() throws -> [String]
-
-  /// Returns the reasons why the machines are not one quorate cluster without unfinished work.
-  func faults() throws -> [String]
-
-  /// Returns true if the only partition that had quorum after the renumbering has lost it since.
-  func hasLostQuorum() throws -> Bool
-}
-
-// MARK: The user and the judge
-
-extension RenumberingScenario {
-  private typealias Line = [[String]]
-
-  /// Runs the first command, and at most two that are advised; returns the violated conditions.
-  public func play(on cluster: some RenumberedCluster) throws -> [String] {
-    let wanted = renumbering(cluster.formerFile, cluster.prefix)
-    var transcript: [String] = []
-    var line = try firstLine(cluster, wanted, &transcript)
-    var kill = killedStep
-    var failures: [String] = []
-    for count in 0...2 {
-      var reply: (isSuccess: Bool?, output: String) = (true, "")
-      for words in line where reply.isSuccess == true {
-        reply = try cluster.run(words, on: desk, killedInStep: kill)
-        transcript.append("\(words.joined(separator: " ")): \(reply)")
-        if reply.isSuccess == true { failures += try untruths(ofSuccess: words, cluster) }
-        // A refused command has no steps.
-        if reply.isSuccess != false { kill = nil }
+  /// Replaces the values of `ringX_addr`, each of which follows the nodeid of its node.
+  func replacingAddresses(
+    in text: String, with new: (_ node: Int, _ link: Int, _ written: String) -> String
+  ) -> String {
+    var node = 0
+    return text.replacing(/nodeid: (\d+)|ring(\d)_addr: (\S+)/) { match in
+      if let id = match.1.flatMap({ Int($0) }) { node = id - 1 }
+      guard let link = match.2.flatMap({ Int($0) }), let written = match.3 else {
+        return String(match.0)
       }
-      if try differences(of: cluster, from: wanted).isEmpty || count == 2 { break }
-      if reply.isSuccess == nil, repeatsCommand { continue }
-      line = try lineAfter(reply.output, line) ?? advice(cluster, &transcript)
+      return "ring\(link)_addr: \(new(node, link, String(written)))"
     }
-    failures += try differences(of: cluster, from: wanted)
-    if try cluster.hasLostQuorum() { failures.append("the only quorate partition lost quorum") }
-    return failures.isEmpty ? [] : ["\(self)"] + failures + transcript
-  }
-
-  private func firstLine(
-    _ cluster: some RenumberedCluster, _ wanted: String, _ transcript: inout [String]
-  ) throws -> Line {
-    let path = try cluster.offer(wanted)
-    switch command {
-    case .advised: return try advice(cluster, &transcript)
-    case .apply: return [["apply", path, "--in-steps"]]
-    case .edit: return [["edit", "--in-steps"]]
-    case .linkMove:
-      return links.map { link in
-        let move = ["link", "move", "\(link)"]
-        if addresses == .otherNetwork { return move + ["--network", "\(cluster.prefix).2.0/24"] }
-        return move
-          + moved.flatMap {
-            ["--addr", "\($0 + 1)=\(newAddress(of: $0, on: link, cluster.prefix))"]
-          }
-      }
-    }
-  }
-
-  /// Returns the line with the `--force` that a refusal names; nil if it names none.
-  private func lineAfter(_ output: String, _ line: Line) -> Line? {
-    // Only a choice between two quorate partitions is a reason to override anything.
-    guard hasTwoNode, output.contains("--force quorum") else { return nil }
-    return line.map { $0 + ["--force", "quorum"] }
-  }
-
-  /// Returns the commands in the first line of `doctor` that has any.
-  private func advice(_ cluster: some RenumberedCluster, _ transcript: inout [String]) throws
-    -> Line
-  {
-    let output = try cluster.run(["doctor"], on: desk, killedInStep: nil).output
-    transcript.append("doctor: \(output)")
-    let text = output.split(separator: "\n").first {
-      $0.contains("corosync-edit ") && !$0.contains("\"")
-    }
-    // If the machines have several unused networks in common, only the user knows the right one.
-    let line = (text ?? "").replacing("NETWORK", with: "\(cluster.prefix).2.0/24")
-    return line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)
-      .dropFirst().map { $0.split(separator: " ").filter { $0 != "&&" }.map(String.init) }
-  }
-
-  private func untruths(ofSuccess words: [String], _ cluster: some RenumberedCluster) throws
-    -> [String]
-  {
-    let settings = Set(try cluster.contents().map(EditScenario.Texts.settings))
-    let faults = try cluster.faults() + (settings.count > 1 ? ["the nodes differ"] : [])
-    return faults.map { "\(words[0]) has succeeded, but \($0)" }
-  }
-
-  private func differences(of cluster: some RenumberedCluster, from wanted: String) throws
-    -> [String]
-  {
-    let settings = EditScenario.Texts.settings(in: wanted)
-    let others = try cluster.contents().map(EditScenario.Texts.settings).filter { $0 != settings }
-    return try cluster.faults() + others.prefix(1).map { "a node has or runs \($0)" }
   }
 }

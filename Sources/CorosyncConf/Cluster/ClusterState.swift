@@ -121,6 +121,9 @@ public struct ClusterState: Sendable, Hashable {
   /// The votes; nil if no quorum provider is loaded, so that every partition acts as quorate.
   public let quorum: QuorumState?
 
+  /// The links to nodes that are not members; empty unless they were looked up.
+  package var linksToOfflineNodes: [Link] = []
+
   /// Creates a state from the values that the daemon of one node reports.
   public init(
     localNode: NodeID, loadedVersion: UInt64?, members: [Member], links: [Link],
@@ -161,9 +164,19 @@ extension ClusterState {
 
   /// The address of a node on a link, also of the local node; nil if it is unknown.
   public func address(of node: NodeID, on number: LinkNumber) -> IPAddress? {
-    let links = links.filter { $0.number == number }
+    let links = (links + linksToOfflineNodes).filter { $0.number == number }
     if node == localNode { return links.lazy.compactMap(\.localAddress).first }
     return links.first { $0.peer == node }?.remoteAddress
+  }
+
+  /// The addresses at both ends of all known links.
+  package var addressesInUse: AddressTable {
+    var table: AddressTable = [:]
+    for link in links + linksToOfflineNodes {
+      if let address = link.localAddress { table[localNode, default: [:]][link.number] = address }
+      if let address = link.remoteAddress { table[link.peer, default: [:]][link.number] = address }
+    }
+    return table
   }
 
   /// The address that a node uses on a link, if the file has a different one.

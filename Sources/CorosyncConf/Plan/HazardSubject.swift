@@ -17,6 +17,11 @@ public struct HazardSubject: Sendable {
   /// True if the change reaches the nodes only through the shared file of Proxmox VE.
   package var changesOnlySharedFile = false
 
+  /// The offline nodes for whose host names the members use different addresses.
+  ///
+  /// No address suits all members, so a change in steps removes these nodes and adds them again.
+  package var disputedNodes: Set<NodeID> = []
+
   /// Creates a subject from a change and what is known of the cluster and this host.
   public init(
     from old: Configuration, to new: Configuration, cluster: ClusterState? = nil,
@@ -27,6 +32,13 @@ public struct HazardSubject: Sendable {
     self.cluster = cluster
     self.host = host
     self.options = options
+  }
+
+  /// Returns the change from a configuration to the same result, without the facts about the host.
+  func withoutHost(from old: Configuration) -> HazardSubject {
+    var subject = HazardSubject(from: old, to: new, cluster: cluster, options: options)
+    subject.disputedNodes = disputedNodes
+    return subject
   }
 
   /// The nodes that only the old file has, in the order of that file.
@@ -51,7 +63,8 @@ extension HazardSubject {
   func replaces(_ link: LinkNumber) -> Bool {
     let before = old.nodesByID
     let isMoved = new.nodesByID.contains { id, node in
-      guard let former = before[id]?.addresses[link], let address = node.addresses[link]
+      guard !disputedNodes.contains(id), let former = before[id]?.addresses[link],
+        let address = node.addresses[link]
       else { return false }
       return isAddress(address.value, otherThan: former.value, of: id, on: link)
     }

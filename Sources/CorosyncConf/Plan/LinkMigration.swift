@@ -10,8 +10,11 @@ struct LinkMigration {
   private let old: Configuration
   private let new: Configuration
 
-  /// The nodes that both configurations have.
+  /// The nodes that all steps have.
   private let nodes: Set<NodeID>
+
+  /// The nodes that are removed and added again: see ``HazardSubject/disputedNodes``.
+  private let disputed: Set<NodeID>
 
   /// The links that are removed and added again.
   private let replaced: [LinkNumber]
@@ -38,7 +41,9 @@ struct LinkMigration {
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
     self.new = new
+    disputed = subject.disputedNodes
     nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
+      .subtracting(subject.disputedNodes)
     if nodes.isEmpty { throw .noCommonNode }
     let members = subject.cluster?.joinedIDs ?? nodes
     hasOfflineNodes = !nodes.isSubset(of: members)
@@ -78,14 +83,23 @@ extension LinkMigration {
   /// Returns the steps; the last one leads to the new content.
   func steps() throws(MigrationError) -> [Migration.Step] {
     var list = MigrationStepsBuilder(old.document)
-    for node in old.nodes {
-      guard let id = node.id?.value, !nodes.contains(id) else { continue }
-      try list.add("remove node \(escaped(node.label))", [RemoveNode(id, settingTwoNode: false)])
-    }
+    // While one of the disputed nodes is listed, some member refuses the file.
+    try remove(old.nodes(in: disputed), &list)
+    for node in old.nodes(notIn: nodes.union(disputed)) { try remove([node], &list) }
     try add(&list)
     try replace(&list)
     try finish(&list)
     return list.steps
+  }
+
+  private func remove(_ nodes: [Node], _ list: inout MigrationStepsBuilder) throws(MigrationError) {
+    if nodes.isEmpty { return }
+    let removals = nodes.compactMap(\.id?.value).map { RemoveNode($0, settingTwoNode: false) }
+    try list.add("remove \(Self.names(of: nodes))", removals)
+  }
+
+  private static func names(of nodes: [Node]) -> String {
+    nodes.map { "node \(escaped($0.label))" }.joined(separator: ", ")
   }
 
   /// Adds the steps that create the temporary links and the new links, if there are any.
@@ -116,9 +130,7 @@ extension LinkMigration {
     let rest = temporary + leaving
     let added = new.nodes.filter { node in node.id.map { !nodes.contains($0.value) } ?? true }
     var titles = rest.isEmpty ? [] : ["remove \(text(of: rest))"]
-    if !added.isEmpty {
-      titles.append("add \(added.map { "node \(escaped($0.label))" }.joined(separator: ", "))")
-    }
+    if !added.isEmpty { titles.append("add \(Self.names(of: added))") }
     if titles.isEmpty, try list.document.bytes == unversioned(new.document).bytes {
       list.endWith(new.document)
     } else {

@@ -40,8 +40,7 @@ public struct Migration: Sendable, Hashable {
     if let hazard = hazards.first(where: isRefused) { throw .notInSteps(hazard) }
     var changes = [Step(title: "apply the new configuration", bytes: subject.new.document.bytes)]
     if hazards.contains(where: \.isRemovedBySteps) {
-      changes = try LinkMigration(subject).steps()
-      try Self.check(changes, of: subject, rules)
+      changes = try Self.linkSteps(of: subject, rules)
     }
     var steps: [Step] = []
     var before = subject.old
@@ -54,6 +53,28 @@ public struct Migration: Sendable, Hashable {
       before = after
     }
     self.steps = steps
+  }
+
+  /// Returns the steps that replace links, after one that pins host names if they need that.
+  private static func linkSteps(of subject: HazardSubject, _ rules: HazardRuleSet)
+    throws(MigrationError) -> [Step]
+  {
+    let old = subject.old
+    var steps = try LinkMigration(subject).steps()
+    // A name that the first step removes is never resolved again.
+    let first = Configuration(old.document.withContent(steps.first?.bytes ?? []))
+    let names = old.unreliableNames(in: subject.cluster, subject.options.resolver).filter { name in
+      let isReplaced = name.isOutdated || subject.replaces(name.link)
+      return isReplaced && first.node(name.node)?.addresses[name.link] != nil
+    }
+    let pinned = subject.withoutHost(from: old.pinning(names))
+    if !names.isEmpty { steps = try LinkMigration(pinned).steps() }
+    try check(steps, of: pinned, rules)
+    // With disputed nodes, no file can be loaded before the step that removes them.
+    guard !names.isEmpty, subject.disputedNodes.isEmpty else { return steps }
+    let quoted = list(names.map { "\"\(redacted($0.written))\"" }.uniqued())
+    let title = "replace \(quoted) with the \(names.count == 1 ? "address" : "addresses") in use"
+    return [Step(title: title, bytes: pinned.old.document.bytes)] + steps
   }
 
   /// Throws if one of the steps has a hazard that the steps should avoid.

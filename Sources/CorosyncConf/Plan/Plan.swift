@@ -118,8 +118,7 @@ public final class Plan: Sendable {
   private static func migration(
     _ subject: HazardSubject, _ rules: HazardRuleSet
   ) -> Result<Migration, MigrationError>? {
-    let change = HazardSubject(
-      from: subject.old, to: subject.new, cluster: subject.cluster, options: subject.options)
+    let change = subject.withoutHost(from: subject.old)
     let result = Result { () throws(MigrationError) in try Migration(change, rules: rules) }
     if case .success(let migration) = result, migration.steps.count == 1 { return nil }
     return result
@@ -250,7 +249,7 @@ public struct Restart: Sendable {
       return old.totem.transport == .udp || new.totem.transport == .udp
     case "totem.ip_version":
       // The key only matters if host names have to be looked up.
-      return new.nodes.contains { $0.addresses.values.contains { IPAddress($0.value) == nil } }
+      return new.hasHostNames
     default:
       return key.hasPrefix("totem.interface.")
         && [".mcastaddr", ".broadcast", ".mcastport"].contains { key.hasSuffix($0) }

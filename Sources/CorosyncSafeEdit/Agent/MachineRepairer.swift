@@ -75,6 +75,9 @@ struct MachineRepairer {
 // MARK: Reading
 
 extension MachineRepairer {
+  /// The most host names that are looked up: those of 32 nodes on 8 links.
+  private static let nameLimit = 256
+
   private func facts(_ request: RepairFacts.Request) throws -> RepairFacts {
     var facts = RepairFacts()
     let running = machine.daemon.flatMap {
@@ -100,10 +103,14 @@ extension MachineRepairer {
     for path in request.keyPaths.sorted() {
       facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
     }
-    for name in request.hostNames.sorted().prefix(64) {
-      facts.names[name] = Resolver.system?.addresses(of: name).map(\.description)
+    let resolver = machine.resolver
+    for name in request.hostNames.sorted().prefix(Self.nameLimit) {
+      facts.names[name] = resolver?.addresses(of: name).map(\.description)
     }
-    facts.usesOldAddresses = !request.hostNames.isEmpty && usesOtherAddresses(than: facts)
+    if let file = running?.configuration, file.hasHostNames, let cluster {
+      addAddresses(cluster.addressesInUse(for: file, by: daemon), of: file, resolver, to: &facts)
+    }
+    facts.probes = request.paths.map(machine.probe)
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
@@ -146,14 +153,18 @@ extension MachineRepairer {
     return file.keyPath == path ? file.version : nil
   }
 
-  /// True if corosync uses an address that its configuration no longer resolves to.
-  private func usesOtherAddresses(than facts: RepairFacts) -> Bool {
-    guard let running = facts.running.map(Configuration.init(ofClusterNode:)),
-      let links = machine.daemon?.linkCounters(of: running).map(\.link)
-    else { return false }
-    let texts = running.nodes.flatMap(\.addresses.texts).flatMap { facts.names[$0] ?? [$0] }
-    let used = links.flatMap { [$0.localAddress, $0.remoteAddress] }.compactMap(\.self)
-    return !Set(used).isSubset(of: texts.compactMap { IPAddress($0) })
+  private func addAddresses(
+    _ inUse: AddressTable, of file: Configuration, _ resolver: Resolver?,
+    to facts: inout RepairFacts
+  ) {
+    let locations = file.locations(seenFrom: [.init(node: nil, inUse: inUse, resolver: resolver)])
+    facts.usesOldAddresses = locations.contains(where: \.isOutdated)
+    var addresses: [Int: [Int: String]] = [:]
+    for location in locations {
+      addresses[Int(location.node.rawValue), default: [:]][Int(location.link.rawValue)] =
+        location.inUse.first?.description
+    }
+    facts.addressesInUse = addresses
   }
 
   private func change(_ entry: JournalEntry) -> RepairFacts.Change? {

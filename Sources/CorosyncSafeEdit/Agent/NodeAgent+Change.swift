@@ -13,8 +13,9 @@ extension NodeAgent {
     let editor = editor(proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
+    let loadable = old.replacingHostNames(with: staging.pinnedNames ?? [:])
     let rollback = Configuration(
-      try Self.rollbackContent(from: new, to: old, version: staging.wayBackVersion))
+      try Self.rollbackContent(from: new, to: loadable, version: staging.wayBackVersion))
     let before = try cluster.state(within: LocalDaemonProcess.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,

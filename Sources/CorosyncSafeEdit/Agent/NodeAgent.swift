@@ -329,9 +329,15 @@ extension NodeAgent {
   ) -> [Objection] {
     let steps = (candidate.intermediateContents ?? []).map { Array($0) }
     let found = (steps.isEmpty ? edit : edit.inSteps).objections
+    var preflight = found.preflight
+    // A daemon that was restarted since a host name has changed does not see that its link moves.
+    if !preflight.isEmpty, let first = steps.first, let state = edit.state {
+      let ofStep = Preflight.findings(
+        live: edit.live, candidate: editor.configuration(first), in: state)
+      if !ofStep.map(\.check).contains(.links) { preflight.removeAll { $0.check == .links } }
+    }
     let ofCluster =
-      found.hazards.independent(of: []).map { Objection($0) }
-      + found.preflight.map { Objection($0) }
+      found.hazards.independent(of: []).map { Objection($0) } + preflight.map { Objection($0) }
     if !ofCluster.isEmpty { return ofCluster }
 
     let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
@@ -345,6 +351,6 @@ extension NodeAgent {
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
     return IntermediateFileCheck(check: editor.context.contentCheck(editor.mode))
-      .objections(to: steps, after: edit.live, daemonObjection: daemonObjection)
+      .objections(to: steps, of: edit, daemonObjection: daemonObjection)
   }
 }

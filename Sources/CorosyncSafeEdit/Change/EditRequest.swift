@@ -33,6 +33,9 @@ public struct EditRequest: Sendable {
   /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
   package var versionRole = ConfigVersionTreatment.content
 
+  /// The offline nodes for whose host names the members were seen to use different addresses.
+  var disputedNodes: Set<NodeID> = []
+
   /// The move of a link, if that is all that the request asks for; otherwise nil.
   package var move: MoveLink? {
     if case .operations(let operations) = content { MoveLink(operations) } else { nil }
@@ -62,7 +65,9 @@ public struct EditRequest: Sendable {
 
   /// Returns a request for another content, by the same user with the same command.
   func with(_ content: Content) -> EditRequest {
-    EditRequest(content, command: command, user: user, login: login)
+    var request = EditRequest(content, command: command, user: user, login: login)
+    request.disputedNodes = disputedNodes
+    return request
   }
 
   /// The checks that don't apply to the content of this request, or to the steps that lead to it.

@@ -82,10 +82,11 @@ package struct FileWithClusterState {
 
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {
-    guard let own = configuration.node(state?.localNode) else { return [] }
-    let addresses = NetworkInterface.addresses()
-    return own.addresses.filter { _, text in
-      IPAddress(text.value).map { !addresses.contains($0) } ?? false
-    }.map(\.key).sorted()
+    guard let state else { return [] }
+    let viewpoint = NodeLocation.Viewpoint(
+      node: state.localNode, inUse: state.addressesInUse, resolver: nil,
+      interfaces: NetworkInterface.addresses())
+    return configuration.locations(seenFrom: [viewpoint]).filter { $0.lostAddress != nil }
+      .map(\.link)
   }
 }

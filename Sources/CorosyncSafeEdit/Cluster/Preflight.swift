@@ -58,12 +58,13 @@ public enum Preflight {
   ) -> [Finding] {
     let staying = Dictionary(
       keepingFirst: candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } })
+    let outdated = configuration.unreliableNames(in: state, host?.resolver).filter(\.isOutdated)
+    let replaced = links(in: configuration.pinning(outdated), replacedBy: candidate)
     return [
       quorum(configuration, state, host, isNeeded: needsQuorum),
       members(configuration, state, staying),
       version(configuration, state),
-      links(
-        configuration, state, staying, besides: links(in: configuration, replacedBy: candidate)),
+      links(configuration, state, staying, besides: replaced),
     ].compactMap(\.self)
   }
 

@@ -79,7 +79,8 @@ struct Diagnosis {
     if let move = check.interruptedMove() {
       renumbering = (move, machines.map(\.label))
     } else {
-      renumbering = plan.machines.isEmpty ? check.result() : nil
+      let comesFirst = plan.machines.isEmpty || survey.hasNamesBeyondRepair(in: plan.target)
+      renumbering = comesFirst ? check.result() : nil
     }
     formerTransport = FormerTransportCheck.cause(inputs)
 
@@ -96,11 +97,16 @@ struct Diagnosis {
   var labels: [String] { machines.map(\.label) + missing.map(\.label) }
 
   /// True if all nodes were read, are members of one quorate partition, and need no repair.
-  var isWhole: Bool {
+  var isWhole: Bool { isWhole(without: []) }
+
+  /// Returns the same for the nodes that don't have these labels.
+  func isWhole(without absent: [String]) -> Bool {
     guard let file = plan.target?.file, !plan.hasWork else { return false }
-    return file.nodes.allSatisfy { node in
+    let nodes = file.nodes.filter { !absent.contains($0.label) }
+    let ids = Set(nodes.compactMap(\.id?.value))
+    return nodes.allSatisfy { node in
       guard let machine = survey[node.label] else { return false }
-      return machine.isQuorate && machine.memberIDs == file.nodeIDs
+      return machine.isQuorate && machine.memberIDs == ids
     }
   }
 
@@ -118,7 +124,8 @@ struct Diagnosis {
   func findings(on labels: [String]) -> [Finding] {
     guard let (cause, moved) = renumbering else { return faults(on: labels) }
     let haveAllMoved = results.keys.allSatisfy { moved.contains($0) || plan.exclusions[$0] != nil }
-    let others = haveAllMoved ? [] : faults(on: labels.filter { !moved.contains($0) })
+    let rest = labels.filter { results[$0] == nil || !haveAllMoved && !moved.contains($0) }
+    let others = faults(on: rest)
     return [Finding(node: nil, cause: cause)]
       + others.filter { !$0.cause.kind.isLackOfQuorum && $0.concerned.isDisjoint(with: moved) }
   }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import FoundationEssentials
 
 /// A machine as the checks see it: with the file and the key that the plan has chosen.
 ///
@@ -38,6 +39,9 @@ struct MachineCheckInput {
   /// The addresses of host names as the machine resolves them; nil if they are unknown.
   let names: [String: [String]]?
 
+  /// The files in its journal.
+  let formerFiles: [Data]
+
   init(_ machine: SurveyedMachine, in survey: Survey, _ plan: RepairPlan, isHere: Bool) {
     state = machine.state
     others = (survey.machines + survey.partlyRead).filter { $0.label != machine.label }
@@ -51,6 +55,7 @@ struct MachineCheckInput {
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
     runsWithoutClusterName = machine.running.map { $0.keys.totem.clusterName == nil } ?? false
     names = machine.names
+    formerFiles = machine.journalContents
 
     let chosen = target.map { $0.original ?? $0.file }
     hasOtherFile = chosen.map { $0.document.bytes != machine.state.bytes } ?? false
@@ -80,7 +85,9 @@ struct MachineCheckInput {
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
-  func address(_ text: String) -> IPAddress? { (names ?? [:]).address(of: text) }
+  func address(_ text: String) -> IPAddress? {
+    IPAddress(text) ?? configuration?.address(of: text, names?.resolver)
+  }
 
   /// True if the running corosync has another `config_version` than the ``configuration``.
   var hasOtherVersion: Bool {
@@ -117,9 +124,7 @@ extension MachineState {
   /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.
   func facts(names: [String: [String]]? = nil) -> RuleOptions.Machine {
     let key = keyFile
-    let resolver = names.map { names in
-      Resolver { name in (names[name] ?? []).compactMap { IPAddress($0) } }
-    }
+    let resolver = names?.resolver
     return .init(hostName: hostName, addresses: ipAddresses, resolver: resolver) { path in
       guard let key, key.path == path else { return nil }
       return key.facts

@@ -130,8 +130,7 @@ extension SafeEditor {
     let (others, missing) = try otherNodes()
     let file = try rethrowing(store.read()).bytes
     let own = running.messages
-    let node = own.isEmpty ? nil : running.configuration.node(running.state.localNode)
-    var problems = node.map { addressProblems(of: $0) } ?? []
+    var problems = own.isEmpty ? [] : addressProblems(in: running.configuration, running.state)
     if let job = try unfinishedJob() {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
@@ -175,10 +174,13 @@ extension SafeEditor {
   }
 
   /// Returns the problems of this machine's interfaces with the addresses of its node.
-  private func addressProblems(of node: Node) -> [VerifyReport.Problem] {
+  private func addressProblems(in file: Configuration, _ state: ClusterState) -> [VerifyReport
+    .Problem]
+  {
     let machine = MachineState.here()
-    return node.addresses.compactMap { link, text in
-      IPAddress(text.value).flatMap { AddressCheck.fault(of: $0, on: link, machine) }
+    let own = file.locations(in: state, nil).filter { $0.node == state.localNode }
+    return own.compactMap { location in
+      location.addresses.first.flatMap { AddressCheck.fault(of: $0, on: location.link, machine) }
     }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
   }
 

@@ -12,6 +12,9 @@ struct RepairRecord: Codable {
 
     /// The node that changes the quorate partition; nil if all nodes restart.
     var member: String?
+
+    /// The nodes that the move leaves out; nil for none.
+    var absent: [String]?
   }
 
   /// The services that the repair has to start after corosync, by the labels of their machines.

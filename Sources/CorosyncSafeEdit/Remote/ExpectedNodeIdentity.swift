@@ -24,7 +24,7 @@ struct ExpectedNodeIdentity: Sendable {
 
   init(
     of node: Node, _ state: ClusterState?, own: Node?, key: String?,
-    clusterNames: Set<String?>
+    clusterNames: Set<String?>, resolver: Resolver? = .system
   ) {
     let id = node.id?.value
     self.id = id
@@ -33,12 +33,12 @@ struct ExpectedNodeIdentity: Sendable {
     self.clusterNames = clusterNames
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
-    addresses = Set(node.addresses.texts.flatMap(Self.addresses) + running)
+    addresses = Set(node.addresses.texts.flatMap { Self.addresses(of: $0, resolver) } + running)
   }
 
-  private static func addresses(of text: String) -> [IPAddress] {
+  private static func addresses(of text: String, _ resolver: Resolver?) -> [IPAddress] {
     if let address = IPAddress(text.prefix { $0 != "%" }) { return [address] }
-    return Resolver.system?.addresses(of: text) ?? []
+    return resolver?.addresses(of: text) ?? []
   }
 
   /// Returns the reason why a machine is not the node, as one clause; nil if it is the node.

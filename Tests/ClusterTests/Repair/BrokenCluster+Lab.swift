@@ -37,7 +37,7 @@ extension BrokenCluster {
   ) -> [BrokenCluster] {
     var states: [BrokenCluster] = []
     for seed in seed... {
-      let state = BrokenCluster(seed: seed)
+      let state = BrokenCluster(seed: seed, .unfriendly)
       if state.operatorNode != nil, state.comesToRest, isWanted(state) { states.append(state) }
       if states.count == count { break }
     }

@@ -20,7 +20,7 @@ struct BrokenLab {
     texts = state.texts(
       from: base.replacing("10.10.1.", with: "10.10.2."), deviceHost: "10.10.1.100",
       formerNetwork: "10.10.1.")
-    var options = size
+    var options = size + LabCluster.options(forHosts: texts.hosts)
     if state.hasDevice { options.append("--qnetd") }
     if state.hasPacemaker { options.append("--pacemaker") }
     if state.isOnPmxcfs { options.append("--pmxcfs") }
@@ -163,15 +163,7 @@ struct BrokenLab {
       state.addresses == .new || !state.filters.isEmpty
       || state.nodes.contains { !$0.hasWorkingLinks }
     let quietTime = Duration.seconds(losesNodes ? 14 : 4)
-    var last: [Partition?] = []
-    var lastChange = ContinuousClock.now
-    let isStable = try poll(within: .seconds(120)) {
-      let partitions = try state.nodes.map { try lab.partition(of: $0.name) }
-      if partitions != last { lastChange = .now }
-      last = partitions
-      return lastChange.duration(to: .now) > quietTime ? true : nil
-    }
-    try #require(isStable == true, "the memberships keep changing in \(state)")
+    try lab.waitForStableMemberships(of: state.nodes.map(\.name), during: quietTime)
     for node in try nodesWithWorkingPacemaker() {
       try lab.require("crm_resource --wait --timeout 90", on: node)
     }

@@ -18,10 +18,28 @@ extension LabCluster {
     try configuration(of: node).replacing("corosync.conf", with: "authkey")
   }
 
-  /// Makes ssh to a host name independent of network 0.
+  /// Returns the options of a lab whose nodes resolve these host names.
+  static func options(forHosts hosts: [String: String]) -> [String] {
+    hosts.sorted(by: <).flatMap { name, address in ["--host", "\(address) \(name)"] }
+  }
+
+  /// Waits until no membership has changed for some time.
+  func waitForStableMemberships(of nodes: [String], during quietTime: Duration) throws {
+    var last: [Partition?] = []
+    var lastChange = ContinuousClock.now
+    let isStable = try poll(within: .seconds(120)) {
+      let partitions = try nodes.map(partition)
+      if partitions != last { lastChange = .now }
+      last = partitions
+      return lastChange.duration(to: .now) > quietTime ? true : nil
+    }
+    try #require(isStable == true, "the memberships keep changing")
+  }
+
+  /// Makes ssh to the name of a node independent of network 0.
   func resolveNamesToNetwork1() throws {
     let hosts = try "\(labFolder)/hosts"
-    let text = try CommandFile.text(hosts).replacing("10.10.0.", with: "10.10.1.")
+    let text = try CommandFile.text(hosts).replacing(/10\.10\.0\.(?!\d+ ring)/, with: "10.10.1.")
     try CommandFile.write(Array(text.utf8), to: hosts)
   }
 

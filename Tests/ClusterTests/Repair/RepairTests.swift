@@ -23,21 +23,21 @@ struct RepairTests {
   struct QuickStates {
     @Test(arguments: TestRun.sample(quick.map(\.seed), every: 1))
     func theClusterEndsWhole(seed: UInt64) throws {
-      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed, .unfriendly))
     }
   }
 
   struct FirstStates {
     @Test(arguments: TestRun.sample(plain.prefix(9).map(\.seed), every: 1))
     func theClusterEndsWholeOrTheOutsideCauseIsNamed(seed: UInt64) throws {
-      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed, .unfriendly))
     }
   }
 
   struct FurtherStates {
     @Test(arguments: TestRun.sample(plain.dropFirst(9).map(\.seed), every: 1))
     func theClusterEndsWholeOrTheOutsideCauseIsNamed(seed: UInt64) throws {
-      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed, .unfriendly))
     }
   }
 
@@ -48,7 +48,7 @@ struct RepairTests {
   struct PacemakerStates {
     @Test(arguments: TestRun.sample(withPacemaker.map(\.seed), every: 1))
     func noResourceStopsOnAWorkingNode(seed: UInt64) throws {
-      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed, .unfriendly))
     }
   }
 
@@ -59,7 +59,7 @@ struct RepairTests {
   struct ProxmoxStates {
     @Test(arguments: TestRun.sample(onPmxcfs.map(\.seed), every: 1))
     func theSharedFileIsRepairedToo(seed: UInt64) throws {
-      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed))
+      try BrokenLab.expectRepair(of: BrokenCluster(seed: seed, .unfriendly))
     }
   }
 }

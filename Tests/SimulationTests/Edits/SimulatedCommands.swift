@@ -29,11 +29,11 @@ struct SimulatedCommands {
 
   func run(_ words: [String]) -> Reply {
     var options = EditOptions(reachingFrom: program)
-    options.forced = Set([value(of: "--force", in: words)].compactMap(\.self))
+    options.forced = Set(values(of: "--force", in: words))
     options.unifiesFiles = words[0] == "sync"
     let observer = Person(world: program.world, whenAtStep: whenAtStep)
     do {
-      if words == ["doctor", "--fix"] { return try repair(options) }
+      if words.starts(with: ["doctor", "--fix"]) { return try repair(options) }
       if words == ["doctor"] { return try diagnose(options) }
       let editor = try program.live(command: "corosync-edit", needsCluster: true)
         .editor(options, observer: observer)
@@ -53,8 +53,8 @@ struct SimulatedCommands {
     }
   }
 
-  private func value(of option: String, in words: [String]) -> String? {
-    words.drop { $0 != option }.dropFirst().first
+  private func values(of option: String, in words: [String]) -> [String] {
+    zip(words, words.dropFirst()).compactMap { word, next in word == option ? next : nil }
   }
 
   private func change(_ words: [String], _ editor: SafeEditor) throws -> Reply {
@@ -106,7 +106,7 @@ struct SimulatedCommands {
 
   private func move(_ words: [String]) -> MoveLink {
     var given: [String: String] = [:]
-    for (option, value) in zip(words, words.dropFirst()) where option == "--addr" {
+    for value in values(of: "--addr", in: words) {
       let parts = value.split(separator: "=").map(String.init)
       given[parts[0]] = parts[1]
     }
@@ -158,6 +158,7 @@ struct SimulatedCommands {
     switch error {
     case .refused(let edit):
       lines += edit.obstacles.flatMap(\.advice)
+      if edit.objections.forcible == ["members"] { lines.append("to override: --force members") }
       if let method = edit.missingMethod { lines.append("add \(method.option)") }
       if edit.obstacles.first?.effectOfForce == .discards {
         lines.append("to replace it with this change, add --force version")

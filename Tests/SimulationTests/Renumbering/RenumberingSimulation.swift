@@ -16,11 +16,12 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
   private let director = 0
 
   private var world: World { simulation.world }
-  private var nodes: [Node] { world.state.withLock { $0.nodes } }
+  private var nodes: [Node] { world.state.withLock { $0.nodes }.filter(\.isUp) }
 
   /// Makes a run; the same seed always leads to the same one.
-  static func run(seed: UInt64, tellsStory: Bool, results: KnownResults) -> Simulation.Result {
-    let scenario = RenumberingScenario(seed: seed)
+  static func run(
+    _ scenario: RenumberingScenario, seed: UInt64, tellsStory: Bool, results: KnownResults
+  ) -> Simulation.Result {
     let world = World(
       seed: seed, nodes: scenario.nodeCount, content: [], tellsStory: tellsStory, results: results)
     let run = RenumberingSimulation(scenario, in: world)
@@ -50,7 +51,7 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
     if scenario.linkCount > 1 {
       text.replace(/ring0_addr: 10\.0\.0\.(\d)/) { "\($0.0)\n    ring1_addr: 10.0.1.\($0.1)" }
     }
-    formerFile = text
+    formerFile = scenario.formerFile(from: text, prefix)
   }
 
   private func startCluster() {
@@ -62,7 +63,8 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
         machines: state.nodes.indices.map { node in
           Site.Machine(
             managementAddress: IPAddress("192.168.0.\(node + 1)"),
-            nics: nics { [scenario.oldAddress(of: node, on: $0, prefix)] })
+            nics: nics { [scenario.oldAddress(of: node, on: $0, prefix)] },
+            hosts: scenario.hostTable(on: nil, prefix))
         })
       for node in state.nodes {
         node.files.put(Node.file, Array(formerFile.utf8))
@@ -82,6 +84,12 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
     world.state.withLock { state in
       for node in state.nodes.indices {
         state.site?.machines[node].nics = nics { scenario.interface(of: node, on: $0, prefix) }
+        state.site?.machines[node].hosts = scenario.hostTable(on: node, prefix)
+      }
+      if let dead = scenario.dead {
+        state.stopCorosync(dead, "its machine dies")
+        state.nodes[dead].isUp = false
+        state.site?.machines[dead].nics = nics { _ in [] }
       }
       state.schedule(.gather, after: .seconds(8))
     }
@@ -89,8 +97,14 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
     world.state.withLock { state in
       for node in scenario.moved where scenario.daemon != .untouched {
         state.stopCorosync(node, "by hand")
-        guard scenario.daemon == .corrected else { continue }
-        state.nodes[node].files.put(Node.file, Array(scenario.renumbering(formerFile, prefix).utf8))
+        if scenario.daemon == .corrected {
+          let corrected = scenario.renumbering(formerFile, prefix)
+          state.nodes[node].files.put(Node.file, Array(corrected.utf8))
+        }
+        if scenario.daemon != .stopped { state.startCorosync(node) }
+      }
+      if let node = scenario.restartedBystander {
+        state.stopCorosync(node, "by hand")
         state.startCorosync(node)
       }
     }
@@ -153,9 +167,21 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
   }
 
   func faults() -> [String] {
-    let isWhole = world.state.withLock { $0.quoratePartitions == [Set($0.nodes.indices)] }
+    let isWhole = world.state.withLock { $0.quoratePartitions == [Set(scenario.living)] }
     let isOnRecord = nodes.contains(where: \.hasJobRecord)
     return (isWhole ? [] : ["not all nodes are members"]) + (isOnRecord ? ["a record is left"] : [])
+  }
+
+  func faultsOfLinks() -> [String] {
+    nodes.flatMap { node in
+      (0..<scenario.linkCount).compactMap { link in
+        let used = node.corosync.loaded?.links[LinkNumber(rawValue: UInt8(link))]?.addresses
+        let isCurrent = (0..<scenario.nodeCount).allSatisfy {
+          used?[$0]?.description == scenario.newAddress(of: $0, on: link, prefix)
+        }
+        return isCurrent ? nil : "node \(node.number + 1) uses old addresses on link \(link)"
+      }
+    }
   }
 
   func hasLostQuorum() -> Bool { world.state.withLock { $0.site?.witness.lost.isEmpty == false } }

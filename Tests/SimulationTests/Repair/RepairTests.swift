@@ -11,7 +11,8 @@ import Testing
     let results = KnownResults()
     var tally = RepairTally()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(400)) {
-      tally.add(RepairSimulation.run(BrokenCluster(seed: seed), results: results), of: seed)
+      tally.add(
+        RepairSimulation.run(BrokenCluster(seed: seed, .unfriendly), results: results), of: seed)
     }
     if let seed = SimulatedRuns.chosen {
       print(Self.story(of: seed))
@@ -137,9 +138,9 @@ import Testing
   /// The state of a run, and what happened in it, without the starts and ends of agents.
   private static func story(of seed: UInt64) -> String {
     let events = RepairSimulation.run(
-      BrokenCluster(seed: seed), tellsStory: true, results: KnownResults()
+      BrokenCluster(seed: seed, .unfriendly), tellsStory: true, results: KnownResults()
     ).story
       .filter { !$0.contains(" agent ") || $0.contains(" is ") }
-    return (["\(BrokenCluster(seed: seed))"] + events).joined(separator: "\n")
+    return (["\(BrokenCluster(seed: seed, .unfriendly))"] + events).joined(separator: "\n")
   }
 }

@@ -23,6 +23,9 @@ struct Site {
     let managementAddress: IPAddress?
     var nics: [NIC]
 
+    /// The addresses of the host names in `ringX_addr`, as in its `/etc/hosts`.
+    var hosts: [String: String] = [:]
+
     /// False if ssh to and from the machine fails for good.
     var hasSSH = true
 
@@ -80,7 +83,7 @@ struct Site {
 
   /// Returns the machine that answers at a name or an address; nil if none does.
   func machine(at host: String, from source: Int) -> Int? {
-    guard let address = IPAddress(host) else {
+    guard let address = IPAddress(machines[source].hosts[host] ?? host) else {
       return machines.indices.first { nodeName(of: $0) == host }
     }
     if machines[source].addresses.contains(address) { return source }
@@ -114,7 +117,7 @@ extension World.State {
   /// Returns the message with which `corosync -t` refuses a content; nil if it accepts it.
   func refusal(of bytes: [UInt8], on node: Int) -> String? {
     guard site != nil else { return nil }
-    guard let loaded = load(bytes) else { return "parser error: Missing closing brace" }
+    guard let loaded = load(bytes, on: node) else { return "parser error: Missing closing brace" }
     if let path = loaded.keyPath, nodes[node].files.bytes(at: path) == nil {
       return "Could not open \(path): No such file or directory"
     }

@@ -116,7 +116,7 @@ extension World.State {
         Site.Machine(
           managementAddress: IPAddress("192.168.0.\(node + 1)"),
           nics: used.map { Site.NIC(addresses: .of(node, on: $0, .old)) },
-          isRemoved: cluster.machines[node].isRemoved)
+          hosts: files.texts.hosts, isRemoved: cluster.machines[node].isRemoved)
       }, freezesResources: cluster.freezesResources, isReversed: files.isReversed)
     for (node, machine) in cluster.machines.enumerated() {
       put(

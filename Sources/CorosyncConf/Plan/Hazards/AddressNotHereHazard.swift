@@ -21,13 +21,19 @@ enum AddressNotHereHazard: HazardRule {
         guard old?.addresses[link]?.value != address.value,
           let found = subject.new.address(of: address.value, subject.options.resolver)?.unmapped
         else { return nil }
+        // Writing a host name as its address, or the reverse, moves nothing.
+        if let text = old?.addresses[link]?.value,
+          !subject.isAddress(address.value, otherThan: text, of: id, on: link)
+        {
+          return nil
+        }
         if found.isLoopback {
           let isName = IPAddress(address.value) == nil
           return isName && subject.new.nodes.count > 1 ? loopback(address, found, machine) : nil
         }
         guard own.contains(found) != (id == machine.node) else { return nil }
         if id == machine.node {
-          return missing(address, link, of: old ?? node, machine, subject.new)
+          return missing(address, link, of: old ?? node, machine, subject)
         }
         return foreign(address, link, of: node)
       }
@@ -45,11 +51,13 @@ enum AddressNotHereHazard: HazardRule {
 
   private static func missing(
     _ address: Sourced<String>, _ link: LinkNumber, of node: Node, _ machine: HostFacts.Machine,
-    _ new: Configuration
+    _ subject: HazardSubject
   ) -> Hazard {
     let usable = machine.addresses.filter { $0.specialKind == nil && !$0.isLinkLocal }
-    let used = Set(new.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) })
-    let free = usable.filter { !used.contains($0) }
+    let resolver = subject.options.resolver
+    let family = subject.new.address(of: address.value, resolver)?.unmapped.family
+    let used = Set(subject.new.locations(in: nil, resolver).flatMap(\.addresses))
+    let free = usable.filter { $0.family == family && !used.contains($0) }
     let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
     var advice = "configure the address on a local interface first"
     if !free.isEmpty { advice = "use \(list(free.map(\.description), "or")), or \(advice)" }

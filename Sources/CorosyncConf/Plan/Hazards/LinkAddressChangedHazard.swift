@@ -17,6 +17,15 @@ enum LinkAddressChangedHazard: HazardRule {
         guard let old = former.addresses[link]?.value,
           subject.isAddress(address.value, otherThan: old, of: id, on: link)
         else { return nil }
+        if old == address.value, let used = subject.cluster?.address(of: id, on: link),
+          let resolved = subject.new.address(of: old, subject.options.resolver)
+        {
+          return hazard(
+            "host name \"\(redacted(old))\" of node '\(escaped(node.label))' resolves to "
+              + "\(resolved), but corosync uses \(used) on link \(link), so it refuses every reload",
+            advice: "for the command that settles this: \(command: "corosync-edit doctor")",
+            at: address.range)
+        }
         let change =
           if old == address.value {
             "host name \"\(redacted(old))\" now resolves to a different address"

@@ -156,6 +156,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     _ edit: PreparedEdit, as id: EntryID, wayBackVersion: UInt64
   ) throws(SafeEditError) -> Bool {
     let limit = ChangeOfAllNodes.stepLimit
+    let pinned = namesPinned(from: edit.live, to: edit.candidate, edit.state)
     let staging = ChangeSentToNodes(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
       command: request.command, user: request.user, login: request.login,
@@ -163,7 +164,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
       needsWord: mode.confirmWithin != nil,
       series: store.backend.distributes ? nil : mode.series.map { SeriesRecordMessage($0) },
-      job: options.job, step: mode.step)
+      job: options.job, step: mode.step, pinnedNames: pinned.isEmpty ? nil : pinned)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {

@@ -97,7 +97,10 @@ struct OtherMemberReader: ReadsLocalNode {
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     let own = thisMachine(in: state).node(in: live)
-    return { [names] in ExpectedNodeIdentity(of: $0, state, own: own, key: key, clusterNames: names)
+    let resolver = localNode.host?.resolver ?? .system
+    return { [names] node in
+      ExpectedNodeIdentity(
+        of: node, state, own: own, key: key, clusterNames: names, resolver: resolver)
     }
   }
 

@@ -181,7 +181,9 @@ struct OneFileRollback: UsesEditContext {
     let inUse =
       [contents.old.configVersion, contents.new.configVersion].compactMap(\.self)
       + (state?.joined.compactMap(\.configVersion) ?? []) + found
-    let raised = try? SetConfigVersion.after(inUse).apply(to: contents.old.document)
+    let pinned = namesPinned(from: contents.old, to: contents.new, state)
+    let loadable = contents.old.replacingHostNames(with: pinned)
+    let raised = try? SetConfigVersion.after(inUse).apply(to: loadable.document)
     return raised.map { copies.readableByProxmox(Configuration($0), above: found) } ?? contents.old
   }
 

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// All that was read for a change; its ``ChangePlan`` follows from this alone.
 struct Situation {
   /// What is missing until the members run the change.
@@ -5,7 +7,7 @@ struct Situation {
 
   /// The nodes of a cluster that has lost members, because machines have new addresses already.
   struct Renumbering {
-    /// The names of all nodes, this one first.
+    /// The names of the nodes that were found, this one first.
     let nodes: [String]
 
     /// The members of the quorate partition that can keep running; empty if there is none.
@@ -16,6 +18,12 @@ struct Situation {
 
     /// True if a partition of the ``rivals`` could keep running in place of the ``members``.
     var hasChoice = false
+
+    /// The links on which addresses change.
+    var links: [LinkNumber] = []
+
+    /// See ``EditRequest/disputedNodes``.
+    var disputedNodes: Set<NodeID> = []
 
     var outsiders: [String] { nodes.filter { !members.contains($0) } }
   }

@@ -10,7 +10,6 @@ struct ChangePreparation: UsesEditContext {
   private var copies: ProxmoxFileCopies {
     context.copies(highestOfOthers: mode.highestCopyVersion)
   }
-  private var contentCheck: RuleAndHazardCheck { context.contentCheck(mode) }
 
   /// Makes the new content, with a `config_version` above `usedVersion`, and checks it.
   func prepare(
@@ -44,6 +43,8 @@ struct ChangePreparation: UsesEditContext {
     }
     let isLonger = candidate.document.lines.count > raw.lines.count
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
+    var contentCheck = context.contentCheck(mode)
+    contentCheck.disputedNodes = request.disputedNodes
     // A request that sets the version starts from the file, which may have an unloaded edit.
     let mayRunOtherFile = state?.loadedVersion != live.configVersion || request.setsVersion
     guard let state, mayRunOtherFile, !plansFromRunningFile else {

@@ -11,7 +11,7 @@ struct IntermediateFileCheck {
     var check = check
     check.asksMachine = asksMachine
     let objections = Self(check: check)
-      .objections(to: edit.intermediateContents, after: edit.live)
+      .objections(to: edit.intermediateContents, of: edit)
     guard objections.isEmpty else { throw .objected(objections) }
   }
 
@@ -19,12 +19,15 @@ struct IntermediateFileCheck {
   ///
   /// `daemonObjection` returns the objection of the installed corosync to a content.
   func objections(
-    to contents: [[UInt8]], after live: Configuration,
+    to contents: [[UInt8]], of edit: PreparedEdit,
     daemonObjection: ([UInt8]) -> Objection? = { _ in nil }
   ) -> [Objection] {
-    var previous = live
+    guard let first = contents.first.map(check.configuration) else { return [] }
+    // The files alone don't show that a pinned address is the one in use.
+    let pinned = check.namesPinned(from: edit.live, to: first, edit.state)
+    var previous = edit.live.replacingHostNames(with: pinned)
     for (index, content) in contents.enumerated() {
-      let next = check.configuration(content)
+      let next = index == 0 ? first : check.configuration(content)
       var objections = check.objectionsOfMachine(to: next, over: previous)
       if objections.isEmpty, let objection = daemonObjection(content) { objections = [objection] }
       if !objections.isEmpty { return objections.map { $0.prefixed("step \(index + 1)") } }

@@ -15,6 +15,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   /// False to leave out what depends on the files, names and addresses of this machine.
   var asksMachine = true
 
+  /// See ``EditRequest/disputedNodes``.
+  var disputedNodes: Set<NodeID> = []
+
   /// Returns a candidate with all objections to it.
   ///
   /// `running` is the configuration that the daemons run if it differs from the file, and
@@ -30,12 +33,15 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       host?.facts(for: candidate) { cluster?.stateDirectory }
       ?? localNode.host.map { HostFacts(machine: $0.machine()) }
     var subject = HazardSubject(
-      from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
+      from: running ?? live, to: candidate,
+      cluster: state?.addingOfflineNodes(of: running ?? live, from: cluster), host: facts,
+      options: ruleOptions)
+    subject.disputedNodes = disputedNodes
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes
     let preflight =
-      state.map {
+      subject.cluster.map {
         Preflight.findings(
           live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum, host: host
         )

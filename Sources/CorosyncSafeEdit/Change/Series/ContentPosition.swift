@@ -14,7 +14,9 @@ struct ContentPosition {
   init?(of live: Document, in contents: [[UInt8]]) {
     let documents = contents.lazy.map(live.withContent)
     let own = live.unversionedBytes
-    if let index = documents.lastIndex(where: { $0.unversionedBytes == own }) {
+    // Steps that follow a host name to a new address end with the content that they began with.
+    let isUntouched = contents.count > 2 && contents[0] == live.bytes
+    if let index = isUntouched ? 0 : documents.lastIndex(where: { $0.unversionedBytes == own }) {
       self.index = index
       hasLeftoverTimers = false
       return

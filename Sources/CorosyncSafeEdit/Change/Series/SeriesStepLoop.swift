@@ -89,7 +89,15 @@ struct SeriesStepLoop: UsesEditContext {
     let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
     let origin = EditRequest(.operations([]), command: command, user: plan.user, login: plan.login)
     return try SeriesStepWriter(context: context, mode: mode(of: step)).write(
-      new, over: live, by: origin)
+      step.isUndone ? try pinningOutdatedNames(in: new) : new, over: live, by: origin)
+  }
+
+  /// Returns an earlier content without the host names that the daemons would refuse.
+  private func pinningOutdatedNames(in earlier: [UInt8]) throws(SafeEditError)
+    -> [UInt8]
+  {
+    let earlier = configuration(earlier)
+    return earlier.pinning(try outdatedNames(in: earlier)).document.bytes
   }
 
   private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {

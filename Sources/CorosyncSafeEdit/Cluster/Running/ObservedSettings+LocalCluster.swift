@@ -43,10 +43,7 @@ extension ObservedSettings {
 
   /// Without knet no link names the local address, but no reload can have changed it either.
   private mutating func addOwnAddress(in state: ClusterState) {
-    // The text is like `r(0) ip(10.0.0.1) `.
-    let text = state.members.first { $0.id == state.localNode }?.addresses ?? ""
-    let address = text.split { $0 == "(" || $0 == ")" }.dropFirst(3).first.flatMap { IPAddress($0) }
-    nodes[state.localNode.rawValue]?.addresses[0] = address?.description
+    nodes[state.localNode.rawValue]?.addresses[0] = state.ownAddressWithoutKnet?.description
   }
 
   private mutating func addPorts(at addresses: [UInt8: String]) {

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncReport
+import FoundationEssentials
 
 /// The check of the quorum device, and of the connection to its host.
 enum DeviceCheck: MachineCheck {
@@ -66,11 +67,39 @@ enum DeviceCheck: MachineCheck {
           + (logged.map { ": \(escaped($0.line))" } ?? ""),
         advice: logged?.advice
           ?? "for details, run on that node: corosync-edit qdevice show")
-    default:
-      return .problem(
-        .deviceHostAway, "the qnetd host \(redacted(host)) does not respond",
-        advice: "check that it is up, and that TCP port "
-          + "\(redacted(device.net.effectivePort)) is open from this node")
+    default: return silence(of: host, at: device.net.effectivePort, machine)
     }
+  }
+
+  private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)
+    -> CausesOrSkipped
+  {
+    let message = "the qnetd host \(redacted(host)) does not respond"
+    let move = machine.state.line("corosync-edit qdevice set --host ADDRESS --restart")
+    if let network = machine.address(host).flatMap(machine.formerNetwork) {
+      return .problem(
+        .deviceHostAway, "\(message): its address is in \(network), which the node has left",
+        advice: "give its new address: \(move)")
+    }
+    return .problem(
+      .deviceHostAway, message,
+      advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node; if "
+        + "it has a new address: \(move)")
+  }
+}
+
+extension MachineCheckInput {
+  /// Returns the network of an address if the node had a link in it, and has no address there now.
+  fileprivate func formerNetwork(of host: IPAddress) -> IPNetwork? {
+    let own = (diagnostics?.interfaces ?? []).flatMap(\.addresses)
+    guard let node, !own.contains(where: { $0.network?.contains(host) == true }) else { return nil }
+    // No file has the size of the old network, so it is taken to be that of a link's new one.
+    let current = node.addresses.texts.compactMap(address)
+    guard let length = own.first(where: { $0.address.map(current.contains) == true })?.prefixLength,
+      let network = IPNetwork(containing: host, prefixLength: length)
+    else { return nil }
+    let former = formerFiles.compactMap { state.configuration(of: $0).node(node.id?.value) }
+      .flatMap(\.addresses.texts).compactMap(address)
+    return former.contains(where: network.contains) ? network : nil
   }
 }

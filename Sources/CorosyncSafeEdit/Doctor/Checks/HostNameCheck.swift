@@ -71,6 +71,6 @@ enum HostNameCheck: MachineCheck {
       kind: .nameDiffers,
       message: "the host name \"\(redacted(name))\" resolves to \(escaped(wrong)) on \(place), "
         + "but to \(escaped(right.address)) on \(escaped(right.other.label))",
-      advice: "correct /etc/hosts or DNS, then restart corosync on the affected node")
+      advice: "correct /etc/hosts or DNS, then run doctor again")
   }
 }

@@ -107,7 +107,7 @@ struct NetworkDiagnosis {
         message:
           "corosync on \(node.name) sends to \(escaped(used)) on link \(path.link), but \(peer.name) uses "
           + escaped(real),
-        advice: "restart corosync on the node that started with the wrong address or host name")
+        advice: "make corosync.conf, /etc/hosts and DNS agree on all nodes, then run doctor again")
     }
     return nil
   }

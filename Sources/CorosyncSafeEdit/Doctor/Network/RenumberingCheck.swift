@@ -3,33 +3,9 @@ import FoundationEssentials
 
 /// The check for machines that have got new addresses before the file has.
 struct RenumberingCheck {
-  /// A link that has to move.
-  private struct Move {
-    let link: LinkNumber
-
-    /// The labels of the machines that have lost their address on it.
-    let labels: [String]
-
-    /// Where these machines are now, as one clause.
-    let state: String
-
-    /// The new addresses; nil if the user has to choose a network.
-    let addresses: LinkAddresses?
-
-    var problem: String { "the link \(link) addresses in corosync.conf are outdated: \(state)" }
-
-    /// The command, without the options that it needs besides the addresses.
-    var command: ShellCommand {
-      let command: ShellCommand = "corosync-edit link move \(link)"
-      guard let addresses, addresses.network == nil else {
-        return command.appending(["--network", addresses?.network?.description ?? "NETWORK"])
-      }
-      let pairs = addresses.given.map { "\($0.key)=\($0.value)" }.sorted()
-      return command.appending(pairs.flatMap { ["--addr", $0] })
-    }
-  }
-
   typealias Machine = (label: String, input: MachineCheckInput)
+
+  private static let withoutAbsentNodes = ["--force", Preflight.Check.members.rawValue]
 
   /// The machines that could be asked, first the one on which the user will run the command.
   let machines: [Machine]
@@ -37,12 +13,16 @@ struct RenumberingCheck {
 
   /// Returns the cause, with the machines whose other faults follow from it; nil if there is none.
   func result() -> (cause: Cause, labels: [String])? {
-    guard let here = machines.first else { return nil }
+    // Without ssh, nothing is known of the other nodes.
+    guard let here = machines.first, machines.count + survey.unreachable.count > 1 else {
+      return nil
+    }
     let files = machines.filter { !$0.input.hasOtherVersion }.compactMap(\.input.configuration)
+    let choice = PartitionChoice(in: survey, preferring: here.label)
     for file in files.uniqued(on: \.document.bytes) {
-      let moves = file.links.compactMap { move(of: $0, in: file) }
+      let moves = moves(in: file, choice.kept)
       if moves.isEmpty { continue }
-      return (cause(for: moves, in: file, here: here), moves.flatMap(\.labels))
+      return (cause(for: moves, in: file, choice, here: here), moves.flatMap(\.labels))
     }
     return nil
   }
@@ -55,9 +35,12 @@ struct RenumberingCheck {
     }
     let isRunning = survey.machines.contains(where: \.state.hasRunner)
     let file = Configuration(Document(Array(recorded.wanted)))
-    let later = file.links.compactMap { move(of: $0, in: file) }.filter { $0.addresses != nil }
-    let problems = ["\(UnfinishedJob(record, isRunning: isRunning))"] + later.map(\.problem)
-    let commands = ["corosync-edit recover"] + later.map(\.command)
+    let later = moves(in: file, nil).filter { $0.addresses != nil && !$0.followsNames }
+    let problems =
+      ["\(UnfinishedJob(record, isRunning: isRunning))"] + missingRoutes(in: file)
+      + later.map(\.problem)
+    let options = recorded.absent == nil ? [] : Self.withoutAbsentNodes
+    let commands = ["corosync-edit recover"] + later.map { $0.command.appending(options) }
     return Cause(
       kind: .changeUnfinished, message: problems.joined(separator: "; "),
       commands: isRunning ? [] : commands.map { ShellCommandPrefix.here.line($0) },
@@ -65,10 +48,11 @@ struct RenumberingCheck {
       place: holders.count < survey.machines.count ? holders.first?.label : nil)
   }
 
-  private func cause(for moves: [Move], in file: Configuration, here: Machine) -> Cause {
+  private func cause(
+    for moves: [LinkMove], in file: Configuration, _ choice: PartitionChoice, here: Machine
+  ) -> Cause {
     let problems = moves.map(\.problem).joined(separator: "; ")
     var cause = Cause(kind: .networkRenumbered, message: problems)
-    let choice = PartitionChoice(in: survey, preferring: here.label)
     let question =
       "\(choice.candidates.count) partitions are quorate, and only one can keep running"
     guard choice.objection == nil else {
@@ -77,16 +61,27 @@ struct RenumberingCheck {
     }
     // Only knet can change a link while the members keep running.
     let needsRestart = choice.kept != nil && file.totem.transport != .knet
-    let objections = objections(to: moves[0], in: file, choice, keepsMembers: !needsRestart)
-    let options = objections.map(\.id).uniqued().flatMap { ["--force", $0] }
-    // After the first move all nodes are members again.
+    var objections = objections(to: moves[0], in: file, choice, keepsMembers: !needsRestart)
+    let absent = AbsentNodes(
+      survey.unseenNodes(of: file).filter { !survey.isMember($0) }, of: file, kept: choice.kept)
+    let leavesNodesOut = !absent.nodes.isEmpty && absent.canBeLeftOut
+    if leavesNodesOut {
+      objections.append(Objection(forcedBy: Preflight.Check.members, absent.risk, advice: ""))
+    }
+    let firstOptions = objections.map(\.id).uniqued().flatMap { ["--force", $0] }
+    // After the first move, all nodes that were found are members again.
+    let laterOptions = leavesNodesOut ? Self.withoutAbsentNodes : []
     let commands = moves.enumerated().map { index, move in
-      let extra = (index == 0 ? options : []) + (needsRestart ? ["--restart"] : [])
-      return here.input.state.line(move.command.appending(extra))
+      let options = (index == 0 ? firstOptions : laterOptions) + (needsRestart ? ["--restart"] : [])
+      return here.input.state.line(move.command.appending(options))
     }
     cause.risks = objections.map { "risk of --force \($0.id): \($0)" }
     let line = ShellCommand(inOrder: commands)
-    if choice.candidates.count > 1 {
+    if !absent.nodes.isEmpty, !absent.canBeLeftOut {
+      cause.advice =
+        "\(absent.lackOfMajority); start the machines that are down, add --addr for those with "
+        + "a new address, and run: \(line)"
+    } else if choice.candidates.count > 1 {
       cause.advice = "\(question); to keep another one, run doctor there; to keep this one: \(line)"
     } else if moves.contains(where: { $0.addresses == nil }) {
       cause.advice = "choose one of these: \(line)"
@@ -98,7 +93,7 @@ struct RenumberingCheck {
 
   /// Returns the objections that the user has to override, because of the nodes that a move restarts.
   private func objections(
-    to move: Move, in file: Configuration, _ choice: PartitionChoice, keepsMembers: Bool
+    to move: LinkMove, in file: Configuration, _ choice: PartitionChoice, keepsMembers: Bool
   ) -> [Objection] {
     var objections: [Objection] = []
     if !choice.rivals.isEmpty {
@@ -106,115 +101,31 @@ struct RenumberingCheck {
       let message = "corosync restarts on \(rivals), and what was changed there may be lost"
       objections.append(Objection(forcedBy: Preflight.Check.quorum, message, advice: ""))
     }
-    let operation = move.addresses.map {
-      MoveLink(move.link, to: $0, allowsHostNames: true, knownNetworks: [])
-    }
-    guard let moved = try? operation?.apply(to: file.document) else { return objections }
     let member = keepsMembers ? choice.member : nil
     let goal = RepairGoal(
-      choice: member, file: Configuration(moved), member: member, awaitsMembers: true,
+      choice: member, file: move.result(in: file), member: member, awaitsMembers: true,
       forced: Set(objections.map(\.id)))
     return objections + RepairPlanner.plan(for: survey, goal).objections.filter(\.isForcible)
   }
 
-  // MARK: One link
-
-  private func move(of link: LinkNumber, in file: Configuration) -> Move? {
-    let moved = machines.filter { label, machine in
-      address(of: label, on: link, in: file).map(machine.state.ipAddresses.contains) == false
+  /// Returns the moves that a file needs, in the order in which to make them.
+  private func moves(in file: Configuration, _ kept: Partition?) -> [LinkMove] {
+    let locations = survey.locations(in: file, runBy: kept)
+    let moves = file.links.compactMap { link in
+      LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()
     }
-    // One machine alone does not show where the cluster's network is now.
-    guard machines.count > 1, !moved.isEmpty else { return nil }
-    if let move = moveWithinNetwork(of: moved, on: link, in: file) { return move }
-    let labels = moved.map(\.label)
-    var networks = Self.newNetworks(for: link, in: file, machines.map(\.input))
-    if moved.count < machines.count {
-      networks.removeAll { !hasReplacedAddresses(of: moved, on: link, in: file, $0) }
-    }
-    guard let first = networks.first else { return nil }
-    let subject = moved.count < machines.count ? list(labels.map { escaped($0) }) : "all nodes"
-    return Move(
-      link: link, labels: labels,
-      state: "\(subject) \(moved.count == 1 ? "is" : "are") now in "
-        + list(networks.map(\.description)),
-      addresses: networks.count == 1 ? LinkAddresses(network: first) : nil)
+    // Any move takes all host names to the addresses that they have now.
+    let needed = moves.filter { !$0.followsNames }
+    return needed.isEmpty ? Array(moves.prefix(1)) : needed
   }
 
-  private func address(of label: String, on link: LinkNumber, in file: Configuration) -> IPAddress?
-  {
-    file.nodes.first { $0.label == label }?.addresses[link].flatMap { IPAddress($0.value) }
-  }
-
-  /// Returns nil unless each machine has exactly one other address in the network of its old one.
-  private func moveWithinNetwork(of moved: [Machine], on link: LinkNumber, in file: Configuration)
-    -> Move?
-  {
-    var taken = Set(file.nodes.flatMap(\.addresses.texts).compactMap { IPAddress($0) })
-    taken.subtract(moved.compactMap { address(of: $0.label, on: link, in: file) })
-    // Pacemaker moves these from node to node.
-    taken.formUnion(machines.flatMap { $0.input.state.pacemaker?.floatingAddresses ?? [] })
-    var given: [String: String] = [:]
-    var states: [String] = []
-    for (label, machine) in moved {
-      guard let old = address(of: label, on: link, in: file),
-        let name = file.nodes.first(where: { $0.label == label })?.nameOrID
-      else { return nil }
-      let candidates = (machine.diagnostics?.interfaces ?? []).flatMap(\.addresses)
-        .filter { $0.network?.contains(old) == true }.compactMap(\.address)
-        .filter { !taken.contains($0) }
-      guard candidates.count == 1, let new = candidates.first else { return nil }
-      taken.insert(new)
-      given[name] = "\(new)"
-      states.append("\(escaped(label)) now has \(new) in place of \(old)")
+  /// A clause for each machine that has no route to an address which its daemon uses for a node.
+  private func missingRoutes(in file: Configuration) -> [String] {
+    let wanted = survey.locations(in: file).compactMap(\.presentAddress?.description)
+    return machines.compactMap { label, machine in
+      let paths = (machine.diagnostics?.watch?.paths ?? []).filter { $0.echo?.refusal == .noRoute }
+      let addresses = paths.compactMap(\.remoteAddress).filter(wanted.contains).uniqued()
+      return addresses.isEmpty ? nil : "\(escaped(label)) has no route to \(list(addresses))"
     }
-    return Move(
-      link: link, labels: moved.map(\.label), state: list(states),
-      addresses: LinkAddresses(given: given))
-  }
-
-  /// True if the machines are in another network on the interface that the others use for the link.
-  ///
-  /// A network on another interface may have been there all along, such as that for management.
-  private func hasReplacedAddresses(
-    of moved: [Machine], on link: LinkNumber, in file: Configuration, _ network: IPNetwork
-  ) -> Bool {
-    var usualNames: Set<String> = []
-    for (label, machine) in machines {
-      guard let own = address(of: label, on: link, in: file) else { continue }
-      if network.contains(own) { return false }
-      if let interface = machine.diagnostics?.interfaces.first(with: own) {
-        usualNames.insert(interface.name)
-      }
-    }
-    return moved.allSatisfy { _, machine in
-      (machine.diagnostics?.interfaces ?? []).contains { interface in
-        usualNames.contains(interface.name)
-          && interface.addresses.contains { $0.network == network }
-      }
-    }
-  }
-
-  /// Returns the networks in which all machines have an address, and that no other link uses.
-  private static func newNetworks(
-    for link: LinkNumber, in file: Configuration, _ machines: [MachineCheckInput]
-  ) -> [IPNetwork] {
-    func addresses(in file: Configuration?, where isWanted: (LinkNumber) -> Bool) -> [IPAddress] {
-      (file?.nodes ?? []).flatMap { $0.addresses.filter { isWanted($0.key) }.map(\.value) }
-        .compactMap { IPAddress($0.value) }
-    }
-    let own = machines.map { machine in
-      (machine.diagnostics?.interfaces ?? []).filter { !$0.isLoopback }.flatMap(\.addresses)
-        .filter { $0.address?.isLinkLocal == false }
-    }
-    let taken = addresses(in: file) { $0 != link }
-    let shared = Set(own.joined().compactMap(\.network)).filter { network in
-      let hosts = own.compactMap { $0.first { $0.network == network }?.address }
-      // A bridge for containers has the same address on every machine.
-      return Set(hosts).count == machines.count && !taken.contains(where: network.contains)
-    }.sorted { $0.description < $1.description }
-    // A file that was corrected by hand shows which network is meant.
-    let written = machines.flatMap { addresses(in: $0.state.configuration) { $0 == link } }
-    let meant = shared.filter { written.contains(where: $0.contains) }
-    return meant.isEmpty ? shared : meant
   }
 }

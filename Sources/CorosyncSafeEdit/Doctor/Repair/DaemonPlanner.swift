@@ -74,6 +74,7 @@ struct DaemonPlanner {
   /// Until a reload is accepted, programs that read the map find neither the deleted keys nor their node.
   private func mustRestoreMap(_ member: SurveyedMachine) -> Bool {
     member.running?.isDamaged == true && target.working?.unreachedMembers.isEmpty == true
+      && target.working?.machines.contains(where: \.facts.usesOldAddresses) == false
   }
 
   private func mustReloadKey(_ member: SurveyedMachine) -> Bool {
@@ -133,6 +134,12 @@ struct DaemonPlanner {
 
   private func isCutOff(_ machine: SurveyedMachine) -> Bool {
     let peers = peers(of: machine)
+    // Only a move of the link makes members resolve a host name anew.
+    if target.working != nil, !goal.awaitsMembers,
+      peers.contains(where: { machine.disagreesOnAddresses(with: $0, in: file) })
+    {
+      return true
+    }
     let lost = peers.count { machine.isCutOff(from: $0, with: file) }
     // A node can join a partition only if it reaches every member.
     return lost > 0 && (target.working != nil || lost == peers.count)

@@ -80,6 +80,13 @@ struct RepairRisks {
   private func assessReload(_ plan: inout RepairPlan) {
     guard let working = target.working, plan.machines.contains(where: { $0.daemon == .reload })
     else { return }
+    for member in working.machines {
+      guard let name = member.locations(in: target.file).first(where: \.isOutdated) else {
+        continue
+      }
+      plan.objections.append(
+        Objection(outdated: name, so: "it would refuse the reload").on(member.label))
+    }
     let untouched = working.machines.map(\.label).filter { !plan.expectedMembers.contains($0) }
     let names = (working.unreachedMembers + untouched).map { escaped($0) }
     guard !names.isEmpty else { return }

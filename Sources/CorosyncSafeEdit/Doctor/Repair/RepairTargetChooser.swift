@@ -22,9 +22,7 @@ struct RepairTargetChooser {
   func choose() -> Answer {
     // A partition without any of its addresses only has quorum because it is alone.
     let partitions = survey.quoratePartitions.filter { partition in
-      partition.machines.contains { machine in
-        machine.running.map { !machine.links(in: $0.configuration).isEmpty } ?? false
-      }
+      !partition.machines.allSatisfy(\.hasLostRunningAddresses)
     }
     guard partitions.count > 1 else {
       return partitions.first.map(choose(in:)) ?? chooseWithoutQuorum()

@@ -22,6 +22,8 @@ extension Survey {
   }
 
   private func member(thatHasRemoved machine: SurveyedMachine) -> SurveyedMachine? {
+    // A move may have removed the node, and will add it again.
+    guard machine.repairRecord?.move == nil else { return nil }
     guard machine.facts.proxmox != nil, machine.state.cluster?.isQuorate != true,
       let file = machine.sharedFile ?? machine.file
     else { return nil }

@@ -42,10 +42,7 @@ extension Partition {
   ///
   /// With udpu, such a daemon can't even reach itself, and so never forms a new membership.
   fileprivate var isStale: Bool {
-    ids.count > 1
-      && machines.allSatisfy { machine in
-        machine.running.map { machine.links(in: $0.configuration).isEmpty } ?? false
-      }
+    ids.count > 1 && machines.allSatisfy(\.hasLostRunningAddresses)
   }
 
   /// True if the file that the members run gives them quorum.

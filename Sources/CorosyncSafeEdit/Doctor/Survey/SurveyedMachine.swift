@@ -115,7 +115,8 @@ struct SurveyedMachine {
 
   private func links(in file: Configuration, among own: [IPAddress]) -> Set<LinkNumber> {
     let present = node(in: file)?.addresses.filter { _, text in
-      facts.names.address(of: text.value).map { own.contains($0) && !$0.isLoopback } ?? false
+      let address = IPAddress(text.value) ?? file.address(of: text.value, facts.names.resolver)
+      return address.map { own.contains($0) && !$0.isLoopback } ?? false
     }
     return Set(present?.map(\.key) ?? [])
   }

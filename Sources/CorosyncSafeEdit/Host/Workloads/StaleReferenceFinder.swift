@@ -10,6 +10,7 @@ package struct StaleReferenceFinder {
     let path: String
   }
 
+  private static let hostsFile = "/etc/hosts"
   private static let pmxcfsMembers = "/etc/pve/.members"
   private static let pcsHosts = "/var/lib/pcsd/known-hosts"
 
@@ -53,10 +54,12 @@ package struct StaleReferenceFinder {
       let words = words(in: path)
       return moves.filter { words.contains(where: $0.isOutdated) }
     }
-    var tasks = places.filter { !found(in: $0.path).isEmpty }.map { place in
-      "update \(place.subject): \(escaped(place.path))"
-    }
     let managed = found(in: Self.pmxcfsMembers).map { escaped($0.node) }
+    // On Proxmox VE, the address of a node may be only in its own hosts file.
+    let outdated = places.filter { place in
+      !found(in: place.path).isEmpty || place.path == Self.hostsFile && !managed.isEmpty
+    }
+    var tasks = outdated.map { "update \($0.subject): \(escaped($0.path))" }
     if !managed.isEmpty {
       tasks.append(
         "then restart pmxcfs on \(list(managed)): \(command: "systemctl restart pve-cluster")")
@@ -94,7 +97,7 @@ package struct StaleReferenceFinder {
       ]
     let ceph = files.exists("/etc/pve/ceph.conf") ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
     return [
-      Place(subject: "the hosts file of each node", path: "/etc/hosts"),
+      Place(subject: "the hosts file of each node", path: Self.hostsFile),
       Place(subject: "the HA rules", path: "/etc/pve/ha/rules.cfg"),
       Place(subject: "the HA groups", path: "/etc/pve/ha/groups.cfg"),
       Place(subject: "the replication jobs", path: "/etc/pve/replication.cfg"),

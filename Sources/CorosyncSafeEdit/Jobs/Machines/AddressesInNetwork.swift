@@ -1,6 +1,6 @@
 package import CorosyncConf
 
-/// The addresses that the machines of the members have in a network.
+/// The addresses that the machines of the nodes have in a network.
 package struct AddressesInNetwork {
   /// The address of each machine that has exactly one, besides those that Pacemaker moves around.
   ///
@@ -13,16 +13,26 @@ package struct AddressesInNetwork {
   /// The networks of the same size in which all machines have an address, and which no link uses.
   package private(set) var alternatives: [IPNetwork] = []
 
-  /// Asks the members; finds nothing if this node is the only one.
+  /// Asks all machines that answer; finds nothing unless corosync runs here.
   package init(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError) {
-    guard let state = try editor.clusterState(), state.joined.count > 1 else { return }
+    guard let state = try editor.clusterState() else { return }
+    let live = try editor.liveConfiguration()
     let own = NetworkInterface.addresses()
     var machines = [state.localNode: own]
-    for node in try editor.otherNodes(seesCluster: false).nodes {
-      machines[node.id] = node.addresses
+    if state.joined.count > 1 {
+      for node in try editor.otherNodes(seesCluster: false).nodes {
+        machines[node.id] = node.addresses
+      }
+    }
+    let offline = live.nodes(awayFrom: state)
+    if !offline.isEmpty, var reach = editor.options.reach {
+      reach.isInteractive = false
+      for machine in editor.machines(of: offline, from: state.localNode, by: reach).machines {
+        guard let id = offline.first(where: { $0.label == machine.label })?.id else { continue }
+        machines[id.value] = machine.report.ipAddresses
+      }
     }
 
-    let live = try editor.liveConfiguration()
     let floating = PacemakerFacts.here()?.floatingAddresses ?? []
     for (id, all) in machines {
       let inside = all.filter(network.contains)
@@ -32,7 +42,7 @@ package struct AddressesInNetwork {
     }
     lacking.sort()
 
-    let used = live.nodes.flatMap(\.addresses.texts).compactMap { IPAddress($0) }
+    let used = live.locations(in: state, nil).flatMap(\.addresses)
     for address in own where address.family == network.address.family {
       guard !address.isLoopback, !address.isLinkLocal,
         let other = IPNetwork(containing: address, prefixLength: network.prefixLength)

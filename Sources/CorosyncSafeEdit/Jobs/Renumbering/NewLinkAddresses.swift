@@ -5,21 +5,31 @@ struct NewLinkAddresses {
   private let link: LinkNumber
   private let wanted: LinkAddresses
   private let live: Configuration
+  private let resolver: Resolver?
 
-  init(_ move: MoveLink, in live: Configuration) {
+  init(_ move: MoveLink, in live: Configuration, _ resolver: Resolver?) {
     link = move.link
     wanted = move.addresses
     self.live = live
+    self.resolver = resolver
   }
 
   /// True if every node of a file has an address that the user has asked for.
-  func areUsed(in file: Configuration) -> Bool {
+  ///
+  /// A network does not apply to the `absent` nodes.
+  func areUsed(in file: Configuration, without absent: [String]) -> Bool {
     live.nodes.allSatisfy { node in
       guard let used = file.node(node.id?.value)?.addresses[link]?.value else { return false }
-      guard givenAddress(of: node) == nil, let network = wanted.network else {
-        return used == likelyAddress(of: node)
+      let address = live.address(of: used, resolver)
+      if let given = givenAddress(of: node) {
+        return used == given || address != nil && address == live.address(of: given, resolver)
       }
-      return IPAddress(used).map(network.contains) ?? false
+      if let network = wanted.network, !absent.contains(node.label) {
+        return address.map(network.contains) ?? false
+      }
+      // The move writes an address for a host name on which the machines disagree.
+      let old = node.addresses[link]?.value ?? ""
+      return used == old || IPAddress(old) == nil
     }
   }
 
@@ -37,7 +47,7 @@ struct NewLinkAddresses {
   }
 
   /// Returns the address that the user gave for a node; nil if there is none.
-  private func givenAddress(of node: Node) -> String? {
+  func givenAddress(of node: Node) -> String? {
     wanted.given.first { (try? live.nodeID(of: $0.key)) == node.id?.value }?.value
   }
 
@@ -45,20 +55,17 @@ struct NewLinkAddresses {
   private func likelyAddress(of node: Node) -> String? {
     if let address = givenAddress(of: node) { return address }
     guard let network = wanted.network else { return node.addresses[link]?.value }
-    guard let old = IPAddress(node.addresses[wanted.hostPartLink ?? link]?.value ?? ""),
-      old.family == network.address.family
+    guard let text = node.addresses[wanted.hostPartLink ?? link]?.value,
+      let old = live.address(of: text, resolver), old.family == network.address.family
     else { return nil }
     return network.address(withHostPart: network.hostPart(of: old))?.description
   }
 
-  /// Returns the new address of a node whose machine has these; nil if none of them is it.
+  /// Returns the address to write for a node whose machine has these; nil if there is none.
   func address(of node: Node, among interfaces: [IPAddress]) -> String? {
-    // Whether a host name leads to the machine is checked when corosync starts there.
-    if let likely = likelyAddress(of: node), IPAddress(likely).map(interfaces.contains) ?? true {
-      return likely
-    }
-    guard givenAddress(of: node) == nil, let network = wanted.network else { return nil }
+    let likely = likelyAddress(of: node)
+    guard givenAddress(of: node) == nil, let network = wanted.network else { return likely }
     let fitting = interfaces.filter(network.contains)
-    return fitting.count == 1 ? fitting[0].description : nil
+    return fitting.count == 1 ? fitting[0].description : likely
   }
 }

@@ -39,6 +39,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
     var plan = draft
     guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
+    try refuseDeadPaths(in: plan.edit.candidate)
     let isColdStart = outsiders == nodes
     if isColdStart { move.member = nil }
     let changesMembers = plan.phases.count > 1
@@ -54,12 +55,23 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     guard excluded.isEmpty else { throw .objected(repair.reasons(forLeavingOut: excluded)) }
     self.repair = repair
 
-    let effects = effects(ofRestarting: outsiders) + repair.plan.warnings + progress.warnings
+    let effects =
+      situation.warnings + effects(ofRestarting: outsiders) + repair.plan.warnings
+      + progress.warnings
     plan.edit.delivery =
       isColdStart
       ? .coldStart(effects: effects) : .rejoin(effects: effects, steps: titles(around: outsiders))
     plan.nodes = nodes
     return plan
+  }
+
+  private func refuseDeadPaths(in file: Configuration) throws(SafeEditError) {
+    guard let renumbering = situation.renumbering,
+      !options.forced.contains(Preflight.Check.links.rawValue)
+    else { return }
+    let check = RenumberedPathCheck(file: file, renumbering: renumbering, survey: survey)
+    let objections = check.objections(surveyor)
+    guard objections.isEmpty else { throw .objected(objections) }
   }
 
   private func goal(for file: Configuration) -> RepairGoal {
@@ -79,7 +91,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   private func effects(ofRestarting outsiders: [String]) -> [String] {
     if outsiders.isEmpty { return [] }
     let restart =
-      if outsiders == nodes {
+      if outsiders == nodes, move.absent == nil {
         "the old network is gone, so corosync restarts on all nodes"
       } else {
         "corosync restarts on \(list(outsiders.map { escaped($0) })) to rejoin the cluster"
@@ -140,11 +152,13 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     // Until the last step, an offline node may be listed with an address that another one has taken.
     let forced = options.forced.subtracting([Preflight.Check.quorum.rawValue])
       .union([Preflight.Check.members.rawValue, "duplicate-address"])
+    let disputed = situation.renumbering?.disputedNodes.map(\.rawValue).sorted() ?? []
     let change = MemberChange(
       task: task, content: move.wanted, base: Data(situation.edit.snapshot.bytes),
       command: request.command, user: request.user, login: request.login, forced: forced,
       targets: runner.reach.targets.mapValues(\.description),
-      proofSeconds: Int(options.proofLimit.components.seconds))
+      proofSeconds: Int(options.proofLimit.components.seconds),
+      disputedNodes: disputed.isEmpty ? nil : disputed)
     guard let member = move.member, member != surveyor.here else {
       return SafeEditor(context).perform(change)
     }
@@ -166,22 +180,36 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
   private func outcome(of plan: ChangePlan, after repair: RepairOutcome) -> FileOutcome {
     let version = repair.plan.target?.file.configVersion
-    // Another link may have been renumbered too, which the next command corrects.
-    let ofOtherLinks = repair.remaining.filter { repair.isWhole && $0.cause.kind.isOfAddresses }
-      .map { Objection($0) }
-    var failures = repair.objections.filter { !ofOtherLinks.contains($0) }
+    let absent = move.absent ?? []
+    let ofAbsent = repair.remaining.filter { $0.node.map(absent.contains) == true }
+    // Another link or the quorum device may have been renumbered too; the next command corrects that.
+    let ofNextCommand = repair.remaining.filter { finding in
+      repair.isWhole && (finding.cause.kind.isOfAddresses || finding.cause.kind.costsVote)
+    }
+    let later = ofNextCommand.map { Objection($0) } + repair.deferredStarts
+    let excused = later + ofAbsent.map { Objection($0) }
+    var failures = repair.objections.filter { !excused.contains($0) }
     if failures.isEmpty, !repair.isWhole {
       failures = [Objection(message: "not all nodes are members with the new file")]
     }
     guard failures.isEmpty else {
       return .single(unfinished(plan, failures, version: version))
     }
-    let warnings = plan.edit.delivery.warnings + ofOtherLinks.map(\.descriptionWithAdvice)
+    let warnings =
+      plan.edit.delivery.warnings + later.map(\.descriptionWithAdvice) + absent.map(adviceToRejoin)
     return .single(
       EditOutcome(
         .verified, plan.edit, version: version, nodes: nodes,
         state: try? cluster?.state(within: .seconds(5)),
-        warnings: warnings + outdatedManagementAddresses))
+        warnings: warnings + outdatedManagementAddresses(after: repair)))
+  }
+
+  private func adviceToRejoin(_ label: String) -> String {
+    let link = situation.renumbering?.links.first ?? .lowest
+    let move: ShellCommand = "corosync-edit link move \(link) --addr \(label + "=ADDRESS")"
+    return
+      "\(escaped(label)) was left out; when it is up again, run \(here: Cause.repair), or if it "
+      + "has a new address by then: \(here: move)"
   }
 
   private func unfinished(_ plan: ChangePlan, _ failures: [Objection], version: UInt64?)
@@ -197,12 +225,9 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   }
 
   /// A warning if Proxmox VE still manages nodes at addresses that they have lost.
-  private var outdatedManagementAddresses: [String] {
-    let outdated = nodes.filter { label in
-      guard let address = runner.machine.managementAddress(of: label).flatMap({ IPAddress($0) })
-      else { return false }
-      return survey[label]?.state.ipAddresses.contains(address) == false
-    }
+  private func outdatedManagementAddresses(after repair: RepairOutcome) -> [String] {
+    let outdated = repair.remaining.filter { $0.cause.kind == .managementAddressMissing }
+      .compactMap(\.node)
     if outdated.isEmpty { return [] }
     let names = list(outdated.map { escaped($0) })
     return [

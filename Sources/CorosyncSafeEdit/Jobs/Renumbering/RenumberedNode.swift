@@ -1,15 +1,12 @@
 import CorosyncConf
 
-/// A node whose machine was found, and has the addresses that a change gives it.
+/// A node whose machine was found.
 struct RenumberedNode {
   let id: NodeID
   let machine: SurveyedMachine
 
   /// The file with which its corosync starts.
   let file: Configuration
-
-  /// Its addresses on the links that move.
-  let addresses: [LinkNumber: String]
 
   var label: String { machine.label }
 }
@@ -19,66 +16,110 @@ struct RenumberedNodes {
   /// The nodes that were found, this one first.
   private(set) var found: [RenumberedNode] = []
 
-  /// An objection for each of the other nodes.
-  private(set) var missing: [Objection] = []
+  /// The nodes whose machines don't answer, and that are no members.
+  private(set) var absent: [(node: Node, objection: Objection)] = []
 
-  /// True if a machine no longer has an address that the request replaces.
-  private(set) var hasLostAddress = false
+  /// An objection for each of the other nodes.
+  private(set) var unusable: [Objection] = []
+
+  /// The links on which addresses change.
+  let links: [LinkNumber]
+
+  /// Where the files of all machines place the nodes on these links.
+  ///
+  /// All files count, because some may have missed the move or been corrected by hand.
+  private let locations: [NodeLocation]
 
   private let wanted: WantedAddresses
   private let base: Configuration
-  private let links: [LinkNumber]
+  private let survey: Survey
 
   /// The checksum of this machine's key, which all must have.
   private let key: String?
 
   /// `base` is the file that the request changes, and `here` the label of this machine.
   ///
-  /// `former` is the file from before an interrupted move. Only the links of that move count then,
-  /// even if a machine's own file has new addresses for other links too.
+  /// If `move` was interrupted, only its links count, even if a machine's own file has new addresses
+  /// for other links too.
   init(
-    _ wanted: WantedAddresses, over base: Configuration, resumingFrom former: Configuration?,
+    _ wanted: WantedAddresses, over base: Configuration, resuming move: RepairRecord.Move?,
     in survey: Survey, here: String
   ) {
     self.wanted = wanted
     self.base = base
-    let files = [base] + survey.possibleNodes.flatMap(\.configurations)
-    links = wanted.links(movedIn: former.map { [$0] } ?? files)
+    self.survey = survey
+    let files = ([base] + survey.possibleNodes.flatMap(\.configurations))
+      .uniqued(on: \.document.bytes)
+    let former = move.map { [Configuration(ofClusterNode: $0.former)] } ?? files
+    let links = wanted.links(movedIn: former.map { survey.pinningOutdatedNames(in: $0) })
+    self.links = links
+    locations = files.flatMap { survey.locations(in: $0) }.filter { links.contains($0.link) }
     key = survey[here]?.key(for: base)?.checksum
     let proposal = wanted.proposal(over: base)
     for node in base.nodes {
       // The label of a node without a name changes with its address.
       let label = proposal.node(node.id?.value)?.label ?? node.label
-      guard let machine = survey[label] ?? survey[node.label] else {
-        let failure = survey.unreachable.first { $0.label == label }
-        missing.append(
-          failure.map { Objection(unreachable: $0) }
-            ?? Objection(node: node.label, message: "its machine was not found"))
+      guard move?.absent?.contains(node.label) != true,
+        let machine = survey[label] ?? survey[node.label]
+      else {
+        addMissing(node, label: label)
         continue
       }
-      if lacksAddress(of: node, in: files, machine) { hasLostAddress = true }
       do {
         found.insert(try identify(node, on: machine), at: machine.label == here ? 0 : found.count)
       } catch {
-        missing.append(error.on(node.label))
+        unusable.append(error.on(node.label))
       }
     }
   }
 
-  /// True if all daemons run, and none sees another; that shows a dead network too.
+  /// True if a machine no longer has an address that the request replaces, or a host name has moved.
+  var haveMoved: Bool { locations.contains { $0.lostAddress != nil || $0.isOutdated } }
+
+  /// True if the daemons of all machines that were found run, and none sees another; that shows a
+  /// dead network too.
   var areAllApart: Bool {
-    missing.isEmpty && !links.isEmpty && found.allSatisfy { $0.machine.memberIDs.count == 1 }
+    unusable.isEmpty && !links.isEmpty && found.allSatisfy { $0.machine.memberIDs.count == 1 }
   }
 
-  /// True if one of the files gives a node an address that its machine does not have.
-  ///
-  /// The files of all machines count, because some may have missed the move or been corrected by hand.
-  private func lacksAddress(of node: Node, in files: [Configuration], _ machine: SurveyedMachine)
-    -> Bool
-  {
-    let entries = files.compactMap { $0.node(node.id?.value) }
-    let addresses = entries.flatMap { entry in links.compactMap { entry.addresses[$0]?.value } }
-    return !addresses.compactMap { IPAddress($0) }.allSatisfy(machine.state.ipAddresses.contains)
+  /// Returns an objection for each machine that lacks an address of the new file.
+  func objections(to file: RenumberedFile) -> [Objection] {
+    let byID = found.keyed(by: \.id)
+    return survey.locations(in: file.configuration).compactMap { location in
+      guard links.contains(location.link), let node = byID[location.node] else { return nil }
+      let problem: String
+      if location.resolved.count > 1 {
+        problem = "\"\(redacted(location.written))\" does not resolve to one address on all nodes"
+      } else if file.unplaced.contains(node.id) || !node.hasAddress(of: location) {
+        problem = "it does not have its new address on link \(location.link)"
+      } else {
+        return nil
+      }
+      return Objection(node: node.label, message: problem, advice: advice(for: node.label))
+    }
+  }
+
+  private mutating func addMissing(_ node: Node, label: String) {
+    let failure = survey.unreachable.first { $0.label == label }
+    var objection =
+      failure.map { Objection(unreachable: $0) }
+      ?? Objection(node: node.label, message: "its machine was not found")
+    if survey.isMember(node) || failure?.isReached == true { return unusable.append(objection) }
+    if case .move = wanted, failure?.refusedLogin == nil {
+      let name = node.nameOrID ?? node.label
+      objection = Objection(
+        node: objection.node, id: objection.id, message: objection.message,
+        advice: "give its new address with \(command: "--addr \(name + "=ADDRESS")"), or another "
+          + "one for ssh with \(command: "--ssh \(name + "=HOST")")")
+    }
+    absent.append((node, objection))
+  }
+
+  private func advice(for label: String) -> String {
+    switch wanted {
+    case .move: "give its address: \(command: "--addr \(label + "=ADDRESS")")"
+    case .file: "correct its address in the file, or on the machine"
+    }
   }
 
   /// Throws unless a machine has the files of the node, because it may be restarted with ours.
@@ -87,26 +128,21 @@ struct RenumberedNodes {
   {
     let state = machine.state
     if let unreadable = state.unreadableFile { throw unreadable }
-    let advice =
-      switch wanted {
-      case .move: "give its address: \(command: "--addr \(node.label + "=ADDRESS")")"
-      case .file: "correct its address in the file, or on the machine"
-      }
     guard let id = node.id?.value, let file = machine.file, file.node(id) != nil,
       file.totem.clusterName?.value == base.totem.clusterName?.value,
       machine.key(for: base)?.checksum == key, state.nodeID ?? id == id
     else {
       throw Objection(
         message: "the machine that answers lacks the file, the key or the nodeid of this node",
-        advice: advice)
+        advice: advice(for: node.label))
     }
-    var addresses: [LinkNumber: String] = [:]
-    for link in links {
-      addresses[link] = wanted.address(of: node, on: link, in: base, among: state.ipAddresses)
-      guard addresses[link] != nil else {
-        throw Objection(message: "it does not have its new address on link \(link)", advice: advice)
-      }
-    }
-    return RenumberedNode(id: id, machine: machine, file: file, addresses: addresses)
+    return RenumberedNode(id: id, machine: machine, file: file)
+  }
+}
+
+extension RenumberedNode {
+  /// True also for a host name that no machine has looked up; corosync checks that when it starts.
+  fileprivate func hasAddress(of location: NodeLocation) -> Bool {
+    location.resolved.allSatisfy { $0.map(machine.state.ipAddresses.contains) ?? false }
   }
 }

@@ -5,7 +5,8 @@ import SystemPackage
 
 /// Finds out if a cluster has lost members because machines have the addresses of a request already.
 ///
-/// It asks other machines only if nodes are missing, and the request changes nothing but addresses.
+/// It asks other machines only if nodes are missing or a host name may have moved, and the request
+/// changes nothing but addresses.
 struct RenumberingReader: UsesEditContext {
   /// What is known before another machine is asked.
   private struct Suspicion {
@@ -53,14 +54,13 @@ struct RenumberingReader: UsesEditContext {
     if let move = try interruptedMove() {
       return Suspicion(wanted: .file(configuration(Array(move.wanted))), live: live, move: move)
     }
-    if let state = try clusterState(), !hasLostAllLinks(in: live, state) {
-      if live.nodes(awayFrom: state).isEmpty { return nil }
-      // The user has decided to change the quorate partition without the offline nodes.
-      let leavesOthersOut = options.forced.contains(Preflight.Check.members.rawValue)
-      if leavesOthersOut, !state.isSplit(from: live) { return nil }
+    if let state = try clusterState(), live.nodes(awayFrom: state).isEmpty,
+      !hasLostAllLinks(in: live, state), unreliableNames(in: live, state).isEmpty
+    {
+      return nil
     }
     guard live.nodes.count > 1,
-      let wanted = try rethrowing(WantedAddresses(request, over: live, store.journal))
+      let wanted = try rethrowing(WantedAddresses(request, over: live, localNode))
     else { return nil }
     let running = try running(besides: live)
     guard wanted.changesOnlyAddresses(of: running) else { return nil }
@@ -72,10 +72,11 @@ struct RenumberingReader: UsesEditContext {
 
   /// True if this machine has none of its addresses; its daemon may not have noticed that.
   private func hasLostAllLinks(in live: Configuration, _ state: ClusterState) -> Bool {
-    guard let node = live.node(state.localNode), let own = options.machine?.addresses else {
-      return false
-    }
-    return node.addresses.texts.allSatisfy { IPAddress($0).map(own.contains) == false }
+    let viewpoint = NodeLocation.Viewpoint(
+      node: state.localNode, inUse: state.addressesInUse(for: live, by: cluster), resolver: nil,
+      interfaces: options.machine?.addresses)
+    let own = live.locations(seenFrom: [viewpoint]).filter { $0.node == state.localNode }
+    return !own.isEmpty && own.allSatisfy { $0.lostAddress != nil }
   }
 
   private var mayRestartNodes: Bool {
@@ -89,8 +90,9 @@ struct RenumberingReader: UsesEditContext {
     // An ordinary change reports a record that can't be read.
     guard let move = (try? jobFolder.record())?.repair?.move else { return nil }
     let former = configuration(Array(move.former))
-    let wanted = try rethrowing(WantedAddresses(request, over: former, store.journal))
-    return wanted?.lead(from: former, to: configuration(Array(move.wanted))) == true ? move : nil
+    let wanted = try rethrowing(WantedAddresses(request, over: former, localNode))
+    let result = configuration(Array(move.wanted))
+    return wanted?.lead(from: former, to: result, without: move.absent ?? []) == true ? move : nil
   }
 
   // MARK: All machines
@@ -98,39 +100,121 @@ struct RenumberingReader: UsesEditContext {
   private func situation(_ suspicion: Suspicion, in survey: Survey, here: String)
     throws(SafeEditError) -> (Situation, RepairRecord.Move)?
   {
-    let wanted = suspicion.wanted
     let isResumed = suspicion.move != nil
     let choice = PartitionChoice(in: survey, preferring: suspicion.move?.member ?? here)
-    guard let base = base(for: suspicion, choice.kept, survey, here: here) else { return nil }
-    let former = suspicion.move.map { configuration(Array($0.former)) }
-    let nodes = RenumberedNodes(wanted, over: base, resumingFrom: former, in: survey, here: here)
-    guard isResumed || nodes.hasLostAddress || nodes.areAllApart else { return nil }
-    guard nodes.missing.isEmpty else {
-      // Without a running corosync, the command can still change this node's file alone.
-      if cluster == nil, choice.kept == nil, !isResumed { return nil }
-      throw .objected(nodes.missing + waysWithoutNodes(choice.kept, isResumed: isResumed))
-    }
+    let kept = choice.kept
+    guard let base = base(for: suspicion, kept, survey, here: here),
+      let (nodes, file) = try renumbering(suspicion, of: base, kept, in: survey, here: here)
+    else { return nil }
     if let objection = choice.objection { throw .objected([objection]) }
 
-    let content = try rethrowing(
-      wanted.content(over: document(base.document.bytes), for: nodes.found), as: SafeEditError.edit)
+    let content = document(file.configuration.document.bytes)
+    let running = survey.pinningOutdatedNames(in: base, runBy: kept)
     let isRunByMembers =
-      choice.kept != nil && content.unversionedBytes == base.document.unversionedBytes
+      kept != nil && content.unversionedBytes == base.document.unversionedBytes
+      && running.document.bytes == base.document.bytes
     if isRunByMembers, methods.isEmpty { return nil }
     let candidate = isRunByMembers ? base : try raisingVersion(of: content, above: survey)
-    if choice.kept == nil, !isResumed { try refuseNewerFiles(nodes.found, candidate) }
+    if kept == nil, !isResumed { try refuseNewerFiles(nodes.found, candidate) }
 
     var situation = Situation(
-      request: request, edit: try edit(from: base, to: candidate, choice.kept))
+      request: request, edit: try edit(from: base, runAs: running, to: candidate, kept),
+      warnings: file.notes)
     // An interrupted last step may still be rolled back, which only a member can tell.
     if isRunByMembers, suspicion.move?.member == nil { situation.work = .nothing }
     situation.renumbering = Situation.Renumbering(
-      nodes: nodes.found.map(\.label), members: choice.kept?.machines.map(\.label) ?? [],
-      rivals: isResumed ? [] : choice.rivals, hasChoice: choice.candidates.count > 1)
+      nodes: nodes.found.map(\.label), members: kept?.machines.map(\.label) ?? [],
+      rivals: isResumed ? [] : choice.rivals, hasChoice: choice.candidates.count > 1,
+      links: Set(nodes.links + running.links(movedIn: candidate)).sorted(),
+      disputedNodes: kept?.disputedNodes(in: base, survey) ?? [])
+    let absent = nodes.absent.map(\.node.label)
     let move = RepairRecord.Move(
       former: suspicion.move?.former ?? Data(base.document.bytes),
-      wanted: Data(candidate.document.bytes), member: choice.member)
+      wanted: Data(candidate.document.bytes),
+      member: kept?.member(toChange: base, to: candidate, preferring: choice.member),
+      absent: absent.isEmpty ? nil : absent)
     return (situation, move)
+  }
+
+  /// Returns the nodes with their new file; nil for an ordinary change.
+  ///
+  /// Throws if the move can't include a node, and may not leave it out.
+  private func renumbering(
+    _ suspicion: Suspicion, of base: Configuration, _ kept: Partition?, in survey: Survey,
+    here: String
+  ) throws(SafeEditError) -> (RenumberedNodes, RenumberedFile)? {
+    let nodes = RenumberedNodes(
+      suspicion.wanted, over: base, resuming: suspicion.move, in: survey, here: here)
+    let isResumed = suspicion.move != nil
+    let file: RenumberedFile
+    do {
+      file = try RenumberedFile(suspicion.wanted, over: base, for: nodes.found, in: survey, kept)
+    } catch {
+      guard nodes.haveMoved else { return nil }
+      throw .edit(error)
+    }
+    guard isResumed || nodes.haveMoved || isCutOff(nodes, kept, from: base, to: file) else {
+      return nil
+    }
+    let objections =
+      nodes.unusable + nodes.objections(to: file) + objectionsToLeavingOut(nodes, of: base, kept)
+    if isResumed {
+      guard !objections.isEmpty else { return (nodes, file) }
+      let end = Objection(
+        message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
+      throw .objected(objections + [end])
+    }
+    // If no node has to rejoin, the members can make an ordinary change, which has a rollback.
+    if let kept, survey[here].map(kept.contains) == true,
+      kept.ids.isSuperset(of: base.nodeIDs) || leavesNodesOut && kept.ids.count > 1,
+      !objections.isEmpty || options.confirmWithin != nil
+    {
+      return nil
+    }
+    guard !objections.isEmpty else { return (nodes, file) }
+    // Without a running corosync, the command can still change this node's file alone.
+    if cluster == nil, kept == nil, !objections.allSatisfy(\.isForcible) { return nil }
+    throw .objected(objections)
+  }
+
+  private var leavesNodesOut: Bool { options.forced.contains(Preflight.Check.members.rawValue) }
+
+  /// True if nodes have to restart with the file, although no machine is seen to lack an address.
+  private func isCutOff(
+    _ nodes: RenumberedNodes, _ kept: Partition?, from base: Configuration, to file: RenumberedFile
+  ) -> Bool {
+    guard nodes.objections(to: file).isEmpty else { return false }
+    if nodes.areAllApart {
+      // A single node with quorum, or one whose user does without it, can make the change itself.
+      let needsOthers = kept == nil && !options.forced.contains(Preflight.Check.quorum.rawValue)
+      if nodes.absent.isEmpty || needsOthers { return true }
+    }
+    // The host names have their new addresses, and no daemon is left that uses the old ones.
+    let isDoneByNames =
+      request.move != nil && base.hasHostNames && base.links(movedIn: file.configuration).isEmpty
+    return isDoneByNames && nodes.found.contains { !$0.machine.state.isRunning }
+  }
+
+  private func objectionsToLeavingOut(
+    _ nodes: RenumberedNodes, of base: Configuration, _ kept: Partition?
+  ) -> [Objection] {
+    if nodes.absent.isEmpty { return [] }
+    let absent = AbsentNodes(nodes.absent.map(\.node), of: base, kept: kept)
+    if absent.canBeLeftOut, leavesNodesOut { return [] }
+    return nodes.absent.map { _, reason in
+      var objection: Objection
+      if absent.canBeLeftOut {
+        objection = Objection(
+          forcedBy: Preflight.Check.members, reason.message, advice: reason.advice)
+        objection.risk = absent.risk
+      } else {
+        objection = Objection(
+          id: reason.id, message: "\(reason.message); \(absent.lackOfMajority)",
+          advice: reason.advice)
+      }
+      objection.refusedLogin = reason.refusedLogin
+      return objection.on(reason.node)
+    }
   }
 
   /// Returns the file whose addresses change: the one that the members run, or else this node's.
@@ -148,28 +232,14 @@ struct RenumberingReader: UsesEditContext {
       }
       base = content.file
     }
-    // Between two steps the file has temporary links, or lacks the one that moves.
+    // Between two steps the file has temporary links, or lacks the link or the node that moves.
     if let former = suspicion.move.map({ configuration(Array($0.former)) }),
-      base?.links != former.links
+      base?.links != former.links || base?.nodeIDs != former.nodeIDs
     {
       return former
     }
     guard let base else { return nil }
     return kept == nil || suspicion.wanted.changesOnlyAddresses(of: base) ? base : nil
-  }
-
-  private func waysWithoutNodes(_ kept: Partition?, isResumed: Bool) -> [Objection] {
-    let repair = "\(here: Cause.repair)"
-    if isResumed {
-      return [Objection(message: "the move can't go on", advice: "to give it up: \(repair)")]
-    }
-    guard let kept, kept.machines.count > 1 else { return [] }
-    return [
-      Objection(
-        message: "the move needs all nodes",
-        advice: "to change only \(kept.names), run the command on one of them with --force "
-          + "members; then bring the others back: \(repair)")
-    ]
   }
 
   private func raisingVersion(of content: Document, above survey: Survey) throws(SafeEditError)
@@ -199,7 +269,10 @@ struct RenumberingReader: UsesEditContext {
   }
 
   /// Checks the new file by itself; what it means for running daemons, their nodes check later.
-  private func edit(from base: Configuration, to candidate: Configuration, _ kept: Partition?)
+  private func edit(
+    from base: Configuration, runAs running: Configuration, to candidate: Configuration,
+    _ kept: Partition?
+  )
     throws(SafeEditError) -> PreparedEdit
   {
     var options = options
@@ -211,7 +284,8 @@ struct RenumberingReader: UsesEditContext {
       PerChangeOptions(options))
     return check.check(
       candidate, over: configuration(snapshot.bytes), snapshot, kept?.machines.first?.clusterState,
-      addedLine: nil, accepting: Set(Preflight.Check.allCases))
+      addedLine: nil, running: kept == nil ? nil : configuration(running.document.bytes),
+      accepting: Set(Preflight.Check.allCases))
   }
 }
 
@@ -225,12 +299,5 @@ extension UsesEditContext {
 extension EditRequest {
   fileprivate var isCompleteFile: Bool {
     if case .candidate = content { true } else { false }
-  }
-}
-
-extension ClusterState {
-  /// True if nodes of the file are missing, and this node is alone or has no quorum.
-  func isSplit(from file: Configuration) -> Bool {
-    !file.nodes(awayFrom: self).isEmpty && (joined.count == 1 || quorum?.isQuorate == false)
   }
 }

@@ -12,7 +12,7 @@ extension SafeEditor {
     var request = EditRequest(
       .candidate(Array(change.content), base: Array(change.base)), command: change.command,
       user: change.user, login: change.login)
-    request.versionRole = .age
+    request.disputedNodes = Set((change.disputedNodes ?? []).map { NodeID(rawValue: $0) })
 
     var observer = PartObserver(base: observer)
     do throws(SafeEditError) {
@@ -21,6 +21,9 @@ extension SafeEditor {
         throw .impossible("corosync is not running", instead: "run the command again")
       }
       if change.task == .settleAndCheck { try SafeEditor(context.with(options: options)).settle() }
+      // The same text is a change if a host name in it has moved.
+      let hasMovedName = try !self.context.outdatedNames(in: liveConfiguration()).isEmpty
+      request.versionRole = hasMovedName ? .content : .age
       switch change.task {
       case .dryRun, .settleAndCheck: options.isDryRun = true
       case .step(let number): observer.lastStep = number

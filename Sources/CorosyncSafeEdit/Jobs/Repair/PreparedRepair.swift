@@ -126,7 +126,7 @@ package struct PreparedRepair {
     guard plan.hasWork else {
       let left = findings + diagnosis.shortfalls(besides: findings)
       var outcome = RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
-      outcome.isWhole = diagnosis.isWhole
+      outcome.isWhole = diagnosis.isWhole(without: goal.move?.absent ?? [])
       return outcome
     }
     return outcome(of: try execute { $0.run() })
@@ -184,7 +184,7 @@ package struct PreparedRepair {
       outcome = RepairOutcome(
         isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
       outcome.losses = losses
-      outcome.isWhole = after.isWhole
+      outcome.isWhole = after.isWhole(without: goal.move?.absent ?? [])
       if let file = plan.target?.file {
         outcome.gains = RepairGains(from: execution.survey, to: survey, towards: file).descriptions
       }
@@ -194,6 +194,7 @@ package struct PreparedRepair {
       outcome.isChecked = false
     }
     outcome.reasons += execution.failures
+    outcome.deferredStarts = execution.deferredStarts
     outcome.savedEdits = execution.savedEdits
     outcome.backups = execution.backups
     return outcome

@@ -51,7 +51,7 @@ extension RepairExecution {
       var starting: [String] = []
       for label in labels(where: { $0.startedServices.contains(service) }) {
         if service == .pacemaker, let reason = reasonToHoldPacemaker(on: label) {
-          fail(label, Objection(node: label, message: "Pacemaker was not started: \(reason)"))
+          holdPacemaker(on: label, because: reason)
         } else {
           starting.append(label)
         }

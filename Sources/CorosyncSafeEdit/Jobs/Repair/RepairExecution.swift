@@ -30,6 +30,9 @@ final class RepairExecution {
 
   var failures: [Objection] = []
 
+  /// Those of the ``failures`` that say why Pacemaker has to wait for the nodes that a move leaves out.
+  private(set) var deferredStarts: [Objection] = []
+
   /// The reasons why daemons have not joined, which no survey can see once they are stopped again.
   var causesOfFailedJoins: [DoctorReport.Finding] = []
   var savedEdits: [RepairOutcome.SavedEdit] = []
@@ -73,7 +76,7 @@ final class RepairExecution {
       }
     }
     // `recover` finishes a move from its record.
-    if failures.isEmpty || record.repair?.move == nil { closeRecords() }
+    if failures == deferredStarts || record.repair?.move == nil { closeRecords() }
   }
 
   /// Writes the record and stops the daemons that have to restart; a later repair starts them.
@@ -152,6 +155,12 @@ final class RepairExecution {
   func fail(_ label: String, _ reason: Objection) {
     failed.insert(label)
     failures.append(reason)
+  }
+
+  func holdPacemaker(on label: String, because reason: String) {
+    let objection = Objection(node: label, message: "Pacemaker was not started: \(reason)")
+    fail(label, objection)
+    if record.repair?.move?.absent != nil { deferredStarts.append(objection) }
   }
 
   /// Throws if a step has failed on a machine that has quorum, on which the next steps rely.

@@ -43,7 +43,12 @@ public struct RepairOutcome: Sendable {
   var gains: [String] = []
 
   /// True if all nodes are members of one quorate partition, and run the same file.
+  ///
+  /// The nodes that a move has left out don't count.
   var isWhole = false
+
+  /// Those of the ``reasons`` that say why Pacemaker has to wait for absent nodes.
+  var deferredStarts: [Objection] = []
 
   /// False if the machines could not be surveyed after the last step.
   var isChecked = true

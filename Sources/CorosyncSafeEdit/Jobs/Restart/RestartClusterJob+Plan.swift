@@ -102,6 +102,7 @@ private struct RestartPlanner {
     let stopsAll = allAtOnce || needsAllStopped
     let edit = try unloadedEdit()
     if !stopsAll, let edit, edit.maySplitCluster { try context.refuse([Objection(edit.finding)]) }
+    if !stopsAll { try refuseOutdatedNames() }
     var plan = try checkedPlan(
       stopsAll ? [context.members] : oneByOne(chosen), file: live, formerFile: former,
       votesChange: (former.map { Configuration($0) } ?? live, live))
@@ -109,6 +110,12 @@ private struct RestartPlanner {
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
     if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
     return plan
+  }
+
+  private func refuseOutdatedNames() throws(StepFailure) {
+    let names = try context.editor().context.unreliableNames(in: live, state).filter(\.isOutdated)
+    try context.refuse(
+      names.map { Objection(outdated: $0, so: "a restarted node would disagree with the others") })
   }
 
   /// Returns the edit in this node's file that the cluster has not loaded; nil if none is known.

@@ -20,6 +20,9 @@ protocol JobMachineEnvironment: MachineEnvironment {
   /// The running corosync; nil if none runs, or if this program can't ask it.
   var daemon: (any ClusterRuntime)? { get }
 
+  /// The lookup of host names; nil if this program has none.
+  var resolver: Resolver? { get }
+
   /// The path of the file that corosync reads, or would read if it started.
   var daemonFile: String { get }
 
@@ -60,6 +63,7 @@ protocol JobMachineEnvironment: MachineEnvironment {
 }
 
 extension RealMachineEnvironment: JobMachineEnvironment {
+  var resolver: Resolver? { .system }
   var identity: (host: String, process: Int32) { (hostName(), getpid()) }
 
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {

@@ -182,3 +182,10 @@ public struct JobRunner: Sendable {
       forced: options.forced, isPastReturn: plan.isPastReturn)
   }
 }
+
+extension ClusterState {
+  /// True if nodes of the file are missing, and this node is alone or has no quorum.
+  fileprivate func isSplit(from file: Configuration) -> Bool {
+    !file.nodes(awayFrom: self).isEmpty && (joined.count == 1 || quorum?.isQuorate == false)
+  }
+}

@@ -30,6 +30,9 @@ struct ChangeSentToNodes: Codable, Hashable, Sendable {
 
   /// The place of the change in its series; nil for a single change, or from an older program.
   var step: Change.Step?
+
+  /// The addresses that a rollback keeps in place of host names, by these names; nil for none.
+  var pinnedNames: [String: String]?
 }
 
 /// A series of changes as a node sends it to the others, which all record it until it ends.

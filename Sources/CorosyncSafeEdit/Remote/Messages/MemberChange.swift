@@ -44,6 +44,9 @@ struct MemberChange: Codable, Hashable, Sendable {
   let targets: [String: String]
   let proofSeconds: Int
 
+  /// The nodeids of ``EditRequest/disputedNodes``; nil for none.
+  var disputedNodes: [UInt32]?
+
   /// The time for an answer, which has room for waits, a verification and a rollback.
   var answerLimit: Duration { .seconds(180) + .seconds(proofSeconds) * 4 }
 }

@@ -6,6 +6,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   struct Request: Codable, Hashable, Sendable {
     var keyPaths: Set<String> = []
     var hostNames: Set<String> = []
+
+    /// The paths to test; nil for none.
+    var paths: [PathProbe.Ends]?
   }
 
   struct Key: Codable, Hashable, Sendable {
@@ -87,6 +90,12 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// True if corosync resolved a host name to another address than the machine does now.
   var usesOldAddresses = false
+
+  /// The addresses that corosync uses, by nodeid and link; nil unless it has loaded host names.
+  var addressesInUse: [Int: [Int: String]]?
+
+  /// The results of the requested paths, in their order; nil from earlier programs.
+  var probes: [PathProbe.Result]?
 
   /// The last changes of the file, newest first.
   var changes: [Change] = []

@@ -1,0 +1,39 @@
+import CorosyncConf
+
+/// A link that has to move, because machines or host names have new addresses.
+struct LinkMove {
+  let link: LinkNumber
+
+  /// The labels of the nodes that are no longer where the cluster expects them.
+  let labels: [String]
+
+  /// What is wrong, as one clause.
+  let problem: String
+
+  /// The new addresses as the command takes them; nil if the user has to choose a network.
+  let addresses: LinkAddresses?
+
+  /// The new addresses of the machines that were found, in the first network if there is a choice.
+  let targets: [NodeID: IPAddress]
+
+  /// True if the host names in the file resolve to the new addresses on all machines.
+  var followsNames = false
+
+  /// The command, without the options that it needs besides the addresses.
+  var command: ShellCommand {
+    let command: ShellCommand = "corosync-edit link move \(link)"
+    guard let addresses, addresses.network == nil else {
+      return command.appending(["--network", addresses?.network?.description ?? "NETWORK"])
+    }
+    let pairs = addresses.given.map { "\($0.key)=\($0.value)" }.sorted()
+    return command.appending(pairs.flatMap { ["--addr", $0] })
+  }
+
+  /// Returns a file with the new addresses.
+  func result(in file: Configuration) -> Configuration {
+    file.replacingAddresses { node, link, _ in
+      guard link == self.link, let node else { return nil }
+      return targets[node]?.description
+    }
+  }
+}

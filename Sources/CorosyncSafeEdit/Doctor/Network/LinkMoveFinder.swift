@@ -1,0 +1,180 @@
+import CorosyncConf
+
+/// Finds out if nodes have moved on one link, and where they are now.
+struct LinkMoveFinder {
+  /// A node that is not where the cluster expects it.
+  private struct MovedNode {
+    let node: Node
+    let location: NodeLocation
+    let oldAddress: IPAddress
+
+    /// The interfaces of its machine; empty if that was not found.
+    let interfaces: [NetworkInterface]
+  }
+
+  let link: LinkNumber
+  let file: Configuration
+
+  /// The locations of all nodes, on all links.
+  let locations: [NodeLocation]
+  let machines: [RenumberingCheck.Machine]
+
+  /// Returns nil if no node has moved, or if nothing shows where to.
+  func move() -> LinkMove? {
+    let moved = locations.filter { $0.link == link }.compactMap(movedNode)
+    if moved.isEmpty { return nil }
+    if let move = moveOfSingleNodes(moved) { return move }
+    // One machine alone does not show where the cluster's network is now.
+    return machines.count > 1 ? moveToNetwork(moved.filter { !$0.interfaces.isEmpty }) : nil
+  }
+
+  private func movedNode(at location: NodeLocation) -> MovedNode? {
+    guard let node = file.node(location.node) else { return nil }
+    let machine = machines.first { $0.label == node.label }?.input
+    // A name that is wrong only on other machines is their fault, unless a daemon uses it.
+    let expected = location.inUse.isEmpty ? Array(location.addresses.prefix(1)) : location.inUse
+    var old = machine == nil ? nil : expected.first { !location.isOnMachine($0) }
+    if old == nil, location.hasMovedName {
+      old = location.inUse.first { $0 != location.agreedAddress }
+    }
+    return old.map {
+      MovedNode(
+        node: node, location: location, oldAddress: $0, interfaces: machine?.interfaces ?? [])
+    }
+  }
+
+  private func problem(_ state: String) -> String {
+    "the link \(link) addresses in corosync.conf are outdated: \(state)"
+  }
+
+  /// The addresses of the nodes that are still where the cluster expects them, with their interfaces.
+  private var unmoved: [(address: IPAddress, interface: NetworkInterface?)] {
+    locations.filter { $0.link == link }.compactMap { location in
+      guard let address = location.presentAddress else { return nil }
+      let machine = machines.first { $0.label == file.node(location.node)?.label }
+      return (address, machine?.input.interfaces.first(with: address))
+    }
+  }
+
+  // MARK: Single nodes
+
+  /// Returns nil unless a host name or an interface shows one new address for each node.
+  private func moveOfSingleNodes(_ moved: [MovedNode]) -> LinkMove? {
+    var taken = Set(locations.flatMap(\.addresses)).subtracting(moved.map(\.oldAddress))
+    // Pacemaker moves these from node to node.
+    taken.formUnion(machines.flatMap { $0.input.state.pacemaker?.floatingAddresses ?? [] })
+    var targets: [NodeID: IPAddress] = [:]
+    var given: [String: String] = [:]
+    var states: [String] = []
+    for entry in moved {
+      guard let name = entry.node.nameOrID,
+        let new = addressByName(of: entry) ?? addressOnInterface(of: entry, besides: taken)
+      else { return nil }
+      taken.insert(new)
+      targets[entry.location.node] = new
+      given[name] = "\(new)"
+      states.append(state(of: entry, at: new))
+    }
+    let areNames = moved.allSatisfy(\.location.hasMovedName)
+    let ofNames = "host names of link \(link) have changed, so corosync refuses every reload: "
+    return LinkMove(
+      link: link, labels: moved.map(\.node.label),
+      problem: areNames ? ofNames + states.joined(separator: "; ") : problem(list(states)),
+      addresses: LinkAddresses(given: given), targets: targets,
+      followsNames: moved.allSatisfy { targets[$0.location.node] == $0.location.agreedAddress })
+  }
+
+  /// Returns the address in use if the machine lacks the one that its host name has now.
+  private func addressByName(of entry: MovedNode) -> IPAddress? {
+    let location = entry.location
+    guard location.interfaces != nil else { return location.agreedAddress }
+    if let agreed = location.agreedAddress, location.isOnMachine(agreed) { return agreed }
+    return location.presentAddress
+  }
+
+  /// Returns the machine's only free address in the network of its old one, or of the other nodes.
+  private func addressOnInterface(of entry: MovedNode, besides taken: Set<IPAddress>) -> IPAddress?
+  {
+    let neighbors = [entry.oldAddress] + unmoved.map(\.address)
+    let candidates = entry.interfaces.flatMap(\.addresses)
+      .filter { own in own.network.map { neighbors.contains(where: $0.contains) } ?? false }
+      .compactMap(\.address).filter { !taken.contains($0) }
+    return candidates.count == 1 ? candidates[0] : nil
+  }
+
+  private func state(of entry: MovedNode, at new: IPAddress) -> String {
+    let label = escaped(entry.node.label)
+    guard entry.location.hasMovedName else {
+      return "\(label) now has \(new) in place of \(entry.oldAddress)"
+    }
+    let state = "\(entry.location.discrepancy) for \(label)"
+    return new == entry.location.agreedAddress ? state : "\(state), which has only \(new)"
+  }
+
+  // MARK: Another network
+
+  private func moveToNetwork(_ moved: [MovedNode]) -> LinkMove? {
+    guard let family = moved.first?.oldAddress.family else { return nil }
+    var networks = newNetworks(of: family)
+    let haveAllMoved = moved.count == machines.count
+    if !haveAllMoved { networks.removeAll { !hasReplacedAddresses(of: moved, with: $0) } }
+    guard let first = networks.first else { return nil }
+    var targets: [NodeID: IPAddress] = [:]
+    for location in locations {
+      targets[location.node] = location.interfaces?.first(where: first.contains)
+    }
+    let labels = moved.map(\.node.label)
+    let subject = moved.count == file.nodes.count ? "all nodes" : list(labels.map { escaped($0) })
+    let verb = moved.count == 1 ? "is" : "are"
+    return LinkMove(
+      link: link, labels: labels,
+      problem: problem("\(subject) \(verb) now in \(list(networks.map(\.description)))"),
+      addresses: networks.count == 1 ? LinkAddresses(network: first) : nil, targets: targets)
+  }
+
+  /// True if the machines are in another network on the interface that the others use for the link.
+  ///
+  /// A network on another interface may have been there all along, such as that for management.
+  private func hasReplacedAddresses(of moved: [MovedNode], with network: IPNetwork) -> Bool {
+    if moved.map(\.oldAddress).contains(where: network.contains) { return false }
+    let usualNames = Set(unmoved.compactMap(\.interface?.name))
+    return moved.allSatisfy { entry in
+      entry.interfaces.contains { interface in
+        usualNames.contains(interface.name)
+          && interface.addresses.contains { $0.network == network }
+      }
+    }
+  }
+
+  /// Returns the networks in which all machines have an address, and that no other link uses.
+  private func newNetworks(of family: IPAddress.Family) -> [IPNetwork] {
+    let own = machines.map { _, machine in
+      machine.interfaces.flatMap(\.addresses)
+        .filter { $0.address?.isLinkLocal == false && $0.address?.family == family }
+    }
+    let taken = locations.filter { $0.link != link }.flatMap(\.addresses)
+    var networks = Set(own.joined().compactMap(\.network)).filter { network in
+      let hosts = own.compactMap { addresses in addresses.first { $0.network == network }?.address }
+      // A bridge for containers has the same address on every machine.
+      return Set(hosts).count == machines.count && !taken.contains(where: network.contains)
+    }.sorted { $0.description < $1.description }
+    // A file or a host name that was corrected by hand shows which network is meant.
+    let written = machines.flatMap { _, machine in
+      let nodes = machine.state.configuration?.nodes ?? []
+      return nodes.compactMap { $0.addresses[link]?.value }.compactMap(machine.address)
+    }
+    networks.prefer { written.contains(where: $0.contains) }
+    return networks
+  }
+}
+
+extension NodeLocation {
+  /// True if all machines resolve the host name to an address that a daemon does not use.
+  fileprivate var hasMovedName: Bool { isOutdated && agreedAddress?.isLoopback == false }
+}
+
+extension MachineCheckInput {
+  fileprivate var interfaces: [NetworkInterface] {
+    (diagnostics?.interfaces ?? []).filter { !$0.isLoopback }
+  }
+}
