@@ -7,6 +7,7 @@
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine
 # make picture    records the README's terminal session on such a cluster
+# make outputs    records the output of status, verify, diff and doctor for the guides
 # make install    installs the program, its manual, completion for shells, a systemd unit that is
 #                 not enabled, and the library for C
 # make uninstall  removes them
@@ -20,7 +21,7 @@
 # make packages   installs the Debian packages that "make test" needs
 #
 # A target installs the Debian packages that it uses.
-# The tests, bench, demo, picture and packages stop if this machine is a node of a cluster.
+# The tests, bench, demo, picture, outputs and packages stop if this machine is a node of a cluster.
 # ON_A_NODE=yes runs them anyway.
 
 # Without built-in rules, make never builds a program from a source file that lies beside it.
@@ -69,7 +70,7 @@ update_loader_cache = [ -n "$(DESTDIR)" ] || [ "$$(id -u)" != 0 ] || /sbin/ldcon
 # Installs the Debian packages for a purpose, unless this machine is a node of a cluster.
 install_for = AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install $(1)
 
-.PHONY: build quick test test-all check simulate bench docs demo picture
+.PHONY: build quick test test-all check simulate bench docs demo picture outputs
 .PHONY: install install-library uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
 
@@ -125,6 +126,11 @@ picture:
 	@$(call install_for,picture)
 	@Tests/Scripts/build-tests program
 	Tests/Lab/picture .build-tests/release/corosync-edit Documentation/session.svg
+
+outputs:
+	@$(call install_for,outputs)
+	@Tests/Scripts/build-tests program
+	Tests/Lab/outputs .build-tests/release/corosync-edit Documentation
 
 install: $(PROGRAM)
 	install -D -m 0755 "$(PROGRAM)" "$(program_path)"
