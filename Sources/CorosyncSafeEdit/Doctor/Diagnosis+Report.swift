@@ -91,6 +91,9 @@ extension Diagnosis {
     var subjects = MachineCheckResults.checks.map { $0.subject }.filter { subject in
       checked.allSatisfy { results[$0.label]?.sound.contains(subject) == true }
     }
+    if renumbering != nil {
+      subjects.removeAll(where: [AddressCheck.subject, HostNameCheck.subject].contains)
+    }
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }
     let isQuiet = network.findings.isEmpty && paths.allSatisfy(\.works)

@@ -125,7 +125,8 @@ struct Diagnosis {
     guard let (cause, moved) = renumbering else { return faults(on: labels) }
     let haveAllMoved = results.keys.allSatisfy { moved.contains($0) || plan.exclusions[$0] != nil }
     let rest = labels.filter { results[$0] == nil || !haveAllMoved && !moved.contains($0) }
-    let others = faults(on: rest)
+    // The move writes addresses for the host names on which the machines disagree.
+    let others = faults(on: rest).filter { $0.cause.kind != .nameDiffers }
     return [Finding(node: nil, cause: cause)]
       + others.filter { !$0.cause.kind.isLackOfQuorum && $0.concerned.isDisjoint(with: moved) }
   }

@@ -63,7 +63,7 @@ struct OutcomeText {
 
   /// The nodes that were offline during the change, and may still have the former file.
   var awayNodes: [Node] {
-    guard let state = outcome.state else { return [] }
+    guard let state = outcome.state, !outcome.edit.delivery.isOfRenumbering else { return [] }
     let away = outcome.edit.live.nodeIDs.subtracting(state.joinedIDs)
     switch outcome.result {
     // The steps for new nodes are printed elsewhere.

@@ -152,7 +152,9 @@ extension ChangePlan {
       return ChangePlan(edit: edit.whileStopped, phases: [.stopAll])
     }
     edit.usesShortTimers = needsShortTimers(edit, options)
-    if methods.contains(.steps), let migration = try linkSteps(of: edit) {
+    if methods.contains(.steps), !movesLinkUnasked(situation),
+      let migration = try linkSteps(of: edit)
+    {
       return ChangePlan(edit: edit.inSteps(of: migration), phases: [.series(.links(migration))])
     }
     // Another node's file must arrive byte for byte, and steps would raise its `config_version`.
@@ -162,6 +164,14 @@ extension ChangePlan {
       return ChangePlan(edit: edit, phases: [.series(.votes)])
     }
     return ChangePlan(edit: edit, phases: [edit.usesShortTimers ? .series(.encryption) : .write])
+  }
+
+  /// True if operations change no address, and a link would move only because a host name has.
+  private static func movesLinkUnasked(_ situation: Situation) -> Bool {
+    let edit = situation.edit
+    guard case .operations = situation.request.content, edit.live.hasHostNames else { return false }
+    return edit.live.links(movedIn: edit.candidate).isEmpty
+      && edit.plan.hazards.contains { $0.id == .linkAddressChanged }
   }
 
   /// Returns the steps of a change that one reload can't make; nil for other changes.

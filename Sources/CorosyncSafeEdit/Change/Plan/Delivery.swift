@@ -36,6 +36,14 @@ package enum Delivery: Sendable, Equatable {
     }
   }
 
+  /// True if the change finishes a renumbering, whose outcome has its own advice for absent nodes.
+  package var isOfRenumbering: Bool {
+    switch self {
+    case .oneFile, .allNodes, .sharedFileOnly, .whileStopped: false
+    case .rejoin, .coldStart: true
+    }
+  }
+
   /// What the user must know before agreeing to the change, one clause each.
   package var warnings: [String] {
     switch self {

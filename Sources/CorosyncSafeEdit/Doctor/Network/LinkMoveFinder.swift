@@ -23,9 +23,25 @@ struct LinkMoveFinder {
   func move() -> LinkMove? {
     let moved = locations.filter { $0.link == link }.compactMap(movedNode)
     if moved.isEmpty { return nil }
-    if let move = moveOfSingleNodes(moved) { return move }
+    let single = moveOfSingleNodes(moved)
+    if let single, single.followsNames || staysInNetwork(moved, single.targets) { return single }
     // One machine alone does not show where the cluster's network is now.
-    return machines.count > 1 ? moveToNetwork(moved.filter { !$0.interfaces.isEmpty }) : nil
+    guard machines.count > 1 else { return single }
+    return moveToNetwork(moved.filter { !$0.interfaces.isEmpty }) ?? single
+  }
+
+  private func staysInNetwork(_ moved: [MovedNode], _ targets: [NodeID: IPAddress]) -> Bool {
+    moved.allSatisfy { entry in
+      targets[entry.location.node].map(addressesInNetwork(of: entry).contains) ?? false
+    }
+  }
+
+  /// Returns a machine's addresses in the network of its old one, or of the other nodes.
+  private func addressesInNetwork(of entry: MovedNode) -> [IPAddress] {
+    let neighbors = [entry.oldAddress] + unmoved.map(\.address)
+    return entry.interfaces.flatMap(\.addresses)
+      .filter { own in own.network.map { neighbors.contains(where: $0.contains) } ?? false }
+      .compactMap(\.address)
   }
 
   private func movedNode(at location: NodeLocation) -> MovedNode? {
@@ -50,7 +66,9 @@ struct LinkMoveFinder {
   /// The addresses of the nodes that are still where the cluster expects them, with their interfaces.
   private var unmoved: [(address: IPAddress, interface: NetworkInterface?)] {
     locations.filter { $0.link == link }.compactMap { location in
-      guard let address = location.presentAddress else { return nil }
+      guard movedNode(at: location) == nil, let address = location.presentAddress else {
+        return nil
+      }
       let machine = machines.first { $0.label == file.node(location.node)?.label }
       return (address, machine?.input.interfaces.first(with: address))
     }
@@ -92,13 +110,10 @@ struct LinkMoveFinder {
     return location.presentAddress
   }
 
-  /// Returns the machine's only free address in the network of its old one, or of the other nodes.
+  /// Returns the machine's address in the link's network, if it has exactly one that is free.
   private func addressOnInterface(of entry: MovedNode, besides taken: Set<IPAddress>) -> IPAddress?
   {
-    let neighbors = [entry.oldAddress] + unmoved.map(\.address)
-    let candidates = entry.interfaces.flatMap(\.addresses)
-      .filter { own in own.network.map { neighbors.contains(where: $0.contains) } ?? false }
-      .compactMap(\.address).filter { !taken.contains($0) }
+    let candidates = addressesInNetwork(of: entry).filter { !taken.contains($0) }
     return candidates.count == 1 ? candidates[0] : nil
   }
 

@@ -38,6 +38,11 @@ extension SurveyedMachine {
     file.locations(seenFrom: [viewpoint(on: file)])
   }
 
+  /// Returns the address that a value of `ringX_addr` in a file has on this machine now.
+  func address(of text: String, in file: Configuration?) -> IPAddress? {
+    IPAddress(text) ?? file?.address(of: text, facts.names.resolver)
+  }
+
   /// True if corosync runs, and the machine has none of the addresses that it uses.
   var hasLostRunningAddresses: Bool {
     guard let file = running?.configuration else { return false }
@@ -65,16 +70,21 @@ extension SurveyedMachine {
 
   /// Returns the addresses in use for those entries of a file that its daemon has loaded.
   private func addressesInUse(for file: Configuration) -> AddressTable {
-    guard runsOwnCluster, let addresses = facts.addressesInUse else { return [:] }
+    guard runsOwnCluster, facts.addressesInUse != nil else { return [:] }
     var table: AddressTable = [:]
     for node in file.nodes {
       guard let id = node.id?.value, let loaded = running?.configuration.node(id) else { continue }
       for (link, text) in node.addresses where loaded.addresses[link]?.value == text.value {
-        let address = addresses[Int(id.rawValue)]?[Int(link.rawValue)]
-        table[id, default: [:]][link] = address.flatMap { IPAddress($0) }
+        table[id, default: [:]][link] = facts.addressInUse(of: id, on: link)
       }
     }
     return table
+  }
+}
+
+extension RepairFacts {
+  func addressInUse(of node: NodeID, on link: LinkNumber) -> IPAddress? {
+    addressesInUse?[Int(node.rawValue)]?[Int(link.rawValue)].flatMap { IPAddress($0) }
   }
 }
 

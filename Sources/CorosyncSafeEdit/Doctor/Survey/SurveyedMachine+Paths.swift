@@ -20,9 +20,15 @@ extension SurveyedMachine {
       own.port(of: link) == theirs.port(of: link), !own.encryptsDifferently(than: theirs)
     else { return false }
     for machine in [self, other] {
-      guard let address = machine.node(in: own)?.addresses[link]?.value,
-        address == machine.node(in: theirs)?.addresses[link]?.value
-      else { return false }
+      let (here, there) = (machine.node(in: own), machine.node(in: theirs))
+      guard let written = here?.addresses[link]?.value else { return false }
+      if let mine = addressInUse(of: here, on: link),
+        let its = other.addressInUse(of: there, on: link)
+      {
+        if mine != its { return false }
+      } else if written != there?.addresses[link]?.value {
+        return false
+      }
     }
     // If packets arrive in both directions, the keys are all that is wrong.
     let differentKeyFiles = key(for: own)?.checksum != other.key(for: theirs)?.checksum
@@ -45,13 +51,20 @@ extension SurveyedMachine {
   /// The configuration of the running corosync, or its file if it gives no answer.
   var loaded: Configuration? { state.isRunning ? running?.configuration ?? file : nil }
 
-  private func address(on link: LinkNumber, in file: Configuration?) -> IPAddress? {
-    file.flatMap(node)?.addresses[link].flatMap { facts.names.address(of: $0.value) }
+  /// Returns the address that corosync uses for a node of the configuration that it has loaded.
+  private func addressInUse(of node: Node?, on link: LinkNumber) -> IPAddress? {
+    let reported = node?.id.flatMap { facts.addressInUse(of: $0.value, on: link) }
+    return reported ?? node?.addresses[link].flatMap { address(of: $0.value, in: loaded) }
+  }
+
+  private func ownAddressInUse(on link: LinkNumber) -> IPAddress? {
+    addressInUse(of: loaded.flatMap(node), on: link)
   }
 
   /// True if its corosync has the address and the port that a file gives it on a link.
   func hasLoaded(_ link: LinkNumber, of file: Configuration) -> Bool {
-    address(on: link, in: loaded) == address(on: link, in: file)
+    let wanted = node(in: file)?.addresses[link].flatMap { address(of: $0.value, in: file) }
+    return ownAddressInUse(on: link) == wanted
       && loaded?.port(of: link) == file.port(of: link)
   }
 
@@ -66,6 +79,6 @@ extension SurveyedMachine {
   /// Returns nil if the log can't be read.
   private func failsToDecrypt(_ other: SurveyedMachine, on link: LinkNumber) -> Bool? {
     guard let errors = diagnostics?.decryptionErrors else { return nil }
-    return other.address(on: link, in: other.loaded).map(errors.include) ?? false
+    return other.ownAddressInUse(on: link).map(errors.include) ?? false
   }
 }

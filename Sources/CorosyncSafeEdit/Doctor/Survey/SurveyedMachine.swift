@@ -115,8 +115,7 @@ struct SurveyedMachine {
 
   private func links(in file: Configuration, among own: [IPAddress]) -> Set<LinkNumber> {
     let present = node(in: file)?.addresses.filter { _, text in
-      let address = IPAddress(text.value) ?? file.address(of: text.value, facts.names.resolver)
-      return address.map { own.contains($0) && !$0.isLoopback } ?? false
+      address(of: text.value, in: file).map { own.contains($0) && !$0.isLoopback } ?? false
     }
     return Set(present?.map(\.key) ?? [])
   }

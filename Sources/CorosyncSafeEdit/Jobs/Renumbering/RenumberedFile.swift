@@ -9,7 +9,7 @@ struct RenumberedFile {
   /// The nodes whose machines have no address in the network that was asked for.
   private(set) var unplaced: Set<NodeID> = []
 
-  /// One clause for each host name that an address replaces.
+  /// One clause for each host name that moves, or that an address replaces.
   private(set) var notes: [String] = []
 
   /// `kept` is the partition that keeps running; nil if there is none.
@@ -40,12 +40,20 @@ struct RenumberedFile {
     for name in survey.locations(in: base, runBy: kept) where name.isName {
       let text = Self.text(for: name, asked: name.link == move.link ? asked[name.node] : nil)
       texts[name.node, default: [:]][name.link] = text
-      guard let address = IPAddress(text) else { continue }
-      notes.append(
-        "\"\(redacted(name.written))\" does not resolve to \(address) on all nodes, so the file "
-          + "gets the address in place of the host name")
+      if let note = Self.note(onWriting: text, for: name) { notes.append(note) }
     }
     configuration = draft.replacingAddresses { node, link, _ in texts[node]?[link] }
+  }
+
+  private static func note(onWriting text: String, for name: NodeLocation) -> String? {
+    if let address = IPAddress(text) {
+      return
+        "\"\(redacted(name.written))\" does not resolve to \(address) on all nodes, so the file "
+        + "gets the address in place of the host name"
+    }
+    guard text == name.written, name.isOutdated, name.agreedAddress != nil else { return nil }
+    return
+      "\(name.discrepancy); link \(name.link) moves to the new address, and the file keeps the host name"
   }
 
   /// Returns what to write where the old file has a host name.
