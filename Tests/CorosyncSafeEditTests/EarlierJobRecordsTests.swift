@@ -76,6 +76,21 @@ struct EarlierJobRecordsTests {
     #expect(try JSONFields(of: record.details).missing(in: job) == [])
   }
 
+  @Test(arguments: ["renumbering-quorate", "renumbering-all", "separation", "device-move"])
+  func everyFieldIsRead(ofCluster name: String) throws {
+    let path = Repository.path("Tests/Records/4/\(name)/uno/state/job/record")
+    let stored = Data(try CommandFile.read(path))
+    let record = try JSONDecoder().decode(JobRecord.self, from: stored)
+    #expect(try JSONFields(of: stored).missing(in: record) == [])
+    let details = try JSONFields(of: record.details)
+    if let repair = record.repair {
+      #expect(try details.missing(in: repair) == [])
+    } else {
+      let job = try #require(record.job)
+      #expect(try details.missing(in: job) == [])
+    }
+  }
+
   @Test(arguments: cases)
   func theJobHasItsSteps(_ earlier: Case) throws {
     let job = try #require(try record(of: Bench(records: "2/\(earlier.name)")).job)
