@@ -251,7 +251,7 @@ extension JobTests {
       try lab.ssh("stop", "tres")
       try expect("tres: ssh failed: ")
       for network in [0, 1] { try lab.cut("tres", network: network) }
-      try expect("tres: no response from 10.10.0.3: the machine is down or unreachable")
+      try expect("tres: no response from 10.10.0.3 or tres: the machine is down or unreachable")
       for network in [0, 1] { try lab.mend("tres", network: network) }
       try lab.ssh("start", "tres")
       _ = try lab.edit("node", "remove", "tres", "--yes")

@@ -50,8 +50,25 @@ struct LoginTests {
     var plan = plan()
     _ = fail(&plan) { "ssh: connect to host \($0) port 22: Connection refused" }
     let node = UnreachableNode(Self.dos, plan.failure)
-    #expect(node.failure == "ssh failed: connect to host 10.0.1.2 port 22: Connection refused")
+    #expect(
+      node.failure == "ssh failed: connect to host 10.0.1.2 port 22: Connection refused "
+        + "(tried dos, 10.0.0.2 and 10.0.1.2)")
     #expect(node.solution.hasPrefix("check that sshd is running on dos, or "))
+  }
+
+  @Test func anAddressThatAnswersSaysMoreThanSilentOnes() {
+    var plan = plan()
+    _ = fail(&plan) { $0 == "dos" ? "connect to host dos: Connection refused" : Self.noRoute }
+    let node = UnreachableNode(Self.dos, plan.failure)
+    #expect(node.isPortClosed && node.showsLife)
+  }
+
+  /// A job may be finished on a node whose key only root accepts.
+  @Test func theRefusalOfARecordedUserDoesNotRuleOutRoot() throws {
+    let recorded = try #require(SSHTarget("ann@10.0.9.2"))
+    let dos = MachineToReach(label: "dos", id: nil, targets: [recorded, Self.dos.targets[0]])
+    var plan = SSHLoginAttemptOrder(dos, .needed, folder: nil, isInteractive: false)
+    #expect(fail(&plan) { _ in Self.refused } == [["10.0.9.2"], ["dos"]])
   }
 
   private func node(after status: Int32, errors: String, output: String? = nil) -> UnreachableNode {

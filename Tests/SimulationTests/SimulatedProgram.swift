@@ -92,6 +92,12 @@ extension SimulatedProgram: MachineEnvironment {
     paths.map { _ in .fits }
   }
 
+  /// The answer is only a hint, so it may be wrong for any machine.
+  func seemDown(_ machines: [[SSHTarget]]) -> [Bool] {
+    machines.indices.map { ($0 + node).isMultiple(of: 3) }
+  }
+
+  func certifiedAddresses(of node: String) -> [IPAddress] { [] }
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
   func awaitPmxcfs() -> Bool { true }

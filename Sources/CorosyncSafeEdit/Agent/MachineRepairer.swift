@@ -114,6 +114,8 @@ extension MachineRepairer {
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
+    // The state of the machine reports a record that can't be read.
+    facts.logins = try? JobFolder(in: state, clock: machine.clock).record()?.logins
     facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
     return facts
   }

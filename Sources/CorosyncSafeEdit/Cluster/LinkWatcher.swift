@@ -89,13 +89,19 @@ final class LinkWatcher {
     let isProlonged =
       paths.filter(matter).contains { $0.needsSecondLook || members?.contains($0.peer) != true }
       || resent() > 0 || hadTrouble()
+    var deadAddresses: Set<IPAddress> = []
     if isProlonged {
+      let silent = paths.filter(\.isSilent).compactMap(\.remote)
+      let answering = BackgroundResult(onThread: true) {
+        ReachabilityProbe.answering(silent, within: .seconds(4))
+      }
       let interval = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
       members = look(for: min(max(4.5, 2.2 * Double(interval) / 1000), 7))
+      deadAddresses = Set(silent).subtracting(answering.value)
     }
     let seconds = (ContinuousClock.now - start) / .seconds(1)
     note(trafficSince: traffic, seconds: seconds)
-    noteAnswersToTCP()
+    noteAnswersToTCP(skipping: deadAddresses)
     return LinkMeasurement(
       paths: paths, seconds: seconds, retransmits: members == nil ? 0 : resent(), pauses: pauses(),
       isProlonged: isProlonged, isHeldUp: members == nil && isAlive())
@@ -118,10 +124,25 @@ final class LinkWatcher {
       }
       rest()
     }
-    // Slow answers are no loss.
-    let last = ContinuousClock.now + .milliseconds(1500)
-    while probes.contains(where: { $0?.isWaiting == true }), ContinuousClock.now < last { rest() }
+    awaitSlowAnswers()
     return update()
+  }
+
+  /// Waits for the answers to the last pings, which would otherwise count as lost.
+  ///
+  /// Behind a firewall that drops pings, the wait gives corosync's own pings time to show a loss. That
+  /// is not needed if a node is offline, because the second look follows anyway.
+  private func awaitSlowAnswers() {
+    var awaited = probes.compactMap(\.self)
+    if !awaited.allSatisfy(\.hasAnswer), isNodeOffline { awaited.removeAll { !$0.hasAnswer } }
+    let last = ContinuousClock.now + .milliseconds(1500)
+    while awaited.contains(where: \.isWaiting), ContinuousClock.now < last { rest() }
+  }
+
+  /// False also if corosync does not answer at once.
+  private var isNodeOffline: Bool {
+    guard let state = try? cluster.state(within: .milliseconds(300)) else { return false }
+    return !state.joinedIDs.isSuperset(of: paths.map { NodeID(rawValue: $0.peer) })
   }
 
   private func rest() {
@@ -177,10 +198,10 @@ final class LinkWatcher {
     }
   }
 
-  private func noteAnswersToTCP() {
-    let silent = paths.indices.filter { !paths[$0].works && !paths[$0].isAnswered }
-    let answering = ReachabilityProbe.answering(
-      silent.compactMap { paths[$0].remote }, within: .milliseconds(500))
+  private func noteAnswersToTCP(skipping deadAddresses: Set<IPAddress>) {
+    let silent = paths.indices.filter { paths[$0].isSilent }
+    let untested = silent.compactMap { paths[$0].remote }.filter { !deadAddresses.contains($0) }
+    let answering = ReachabilityProbe.answering(untested, within: .milliseconds(500))
     for index in silent {
       paths[index].answersTCP = paths[index].remote.map(answering.contains) == true
     }
@@ -230,9 +251,6 @@ final class LinkWatcher {
 }
 
 extension PathSample {
-  fileprivate var local: IPAddress? { localAddress.flatMap { IPAddress($0) } }
-  fileprivate var remote: IPAddress? { remoteAddress.flatMap { IPAddress($0) } }
-
   fileprivate func isCounted(by counters: LinkCounters) -> Bool {
     counters.link.peer.rawValue == peer && counters.link.number.rawValue == link
   }

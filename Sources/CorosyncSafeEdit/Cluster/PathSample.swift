@@ -45,6 +45,9 @@ struct PathSample: Codable, Sendable, Hashable {
 }
 
 extension PathSample {
+  var local: IPAddress? { localAddress.flatMap { IPAddress($0) } }
+  var remote: IPAddress? { remoteAddress.flatMap { IPAddress($0) } }
+
   /// True if corosync's packets pass in both directions.
   var works: Bool {
     isToldByDaemon ? isConnected && (pongsReceived > 0 || pingsSent < 2) : isAnswered
@@ -57,6 +60,9 @@ extension PathSample {
 
   /// True if the other machine answers packets that are not corosync's.
   var isAnswered: Bool { answersTCP || (echo?.answered ?? 0) > 0 }
+
+  /// True if neither corosync nor this program gets an answer.
+  var isSilent: Bool { !works && !isAnswered }
 
   /// True if packets of the other node arrive here.
   ///

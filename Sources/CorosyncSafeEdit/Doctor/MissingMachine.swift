@@ -35,15 +35,7 @@ struct MissingMachine {
 
   /// The cause for a machine that is no member, and whose corosync nobody hears.
   private var silence: Cause {
-    if let node, survey.isSilent(node) {
-      let addresses = survey.addresses(of: node)
-      return Cause(
-        kind: .machineAway,
-        message: "no response from \(list(addresses.map(\.description), "or")): "
-          + "the machine is down or unreachable",
-        advice: "check its console, power, NIC, cable and switch port; if it has a new address, "
-          + "run doctor there")
-    }
+    if let node, survey.isSilent(node) { return silence(at: survey.addresses(of: node)) }
     if let node, let failure, survey.failsToDecrypt(node) {
       return Cause(
         kind: .machineAway,
@@ -56,6 +48,22 @@ struct MissingMachine {
       message: failure?.failure
         ?? "no node receives packets from its corosync, which is stopped or firewalled",
       advice: failure.map { "\($0.solution), or \(log)" } ?? log)
+  }
+
+  /// The cause for a machine that does not answer at the addresses of its links.
+  private func silence(at addresses: [IPAddress]) -> Cause {
+    let links = addresses.map(\.description)
+    if let failure, failure.showsLife {
+      return Cause(
+        kind: .machineAway, message: "no response from \(list(links, "or")); \(failure.failure)",
+        advice: "check its NIC, cable and switch port; \(failure.solution)")
+    }
+    let tried = (links + (failure?.tried ?? []).map(\.hostAndPort)).uniqued()
+    return Cause(
+      kind: .machineAway,
+      message: "no response from \(list(tried, "or")): the machine is down or unreachable",
+      advice: "check its console, power, NIC, cable and switch port; if it has another address, "
+        + "run doctor there, or add \(command: "--ssh \(label + "=HOST")")")
   }
 }
 

@@ -28,6 +28,7 @@ final class CommandTurn {
       editor.cluster != nil || options.isFileOfStoppedDaemon
     else { return nil }
     state = editor.store.journal.directory
+    reach.logins.recallOnce(from: editor.store)
     let (members, outsiders) = try Self.rivals(of: editor, by: reach)
     let hasWaited = try wait(for: members + outsiders, editor.clock, editor.observer)
     // The change needs the same agents, but another command may have restarted their daemons.

@@ -61,6 +61,10 @@ struct JobRecord: Codable, Hashable, Sendable {
   /// True once the job can no longer be undone.
   var isPastReturn = false
 
+  /// The ssh targets at which the machines were reached, by their names or nodeids; nil from earlier
+  /// programs.
+  var logins: [String: String]?
+
   var id: String { run.job }
 
   /// The `kind` of a repair's record.

@@ -55,6 +55,9 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
     return host + (port.map { ":\($0)" } ?? "")
   }
 
+  /// True if another target differs at most in its host, so that a machine treats both logins alike.
+  func hasSameLogin(as other: SSHTarget) -> Bool { user == other.user && port == other.port }
+
   /// The arguments for ssh that name the target, to be placed after all options.
   package var arguments: [String] {
     var arguments: [String] = []

@@ -19,6 +19,12 @@ protocol MachineEnvironment: Sendable {
   /// Returns those of the addresses at which a machine answers within a second.
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
 
+  /// Returns for each machine if it is silent at all of its ssh targets, which takes only a moment.
+  ///
+  /// This decides what is worth waiting for. It is no proof, because the user's ssh configuration
+  /// may lead elsewhere.
+  func seemDown(_ machines: [[SSHTarget]]) -> [Bool]
+
   /// Tests if paths carry packets of a size; returns the results in the order of the paths.
   func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result]
 
@@ -27,6 +33,9 @@ protocol MachineEnvironment: Sendable {
 
   /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
   func managementAddress(of node: String) -> String?
+
+  /// Returns the addresses that a node had when Proxmox VE made its certificate.
+  func certifiedAddresses(of node: String) -> [IPAddress]
 
   /// Waits if corosync has just started, because `/etc/pve` is read-only and may be outdated until
   /// pmxcfs has noticed. Returns false if it stays read-only although corosync has quorum.
@@ -101,6 +110,14 @@ struct RealMachineEnvironment: MachineEnvironment {
     ReachabilityProbe.answering(addresses, within: .seconds(1))
   }
 
+  func seemDown(_ machines: [[SSHTarget]]) -> [Bool] {
+    machines.map { targets in
+      BackgroundResult(onThread: true) {
+        ReachabilityProbe.areSilent(targets, within: .milliseconds(250))
+      }
+    }.map(\.value)
+  }
+
   func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
     PathMTUProbe(paths, size: size).run()
   }
@@ -108,6 +125,10 @@ struct RealMachineEnvironment: MachineEnvironment {
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 
   func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+
+  func certifiedAddresses(of node: String) -> [IPAddress] {
+    ProxmoxNodeCertificate(of: node)?.addresses ?? []
+  }
 
   func awaitPmxcfs() -> Bool {
     PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }

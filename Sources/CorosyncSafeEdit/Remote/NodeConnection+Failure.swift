@@ -25,6 +25,9 @@ extension NodeConnection {
     /// The address that failed; nil if none was tried.
     var target: SSHTarget?
 
+    /// All addresses that were tried, if this failure stands for those of a whole machine.
+    var tried: [SSHTarget] = []
+
     /// True if sudo did not let the user of the login become root.
     var isOfSudo = false
 
@@ -37,8 +40,20 @@ extension NodeConnection {
     /// True if the machine answers, but nothing listens on its ssh port.
     var isPortClosed = false
 
-    /// True if another address of the node may work.
-    var isOfAddress: Bool { kind != .login && kind != .machine }
+    /// True if the machine would fail in the same way at another of its targets.
+    func rulesOut(_ other: SSHTarget) -> Bool {
+      guard kind == .login || kind == .machine else { return false }
+      return target?.hasSameLogin(as: other) ?? true
+    }
+
+    /// True if a machine that may be the node has shown that it is up.
+    var isSignOfLife: Bool {
+      switch kind {
+      case .hostKey, .login, .machine, .slow: target != nil
+      case .stranger: false
+      case .address: isPortClosed
+      }
+    }
 
     /// True if the user can help on a terminal: with a password, or by accepting a new host key.
     var needsPerson: Bool { kind == .login || kind == .hostKey }

@@ -23,6 +23,14 @@ public struct NodeReach: Sendable {
   /// The connections that earlier changes left open.
   private let kept = ConnectionPool()
 
+  let logins = KnownLogins()
+
+  /// The targets with which another program finds the machines if this one is interrupted.
+  var loginsToRecord: KnownLogins.Stored {
+    logins.recorded.merging(logins.reached) { _, newer in newer }
+      .merging(targets) { _, given in given }.mapValues(\.description)
+  }
+
   /// Creates settings that reach nodes by their names and addresses, with the user's ssh
   /// configuration.
   public init() {}
@@ -59,6 +67,7 @@ public struct NodeReach: Sendable {
     var started = start(destinations.filter { open($0) == nil })[...]
     return destinations.map { destination in
       let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
+      if case .success(let node) = connection { logins.note(node.target, of: node.label) }
       return connection.mapError { UnreachableNode(destination, $0) }
     }
   }
@@ -76,23 +85,30 @@ public struct NodeReach: Sendable {
     return destination
   }
 
-  /// Returns the ssh targets of a machine: those that the user gave, else its name and its
-  /// addresses.
+  /// Returns the ssh targets of a machine: those that the user gave, else all that are known.
   ///
   /// The management address of Proxmox VE often works when corosync's networks don't. It comes
   /// first if the node's host key is known for any address.
   func destination(
     label: String, id: NodeID?, name: String?, addresses: [String]
   ) -> MachineToReach {
-    let given = [name, id.map { "\($0)" }].compactMap { $0 }.compactMap { targets[$0] }
+    let keys = [name, id.map { "\($0)" }].compactMap(\.self)
+    let given = keys.compactMap { targets[$0] }
+    let recorded = ([label] + keys).compactMap { logins.recorded[$0] }
+    // This comes last, because the caller may have given the name to another machine since.
+    let reached = [logins.reached[label]].compactMap(\.self)
     let options = name.map { machine.hostKeys(of: $0) } ?? []
-    let management = name.flatMap(machine.managementAddress).map { [$0] } ?? []
+    let management = name.map(managementAddresses) ?? []
     let first = SSHTarget.all(name: nil, addresses: options.isEmpty ? [] : management)
     let rest = SSHTarget.all(name: name, addresses: management + addresses)
+    let known = [recorded, first, rest, reached].joined().uniqued()
     return MachineToReach(
-      label: label, id: id,
-      targets: given.isEmpty ? first + rest.filter { !first.contains($0) } : given, options: options
-    )
+      label: label, id: id, targets: given.isEmpty ? known : given, options: options)
+  }
+
+  private func managementAddresses(of node: String) -> [String] {
+    let announced = [machine.managementAddress(of: node)].compactMap(\.self)
+    return announced + machine.certifiedAddresses(of: node).map(\.description)
   }
 }
 
@@ -110,10 +126,22 @@ extension NodeReach {
     var destination: MachineToReach { plan.destination }
   }
 
+  /// A login that goes on while the program does something else.
+  struct PendingLogin {
+    fileprivate let attempts: AttemptsToOneMachine
+
+    var destination: MachineToReach { attempts.destination }
+  }
+
   /// The time after which the other addresses of a machine are tried while the first is silent.
   ///
   /// ssh's own time limits don't include the lookup of a name.
   private static let headStart = Duration.seconds(10)
+
+  /// The same time if the first address does not even answer TCP.
+  ///
+  /// A login that is only slow is not doubled, because sshd counts each one that it refuses.
+  private static let shortHeadStart = Duration.seconds(1)
 
   /// Starts the program on machines; `local` is this node, nil if it is none of them.
   ///
@@ -132,6 +160,16 @@ extension NodeReach {
   /// Starts the program on machines without which the command can go on.
   func answers(of destinations: [MachineToReach]) -> [Connecting] {
     inParts(destinations) { attempts(by: plan(for: $0, .optionalAtOnce)) }
+  }
+
+  /// Begins to log in at all addresses of a machine, without asking the user for a password.
+  func beginLogin(on destination: MachineToReach) -> PendingLogin {
+    PendingLogin(attempts: attempts(by: plan(for: destination, .optionalAtOnce)))
+  }
+
+  /// Waits for the end of logins; returns the results in their order.
+  func answers(to logins: [PendingLogin]) -> [Connecting] {
+    firstAnswers(of: logins.map(\.attempts))
   }
 
   private func inParts(
@@ -178,6 +216,7 @@ extension NodeReach {
     var notice = LongWaitNotice(from: begin)
     var machines = machines
     var open: [Int] { machines.indices.filter { machines[$0].result == nil } }
+    var hasProbed = false
     while !open.isEmpty {
       for index in open { machines[index].collect() }
       let isLate = clock.uptime() - begin > Self.headStart
@@ -188,6 +227,10 @@ extension NodeReach {
           start(machines[index].plan.otherAddresses(), &machines[index])
         }
       }
+      if !hasProbed, clock.uptime() - begin > Self.shortHeadStart {
+        hasProbed = true
+        bypassDeadAddresses(of: &machines)
+      }
       let waiting = open.filter { !machines[$0].running.contains(where: \.isDecided) }
       if !waiting.isEmpty, waiting == open {
         notice.tell(at: clock.uptime(), waiting.map { machines[$0].destination.label })
@@ -195,6 +238,19 @@ extension NodeReach {
       }
     }
     return machines.compactMap(\.result)
+  }
+
+  /// Starts on the other addresses of the machines at whose first one nothing answers.
+  private func bypassDeadAddresses(of machines: inout [AttemptsToOneMachine]) {
+    let silent = machines.indices.filter { index in
+      let attempts = machines[index]
+      return attempts.result == nil && attempts.plan.hasOtherAddresses
+        && attempts.running.allSatisfy(\.isSilent)
+    }
+    let targets = silent.map { index in machines[index].running.compactMap(\.target) }
+    for (index, isDown) in zip(silent, machine.seemDown(targets)) where isDown {
+      start(machines[index].plan.otherAddresses(), &machines[index])
+    }
   }
 }
 
@@ -215,6 +271,8 @@ extension NodeReach.AttemptsToOneMachine {
 extension NodeReach.Connecting {
   /// True if the machine has answered at this address, or can't be reached there.
   fileprivate var isDecided: Bool { (try? get())?.hasAnswered ?? true }
+
+  fileprivate var target: SSHTarget? { (try? get())?.target }
 
   /// True if nothing has arrived from this address yet.
   fileprivate var isSilent: Bool { (try? get())?.channel.hasReceived != true }

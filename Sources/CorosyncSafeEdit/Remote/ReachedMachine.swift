@@ -121,6 +121,11 @@ extension NodeReach {
     return zip(destinations, connections).map(reachedMachine)
   }
 
+  /// Waits for the end of logins on destinations that are asked as machines.
+  func machines(after logins: [PendingLogin]) -> [Result<ReachedMachine, UnreachableNode>] {
+    zip(logins.map(\.destination), answers(to: logins)).map(reachedMachine)
+  }
+
   private func reachedMachine(
     at destination: MachineToReach, by connection: Connecting
   ) -> Result<ReachedMachine, UnreachableNode> {

@@ -3,7 +3,8 @@ import SystemPackage
 /// The order in which the ways to log in on a machine are tried.
 ///
 /// 1. The first address, or the one that needed a password before.
-/// 2. All other addresses, unless the machine itself has refused.
+/// 2. All other addresses, unless the machine itself has refused. They don't wait for the end of an
+///    attempt at which nothing answers.
 /// 3. An address at which the login was too slow, with more time. Other connections have short
 ///    limits, so that a change soon notices a lost node.
 /// 4. A login on the terminal, for a password or a new host key.
@@ -55,8 +56,11 @@ struct SSHLoginAttemptOrder: Sendable {
       failures.first { $0.kind == kind }
     }
     // The failure at an address says more than that of a name which can't be looked up.
-    return telling.first ?? failures.last
+    var failure =
+      telling.first ?? failures.last(where: \.isPortClosed) ?? failures.last
       ?? NodeConnection.Failure(reason: "the file has no host name or address for it")
+    failure.tried = failures.compactMap(\.target)
+    return failure
   }
 
   /// Notes the failure of a route.
@@ -77,7 +81,8 @@ struct SSHLoginAttemptOrder: Sendable {
       hasBegun = true
       return first()
     }
-    if !untried.isEmpty, failures.allSatisfy(\.isOfAddress) { return take(untried, seconds: 4) }
+    let promising = untried.filter { target in !failures.contains { $0.rulesOut(target) } }
+    if !promising.isEmpty { return take(promising, seconds: 4) }
     let failure = failure
     guard let target = failure.target else { return [] }
     if failure.kind == .slow, !hasWaited {
@@ -88,13 +93,18 @@ struct SSHLoginAttemptOrder: Sendable {
     return failure.needsPerson && target != asked ? ask(at: target) : []
   }
 
+  var hasOtherAddresses: Bool { asked == nil && !untried.isEmpty }
+
   /// Returns the routes to the addresses that were not tried, while the first one is silent.
   mutating func otherAddresses() -> [SSHTargetWithOptions] {
-    asked == nil ? take(untried, seconds: 4) : []
+    hasOtherAddresses ? take(untried, seconds: 4) : []
   }
 
   private mutating func first() -> [SSHTargetWithOptions] {
-    let logins = untried.compactMap(login)
+    guard let preferred = untried.first else { return [] }
+    // That root was refused says nothing about the user whom an interrupted job has recorded.
+    let alike = untried.filter(preferred.hasSameLogin)
+    let logins = alike.compactMap(login)
     if let open = logins.first(where: \.isOpen) { return share(open) }
     let refused = logins.first(where: \.wasRefused)
     if let refused {
@@ -106,10 +116,10 @@ struct SSHLoginAttemptOrder: Sendable {
         return []
       }
     } else if need == .optionalAtOnce {
-      return take(untried, seconds: 4)
+      return take(alike, seconds: 4)
     }
-    let target = refused?.target ?? untried.first
-    return take(untried.filter { $0 == target }, seconds: untried.count > 1 ? 5 : 9)
+    let target = refused?.target ?? preferred
+    return take([target], seconds: untried.count > 1 ? 5 : 9)
   }
 
   /// Lets the user log in on the terminal; returns the route over this login if it succeeds.

@@ -24,10 +24,21 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The ``solution`` for a failure that neither a key nor another address corrects.
   var remedy: String?
 
+  /// True if a machine that may be the node has answered, although the login has failed.
+  var showsLife = false
+
+  /// The targets that were tried, if ssh has connected to none of them; otherwise empty.
+  var tried: [SSHTarget] = []
+
+  /// The reason, which is about one target, with the list of all.
+  private var fullReason: String {
+    tried.count > 1 ? "\(reason) (tried \(list(tried.map(\.description))))" : reason
+  }
+
   /// What has failed and why, for a line that begins with the node's name and a colon.
   package var failure: String {
     if isReached { return "it \(problem): \(escaped(reason))" }
-    return "ssh failed: \(escaped(String(reason.trimmingPrefix("ssh: "))))"
+    return "ssh failed: \(escaped(String(fullReason.trimmingPrefix("ssh: "))))"
   }
 
   /// The words after the node's name that say what is wrong, without the reason.
@@ -37,7 +48,7 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   public var description: String { "\(escaped(label)) \(problem): \(escaped(reasonWithAdvice))" }
 
   /// The reason with the command that may help, for messages that have one line.
-  var reasonWithAdvice: String { reason + (advice.map { "; first try: \($0)" } ?? "") }
+  var reasonWithAdvice: String { fullReason + (advice.map { "; first try: \($0)" } ?? "") }
 
   /// The thing that the user can do, as one clause.
   package var solution: String {
@@ -79,7 +90,16 @@ extension UnreachableNode {
       label: label, reason: reason, advice: advice?.description,
       isReached: failure.kind == .machine && target != nil && !failure.isOfAccount,
       refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed,
-      remedy: remedy)
+      remedy: remedy, showsLife: failure.isSignOfLife,
+      tried: failure.kind == .address && !failure.isOfSSH ? failure.tried : [])
+  }
+
+  /// Combines this failure with an earlier one at other addresses of the node.
+  func following(_ earlier: UnreachableNode?) -> UnreachableNode {
+    guard let earlier else { return self }
+    var combined = earlier.showsLife && !showsLife ? earlier : self
+    if !combined.tried.isEmpty { combined.tried = (earlier.tried + tried).uniqued() }
+    return combined
   }
 }
 

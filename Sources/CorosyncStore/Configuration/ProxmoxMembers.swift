@@ -51,6 +51,9 @@ package struct ProxmoxMembers: Decodable {
   /// The names of the nodes whose pmxcfs takes no part, sorted; nil without a list of nodes.
   package var offlineNodes: [String]? { nodelist?.filter { $0.value.online == 0 }.keys.sorted() }
 
+  /// False if pmxcfs knows the nodes of the cluster, and none has this name.
+  package func mayHave(_ node: String) -> Bool { nodelist.map { $0[node] != nil } ?? true }
+
   /// Returns the management address of a node; nil if it has not told one since pmxcfs started here.
   package func address(of node: String) -> String? {
     nodelist?[node]?.ip.flatMap { IPAddress($0) }?.description

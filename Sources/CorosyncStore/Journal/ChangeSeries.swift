@@ -34,6 +34,9 @@ public struct ChangeSeries: Hashable, Sendable {
     /// the nodes can't undo them by themselves.
     package var needsOwnCopies = true
 
+    /// The ssh targets at which the nodes were reached, by their names or nodeids.
+    package var logins: [String: String] = [:]
+
     /// Creates a plan; traps if the numbers of titles and contents do not match.
     public init(
       purpose: String, titles: [String], contents: [[UInt8]], user: UInt32, login: String? = nil
@@ -72,6 +75,9 @@ extension ChangeSeries {
     text.append("user", String(plan.user).utf8)
     text.append("login", plan.login?.utf8)
     if !plan.needsOwnCopies { text.append("own-copies", "no".utf8) }
+    for (number, login) in plan.logins.map({ "\($0.key)=\($0.value)" }).sorted().enumerated() {
+      text.append("ssh-\(number + 1)", login.utf8)
+    }
     process.append(to: &text)
     text.append("changes", String(plan.titles.count).utf8)
     for (number, title) in plan.titles.enumerated() {
@@ -125,6 +131,10 @@ extension ChangeSeries.Plan {
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
       user: try text.required("user") { UInt32($0) }, login: text.text("login"))
     needsOwnCopies = text.text("own-copies") != "no"
+    for key in text.values.keys where key.hasPrefix("ssh-") {
+      guard let login = text.text(key), let sign = login.lastIndex(of: "=") else { continue }
+      logins[String(login[..<sign])] = String(login[sign...].dropFirst())
+    }
   }
 }
 

@@ -25,6 +25,8 @@ struct TwinMachine: MachineEnvironment {
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> { [] }
 
+  func seemDown(_ machines: [[SSHTarget]]) -> [Bool] { machines.map { _ in true } }
+
   func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
     paths.map { _ in .unmeasured }
   }
@@ -42,6 +44,11 @@ struct TwinMachine: MachineEnvironment {
   func hostKeys(of node: String) -> [String] { [] }
 
   func managementAddress(of node: String) -> String? { nil }
+
+  /// The addresses in the certificate of every node.
+  var certified: [IPAddress] = []
+
+  func certifiedAddresses(of node: String) -> [IPAddress] { certified }
 
   func awaitPmxcfs() -> Bool { true }
 

@@ -135,6 +135,7 @@ struct OtherMemberReader: ReadsLocalNode {
         "changing the files of the other nodes requires corosync-edit to be installed here",
         instead: "install it on this node, in /usr/bin or in a directory in PATH")
     }
+    reach.logins.recallOnce(from: store)
     return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
   }
 

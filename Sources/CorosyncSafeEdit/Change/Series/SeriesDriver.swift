@@ -150,5 +150,6 @@ extension ChangeSeries.Plan {
       contents: [edit.snapshot.bytes] + steps.map(\.bytes), user: request.user,
       login: request.login)
     needsOwnCopies = edit.delivery.promisesRollback && !options.leavesOthers
+    logins = options.reach?.loginsToRecord ?? [:]
   }
 }

@@ -56,6 +56,9 @@ final class Surveyor {
   private var answeringAddresses: Set<IPAddress> = []
   private var request = RepairFacts.Request(keyPaths: [Configuration.usualKeyPath])
 
+  /// The logins on machines that seem to be down, which time out while the others measure.
+  private var pendingLogins: [NodeReach.PendingLogin] = []
+
   init(reach: NodeReach, state: FilePath, _ scope: Scope = Scope()) {
     self.reach = reach
     self.state = state
@@ -115,6 +118,7 @@ final class Surveyor {
   /// this machine.
   func glance() throws(Objection) -> Survey {
     if contacts.isEmpty { try connectToKnownNodes() }
+    finish(exchange(&pendingLogins, with: []))
     repeat { try read() } while connectToMoreMachines() || extendRequest()
     let sorted = contacts.sorted { $0.machine?.label ?? "" < $1.machine?.label ?? "" }
     let machines = sorted.filter { $0.failure == nil }.compactMap(\.machine)
@@ -131,7 +135,7 @@ final class Surveyor {
   ///
   /// All machines measure at the same time, so that they see the same moment of the network.
   func measure(logAge: Double = usualLogAge) throws(Objection) -> Survey {
-    if contacts.isEmpty { try connectToKnownNodes() }
+    if contacts.isEmpty { try connectToKnownNodes(awaitingAll: false) }
     var survey: Survey
     repeat {
       let answers = contacts.map(\.connection)
@@ -144,16 +148,29 @@ final class Surveyor {
 
     let names = contacts.first?.machine?.facts.names ?? [:]
     let missing = files.flatMap(survey.absentNodes).filter { !survey.isMember($0) }
-    answeringAddresses = reach.machine.answering(
+    answeringAddresses = answering(
       missing.flatMap(\.addresses.texts).compactMap(names.address).uniqued())
     survey.answeringAddresses = answeringAddresses
     return survey
   }
 
+  /// Returns the addresses that answer; probes only those that the last measurement has left open.
+  private func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
+    var unknown = addresses
+    var answeringARP: Set<IPAddress> = []
+    for path in contacts.first?.machine?.diagnostics?.watch?.paths ?? [] where path.isSilent {
+      guard let address = path.remote, addresses.contains(address) else { continue }
+      unknown.removeAll { $0 == address }
+      // A firewall that drops pings and ssh still lets ARP through.
+      if !path.remoteDevices.isEmpty { answeringARP.insert(address) }
+    }
+    return answeringARP.union(reach.machine.answering(unknown))
+  }
+
   // MARK: Reading
 
   /// Connects to this machine, and to the nodes that it and their files name.
-  private func connectToKnownNodes() throws(Objection) {
+  private func connectToKnownNodes(awaitingAll: Bool = true) throws(Objection) {
     let id = NodeID(rawValue: 0)
     let destination = MachineToReach(label: "this machine", id: id, targets: [])
     let (machines, missing) = reach.machines(at: [destination], from: id, state: state)
@@ -164,7 +181,8 @@ final class Surveyor {
     contacts[0].machine = SurveyedMachine(
       machines[0].report, (try? facts[0].get()) ?? RepairFacts())
     identify()
-    while connectToMoreMachines() {
+    reach.logins.recall(contacts[0].machine?.facts.logins)
+    while connectToMoreMachines(awaitingAll: awaitingAll) {
       for index in contacts.indices where contacts[index].machine == nil {
         contacts[index].machine = SurveyedMachine(contacts[index].connection.report, RepairFacts())
       }
@@ -286,23 +304,60 @@ final class Surveyor {
   // MARK: Finding machines
 
   /// Tries the untried addresses of nodes that were not found; returns false if there are none.
-  private func connectToMoreMachines() -> Bool {
+  ///
+  /// Unless `awaitingAll` is true, this may leave ``pendingLogins``.
+  private func connectToMoreMachines(awaitingAll: Bool = true) -> Bool {
     guard scope.asksOthers else { return false }
     let found = Set(contacts.compactMap(\.machine?.label))
     let destinations = wanted.filter { !found.contains($0.label) }.compactMap { wanted in
-      let targets = wanted.targets.filter { tried[wanted.label]?.contains($0) != true }
+      let targets = untriedTargets(of: wanted)
       return targets.isEmpty
         ? nil
         : MachineToReach(
           label: wanted.label, id: wanted.id, targets: targets, options: wanted.options)
     }
     if destinations.isEmpty { return false }
+    if awaitingAll || reach.isInteractive {
+      connect(to: destinations)
+    } else {
+      connectToLivingMachines(among: destinations)
+    }
+    return true
+  }
+
+  private func untriedTargets(of machine: MachineToReach) -> [SSHTarget] {
+    let pending = pendingLogins.map(\.destination).filter { $0.label == machine.label }
+    let begun = tried[machine.label, default: []].union(pending.flatMap(\.targets))
+    return machine.targets.filter { !begun.contains($0) }
+  }
+
+  private func connect(to destinations: [MachineToReach]) {
     let answers =
       reach.isInteractive
       ? reach.machinesOrFailures(at: destinations, from: nil, state: state)
       : reach.machinesWithoutPassword(at: destinations)
     for (destination, answer) in zip(destinations, answers) { note(answer, from: destination) }
-    return true
+  }
+
+  /// Connects to machines, but leaves the login pending on a node that is offline and silent.
+  private func connectToLivingMachines(among destinations: [MachineToReach]) {
+    let members = Set(contacts.compactMap(\.machine).flatMap(\.memberIDs))
+    func isOffline(_ machine: MachineToReach) -> Bool { machine.id.map(members.contains) != true }
+    for start in stride(from: 0, to: destinations.count, by: NodeReach.atOnce) {
+      let part = destinations.dropFirst(start).prefix(NodeReach.atOnce)
+      let logins = part.map { reach.beginLogin(on: $0.asked(as: .machine)) }
+      let offline = part.filter(isOffline)
+      let down = zip(offline, reach.machine.seemDown(offline.map(\.targets)))
+        .compactMap { machine, isDown in isDown ? machine.label : nil }
+      pendingLogins += logins.filter { down.contains($0.destination.label) }
+      finish(logins.filter { !down.contains($0.destination.label) })
+    }
+  }
+
+  private func finish(_ logins: [NodeReach.PendingLogin]) {
+    for (login, answer) in zip(logins, reach.machines(after: logins)) {
+      note(answer, from: login.destination)
+    }
   }
 
   private func note(
@@ -312,7 +367,7 @@ final class Surveyor {
     switch answer {
     case .failure(let failure):
       tried[label, default: []].formUnion(destination.targets)
-      failures[label] = failure
+      failures[label] = failure.following(failures[label])
     case .success(let connection):
       tried[label, default: []].formUnion(connection.target.map { [$0] } ?? destination.targets)
       let report = connection.report
@@ -337,9 +392,10 @@ final class Surveyor {
   private var wanted: [MachineToReach] {
     let nodes = files.flatMap(\.nodes)
     let listed = nodes.uniqued(on: \.label).map { node in
-      reach.destination(
+      let written = nodes.filter { $0.label == node.label }.flatMap(\.addresses.texts)
+      return reach.destination(
         label: node.label, id: node.id?.value, name: node.name?.value,
-        addresses: nodes.filter { $0.label == node.label }.flatMap(\.addresses.texts))
+        addresses: written + written.flatMap(addressesKnownElsewhere))
     }
     var names = [scope.named].compactMap(\.self)
     if nodes.isEmpty {
@@ -350,6 +406,14 @@ final class Surveyor {
       + names.uniqued().filter { !isKnownNode($0) }.map {
         reach.destination(label: $0, id: nil, name: $0, addresses: [])
       }
+  }
+
+  /// Returns the addresses that a host name has on other nodes, but not on this machine.
+  private func addressesKnownElsewhere(of name: String) -> [String] {
+    let own = contacts.first?.machine?.facts.names[name] ?? []
+    return contacts.compactMap(\.machine).filter { $0.kinship == .own }
+      .compactMap { $0.facts.names[name]?.first }
+      .filter { !own.contains($0) && IPAddress($0)?.isLoopback == false }
   }
 
   /// Returns the nodes' addresses in a file so damaged that corosync finds no nodes in it.

@@ -88,6 +88,9 @@ final class ICMPPingProbe {
   /// True if the last small ping has no answer yet.
   var isWaiting: Bool { pings.last { $0.size == Self.smallSize }?.roundTrip == nil }
 
+  /// True if any ping has been answered.
+  var hasAnswer: Bool { pings.contains { $0.roundTrip != nil } }
+
   /// The results so far.
   var result: ICMPPingStatistics {
     let small = pings.filter { $0.size == Self.smallSize }.map(\.roundTrip)

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import Glibc
 
 /// A test that shows if machines answer at their addresses.
@@ -27,6 +28,20 @@ enum ReachabilityProbe {
       answering.insert(address)
     }
     return answering
+  }
+
+  /// True if some of the targets have an address, and nothing answers there within the limit.
+  ///
+  /// The lookup of each host name has the same limit.
+  static func areSilent(_ targets: [SSHTarget], within limit: Duration) -> Bool {
+    func addresses(of host: String) -> [IPAddress] {
+      if let address = IPAddress(host) { return [address] }
+      return TimeLimitedCall.run(within: limit) { Resolver.system?.addresses(of: host) ?? [] } ?? []
+    }
+    let places = targets.flatMap { target in
+      addresses(of: target.host).map { (address: $0, port: target.port ?? port) }
+    }.uniqued(on: \.address)
+    return !places.isEmpty && answers(of: places, within: limit).allSatisfy { $0 == .none }
   }
 
   /// Returns the results of connections to ports, in their order.

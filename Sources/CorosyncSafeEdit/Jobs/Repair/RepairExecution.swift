@@ -48,6 +48,9 @@ final class RepairExecution {
     self.runner = runner
     let services = Dictionary(keepingFirst: plan.machines.map { ($0.label, $0.startedServices) })
     let id = runner.newJobID()
+    for label in plan.expectedMembers {
+      runner.reach.logins.note(surveyor[label]?.target, of: label)
+    }
     record = JobRecord(
       run: JobRecord.Run(job: id, node: surveyor.here, process: runner.machine.identity.process),
       kind: JobRecord.repairKind,
@@ -55,7 +58,7 @@ final class RepairExecution {
       subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
-      forced: runner.options.forced, isPastReturn: true)
+      forced: runner.options.forced, isPastReturn: true, logins: runner.reach.loginsToRecord)
     copies = "\(runner.machine.clock.now().compact)-\(id)"
   }
 

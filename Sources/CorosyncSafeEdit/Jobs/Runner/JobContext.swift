@@ -204,7 +204,10 @@ final class JobContext {
     let (reached, missing) = reach.machines(
       at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)
     for machine in lost { connections[machine.name] = reached.first { $0.label == machine.name } }
-    for machine in reached { shells[machine.label] = machine.report.shell }
+    for machine in reached {
+      shells[machine.label] = machine.report.shell
+      reach.logins.note(machine.target, of: machine.label)
+    }
     return missing
   }
 

@@ -98,6 +98,7 @@ public struct JobRunner: Sendable {
         ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first {
           !$0.isOfRepair
         }
+      reach.logins.recall(record?.logins)
       if let record, case let survey = JobRecordsOfMachines(of: record.machines, context),
         !survey.isOver(record)
       {

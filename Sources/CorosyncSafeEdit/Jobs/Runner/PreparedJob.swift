@@ -49,6 +49,7 @@ package struct PreparedJob: PreparedWork {
     context.machines = record.machines
     context.forced = record.forced
     context.isResumed = true
+    context.runner.reach.logins.recall(record.logins)
   }
 
   package func run() throws(SafeEditError) -> JobOutcome {
@@ -125,6 +126,7 @@ package struct PreparedJob: PreparedWork {
     record.run = JobRecord.Run(
       job: record.id, number: (own.map(\.run.number).max() ?? 0) + 1,
       node: context.here?.name ?? host, process: process)
+    record.logins = context.runner.reach.loginsToRecord
     context.runner.observer.willWrite()
     var failures: [Objection] = []
     let ordered =

@@ -101,6 +101,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   var changes: [Change] = []
   var openChange: OpenChange?
 
+  /// The ssh targets in the record of the machine's unfinished job or repair; nil without one.
+  var logins: KnownLogins.Stored?
+
   /// The state of pmxcfs; nil unless the machine runs Proxmox VE.
   var proxmox: Proxmox?
 
