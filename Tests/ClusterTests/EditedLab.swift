@@ -15,7 +15,7 @@ struct EditedLab: EditedCluster {
     folder = try CommandFolder()
     texts = EditScenario.Texts(running: try LabCluster.configuration(options), prefix: "10.10")
     lab = try LabCluster.withSSH(
-      ["--networks", "3"] + (onPmxcfs ? ["--pmxcfs"] : []), file: texts.running)
+      ["--networks", "3"] + (onPmxcfs ? ["--like-hosts"] : []), file: texts.running)
   }
 
   /// The words that start `corosync-edit` with an editor that saves the offered text.

@@ -185,7 +185,7 @@ extension MovingClusterTests {
 
     /// The new network dies between the write and the reload of the last step.
     @Test func aRollbackThatRestoresQuorumEndsWithExitCode4() throws {
-      let lab = try LabCluster.withSSH(["--pmxcfs"])
+      let lab = try LabCluster.withSSH(["--like-hosts"])
       let own = try lab.configuration(of: "dos")
       let program = try lab.start(LabCluster.program + move + json, on: "uno")
       let deadline = ContinuousClock.now + LabCluster.commandLimit
@@ -207,7 +207,7 @@ extension MovingClusterTests {
     }
 
     @Test func aChangeFromAMemberWithoutPmxcfsIsLeftToAnother() throws {
-      let lab = try LabCluster.withSSH(["--pmxcfs"])
+      let lab = try LabCluster.withSSH(["--like-hosts"])
       let change = ["set", "totem.token", "4000", "--yes"]
       let before = try lab.commonFile()
       try lab.require("systemctl stop pve-cluster", on: "uno")

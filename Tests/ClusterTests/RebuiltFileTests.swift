@@ -116,7 +116,7 @@ import Testing
       if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? "")),
     arguments: [["doctor", "--fix"], ["set", "totem.join", "70"]])
   func aLoadedEditOfTheLocalCopiesIsKept(command: [String]) throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     for node in ClusterTests.nodes {
       try lab.require("sed -i '/^totem/a token: 5000' \(Self.file)", on: node)

@@ -21,7 +21,7 @@ struct SeparationTests {
   private func cluster(of count: Int) throws -> LabCluster {
     let file = try LabCluster.configuration(["--nodes", "\(count)"])
       .replacing(/\ *two_node: 1\n/, with: "")
-    let lab = try LabCluster.withSSH(["--pmxcfs", "--nodes", "\(count)"], file: file)
+    let lab = try LabCluster.withSSH(["--like-hosts", "--nodes", "\(count)"], file: file)
     for (index, node) in ClusterTests.nodes.prefix(count).enumerated() {
       let guests = "/etc/pve/nodes/\(node)/qemu-server"
       try lab.require("mkdir -p \(guests) && echo 'name: \(node)' >\(guests)/10\(index).conf")

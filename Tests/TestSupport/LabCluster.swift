@@ -15,7 +15,7 @@ public final class LabCluster: Sendable {
   public static let pacemakerObstacle = obstacle(to: ["--pacemaker"])
 
   /// The reason why no lab with the pmxcfs of Proxmox VE can run here; nil if one can.
-  public static let pmxcfsObstacle = obstacle(to: ["--pmxcfs"])
+  public static let pmxcfsObstacle = obstacle(to: ["--like-hosts"])
 
   /// The time after which `corosync-edit` counts as hanging.
   ///
@@ -56,7 +56,7 @@ public final class LabCluster: Sendable {
   /// Starts a lab with the nodes uno, dos and tres, and waits until they are a cluster.
   public init(_ options: [String] = []) throws {
     folder = try CommandFolder()
-    hasSSH = options.contains("--ssh")
+    hasSSH = options.contains("--ssh") || options.contains("--like-hosts")
     // In a session of its own, it does not get the signals that end the tests.
     let waiting = ["setsid", "--wait", "sh", "-c", #"read -r line; exec "$@""#, "sh"]
     let down = [Self.script, "down", "--all", "--state", folder["lab"]]

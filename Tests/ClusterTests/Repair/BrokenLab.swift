@@ -4,7 +4,7 @@ import Testing
 /// A real cluster in the state of a `BrokenCluster`.
 ///
 /// Links 0 and 1 use networks 0 and 2. Network 1 always works: it has ssh, the quorum device, and
-/// the address that Pacemaker manages.
+/// the address that Pacemaker manages. On pmxcfs, only the management network has ssh.
 struct BrokenLab {
   let lab: LabCluster
   let state: BrokenCluster
@@ -23,7 +23,7 @@ struct BrokenLab {
     var options = size + LabCluster.options(forHosts: texts.hosts)
     if state.hasDevice { options.append("--qnetd") }
     if state.hasPacemaker { options.append("--pacemaker") }
-    if state.isOnPmxcfs { options.append("--pmxcfs") }
+    if state.isOnPmxcfs { options.append("--like-hosts") }
     lab = try LabCluster.withSSH(
       options, file: texts.text(of: state.past == nil ? .older : .ancestor, on: 0))
     firstKey = try CommandFile.read(lab.keyFile(of: "uno"))
@@ -77,6 +77,7 @@ struct BrokenLab {
       }
       try #require(isWritable == true, "/etc/pve is read-only on \(node.name)")
     }
+    try lab.require("cp -r \(lab.labFolder)/pve/nodes /etc/pve")
   }
 
   private func loadLastChange() throws {

@@ -16,7 +16,7 @@ struct PmxcfsMembershipTests {
 
   @Test(arguments: [false, true])
   func localModeIsAFaultUntilTheAdviceIsFollowed(hasCopiedFile: Bool) throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try lab.require("echo cluster >/etc/pve/storage.cfg", on: "dos")
     try reinstallTres(in: lab)
@@ -62,7 +62,7 @@ struct PmxcfsMembershipTests {
 
   @Test(arguments: ["uno", "dos"])
   func aChangeWaitsForAPmxcfsThatIsAboutToJoin(starter: String) throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try rejoinDosWithOutdatedPmxcfs(in: lab)
     let result = try lab.edit("set", "totem.token", "1600", "--yes", on: starter)
@@ -71,7 +71,7 @@ struct PmxcfsMembershipTests {
   }
 
   @Test func aChangeCanFollowARestartAtOnce() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try lab.require("corosync-edit restart --yes && corosync-edit set totem.token 4000 --yes")
     try lab.require("grep 'token: 4000' /etc/pve/corosync.conf")
@@ -79,21 +79,21 @@ struct PmxcfsMembershipTests {
 
   @Test(arguments: ["restart", "restart --all"])
   func aRestartEndsWithAWritableFileSystem(command: String) throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try lab.require("corosync-edit \(command) --yes && touch /etc/pve/probe")
     for node in ClusterTests.nodes { try lab.require("touch /etc/pve/probe-\(node)", on: node) }
   }
 
   @Test func aReloadWaitsForAPmxcfsThatIsAboutToJoin() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try rejoinDosWithOutdatedPmxcfs(in: lab)
     try lab.require("corosync-edit reload", on: "dos")
   }
 
   @Test func aRecoveryWaitsForTheRecordsThatPmxcfsHasMissed() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try rejoinDosWithOutdatedPmxcfs(in: lab)
     try lab.require("corosync-edit recover && grep 'token: 1500' /etc/pve/corosync.conf", on: "dos")
@@ -107,7 +107,7 @@ struct PmxcfsMembershipTests {
   }
 
   @Test func aPmxcfsThatNeverJoinsIsNotTakenForLostQuorum() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     let file = try lab.commonFile()
     try withPmxcfsThatCannotJoin(in: lab) {
@@ -120,7 +120,7 @@ struct PmxcfsMembershipTests {
   }
 
   @Test func aRestartWarnsOfAPmxcfsThatNeverJoins() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try withPmxcfsThatCannotJoin(in: lab) {
       try lab.require(
@@ -131,14 +131,14 @@ struct PmxcfsMembershipTests {
 
   @Test func aPmxcfsWithoutClusterNameIsNotCalledReadOnly() throws {
     let file = try LabCluster.configuration([]).replacing(/\ *cluster_name:.*\n/, with: "")
-    let lab = try LabCluster.withSSH(["--pmxcfs"], file: file)
+    let lab = try LabCluster.withSSH(["--like-hosts"], file: file)
     defer { lab.takeDown() }
     let printed = try lab.require("corosync-edit restart --yes && touch /etc/pve/probe")
     #expect(!printed.contains("read-only"), "\(printed)")
   }
 
   @Test func aMemberWithoutProxmoxIsNoFault() throws {
-    let lab = try LabCluster.withSSH(["--pmxcfs"])
+    let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
     try lab.require("systemctl stop pve-cluster", on: "tres")
     #expect(try lab.edit("verify").status == 1)

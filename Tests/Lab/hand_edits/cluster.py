@@ -49,7 +49,7 @@ def wait_until(condition: Callable[[], bool], failure: str) -> None:
 
 
 def has_pmxcfs() -> bool:
-    command = [str(LAB), "check", "--pmxcfs"]
+    command = [str(LAB), "check", "--like-hosts"]
     return subprocess.run(command, check=False, capture_output=True).returncode == 0
 
 
@@ -74,7 +74,7 @@ class Cluster:
         state = self.state
         options = ["--ssh", "--no-start", f"--nodes={len(state.nodes)}", f"--networks={NETWORKS}"]
         if state.is_on_pmxcfs:
-            options.append("--pmxcfs")
+            options.append("--like-hosts")
         if state.has_device:
             options.append("--qnetd")
         with tempfile.NamedTemporaryFile("w", dir="/tmp") as file:
@@ -99,6 +99,7 @@ class Cluster:
         if state.is_on_pmxcfs:
             for node in nodes:
                 self.wait_for_pmxcfs(node)
+            self.shell(nodes[0], f"cp -r {self.folder}/pve/nodes /etc/pve")
         if state.offline:
             # The others need no timeout to notice a node that says goodbye.
             self.lab("stop", NAMES[state.offline], "--timeout=5", check=False)
