@@ -207,7 +207,8 @@ extension MovingClusterTests {
     }
 
     @Test func aChangeFromAMemberWithoutPmxcfsIsLeftToAnother() throws {
-      let lab = try LabCluster.withSSH(["--like-hosts"])
+      // A member that is no Proxmox VE host knows no management addresses.
+      let lab = try LabCluster.withSSH(["--pmxcfs"])
       let change = ["set", "totem.token", "4000", "--yes"]
       let before = try lab.commonFile()
       try lab.require("systemctl stop pve-cluster", on: "uno")
