@@ -6,12 +6,7 @@ extension ConfigurationStore {
 
   /// Returns the unfinished changes of the file, newest first.
   func openEntries() throws(StoreError) -> [JournalEntry] {
-    let listing = try journal.list()
-    // An entry that is intact but can't be read right now may be an open one.
-    for damaged in listing.damaged {
-      if case .call = damaged.error { throw damaged.error }
-    }
-    return listing.openEntries.filter(isAbout)
+    try journal.openEntriesOfAllFiles().filter(isAbout)
   }
 
   /// Returns the highest `config_version` that a rollback may have written on any node; 0 if none.
@@ -41,6 +36,16 @@ extension HeldEntry {
 }
 
 extension Journal {
+  /// Returns the unfinished changes, newest first.
+  func openEntriesOfAllFiles() throws(StoreError) -> [JournalEntry] {
+    let listing = try list()
+    // An entry that is intact but can't be read right now may be an open one.
+    for damaged in listing.damaged {
+      if case .call = damaged.error { throw damaged.error }
+    }
+    return listing.openEntries
+  }
+
   /// Closes an unfinished change without loading or undoing it, because its file will be replaced.
   func close(_ entry: JournalEntry, note: String) throws(StoreError) {
     if let held = try hold(entry.id) {

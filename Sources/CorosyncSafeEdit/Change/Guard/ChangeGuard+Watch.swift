@@ -78,7 +78,14 @@ extension ChangeGuard {
   /// Returns the change of all nodes that is not complete on this node, for example after a restart
   /// of the machine; nil if there is none.
   package static func openChange(state: FilePath?) throws -> EntryID? {
-    try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))
+    // systemd also starts the guard on a machine that has left its cluster.
+    if BoundedFileSystem().isMissing(FilePath(LocalDaemonProcess.file())) {
+      let journal = Journal(
+        directory: try StateDirectory(ofThisUserAt: state),
+        process: ProcessFacts(id: getpid(), command: command), clock: SystemClock())
+      if try !journal.openEntriesOfAllFiles().contains(where: \.isOfAllNodes) { return nil }
+    }
+    return try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))
   }
 
   static func openChange(in live: StoreAndDaemon) throws -> EntryID? {
