@@ -99,6 +99,24 @@ struct IncidentTimelineTests {
     #expect(first.results.last?.text == "tres rejoined")
   }
 
+  @Test func aKilledNodeHasNotLostPower() {
+    let killed = [
+      "98 corosync[1]: [CFG   ] Killed by node 1: Killed by corosync-cfgtool",
+      "98 corosync[1]: [MAIN  ] Corosync Cluster Engine exiting with status -1 at cfg.c:1.",
+    ]
+    let incidents = Self.incidents([1: Self.loss, 2: Self.loss, 3: killed])
+    #expect(incidents.map(\.message) == ["corosync on tres was killed by uno"])
+  }
+
+  /// The members no longer know nodeid 4, so they don't read its log.
+  @Test(arguments: [(106, Incident.Origin.change), (200, .silence)])
+  func aNodeThatIsRemovedAtOnceHasNotLostPower(reload: Int, origin: Incident.Origin) {
+    let log =
+      Self.loss.prefix(3).map { $0.replacing(": 3", with: ": 4") }
+      + ["\(reload) corosync[1]: [CFG   ] Config reload requested by node 1"]
+    #expect(Self.incidents([1: log, 2: log, 3: log]).map(\.origin) == [origin])
+  }
+
   @Test func fencingIsAResult() {
     let fence = "160 pacemaker-controld[7]: notice: Peer tres was terminated (reboot) by uno: OK"
     let incidents = Self.incidents([1: Self.loss + [fence], 2: Self.loss])

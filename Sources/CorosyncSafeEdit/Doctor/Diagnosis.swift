@@ -85,7 +85,9 @@ struct Diagnosis {
     formerTransport = FormerTransportCheck.cause(inputs)
 
     let reference = machines.first?.diagnostics
-    incidents = IncidentTimeline(of: nodes, in: file, reference: reference).incidents
+    let removed = machines.filter { plan.exclusions[$0.label]?.kind == .nodeRemoved }
+    incidents =
+      IncidentTimeline(of: nodes, removed: removed, in: file, reference: reference).incidents
     let able = nodes.filter { results[$0.label]?.hasOutsideCause == false }
     var measurements = survey.network(of: able, with: file, here: here)
     measurements.incidents = incidents

@@ -57,8 +57,13 @@ struct IncidentAnalyzer {
       case .between(let near, let far): near + far
       case .everywhere, nil: names.keys.sorted()
       }
-    let found = suspects.compactMap(origin(on:)).min { $0.time < $1.time }
-    return found ?? change ?? suspects.lazy.compactMap(unloggedEnd).first ?? silence ?? ofNetwork
+    if let logged = suspects.compactMap(origin(on:)).min(by: { $0.time < $1.time }) {
+      return logged
+    }
+    if let change { return change }
+    if let removal { return removal }
+    if let end = suspects.lazy.compactMap(unloggedEnd).first { return end }
+    return silence ?? ofNetwork
   }
 
   /// Returns the origin if a node's own log has one, or if the node has said that it stops.
@@ -82,6 +87,9 @@ struct IncidentAnalyzer {
     }
     if let entry = first(.watchdog) { return found(.watchdog, entry, "the watchdog reset \(who)") }
     if let entry = first(.crash) {
+      if let killer = entry.event.killer {
+        return found(.crash, entry, "corosync on \(who) was killed by \(name(killer))")
+      }
       let ending = escaped(entry.event.name ?? "an error")
       let verb = ending.hasPrefix("SIG") && ending != "SIGKILL" ? "crashed" : "exited"
       return found(.crash, entry, "corosync on \(who) \(verb) with \(ending)\(memory ?? "")")
@@ -123,6 +131,17 @@ struct IncidentAnalyzer {
     return recent.last { $0.kind == .reload }.map {
       (.change, nil, $0.time, "corosync reloaded its configuration")
     }
+  }
+
+  /// The origin if a node has left, and was taken out of the file at once.
+  ///
+  /// `pvecm delnode` first kills the node's corosync, which looks like a power failure to the others.
+  private var removal: Beginning? {
+    guard let left = departure, left.event.nodes.count == 1, let node = left.event.nodes.first,
+      names[node] == nil,
+      later.contains(where: { $0.kind == .reload && (0...10).contains($0.time - left.time) })
+    else { return nil }
+    return (.change, nil, start, "\(name(node)) was removed from the cluster")
   }
 
   /// Returns the origin if a node's log breaks off, and goes on with a start.

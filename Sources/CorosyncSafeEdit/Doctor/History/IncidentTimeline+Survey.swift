@@ -5,16 +5,31 @@ extension IncidentTimeline {
   private static let clockTolerance = 3.0
 
   /// Merges the events of the machines of a file, on the clock of `reference`.
-  init(of machines: [SurveyedMachine], in file: Configuration?, reference: MachineDiagnostics?) {
+  ///
+  /// A `removed` machine counts if another node has killed its corosync, which only its log shows.
+  init(
+    of machines: [SurveyedMachine], removed: [SurveyedMachine] = [], in file: Configuration?,
+    reference: MachineDiagnostics?
+  ) {
     var logs: [UInt32: [LogEvent]] = [:]
     var names: [UInt32: String] = [:]
     var idle: Set<UInt32> = []
     for node in file?.nodes ?? [] {
       if let id = node.id?.value { names[id.rawValue] = node.label }
     }
-    for machine in machines {
-      guard let id = (file.flatMap(machine.node)?.id?.value ?? machine.state.nodeID)?.rawValue
+    var sources = machines.map { machine in
+      (machine: machine, id: file.flatMap(machine.node)?.id?.value ?? machine.state.nodeID)
+    }
+    for machine in removed {
+      let events = machine.diagnostics?.eventLog.events ?? []
+      guard events.contains(where: { $0.killer != nil }),
+        let id = machine.file.flatMap(machine.node)?.id?.value
       else { continue }
+      // Another node may have got its id since.
+      if names[id.rawValue] ?? machine.label == machine.label { sources.append((machine, id)) }
+    }
+    for (machine, nodeID) in sources {
+      guard let id = nodeID?.rawValue else { continue }
       names[id] = machine.label
       if machine.diagnostics?.watch == nil { idle.insert(id) }
       guard let own = machine.diagnostics, own.eventLog.hasCorosync else { continue }

@@ -44,6 +44,11 @@ extension LogEvent {
   /// A text by which the lines of an event are known, and the program that logs them.
   private typealias Sign = (text: String, program: String, kind: Kind)
 
+  private static let killText = "Killed by node "
+
+  /// The node that has told corosync to exit, as `pvecm delnode` does; nil for other events.
+  var killer: UInt32? { kind == .crash ? nodes.first : nil }
+
   /// The first sign that fits a line counts.
   private static let signs: [Sign] = [
     ("Retransmit List: ", "TOTEM", .retransmits), (" is down", "link: host: ", .linkDown),
@@ -54,7 +59,7 @@ extension LogEvent {
     ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
     ("Node was shut down by a signal", "MAIN", .stop), ("Engine exiting normally", "MAIN", .stop),
     ("Engine exiting with status", "MAIN", .crash), ("shut down by sysadmin", "CFG", .peerStop),
-    ("Config reload requested", "CFG", .reload),
+    ("Config reload requested", "CFG", .reload), (killText, "CFG", .crash),
     ("possible MTU misconfiguration", "KNET", .bigFramesLost),
     ("corosync.service: Main process exited", "systemd", .crash),
     ("Startup finished in", "systemd[1]", .boot), ("Linux version ", "kernel", .boot),
@@ -89,6 +94,8 @@ extension LogEvent {
     case .pause:
       amount = Double(UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0) / 1000
       self.time -= amount
+    case .crash where sign.text == Self.killText:
+      nodes = [UInt32(line.word(after: sign.text).prefix { $0 != ":" })].compactMap(\.self)
     case .crash: name = Self.ending(in: line)
     case .cardDown, .cardHang: name = Self.card(in: line)
     case .outOfMemory: name = String(line.text(after: " (").prefix { $0 != ")" }.prefix(32))
