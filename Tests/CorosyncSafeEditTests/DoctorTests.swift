@@ -219,6 +219,13 @@ struct DoctorTests {
     #expect(causes.first?.commands == row.commands)
   }
 
+  @Test func pveClusterStartsADisabledCorosync() {
+    var machine = Self.state(3)
+    machine.services?["corosync"]?.file = "disabled"
+    machine.services?["pve-cluster"] = .init(load: "loaded", active: "active", file: "enabled")
+    #expect(Self.causes(machine) == [])
+  }
+
   /// Only from 3.1.10 on corosync reads this key, and refuses such a value.
   @Test func aFileIsJudgedByTheReleaseOfItsMachine() {
     let file = Bench.old.replacing("token: 3000", with: "ip_dscp: voice")

@@ -21,7 +21,7 @@ enum DeviceCheck: MachineCheck {
         commands: ["corosync-edit restart --if-needed"])
     }
     if vote == "cast" {
-      guard isDisabled, diagnostics.services?["corosync"]?.file == "enabled" else { return .sound }
+      guard isDisabled, diagnostics.startsCorosyncAtBoot else { return .sound }
       return .problem(
         .notAtBoot, "\(service) is not enabled at boot, although corosync is",
         commands: ["systemctl enable \(service)"])

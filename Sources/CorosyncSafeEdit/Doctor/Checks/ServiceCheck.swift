@@ -36,10 +36,10 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    let othersStart = machine.others.contains {
-      $0.diagnostics?.services?["corosync"]?.file == "enabled"
-    }
-    guard service.file == "disabled", othersStart else { return .sound }
+    let othersStart = machine.others.contains { $0.diagnostics?.startsCorosyncAtBoot == true }
+    guard service.file == "disabled", machine.diagnostics?.startsCorosyncAtBoot == false,
+      othersStart
+    else { return .sound }
     return .problem(
       .notAtBoot, "corosync is not enabled at boot, unlike on other nodes",
       commands: ["systemctl enable corosync"])
@@ -65,5 +65,13 @@ enum ServiceCheck: MachineCheck {
       kind: service.result == "exit-code" ? .startFailed : kind,
       message: "corosync \(ending)\(service.hasFailedToStart ? " during startup" : "")",
       advice: "to see why: journalctl -b -u corosync | corosync-edit explain -")
+  }
+}
+
+extension MachineDiagnostics {
+  /// True if corosync is enabled, or pve-cluster, which starts even a disabled corosync.
+  var startsCorosyncAtBoot: Bool {
+    guard let services, services["corosync"]?.load != "masked" else { return false }
+    return [SystemService.corosync, .pveCluster].contains { services[$0.name]?.file == "enabled" }
   }
 }
