@@ -46,6 +46,13 @@ struct SeparationTests {
       sqlite3 "$(ls /var/lib/corosync-edit/replaced/*/config.db | head -1)" 'select name from tree' |
         grep -x corosync.conf
       test ! -e /var/lib/corosync-edit/job/record
+      corosync-edit guard
+      corosync-edit doctor
+      for command in status history recover; do
+        corosync-edit $command 2>/run/said || echo "exit $?" >>/run/said
+        grep 'stands alone' /run/said
+        grep -x 'exit 2' /run/said
+      done
       """
     try lab.require(script, on: node, sourceLocation: sourceLocation)
   }
@@ -56,12 +63,59 @@ struct SeparationTests {
     try lab.require("echo 'nfs: nas' >/etc/pve/storage.cfg")
     try lab.require(Self.separation(of: "tres"), status: 1, prints: "pvesm set nas --nodes uno,dos")
     try lab.require("echo '  nodes uno,dos' >>/etc/pve/storage.cfg")
+    let guest = "/etc/pve/nodes/tres/qemu-server/200.conf"
+    try lab.require("echo 'scsi0: nas:200/a.raw' >\(guest)")
+    try lab.require(Self.separation(of: "tres"), status: 1, prints: "[guest-volumes]")
+    try lab.require("rm \(guest) && corosync-edit set totem.token=3500 --yes")
     try lab.require("mkdir /run/dependents; echo active >/run/dependents/pve-ha-crm", on: "tres")
     let before = try lab.require(Self.checksums)
     try lab.require(Self.separation(of: "tres"), prints: "/etc/pve/nodes/tres")
     try expectAlone("tres", in: lab)
     try lab.require("grep -x active /run/dependents/pve-ha-crm", on: "tres")
     for node in ["uno", "dos"] { #expect(try lab.require(Self.checksums, on: node) == before) }
+    try lab.require("corosync-edit verify && touch /etc/pve/probe")
+
+    try lab.require("corosync-edit recover --back", prints: "pvecm add")
+    for (node, change) in [("uno", "last"), ("dos", "last"), ("uno", "1")] {
+      try lab.require(
+        "corosync-edit restore \(change) --yes", on: node, status: 1, prints: "pvecm add")
+    }
+    try lab.require("corosync-edit restore 1 --only-this --yes")
+    // Without the record of the separation, the missing file is a fault.
+    try lab.require(
+      "rm -r /var/lib/corosync-edit/replaced; corosync-edit doctor", on: "tres", status: 1)
+  }
+
+  /// Starts a cluster of one, whose host name then changes from uno to atlas.
+  private func renamedNode() throws -> LabCluster {
+    let file = try LabCluster.configuration(["--nodes", "1"]).replacing("10.10.0.1", with: "uno")
+    let lab = try LabCluster.withSSH(["--pmxcfs", "--nodes", "1"], file: file)
+    try lab.require(
+      """
+      set -e
+      mkdir /etc/pve/nodes/uno/qemu-server
+      echo 'name: uno' >/etc/pve/nodes/uno/qemu-server/100.conf
+      systemctl stop corosync; systemctl stop pve-cluster
+      sed s/uno/atlas/g /etc/hosts >/run/hosts; mount --bind /run/hosts /etc/hosts
+      hostname atlas; systemctl start pve-cluster
+      """)
+    return lab
+  }
+
+  @Test(arguments: ["uno", "atlas"]) func aRenamedOnlyNodeKeepsItsGuests(name: String) throws {
+    let lab = try renamedNode()
+    defer { lab.takeDown() }
+    let said = try lab.require(Self.separation(of: name))
+    let move = try #require(said.firstMatch(of: /move them: (.*)/), "\(said)").1
+    try lab.require("\(move) && test -e /etc/pve/nodes/atlas/qemu-server/100.conf")
+  }
+
+  @Test func aRenameIsFinishedAsTheDoctorSays() throws {
+    let lab = try renamedNode()
+    defer { lab.takeDown() }
+    let said = try lab.require("corosync-edit doctor", status: 1, prints: Self.removal(of: "atlas"))
+    let commands = try #require(said.firstMatch(of: /finish the rename: ([^;]*)/), "\(said)").1
+    for command in commands.split(separator: " && ") { try lab.require("\(command) --yes") }
     try lab.require("corosync-edit verify && touch /etc/pve/probe")
   }
 

@@ -10,7 +10,7 @@ struct SeparationFactsTests {
 
   init() throws { folder = try CommandFolder() }
 
-  private func facts(with files: [String: String]) throws -> SeparationFacts {
+  func facts(with files: [String: String]) throws -> SeparationFacts {
     for (path, text) in files {
       let parent = folder["root" + path].dropLast(path.split(separator: "/").last?.count ?? 0)
       try FileManager.default.createDirectory(
@@ -20,7 +20,7 @@ struct SeparationFactsTests {
     return SeparationFacts(of: "tres", in: WorkloadFileReader(root: folder["root"]))
   }
 
-  private func objections(with files: [String: String]) throws -> [Objection] {
+  func objections(with files: [String: String]) throws -> [Objection] {
     try facts(with: files).objections(leaving: ["uno", "dos"], isWritable: true)
   }
 
@@ -36,6 +36,33 @@ struct SeparationFactsTests {
     let found = try objections(with: ["/etc/pve/storage.cfg": text])
     #expect(found.map(\.id) == (staying == nil ? [] : ["shared-storage"]))
     #expect(found.allSatisfy { $0.advice.hasSuffix("pvesm set s --nodes \(staying ?? "")") })
+  }
+
+  @Test(arguments: [
+    ("pbs: s", "namespace"), ("nfs: s\n\tcontent iso,backup", "prune"),
+    ("nfs: s\n\tcontent iso,vztmpl", "ISO"), ("nfs: s\n\tcontent iso,rootdir", "disk"),
+    ("iscsi: s\n\tcontent none", "disk"),
+  ])
+  func theAdviceFitsTheContent(text: String, word: String) throws {
+    let found = try facts(with: ["/etc/pve/storage.cfg": text])
+    for isWritable in [true, false] {
+      let said = found.objections(leaving: ["uno"], isWritable: isWritable)
+        .map { $0.advice + $0.risk }.joined()
+      #expect(said.contains(word))
+      #expect(said.contains("disk") == (word == "disk"))
+    }
+  }
+
+  @Test(arguments: [
+    ("vm: 100", "", "ha-manager remove vm:100"), ("", "", "start pve-ha-crm"),
+    ("", #""disarm":{"state":"disarmed"},"#, " arm-ha"),
+  ])
+  func aRemovedResourceIsNotRemovedAgain(resources: String, disarm: String, end: String) throws {
+    let found = try objections(with: [
+      "/etc/pve/ha/resources.cfg": resources,
+      "/etc/pve/ha/manager_status": #"{\#(disarm)"service_status":{"vm:100":{"node":"tres"}}}"#,
+    ])
+    #expect(found.map { $0.advice.hasSuffix(end) } == [true])
   }
 
   @Test func aCephDaemonCountsWhileItHasData() throws {

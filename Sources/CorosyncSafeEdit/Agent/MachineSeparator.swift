@@ -10,13 +10,11 @@ struct MachineSeparator {
     "replication.cfg", "ha/resources.cfg", "ha/rules.cfg", "ha/manager_status", "ha/crm_commands",
   ]
 
-  private static let databaseCopy = "config.db"
-
   let machine: any JobMachineEnvironment
   let state: StateDirectory
 
   private var files: any FileSystem { state.fileSystem }
-  private var copies: FilePath { state.path.appending("replaced") }
+  private var copies: FilePath { FinishedSeparation.backups(in: state) }
 
   /// Carries out a request; returns its output.
   func perform(_ task: SeparationTask) throws -> Data {
@@ -26,7 +24,8 @@ struct MachineSeparator {
       return try JSONEncoder().encode(machine.separationFacts())
     case .readBackup(let name):
       let directory = copies.appending(name)
-      let isComplete = (try? files.status(at: directory.appending(Self.databaseCopy))) != nil
+      let database = directory.appending(FinishedSeparation.databaseCopy)
+      let isComplete = (try? files.status(at: database)) != nil
       return try JSONEncoder().encode(
         SeparationBackup(path: directory.string, isComplete: isComplete))
     case .backUp(let name, let keyPath): try backUp(to: copies.appending(name), keyPath)
@@ -50,7 +49,7 @@ struct MachineSeparator {
       guard let bytes = try files.contentIfPresent(of: original) else { continue }
       try files.putWhole(bytes, at: directory.appending(name), permissions: 0o600)
     }
-    let database = directory.appending(Self.databaseCopy)
+    let database = directory.appending(FinishedSeparation.databaseCopy)
     let partial = files.temporary(for: database)
     try files.removeWhole(database)
     try machine.perform(PmxcfsTask.copyDatabase(to: partial))

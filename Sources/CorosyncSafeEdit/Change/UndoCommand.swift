@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 
 /// The command that undoes the latest change, which depends on how far that change has come.
-package enum UndoCommand: Sendable {
+package enum UndoCommand: Equatable, Sendable {
   /// The change is waiting for confirmation.
   case rollback
   /// A job or a change in steps is unfinished.
@@ -11,6 +11,8 @@ package enum UndoCommand: Sendable {
   case recover
   /// The change is finished.
   case restore
+  /// The change has made a node of Proxmox VE stand alone.
+  case rejoin(SeparatedNode)
 
   /// The command with its purpose, as one clause.
   package var advice: String {
@@ -21,6 +23,7 @@ package enum UndoCommand: Sendable {
     case .recover:
       "to complete or roll back the unfinished change: \(here: "corosync-edit recover")"
     case .restore: "to undo the last change: \(here: "corosync-edit restore last")"
+    case .rejoin(let node): ([node.problem] + node.advice).joined(separator: "; ")
     }
   }
 }
@@ -35,6 +38,8 @@ extension SafeEditor {
     if try !rethrowing(store.openEntries()).isEmpty { return .recover }
     // "restore last" skips a change that was rolled back, and would undo the one before.
     let last = try rethrowing(ChangesOfOneCommand.all(in: store)).last
-    return last?.stands(in: store.journal) == true ? .restore : nil
+    guard let last, last.stands(in: store.journal) else { return nil }
+    if let node = try rethrowing(SeparatedNode(by: last, in: store)) { return .rejoin(node) }
+    return .restore
   }
 }

@@ -6,6 +6,9 @@ extension Diagnosis {
   ///
   /// `since` is the time from which on the user wants to know the history.
   func report(on named: String? = nil, since: LocalDateTime? = nil) -> DoctorReport {
+    if named == nil || named == here, let cause = renameOfStoppedNode {
+      return report(only: cause, since: since)
+    }
     let shown = named.map { [$0] } ?? labelsToShow
     var findings = named == nil ? findings(onClusterWith: shown) : findings(on: shown)
     // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
@@ -39,6 +42,19 @@ extension Diagnosis {
       if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = repair }
     }
     return report
+  }
+
+  /// Returns the report on a machine whose whole state has one explanation.
+  func report(only cause: Cause, since: LocalDateTime?) -> DoctorReport {
+    DoctorReport(
+      [Finding(node: nil, cause: cause)], notAsked: [], soundSubjects: [], machineCount: 1,
+      history: since.map { history(since: $0) })
+  }
+
+  /// The cause if this machine is a renamed cluster of one, whose node would seem to be missing.
+  private var renameOfStoppedNode: Cause? {
+    guard let here, let machine = survey[here], !machine.state.isRunning else { return nil }
+    return RenamedOnlyNode.cause(machine.state, names: machine.names)
   }
 
   /// The command that carries out the plan.

@@ -57,6 +57,10 @@ public struct Doctor: Sendable {
     let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
     var diagnosis = Diagnosis(survey, here: here, named: named)
+    if diagnosis.labels == [here], let separation = FinishedSeparation.here() {
+      let note = Cause(kind: .nodeSeparated, message: separation.message, isNote: true)
+      return diagnosis.report(only: note, since: since)
+    }
     diagnosis.unloadedEdits = diagnosis.runningFile.map(advisedEdits) ?? []
     return diagnosis.report(on: named, since: since)
   }

@@ -30,8 +30,15 @@ final class TargetFile: Sendable {
   init(_ files: TargetFileOptions, _ console: Console) throws {
     self.files = files
     self.console = console
-    live = try StoreAndDaemon(
-      path: files.file, state: files.stateDir.map { FilePath($0) }, command: CurrentUser.command)
+    let state = files.stateDir.map { FilePath($0) }
+    do {
+      live = try StoreAndDaemon(path: files.file, state: state, command: CurrentUser.command)
+    } catch {
+      guard files.file == nil, let separation = FinishedSeparation.here(state: state) else {
+        throw error
+      }
+      throw CommandError(.files, separation.message)
+    }
     release = files.target.corosync ?? live.release()
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }

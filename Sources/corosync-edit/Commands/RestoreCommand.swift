@@ -36,6 +36,12 @@ struct RestoreCommand: ChangingCommand {
     let entries = try workspace.store.journal.list().entries.filter { workspace.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
     try refuseImpossible(chosen, named: numbers[id], workspace)
+    if !onlyThis,
+      let node = try SeparatedNode.first(after: chosen, among: changes, in: workspace.store)
+    {
+      let alone = "to keep later changes: corosync-edit restore \(numbers[id]) --only-this"
+      throw CommandError(.refused, node.problem, hints: node.advice + [alone])
+    }
     var runner = ChangeRunner(workspace, change)
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
@@ -69,6 +75,9 @@ struct RestoreCommand: ChangingCommand {
         .refused,
         "the first step of \"\(escaped(change.command))\" is not in the history of this node",
         hints: ["restore it on the node where it was started"])
+    }
+    if let node = try SeparatedNode(by: change, in: workspace.store) {
+      throw CommandError(.refused, node.problem, hints: node.advice)
     }
     if change.renewsKey(in: workspace.store.journal) {
       throw CommandError(

@@ -55,10 +55,11 @@ import Testing
     SeparationBench.run(nodes: 3) { bench in
       bench.world.state.withLock { state in
         state.nodes[2].pmxcfs?.facts = SeparationFacts(
-          sharedStorages: [.init(id: "nas", type: "nfs", nodes: [])], cephDaemons: ["osd.1"],
-          haGuests: ["vm:103"], isWatchdogOpen: true)
+          sharedStorages: [.init(id: "nas", type: "nfs", nodes: [])],
+          guests: [.init(guest: .init(kind: .virtualMachine, id: 102), shared: ["nas:disk"])],
+          cephDaemons: ["osd.1"], haGuests: ["vm:103"], isWatchdogOpen: true)
       }
-      let ids = ["shared-storage", "ceph-daemon", "ha-guests", "ha-watchdog"]
+      let ids = ["guest-volumes", "shared-storage", "ceph-daemon", "ha-guests", "ha-watchdog"]
       for id in ids {
         #expect(bench.separate(2, on: 0, forcing: Set(ids).subtracting([id])) == .refused([id]))
       }

@@ -133,6 +133,7 @@ enum ProxmoxCheck: MachineCheck {
     -> [Cause]
   {
     guard proxmox.file != nil else { return [] }
+    if let cause = RenamedOnlyNode.cause(machine.state, names: machine.names) { return [cause] }
     let host = machine.state.hostName
     let shortName = String(host.prefix { $0 != "." })
     if let name = machine.node?.name?.value, name != shortName {

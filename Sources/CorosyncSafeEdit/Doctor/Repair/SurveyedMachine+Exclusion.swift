@@ -37,7 +37,7 @@ extension SurveyedMachine {
     guard let node = file.flatMap(node) else {
       let joining =
         if isProxmox {
-          "run on that machine: pvecm add ADDRESS"
+          "the machine must have no guests; then run there: pvecm add ADDRESS"
         } else {
           "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
         }
@@ -53,6 +53,9 @@ extension SurveyedMachine {
       advice =
         "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
         + advice
+    }
+    if kinship == .separated, isProxmox {
+      advice = "it can come back with \"pvecm add\" only after its removal; " + advice
     }
     return Cause(
       kind: .nodeSeparated, message: "\(sign), but is still in the nodelist", advice: advice)

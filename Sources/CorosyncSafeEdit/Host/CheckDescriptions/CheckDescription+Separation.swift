@@ -4,10 +4,19 @@ extension CheckDescription {
   /// The checks before a node of Proxmox VE stands alone.
   static let separation: [CheckDescription] = [
     CheckDescription(
+      "guest-volumes",
+      """
+      A guest of the node that is separated has a volume or a bind mount on a shared storage, even \
+      one that is disabled or excludes the node. Snapshots and unused disks count, and ISO images \
+      don't. Migrate the guest, move its volumes to a local storage, or restrict the storage to \
+      this node alone if no other node needs it.
+      """),
+    CheckDescription(
       "shared-storage",
       """
       storage.cfg enables a shared storage for the node that is separated, and for others. Storage \
-      locks don't work between clusters. Restrict the storage to the other nodes with pvesm.
+      locks don't work between clusters, and guests with the same id prune each other's backups. \
+      Restrict the storage to the other nodes with pvesm.
       """),
     CheckDescription(
       "ceph-daemon",

@@ -36,6 +36,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// True if pmxcfs stays out of the cluster although corosync has quorum; nil means false.
   var failsToJoin: Bool?
 
+  /// True if `/etc/pve/nodes` has no directory for the host name; nil means false.
+  var lacksOwnDirectory: Bool?
+
   /// The time that pmxcfs gets to join a corosync that has just started; it tries every 5 seconds.
   static let joinLimit = Duration.seconds(15)
 
@@ -57,7 +60,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       state.nodeName = members?.nodename
       // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
       state.isStandalone = members?.knowsCluster == false && status.isWritableByOwner
-      state.address = members?.address(of: String(hostName().prefix { $0 != "." }))
+      let name = String(hostName().prefix { $0 != "." })
+      state.address = members?.address(of: name)
+      state.lacksOwnDirectory = files.isMissing(FilePath("/etc/pve/nodes/\(name)"))
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
       if isMounted, error.errno == .noSuchFileOrDirectory {

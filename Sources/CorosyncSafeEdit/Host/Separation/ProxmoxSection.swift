@@ -32,6 +32,12 @@ struct ProxmoxSection {
     }
   }
 
+  /// Returns true unless the property `nodes` leaves the node out.
+  func applies(to node: String) -> Bool {
+    let nodes = elements(of: "nodes")
+    return nodes.isEmpty || nodes.contains(node)
+  }
+
   /// Returns the elements of a property that is a list; empty if it is missing.
   func elements(of name: String) -> [String] {
     (properties[name] ?? "").split { ",; ".contains($0) }.map(String.init)

@@ -3,6 +3,7 @@ import CorosyncConf
 /// The checks before a node of Proxmox VE stands alone, by the names with which `--force` overrides
 /// them.
 enum SeparationCheck: String, CaseIterable {
+  case guestVolumes = "guest-volumes"
   case sharedStorage = "shared-storage"
   case cephDaemon = "ceph-daemon"
   case stillCounted = "still-counted"
@@ -23,6 +24,7 @@ extension SeparationFacts {
       Objection(WorkloadsUnknownHazard.hazard(readFailure: failure))
     }
     if !others.isEmpty {
+      objections += guestsOnSharedStorage.map { $0.objection(isWritable: isWritable) }
       objections += sharedStorages.map { $0.objection(leaving: others, isWritable: isWritable) }
       objections += [cephObjection].compactMap(\.self)
     }
@@ -41,13 +43,11 @@ extension SeparationFacts {
 
   private func objectionsOfHA(isWritable: Bool) -> [Objection] {
     var objections: [Objection] = []
-    if let first = haGuests.first {
+    if !haGuests.isEmpty {
       var objection = Objection(
         forcedBy: SeparationCheck.haGuests,
         "it has the HA guests \(list(haGuests.map { escaped($0) }))",
-        advice: isWritable
-          ? "first migrate them, or take each out of HA: \(command: "ha-manager remove \(first)")"
-          : "make sure that no other node has taken them over")
+        advice: isWritable ? adviceForHAGuests : "make sure that no other node has taken them over")
       objection.risk = "the cluster's HA manager may start them too, on the same disks"
       objections.append(objection)
     }
@@ -61,25 +61,50 @@ extension SeparationFacts {
     }
     return objections
   }
+
+  private var adviceForHAGuests: String {
+    let former = Set(formerHAGuests ?? [])
+    if let guest = haGuests.first(where: { !former.contains($0) }) {
+      return "first migrate them, or take each out of HA: \(command: "ha-manager remove \(guest)")"
+    }
+    if isHADisarmed == true {
+      return "they were taken out of HA, but a disarmed manager keeps them; run this, and wait "
+        + "30 s: ha-manager crm-command arm-ha"
+    }
+    return "they were taken out of HA, but only a running manager drops them; run this, and wait "
+      + "30 s: systemctl start pve-ha-crm"
+  }
 }
 
-extension SeparationFacts.Storage {
-  fileprivate func objection(leaving others: [String], isWritable: Bool) -> Objection {
-    let staying = others.filter { nodes.isEmpty || nodes.contains($0) }
-    let change: ShellCommand =
-      if staying.isEmpty {
-        "pvesm set \(id) --disable 1"
-      } else {
-        "pvesm set \(id) --nodes \(staying.joined(separator: ","))"
-      }
+extension GuestVolumes {
+  /// The guest with its ``shared`` volumes, as one clause.
+  var sharingMessage: String {
+    "\(guest) has \(list(shared.map { escaped($0) })) on the cluster's shared storage"
+  }
+
+  fileprivate func objection(isWritable: Bool) -> Objection {
     var objection = Objection(
-      forcedBy: SeparationCheck.sharedStorage,
-      "storage.cfg gives it the shared storage \(escaped(id)) (\(escaped(type)))",
+      forcedBy: SeparationCheck.guestVolumes, sharingMessage,
       advice: isWritable
-        ? "first move its guests' disks off that storage, then run: \(command: change)"
-        : "make sure that no other machine uses that storage, or revoke this machine's access on "
-          + "the storage server")
-    objection.risk = "storage locks don't work between clusters, so both can overwrite a disk"
+        ? "first migrate the guest, or move its volumes to a local storage; unused disks and "
+          + "snapshots count too"
+        : "make sure that no other node runs the guest, override this, and then move its volumes "
+          + "to a local storage")
+    objection.risk =
+      "a running guest goes on writing to the cluster's storage, and can't start without it"
     return objection
+  }
+
+  /// The lines about the volumes that don't refuse a separation.
+  var notes: [String] {
+    let ofImages = sharedISOImages.map { image in
+      "note: \(guest) has the ISO image \(escaped(image)) mounted; eject it if the node gives up "
+        + "that storage"
+    }
+    let ofUnknown = unknown.map { volume in
+      "warning: \(guest) has \(escaped(volume)) on a storage that storage.cfg lacks, which may be "
+        + "shared"
+    }
+    return ofImages + ofUnknown
   }
 }

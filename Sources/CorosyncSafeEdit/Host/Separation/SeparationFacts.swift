@@ -3,8 +3,9 @@ import CorosyncStore
 
 /// What a node of Proxmox VE shares with its cluster, and would go on using if it stood alone.
 ///
-/// Sources: `SHARED_STORAGE` and `storage_check_enabled` of pve-storage; `Config.pm`, `CRM.pm` and
-/// `watchdog-mux.c` of pve-ha-manager.
+/// The optional properties, apart from ``pmxcfs``, are nil if an earlier program has read the facts.
+///
+/// Sources: `Config.pm`, `CRM.pm` and `watchdog-mux.c` of pve-ha-manager.
 struct SeparationFacts: Codable, Hashable, Sendable {
   /// A shared storage that is enabled for this node and for others.
   struct Storage: Codable, Hashable, Sendable {
@@ -13,16 +14,15 @@ struct SeparationFacts: Codable, Hashable, Sendable {
 
     /// The nodes to which it is restricted; empty if all may use it.
     let nodes: [String]
+    var content: ProxmoxStorage.Content?
   }
-
-  /// The storage types that are shared even without the property `shared`.
-  private static let sharedTypes: Set = [
-    "cephfs", "cifs", "drbd", "glusterfs", "iscsi", "iscsidirect", "nfs", "pbs", "rbd", "zfs",
-  ]
 
   /// The state of the cluster file system; nil if the machine has no Proxmox VE.
   var pmxcfs: PmxcfsState?
   var sharedStorages: [Storage] = []
+
+  /// The guests of this node.
+  var guests: [GuestVolumes]?
 
   /// The Ceph daemons that have data on this machine, such as `osd.3`.
   var cephDaemons: [String] = []
@@ -31,21 +31,30 @@ struct SeparationFacts: Codable, Hashable, Sendable {
   var haResources: [String] = []
   var haGuests: [String] = []
 
+  /// Those of the ``haGuests`` that were taken out of HA, and that the manager has yet to drop.
+  var formerHAGuests: [String]?
+  var isHADisarmed: Bool?
+
   /// True if an HA service of this node has the watchdog open.
   var isWatchdogOpen = false
   var replicationJobs: [String] = []
 
-  /// The backup jobs that run on this node.
+  /// The backup jobs in `jobs.cfg` that run on this node, and the number of those in `vzdump.cron`.
   var backupJobs: [String] = []
+  var cronBackupCount: Int?
+  var sdnZones: [String]?
 
   /// The names of the other nodes' directories in `/etc/pve/nodes`.
   var otherDirectories: [String] = []
+  var guestsOfOtherDirectories: [String: [ProxmoxGuest]]?
 
   /// The nodes, including this one, whose root has a key in the shared `authorized_keys`.
   var nodesWithSSHKey: [String] = []
 
   /// The reads that failed, one clause each; the other properties may then lack something.
   var readFailures: [String] = []
+
+  var guestsOnSharedStorage: [GuestVolumes] { (guests ?? []).filter { !$0.shared.isEmpty } }
 }
 
 extension SeparationFacts {
@@ -62,26 +71,26 @@ extension SeparationFacts {
     func sections(_ name: String) -> [ProxmoxSection] {
       ProxmoxSection.all(in: "/etc/pve/\(name)", files)
     }
-    sharedStorages = sections("storage.cfg").compactMap { Self.sharedStorage($0, of: node) }
-    cephDaemons = Self.cephDaemons(in: files)
-
-    let resources = sections("ha/resources.cfg")
-    haResources = resources.map { "\($0.type):\($0.id)" }
-    // The manager does not know a resource that was just added, and still knows a removed one.
-    let configured = resources.filter { resource in
-      let directory = resource.type == "ct" ? "lxc" : "qemu-server"
-      return resource.properties["state"] != "ignored"
-        && files.exists("/etc/pve/nodes/\(node)/\(directory)/\(resource.id).conf")
+    let storages = StoragesOfLeavingNode(sections("storage.cfg"), node: node)
+    sharedStorages = storages.shared.filter { $0.isEnabled(on: node) }.map {
+      Storage(id: $0.section.id, type: $0.section.type, nodes: $0.nodes, content: $0.content)
     }
-    let managed = ProxmoxHAState(in: files).nodesOfResources.filter { $0.value == node }
-    haGuests = Set(configured.map { "\($0.type):\($0.id)" }).union(managed.keys).sorted()
-    isWatchdogOpen = files.exists("/run/watchdog-mux.active")
+    guests = ProxmoxGuest.all(of: node, in: files).map { guest in
+      GuestVolumes(of: guest, lines: files.lines(of: guest.path(on: node)), storages)
+    }
+    cephDaemons = Self.cephDaemons(in: files)
+    readHA(sections("ha/resources.cfg"), of: node, in: files)
 
     replicationJobs = sections("replication.cfg").map(\.id)
     backupJobs = sections("jobs.cfg").filter { job in
       job.type == "vzdump" && job.flag("enabled") != false && job.properties["node"] ?? node == node
     }.map(\.id)
+    cronBackupCount = files.lines(of: "/etc/pve/vzdump.cron").count { Self.isBackup($0, on: node) }
+    sdnZones = sections("sdn/zones.cfg").filter { $0.applies(to: node) }.map(\.id)
+
     otherDirectories = files.names(in: "/etc/pve/nodes").filter { $0 != node }
+    guestsOfOtherDirectories = Dictionary(
+      keepingFirst: otherDirectories.map { ($0, ProxmoxGuest.all(of: $0, in: files)) })
     let comments = files.lines(of: "/etc/pve/priv/authorized_keys")
       .compactMap { $0.split(separator: " ").last }
     nodesWithSSHKey = comments.filter { $0.hasPrefix("root@") }.map { String($0.dropFirst(5)) }
@@ -89,15 +98,30 @@ extension SeparationFacts {
     readFailures = files.failures
   }
 
-  private static func sharedStorage(_ section: ProxmoxSection, of node: String) -> Storage? {
-    let isMarked = section.properties["shared"] != nil && section.flag("shared") != false
-    guard isMarked || sharedTypes.contains(section.type), section.flag("disable") != true else {
-      return nil
+  private mutating func readHA(
+    _ resources: [ProxmoxSection], of node: String, in files: WorkloadFileReader
+  ) {
+    func name(_ resource: ProxmoxSection) -> String { "\(resource.type):\(resource.id)" }
+    haResources = resources.map(name)
+    let active = resources.filter { $0.properties["state"] != "ignored" }
+    // The manager does not know a resource that was just added, and still knows a removed one.
+    let configured = active.filter { resource in
+      let kind: ProxmoxGuest.Kind = resource.type == "ct" ? .container : .virtualMachine
+      return files.exists("\(kind.directory(of: node))/\(resource.id).conf")
     }
-    let nodes = section.elements(of: "nodes")
-    let isForOthersToo = nodes.contains(node) && nodes.contains { $0 != node }
-    guard nodes.isEmpty || isForOthersToo else { return nil }
-    return Storage(id: section.id, type: section.type, nodes: nodes)
+    let manager = ProxmoxHAState(in: files)
+    let managed = Set(manager.nodesOfResources.filter { $0.value == node }.keys)
+    haGuests = managed.union(configured.map(name)).sorted()
+    formerHAGuests = managed.subtracting(active.map(name)).sorted()
+    isHADisarmed = manager.isDisarmRequested
+    isWatchdogOpen = files.exists("/run/watchdog-mux.active")
+  }
+
+  /// Returns true if a line of `vzdump.cron` is an enabled job that runs on the node.
+  private static func isBackup(_ line: Substring, on node: String) -> Bool {
+    let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
+    let chosenNode = words.drop { $0 != "--node" }.dropFirst().first
+    return words.contains("vzdump") && chosenNode ?? node == node
   }
 
   /// A daemon that is stopped counts too, because it starts with the machine.

@@ -34,6 +34,9 @@ struct ProxmoxHAState {
   /// True if a node resets itself after a minute without quorum.
   let isArmed: Bool
 
+  /// True from `disarm-ha` until `arm-ha`, even while watchdogs are still open.
+  let isDisarmRequested: Bool
+
   /// The nodes of the HA resources, by the ids of the resources.
   let nodesOfResources: [String: String]
 
@@ -52,6 +55,7 @@ struct ProxmoxHAState {
     }
     let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
     nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]
+    isDisarmRequested = manager?.disarm != nil
     if files.exists("/run/watchdog-mux.active") {
       isArmed = true
     } else if let manager, manager.disarm?.state != "disarmed" {

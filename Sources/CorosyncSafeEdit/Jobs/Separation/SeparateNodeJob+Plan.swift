@@ -25,8 +25,9 @@ extension SeparateNodeJob {
     let preflight = SeparationPreflight(context)
     let name = preflight.ownName
     let file = try preflight.ownFile()
-    if label == name || file?.node(nameOrID: label)?.label == name {
-      return try planHere(file, context)
+    let formerName = file.flatMap(preflight.formerName)
+    if label == name || file?.node(nameOrID: label)?.label == formerName ?? name {
+      return try planHere(file, formerName: formerName, context)
     }
     if ifNeeded, file?.lacksNode(label) != false {
       return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(label)) is not a node")
@@ -35,9 +36,9 @@ extension SeparateNodeJob {
   }
 
   /// Plans the local part, for a node that was removed, has lost its peers, or is the last one.
-  private static func planHere(_ file: Configuration?, _ context: JobContext) throws(StepFailure)
-    -> JobPlan
-  {
+  private static func planHere(
+    _ file: Configuration?, formerName: String?, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
     let preflight = SeparationPreflight(context)
     let name = preflight.ownName
     let addresses = context.runner.machine.addresses.filter { !$0.isLoopback }
@@ -54,9 +55,12 @@ extension SeparateNodeJob {
       }
       return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(name)) is not in a cluster")
     }
-    let others = file.nodes.map(\.label).filter { $0 != name }
+    let others = file.nodes.map(\.label).filter { $0 != formerName ?? name }
+    // The checks would look for its guests and storages under the wrong name.
+    if let formerName, !others.isEmpty { throw otherHostName(than: formerName) }
     try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
-    let job = try SeparateNodeJob(name, in: file, contents: [], withMoreVotes: nil, context)
+    let job = try SeparateNodeJob(
+      name, formerName: formerName, in: file, contents: [], withMoreVotes: nil, context)
     let dissolves = others.isEmpty ? ["\(escaped(name)) is the last node: the cluster ends"] : []
     return JobPlan(job: job, notes: dissolves + job.notes)
   }
@@ -90,14 +94,16 @@ extension SeparateNodeJob {
     return JobPlan(job: job, notes: job.notes, change: change)
   }
 
+  private static func otherHostName(than name: String) -> StepFailure {
+    StepFailure(
+      "\(escaped(name)) is this node, but the host name is another one",
+      advice: "restore the host name first")
+  }
+
   private static func requireRemovable(
     _ id: NodeID, _ name: String, _ live: Configuration, _ state: ClusterState
   ) throws(StepFailure) {
-    guard id != state.localNode else {
-      throw StepFailure(
-        "\(escaped(name)) is this node, but the host name is another one",
-        advice: "restore the host name first")
-    }
+    guard id != state.localNode else { throw otherHostName(than: name) }
     guard state.joinedIDs.contains(id) else {
       throw StepFailure(
         "\(escaped(name)) is not a member, so it is separated in two steps",
@@ -123,10 +129,10 @@ extension SeparateNodeJob {
   }
 
   private init(
-    _ name: String, in file: Configuration, contents: [Document], withMoreVotes: Document?,
-    _ context: JobContext
+    _ name: String, formerName: String? = nil, in file: Configuration, contents: [Document],
+    withMoreVotes: Document?, _ context: JobContext
   ) throws(StepFailure) {
-    let backupName = "\(context.runner.machine.clock.now().compact)-separation"
+    let backupName = context.runner.machine.clock.now().compact + FinishedSeparation.backupSuffix
     let backups = try context.values(
       SeparationBackup.self, of: .separation(.readBackup(name: backupName)), on: context.outsiders)
     let states = try context.states(
@@ -134,7 +140,8 @@ extension SeparateNodeJob {
     // A key in /etc/pve can't be renamed before the node has left.
     let keyPath = file.keyPath.flatMap { FilePath($0).starts(with: Pmxcfs().root) ? nil : $0 }
     self.init(
-      name: name, others: file.nodes.map(\.label).filter { $0 != name },
+      name: name, formerName: formerName,
+      others: file.nodes.map(\.label).filter { $0 != formerName ?? name },
       contents: contents.map { Data($0.bytes) },
       fileWithMoreVotes: withMoreVotes.map { Data($0.bytes) },
       keyPath: keyPath ?? Configuration.usualKeyPath, backupName: backupName,
@@ -149,7 +156,7 @@ extension SeparateNodeJob {
       "pmxcfs's database and the corosync files will be backed up to \(escaped(backupPath)) on "
         + node,
       "corosync will be stopped and disabled on \(node), and its files renamed to *.removed",
-      "\(node) will keep its guests, and have its own writable copy of /etc/pve",
+      "\(node) will have its own writable copy of /etc/pve, with the configuration of its guests",
     ]
     for (kind, ids) in [
       ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
@@ -161,11 +168,26 @@ extension SeparateNodeJob {
       notes.append(
         "this node will have an extra vote while \(node) stops, so that it stays quorate")
     }
+    notes += notesOnGuests
     if contents.isEmpty, !others.isEmpty {
       notes.append("warning: its guests that start at boot may start as soon as it has quorum")
     }
     if !others.isEmpty { notes.append("note: Proxmox recommends reinstalling a removed node") }
     return notes
+  }
+
+  private var notesOnGuests: [String] {
+    if let formerName, facts.guestsOfOtherDirectories?[formerName]?.isEmpty == false {
+      return [
+        "its guests are in /etc/pve/nodes/\(escaped(formerName)), and have to be moved afterwards"
+      ]
+    }
+    if others.isEmpty { return [] }
+    guard let guests = facts.guests else {
+      return ["warning: corosync-edit on \(escaped(name)) is too old to check its guests' volumes"]
+    }
+    return facts.guestsOnSharedStorage.map { "warning: \($0.sharingMessage)" }
+      + guests.flatMap(\.notes)
   }
 }
 

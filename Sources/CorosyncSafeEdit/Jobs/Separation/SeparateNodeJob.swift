@@ -10,6 +10,9 @@ struct SeparateNodeJob: Job {
 
   let name: String
 
+  /// The name of its node in the file, if the host name has changed since; otherwise nil.
+  let formerName: String?
+
   /// The names of the other nodes in its file.
   let others: [String]
 
@@ -24,7 +27,7 @@ struct SeparateNodeJob: Job {
   let backupPath: String
   let former: ServiceStatesBeforeJob
 
-  /// The facts before the job, for what is said at its end.
+  /// The facts before the job, for its notes, and for its end if they can't be read then.
   let facts: SeparationFacts
 
   /// The services that stop on the node, in this order.
@@ -79,39 +82,11 @@ struct SeparateNodeJob: Job {
 
   /// Names what is left on both sides.
   func finish(_ context: JobContext) -> [Objection] {
-    func directories(_ names: [String]) -> String {
-      list(names.map { "/etc/pve/nodes/\(escaped($0))" })
-    }
-    func keys(_ names: [String]) -> String {
-      "the ssh \(names.count == 1 ? "key" : "keys") of "
-        + "\(list(names.map { "root@\(escaped($0))" })) in /etc/pve/priv/authorized_keys"
-    }
-    var left: [Objection] = []
-    if !facts.otherDirectories.isEmpty {
-      let formerPeers = facts.nodesWithSSHKey.filter { $0 != name }
-      left.append(
-        Objection(
-          node: name,
-          message: "it still has \(directories(facts.otherDirectories))"
-            + (formerPeers.isEmpty ? "" : ", and \(keys(formerPeers))"),
-          advice: "remove what you don't need there; its /etc/pve/priv also has the cluster's "
-            + "passwords and keys"))
-    }
-    if !others.isEmpty {
-      let verb = contents.isEmpty ? "may still have" : "still has"
-      left.append(
-        Objection(
-          message: "the cluster \(verb) \(directories([name]))"
-            + (facts.nodesWithSSHKey.contains(name) ? ", and \(keys([name]))" : ""),
-          advice: "remove what you don't need on \(list(others.map { escaped($0) }, "or"))"))
-    }
-    if !others.isEmpty, !facts.backupJobs.isEmpty {
-      left.append(
-        Objection(
-          node: name,
-          message: "it still runs the backup jobs \(list(facts.backupJobs.map { escaped($0) }))",
-          advice: "check their guests and storages, in Datacenter > Backup"))
-    }
-    return left
+    // A check may have been overridden only when the job was resumed.
+    let current = try? SeparationPreflight(context).facts()
+    let remains = SeparationRemains(
+      name: name, formerName: formerName, others: others, isClusterSeen: !contents.isEmpty,
+      facts: current.flatMap { $0.readFailures.isEmpty ? $0 : nil } ?? facts)
+    return remains.warnings
   }
 }

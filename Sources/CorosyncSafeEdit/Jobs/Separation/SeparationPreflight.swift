@@ -25,6 +25,16 @@ struct SeparationPreflight {
     return nil
   }
 
+  /// Returns the name that this machine has in its file, if the host name has changed since.
+  func formerName(in file: Configuration) -> String? {
+    let directory = Pmxcfs().root.appending("nodes/\(ownName)")
+    let host = RenamedHost(
+      ownName, in: file, addresses: context.runner.machine.addresses,
+      lacksDirectory: context.runner.state.fileSystem.isMissing(directory)
+    ) { Resolver.system?.addresses(of: $0) }
+    return host?.node.label
+  }
+
   /// Returns the current facts of the node that leaves.
   func facts() throws(StepFailure) -> SeparationFacts {
     let answers = try context.values(
@@ -53,7 +63,8 @@ struct SeparationPreflight {
   func checkFormerPeers(besides objections: [Objection] = []) throws(StepFailure) {
     guard let file = try ownFile() else { return try context.refuse(objections) }
     let name = ownName
-    let peers = file.nodes.filter { $0.label != name }
+    let ownLabel = formerName(in: file) ?? name
+    let peers = file.nodes.filter { $0.label != ownLabel }
     try refuseMembership(with: peers)
     let reach = context.runner.reach
     let answers = Array(zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })))

@@ -1,0 +1,57 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// A node of Proxmox VE that a recorded change has made stand alone, and that has not joined again.
+///
+/// Restoring the file would only list the node: its vote would be missing, and `pvecm add` would
+/// refuse it as an existing node.
+package struct SeparatedNode: Equatable, Sendable {
+  private let name: String
+  private let linkOptions: [String]
+
+  /// Returns nil if the change is no separation, or if the node is in the file again.
+  package init?(by change: ChangesOfOneCommand, in store: ConfigurationStore) throws(StoreError) {
+    // On Proxmox VE, no other job removes a node.
+    guard store.isOfProxmox, change.first.change.job != nil, !change.first.isRepair,
+      let last = change.last
+    else { return nil }
+    let old = Configuration(Document(try store.journal.oldBytes(of: change.first.id)))
+    let new = Configuration(Document(try store.journal.newBytes(of: last.id)))
+    let live = Configuration(Document(try store.read().bytes))
+    let listed = Set((new.nodes + live.nodes).map(\.label))
+    guard let node = old.nodes.first(where: { !listed.contains($0.label) }) else { return nil }
+    name = node.label
+    linkOptions = node.addresses.flatMap { ["--link\($0.key)", $0.value.value] }
+  }
+
+  /// Returns the node that a later change has separated, and that the content from before `change`
+  /// would list again; nil if there is none.
+  package static func first(
+    after change: ChangesOfOneCommand, among all: [ChangesOfOneCommand],
+    in store: ConfigurationStore
+  ) throws(StoreError) -> SeparatedNode? {
+    for later in all where later.first.id > change.first.id {
+      guard let node = try SeparatedNode(by: later, in: store) else { continue }
+      let restored = Configuration(Document(try store.journal.oldBytes(of: change.first.id)))
+      if restored.nodes.contains(where: { $0.label == node.name }) { return node }
+    }
+    return nil
+  }
+
+  /// The reason why the file is not restored, as one clause.
+  package var problem: String {
+    "the separation of \(escaped(name)) can't be undone from here: it has an /etc/pve of its own now"
+  }
+
+  /// The way to bring the node back, one clause each.
+  package var advice: [String] {
+    let member = ProxmoxMembers.here()?.address(of: String(hostName().prefix { $0 != "." }))
+    let join: ShellCommand = "pvecm add \(member ?? "ADDRESS") \(linkOptions)"
+    let node = escaped(name)
+    return [
+      "to bring it back, run on \(node): \(command: join)",
+      "with guests, that needs --force, and replaces their files with the cluster's: first save "
+        + "/etc/pve/nodes/\(node) on \(node)",
+    ]
+  }
+}

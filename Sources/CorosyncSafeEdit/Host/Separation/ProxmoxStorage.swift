@@ -1,0 +1,98 @@
+import SystemPackage
+
+/// A storage in `storage.cfg` of Proxmox VE.
+///
+/// Sources: `SHARED_STORAGE`, `storage_check_enabled` and the plugins of pve-storage.
+struct ProxmoxStorage {
+  /// The most delicate kind of data that a storage may hold.
+  enum Content: String, Codable {
+    case disks, backups
+    /// ISO images, templates and snippets.
+    case files
+  }
+
+  /// The storage types that are shared even without the property `shared`.
+  private static let sharedTypes: Set = [
+    "cephfs", "cifs", "drbd", "glusterfs", "iscsi", "iscsidirect", "nfs", "pbs", "rbd", "zfs",
+  ]
+
+  let section: ProxmoxSection
+
+  /// The nodes to which it is restricted; empty if all may use it.
+  var nodes: [String] { section.elements(of: "nodes") }
+
+  var content: Content {
+    // The LUNs of a target with the content "none" carry the volume group of another storage.
+    if section.type.hasPrefix("iscsi") { return .disks }
+    let kinds = section.elements(of: "content")
+    if kinds.isEmpty { return ["pbs", "cephfs"].contains(section.type) ? .backups : .disks }
+    if kinds.contains("images") || kinds.contains("rootdir") { return .disks }
+    return kinds.contains("backup") ? .backups : .files
+  }
+
+  /// Returns true if it is shared, and the cluster keeps it when a node leaves.
+  func staysInCluster(without node: String) -> Bool {
+    let isMarked = section.properties["shared"] != nil && section.flag("shared") != false
+    guard isMarked || Self.sharedTypes.contains(section.type) else { return false }
+    return Set(nodes) != [node]
+  }
+
+  func isEnabled(on node: String) -> Bool {
+    section.flag("disable") != true && section.applies(to: node)
+  }
+
+  /// The directories in which a node sees the files or block devices of the storage.
+  var directories: [FilePath] {
+    let mountPoint = section.properties["path"] ?? "/mnt/pve/\(section.id)"
+    let volumeGroup = section.properties["vgname"].map { "/dev/\($0)" }
+    return [mountPoint, volumeGroup].compactMap(\.self).map(normalizedPath)
+  }
+}
+
+/// The storages of a cluster, as a node that leaves it sees them.
+struct StoragesOfLeavingNode {
+  /// The storages that are shared, and that the cluster keeps.
+  let shared: [ProxmoxStorage]
+
+  private let knownIDs: Set<String>
+  private let sharedIDs: Set<String>
+  private let sharedDirectories: Set<FilePath>
+
+  /// Deeper mount points are not looked for, which bounds the work for a path.
+  private static let depthLimit = 16
+
+  init(_ sections: [ProxmoxSection], node: String) {
+    shared = sections.map(ProxmoxStorage.init).filter { $0.staysInCluster(without: node) }
+    // "local" exists even if the file lacks it.
+    knownIDs = Set(sections.map(\.id) + ["local"])
+    sharedIDs = Set(shared.map(\.section.id))
+    sharedDirectories = Set(shared.flatMap(\.directories))
+  }
+
+  /// Returns true if a volume, which is `STORAGE:NAME` or a path, is on a ``shared`` storage.
+  func isShared(_ volume: String) -> Bool {
+    if let id = Self.storageID(of: volume) { return sharedIDs.contains(id) }
+    guard volume.hasPrefix("/") else { return false }
+    var directory: FilePath = "/"
+    for component in normalizedPath(volume).components.prefix(Self.depthLimit) {
+      directory.append(component)
+      if sharedDirectories.contains(directory) { return true }
+    }
+    return false
+  }
+
+  /// Returns true if a volume names a storage that `storage.cfg` lacks.
+  func isUnknown(_ volume: String) -> Bool {
+    Self.storageID(of: volume).map { !knownIDs.contains($0) } ?? false
+  }
+
+  private static func storageID(of volume: String) -> String? {
+    guard !volume.hasPrefix("/"), let colon = volume.firstIndex(of: ":") else { return nil }
+    return String(volume[..<colon])
+  }
+}
+
+/// Returns the path that a text of any bytes names; a `FilePath` must not contain a NUL.
+private func normalizedPath(_ text: String) -> FilePath {
+  FilePath(String(decoding: text.utf8.prefix { $0 != 0 }, as: UTF8.self)).lexicallyNormalized()
+}
