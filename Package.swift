@@ -116,8 +116,8 @@ let package = Package(
     .testTarget(
       name: "CorosyncSafeEditTests",
       dependencies: [
-        "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore", "TestSupport",
-        .product(name: "SystemPackage", package: "swift-system"),
+        "CorosyncConf", "CorosyncReport", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
+        "TestSupport", .product(name: "SystemPackage", package: "swift-system"),
       ]),
 
     // Whole clusters in one process, by the thousand.

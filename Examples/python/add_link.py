@@ -11,7 +11,7 @@ if len(sys.argv) != 3:
     sys.exit(__doc__)
 
 try:
-    old = Document(Path(sys.argv[1]).read_bytes())
+    old = Document(Path(sys.argv[1]))
     new = copy(old)
     new.add_link(network=sys.argv[2])
     comparison = old.diff(new)

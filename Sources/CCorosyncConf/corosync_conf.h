@@ -87,7 +87,7 @@ corosync_conf_status corosync_conf_parse(const void *bytes, size_t length, const
  * The addresses are those on link 0, link 1, and so on. These members are optional:
  *
  *   links              the settings of links: [{"link": 1, "priority": 20, "port": 5410}]
- *   profile            the tool or platform to be compatible with, as for --for
+ *   profile            the tool or platform that the document is for; see corosync_conf_set_profile
  *   keepNames          true to accept host names as addresses
  *   keepConfigVersion  true to write no config_version; see corosync_conf_keep_config_version
  *   force              the names of the rules whose findings are accepted
@@ -132,7 +132,7 @@ corosync_conf_status corosync_conf_unset(corosync_conf_document *document, const
  * Missing keys and sections are added. The change is refused if its result has a new error or a new
  * misspelt key; mistakes that the document already has don't count. If the content differs afterwards,
  * totem.config_version is incremented once, and *changed is true. changed may be NULL. count is at most
- * 20,000.
+ * 20,000. Timers accept a unit, such as "5s".
  *
  * This does not check whether a running cluster can reload the result; corosync_conf_diff does.
  */
@@ -158,7 +158,7 @@ corosync_conf_status corosync_conf_change(corosync_conf_document *document,
  *   move-link      link move         link, ADDRESSES
  *   swap-links     link move --swap  link, other
  *   set-link       link set          link, [LINK SETTINGS]
- *   add-device     qdevice add       host, algorithm, [DEVICE SETTINGS]
+ *   add-device     qdevice add       host, [algorithm, DEVICE SETTINGS]
  *   set-device     qdevice set       [host, algorithm, DEVICE SETTINGS]
  *   remove-device  qdevice remove    [twoNode, ifNeeded]
  *   set-quorum     quorum set        [options, votes]
@@ -171,6 +171,8 @@ corosync_conf_status corosync_conf_change(corosync_conf_document *document,
  *   LINK SETTINGS    port, priority, transport, pingInterval, pingTimeout, pingPrecision, pongCount
  *   DEVICE SETTINGS  port, tls, tieBreaker, votes, timeout, syncTimeout, connectTimeout, keepActive,
  *                    heuristics, heuristicsInterval, heuristicsTimeout, heuristicsSyncTimeout, commands
+ *
+ * The default algorithm of add-device is ffsplit for an even number of nodes, and lms for an odd one.
  *
  * A node is given by its name or nodeid. Each one in remove-nodes counts as an operation. Host names are
  * not resolved: they are refused as addresses of nodes, unless keepNames is true. These members are not
@@ -202,6 +204,16 @@ corosync_conf_status corosync_conf_apply(corosync_conf_document *document, const
  */
 corosync_conf_status corosync_conf_keep_config_version(corosync_conf_document *document, bool keep,
                                                        corosync_conf_error **error);
+
+/*
+ * Names the tool or platform that this document is for: "proxmox", "pcs", "crmsh", "azure", "aws", "gcp"
+ * or "sap"; NULL for none.
+ *
+ * Later changes and corosync_conf_lint apply its rules too. With "proxmox", no operation enables two_node
+ * by itself. A parsed document has no profile, and a created one has that of its cluster.
+ */
+corosync_conf_status corosync_conf_set_profile(corosync_conf_document *document, const char *profile,
+                                               corosync_conf_error **error);
 
 /* Returns the paths of the keys in all sections as a JSON array of strings, in the order of the file. */
 corosync_conf_status corosync_conf_keys(const corosync_conf_document *document, char **json,

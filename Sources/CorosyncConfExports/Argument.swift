@@ -79,6 +79,12 @@ enum Argument {
     return release
   }
 
+  static func profile(_ start: UnsafePointer<CChar>?) throws(Failure) -> Profile? {
+    guard let start else { return nil }
+    let name = JSONInput(value: .string(try text(start, "profile")), place: "profile")
+    return try name.word() as Profile
+  }
+
   static func fileName(_ start: UnsafePointer<CChar>?) throws(Failure) -> String {
     guard let start else { return CommandJSON.unnamedFile }
     return try text(start, "file name")
@@ -98,7 +104,7 @@ enum Argument {
     return try (0..<count).map { index in
       let path = try path(paths[index])
       guard let value = values[index] else { return UnsetKey(path) }
-      return SetKey(path, to: try text(value, "value"))
+      return SetKey(path, to: try text(value, "value")).translatingDuration()
     }
   }
 

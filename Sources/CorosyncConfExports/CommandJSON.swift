@@ -44,6 +44,7 @@ enum CommandJSON {
   static func lint(_ document: Document, name: String) throws -> [UInt8] {
     var options = LintOptions()
     options.release = document.release
+    options.rules.profile = document.profile
     let report = Linter(options).lint(LintSource(name: name, bytes: document.bytes))
     return try findings(report.findings)
   }

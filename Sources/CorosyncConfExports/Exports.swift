@@ -62,7 +62,7 @@ public func corosync_conf_set(
 ) -> corosync_conf_status {
   reporting(to: error) {
     let operation = SetKey(try Argument.path(path), to: try Argument.text(value, "value"))
-    try Argument.document(document).change([operation])
+    try Argument.document(document).change([operation.translatingDuration()])
   }
 }
 
@@ -107,6 +107,14 @@ public func corosync_conf_keep_config_version(
   _ document: OpaquePointer?, _ keep: Bool, _ error: UnsafeMutablePointer<OpaquePointer?>?
 ) -> corosync_conf_status {
   reporting(to: error) { try Argument.document(document).keepVersion(keep) }
+}
+
+@c @implementation
+public func corosync_conf_set_profile(
+  _ document: OpaquePointer?, _ profile: UnsafePointer<CChar>?,
+  _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  reporting(to: error) { try Argument.document(document).setProfile(Argument.profile(profile)) }
 }
 
 @c @implementation

@@ -21,6 +21,9 @@ final class SharedDocument: HandleObject, Sendable {
   /// Decides whether later changes leave `config_version` alone.
   func keepVersion(_ keeps: Bool) { state.withLock { $0.keepsVersion = keeps } }
 
+  /// Names the tool or platform that later changes and checks are for.
+  func setProfile(_ profile: Profile?) { state.withLock { $0.document.profile = profile } }
+
   /// Returns the bytes of the one value that a path names.
   func value(at path: ConfigurationPath) throws(Failure) -> [UInt8] {
     let content = content

@@ -29,6 +29,7 @@ struct CorosyncEditCommand: ParsableCommand {
     StandardOutput.reserveNumbers()
     OwnExecutable.useThisProcess()
     CommonSignalSetup.begin()
+    EditAdvice.word { $0.forCommandLine }
     // Swift needs /proc: it reads the arguments there, and its threads end the program if they
     // can't read their state there.
     guard access("/proc/self/cmdline", R_OK) == 0 else {

@@ -53,6 +53,9 @@ import Testing
     ("lint --json", "use --format json"), ("set totem.token 1 --check", "use --dry-run"),
     ("lint --check x.conf", "corosync-edit lint FILE"), ("fmt --check", "name a file"),
     ("fmt --json x.conf", "unknown option '--json'"),
+    ("report --file a.conf -o x.html", "unknown option '-o'"),
+    ("show -qv --file a.conf --out x", "unknown option '--out'"),
+    ("show --file a.conf b.conf", "is a second file"),
     ("--file x.conf get totem.token", "after the command: corosync-edit get OPTIONS"),
   ]) func `the words of other tools get a hint`(line: String, hint: String) throws {
     let result = try runProgram(line.split(separator: " ").map(String.init))

@@ -214,7 +214,8 @@ import Testing
     let folder = try CommandFolder()
     let path = try folder.write("corosync.conf", "totem {\n}\nabd:2\n")
     let run = try edit(["fmt", "--diff", path])
-    #expect(run.output == "\(path):\n- 3: abd:2\n+ 3: abd: 2\n" && run.status == 0)
+    let hunk = "@@ -1,3 +1,3 @@\n totem {\n }\n-abd:2\n+abd: 2\n"
+    #expect(run.output == "--- \(path)\n+++ \(path)\n\(hunk)" && run.status == 0)
     #expect(try CommandFile.text(folder["corosync.conf"]) == "totem {\n}\nabd:2\n")
     #expect(try edit(["fmt", "--diff", "--check", path]).status == 1)
   }

@@ -61,7 +61,9 @@ struct BaseTests {
     let bench = try LintBench()
     try bench.git("init", "-q")
     try bench.write("corosync.conf", goodFile)
+    try bench.write("other/corosync.conf", goodFile)
     let result = try bench.lint("--base", "nowhere", ".")
+    #expect(result.errors.ranges(of: "error:").count == 1 && result.errors.contains("fetch"))
     #expect(result.status == 2 && result.errors.contains("cannot read \"nowhere\""))
   }
 

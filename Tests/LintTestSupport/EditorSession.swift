@@ -13,7 +13,7 @@ struct EditorSession {
   /// Begins a session; `abilities` is a JSON object with the editor's capabilities.
   init(_ abilities: String = "{}", standard: EditorCheckMode = .lint(Linter(LintOptions()))) throws
   {
-    server = LanguageServer(layout: .init()) { _ in standard }
+    server = LanguageServer(layout: { _ in .init() }, standard: { _ in standard })
     _ = try ask(Started.self, "initialize", #"{"capabilities": \#(abilities)}"#)
     tell("initialized", "{}")
   }

@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -9,6 +10,26 @@ import Testing
 
   @Test func `the Python module behaves as its users expect`() throws {
     try library.python("module_tests.py", [SharedLibrary.example])
+  }
+
+  @Test func `errors name no option, and in Python no JSON`() throws {
+    try library.python("errors.py", [Repository.root])
+  }
+
+  @Test func `addresses can be objects, and nothing endless fills the memory`() throws {
+    try library.python("addresses.py", [SharedLibrary.example])
+  }
+
+  /// With COROSYNC_EDIT_REWRITE=1 the test writes the signatures anew, and fails.
+  @Test func `the page has the signatures of the module`() throws {
+    let options = getenv("COROSYNC_EDIT_REWRITE") == nil ? [] : ["--rewrite"]
+    try library.python("signatures.py", [Repository.path("Documentation/libraries.md")] + options)
+  }
+
+  @Test func `the module has the version of the program`() throws {
+    let program = try library.run(CommandProcess.path(ofProduct: "corosync-edit"), "--version")
+    let module = try library.run("python3", "-c", "import corosync_conf as m; print(m.__version__)")
+    #expect(module.lines == [String(program.output.prefix { !$0.isWhitespace })])
   }
 
   @Test(.slow) func `C and Python print what the command prints`() throws {

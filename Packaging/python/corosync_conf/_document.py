@@ -4,15 +4,25 @@ from __future__ import annotations
 
 import json
 from ctypes import c_bool, c_char_p, c_void_p
+from ipaddress import IPv4Address, IPv6Address
+from itertools import islice
+from os import PathLike
 from typing import Any, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
 from . import _library
+from ._arguments import Converter, address_text
 from ._cluster import Cluster, Device, Link, Node, decode_cluster
 from ._errors import NotFoundError, RefusedError
 from ._findings import Finding, decode_findings
-from ._operations import _Operations, node_list
+from ._operations import _Operations
+from ._parameters import naming_parameters, places_of_cluster, places_of_options
+from ._types import Address, Value
 
 _Default = TypeVar("_Default")
+
+# The library refuses more bytes or paths than these, so one more is all that has to be read.
+_SIZE_LIMIT = 1 << 20
+_PATH_LIMIT = 20_000
 
 
 class Document(_Operations):
@@ -26,26 +36,38 @@ class Document(_Operations):
     # At the exit of the interpreter, a document may outlive the names of its module.
     _free = staticmethod(_library.free)
     _keeps_version = False
+    _profile: str | None = None
 
-    def __init__(self, data: bytes | bytearray | memoryview | str, release: str | None = None):
+    def __init__(
+        self,
+        data: bytes | bytearray | memoryview | str | PathLike[str],
+        release: str | None = None,
+        *,
+        profile: str | None = None,
+    ):
         """Parses any content up to 1 MiB and 20,000 lines; lint() finds its mistakes.
 
-        release is the version of corosync whose rules apply, such as "3.1.7"; None for the newest.
+        A path object is read, which can raise OSError; a str is content, never a file name. release
+        is the version of corosync whose rules apply, such as "3.1.7"; None for the newest.
         """
         if isinstance(data, str):
             data = data.encode("utf-8", "surrogateescape")
+        elif isinstance(data, PathLike):
+            with open(data, "rb") as file:
+                data = file.read(_SIZE_LIMIT + 1)
         elif not isinstance(data, bytes):
             data = memoryview(data).tobytes()
         version = None if release is None else _library.string(release, "release")
         self._release = release
         self._handle = c_void_p()
         _library.call(_library.parse, data, len(data), version, self._handle)
+        self.profile = profile
 
     @classmethod
     def create(
         cls,
         name: str,
-        nodes: Mapping[str, Sequence[str]],
+        nodes: Mapping[str, Sequence[Address]],
         *,
         priorities: Mapping[int, int] | None = None,
         ports: Mapping[int, int] | None = None,
@@ -58,29 +80,33 @@ class Document(_Operations):
         """Makes the file for a new cluster, as "corosync-edit create" does.
 
         nodes has the addresses of each node by name, from link 0 on. priorities and ports are by
-        link number. profile is the command's --for. With keep_config_version, the file has no
+        link number. The document keeps its profile. With keep_config_version, the file has no
         config_version. Raises RefusedError for any finding whose rule is not in force.
         """
-        priorities = priorities or {}
-        ports = ports or {}
+        converter = Converter()
+        priorities = converter.mapping(priorities, "priorities")
+        ports = converter.mapping(ports, "ports")
         cluster = {
-            "name": name,
-            "nodes": node_list(nodes),
+            "name": converter.plain(name, "name"),
+            "nodes": converter.named_list(nodes, "nodes", "addresses"),
             "links": [
                 {"link": link, "priority": priorities.get(link), "port": ports.get(link)}
                 for link in {*priorities, *ports}
             ],
-            "profile": profile,
-            "keepNames": keep_names,
-            "keepConfigVersion": keep_config_version,
-            "force": force,
+            "profile": converter.plain(profile, "profile"),
+            "keepNames": converter.plain(keep_names, "keep_names"),
+            "keepConfigVersion": converter.plain(keep_config_version, "keep_config_version"),
+            "force": converter.plain(force, "force"),
         }
+        text = _library.json_argument(cluster)
         version = None if release is None else _library.string(release, "release")
         document = cls.__new__(cls)
         document._release = release
         document._keeps_version = keep_config_version
+        document._profile = profile
         document._handle = c_void_p()
-        _library.call(_library.create, _library.json_argument(cluster), version, document._handle)
+        with naming_parameters(places_of_cluster(cluster)):
+            _library.call(_library.create, text, version, document._handle)
         return document
 
     def __del__(self) -> None:
@@ -97,7 +123,7 @@ class Document(_Operations):
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Gives a copy a handle of its own, with copy and with pickle."""
-        state = {"keep_config_version": self._keeps_version}
+        state = {"keep_config_version": self._keeps_version, "profile": self._profile}
         return type(self), (bytes(self), self._release), (None, state)
 
     def __repr__(self) -> str:
@@ -109,6 +135,22 @@ class Document(_Operations):
         links = [link.number for link in cluster.links]
         device = f" device={cluster.device.host!r}" if cluster.device else ""
         return f"<Document cluster={cluster.name!r} nodes={nodes} links={links}{device}>"
+
+    @property
+    def text(self) -> str:
+        """The content, secrets included. Bytes that are not UTF-8 become surrogates."""
+        return bytes(self).decode("utf-8", "surrogateescape")
+
+    @property
+    def profile(self) -> str | None:
+        """The tool or platform whose rules changes and lint() follow too, such as "proxmox"."""
+        return self._profile
+
+    @profile.setter
+    def profile(self, profile: str | None) -> None:
+        name = None if profile is None else _library.string(profile, "profile")
+        _library.call(_library.set_profile, self._handle, name)
+        self._profile = profile
 
     @property
     def keep_config_version(self) -> bool:
@@ -167,7 +209,7 @@ class Document(_Operations):
     def __contains__(self, path: str) -> bool:
         return self.get(path) is not None
 
-    def __setitem__(self, path: str, value: str | int) -> None:
+    def __setitem__(self, path: str, value: Value) -> None:
         """Sets one key, like change()."""
         self.change({path: _text(value)})
 
@@ -175,16 +217,17 @@ class Document(_Operations):
         """Removes one key, or a section with its content, like change()."""
         self.change({path: None})
 
-    def change(self, values: Mapping[str, str | int | None]) -> bool:
+    def change(self, values: Mapping[str, Value | None]) -> bool:
         """Sets keys, and removes those whose value is None: all of them in order, or none.
 
         If the content differs afterwards, this increments totem.config_version and returns True.
         Raises RefusedError, with the findings, if the result has a new error or a new misspelt key.
+        Timers accept a unit, such as "5s".
         """
-        paths = [_library.string(path, "path") for path in values]
+        items = list(islice(values.items(), _PATH_LIMIT + 1))
+        paths = [_library.string(path, "path") for path, _ in items]
         texts = [
-            None if value is None else _library.string(_text(value), "value")
-            for value in values.values()
+            None if value is None else _library.string(_text(value), "value") for _, value in items
         ]
         strings = c_char_p * len(paths)
         changed = c_bool()
@@ -200,11 +243,11 @@ class Document(_Operations):
         Raises RefusedError if an operation does not fit the file, or if the result has a new error
         or a hazard. To accept one of these, put the rule of its finding into force.
         """
-        options = _library.json_argument({"force": force}) if force else None
+        text = _library.json_argument(self._converter().plain(operations, "operations"))
+        options = _library.json_argument({"force": Converter().plain(force or (), "force")})
         changed = c_bool()
-        _library.call(
-            _library.apply, self._handle, _library.json_argument(operations), options, changed
-        )
+        with naming_parameters(places_of_options()):
+            _library.call(_library.apply, self._handle, text, options, changed)
         return changed.value
 
     def show(self) -> dict[str, Any]:
@@ -225,10 +268,12 @@ class Document(_Operations):
         return dict(json.loads(_library.call_for_json(_library.diff, *before, *after)))
 
 
-def _text(value: str | int) -> str:
+def _text(value: Value) -> str:
     if isinstance(value, str):
         return value
+    if isinstance(value, (IPv4Address, IPv6Address)):
+        return address_text(value)
     # A boolean has no one spelling: keys take "on", "yes" or "1".
     if isinstance(value, int) and not isinstance(value, bool):
         return str(int(value))
-    raise TypeError(f"the value must be str or int, not {type(value).__name__}")
+    raise TypeError(f"the value must be str, int or an IP address, not {type(value).__name__}")

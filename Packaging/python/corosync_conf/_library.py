@@ -6,7 +6,7 @@ import ctypes
 import json
 import os
 from ctypes import POINTER, c_bool, c_char_p, c_int, c_size_t, c_void_p
-from typing import Any, Callable, Iterable, Mapping
+from typing import Any, Callable
 
 from ._errors import Error, InvalidArgumentError, NotFoundError, RefusedError, TooLargeError
 from ._findings import decode_findings
@@ -45,6 +45,7 @@ get = _function("get", c_int, c_void_p, c_char_p, _Result, _Length, _Result)
 change = _function("change", c_int, c_void_p, _Strings, _Strings, c_size_t, POINTER(c_bool), _Result)
 apply = _function("apply", c_int, c_void_p, c_char_p, c_char_p, POINTER(c_bool), _Result)
 keep_config_version = _function("keep_config_version", c_int, c_void_p, c_bool, _Result)
+set_profile = _function("set_profile", c_int, c_void_p, c_char_p, _Result)
 keys = _function("keys", c_int, c_void_p, _Result, _Result)
 cluster = _function("cluster", c_int, c_void_p, _Result, _Result)
 show = _function("show", c_int, c_void_p, _Result, _Result)
@@ -101,19 +102,5 @@ def string(text: str, name: str) -> bytes:
 
 
 def json_argument(value: object) -> bytes:
-    """Encodes a JSON argument; the library checks its members and their types."""
-    try:
-        return _encoder.encode(value).encode()
-    except (RecursionError, ValueError) as error:
-        raise InvalidArgumentError(f"the argument can't be written as JSON: {error}") from None
-
-
-def _as_collection(value: object) -> object:
-    if isinstance(value, Mapping):
-        return dict(value)
-    if isinstance(value, Iterable) and not isinstance(value, (bytes, bytearray)):
-        return list(value)
-    raise TypeError(f"an argument must not be {type(value).__name__}")
-
-
-_encoder = json.JSONEncoder(separators=(",", ":"), default=_as_collection)
+    """Encodes a result of Converter; the library checks its members and their types."""
+    return json.dumps(value, separators=(",", ":")).encode()

@@ -5,27 +5,51 @@ from __future__ import annotations
 from abc import abstractmethod
 from typing import Any, Iterable, Literal, Mapping, Sequence
 
+from ._arguments import Converter
+from ._cluster import Node
+from ._parameters import naming_parameters, parameter_name, places_of_operation
+from ._types import Address, AnyNode, ByAddress, ByNode, Network, Value
+
 
 class _Operations:
     """The changes of a document. Each does what its command does with --file, like apply().
 
-    A node is given by its name or nodeid, and times are in milliseconds. None leaves a setting as
-    it is. keep_names accepts host names as addresses; they are never resolved. With if_needed, an
-    addition or removal succeeds if the document has its result already.
+    A node is a name, a nodeid or a Node. Addresses and networks are strings or ipaddress objects,
+    and times are in milliseconds. None leaves a setting as it is. keep_names accepts host names as
+    addresses; they are never resolved. With if_needed, an addition or removal succeeds if the
+    document has its result already.
     """
 
     @abstractmethod
     def apply(self, operations: Iterable[Mapping[str, Any]], *, force: Iterable[str] = ()) -> bool:
         """Applies operations as one change; returns True if the content differs afterwards."""
 
+    @property
+    @abstractmethod
+    def nodes(self) -> tuple[Node, ...]:
+        """The nodes in the order of the file."""
+
+    def _converter(self) -> Converter:
+        return Converter(lambda: self.nodes)
+
+    def _plain(self, members: Mapping[str, object]) -> dict[str, Any]:
+        """Converts the members of an operation, which stand in an object in a list."""
+        converter = self._converter()
+        return {
+            name: converter.plain(value, parameter_name(name), depth=2)
+            for name, value in members.items()
+        }
+
     def _apply_one(self, operation: str, force: Iterable[str], **members: object) -> bool:
+        members = self._plain(members)
         given = {name: value for name, value in members.items() if value is not None}
-        return self.apply([{"operation": operation, **given}], force=force)
+        with naming_parameters(places_of_operation(members)):
+            return self.apply([{"operation": operation, **given}], force=force)
 
     def add_node(
         self,
         name: str,
-        addresses: Sequence[str] | Mapping[int, str],
+        addresses: Sequence[Address] | Mapping[int, Address],
         *,
         nodeid: int | None = None,
         votes: int | None = None,
@@ -49,12 +73,12 @@ class _Operations:
         )
 
     def remove_nodes(
-        self, *nodes: str | int, if_needed: bool = False, force: Iterable[str] = ()
+        self, *nodes: AnyNode, if_needed: bool = False, force: Iterable[str] = ()
     ) -> bool:
         """Removes one or more nodes. two_node and expected_votes are adjusted."""
         return self._apply_one("remove-nodes", force, nodes=nodes, ifNeeded=if_needed)
 
-    def rename_node(self, node: str | int, name: str, *, force: Iterable[str] = ()) -> bool:
+    def rename_node(self, node: AnyNode, name: str, *, force: Iterable[str] = ()) -> bool:
         """Gives a node a new name, which must be its host name."""
         return self._apply_one("rename-node", force, node=node, name=name)
 
@@ -62,8 +86,8 @@ class _Operations:
         self,
         link: int | None = None,
         *,
-        addresses: Mapping[str, str] | Mapping[int, str] | None = None,
-        network: str | None = None,
+        addresses: ByNode[Address] | None = None,
+        network: Network | None = None,
         host_part_of: int | None = None,
         port: int | None = None,
         priority: int | None = None,
@@ -107,8 +131,8 @@ class _Operations:
         self,
         link: int,
         *,
-        addresses: Mapping[str, str] | Mapping[int, str] | None = None,
-        network: str | None = None,
+        addresses: ByNode[Address] | None = None,
+        network: Network | None = None,
         host_part_of: int | None = None,
         keep_names: bool = False,
         force: Iterable[str] = (),
@@ -157,12 +181,12 @@ class _Operations:
 
     def add_device(
         self,
-        host: str,
-        algorithm: Literal["ffsplit", "lms"],
+        host: Address,
+        algorithm: Literal["ffsplit", "lms"] | None = None,
         *,
         port: int | None = None,
         tls: Literal["on", "off", "required"] | None = None,
-        tie_breaker: Literal["lowest", "highest"] | int | None = None,
+        tie_breaker: Literal["lowest", "highest"] | int | Node | None = None,
         votes: int | None = None,
         timeout: int | None = None,
         sync_timeout: int | None = None,
@@ -177,6 +201,7 @@ class _Operations:
     ) -> bool:
         """Adds a quorum device with the votes that its algorithm needs, and removes two_node.
 
+        The default algorithm is ffsplit for an even number of nodes, and lms for an odd one.
         commands has the command lines of the heuristics by name.
         """
         return self._apply_one(
@@ -196,17 +221,17 @@ class _Operations:
             heuristicsInterval=heuristics_interval,
             heuristicsTimeout=heuristics_timeout,
             heuristicsSyncTimeout=heuristics_sync_timeout,
-            commands=_command_list(commands),
+            commands=Converter().named_list(commands, "commands", "command"),
         )
 
     def set_device(
         self,
         *,
-        host: str | None = None,
+        host: Address | None = None,
         algorithm: Literal["ffsplit", "lms"] | None = None,
         port: int | None = None,
         tls: Literal["on", "off", "required"] | None = None,
-        tie_breaker: Literal["lowest", "highest"] | int | None = None,
+        tie_breaker: Literal["lowest", "highest"] | int | Node | None = None,
         votes: int | None = None,
         timeout: int | None = None,
         sync_timeout: int | None = None,
@@ -237,7 +262,7 @@ class _Operations:
             heuristicsInterval=heuristics_interval,
             heuristicsTimeout=heuristics_timeout,
             heuristicsSyncTimeout=heuristics_sync_timeout,
-            commands=_command_list(commands),
+            commands=Converter().named_list(commands, "commands", "command"),
         )
 
     def remove_device(
@@ -253,12 +278,12 @@ class _Operations:
         wait_for_all: bool | Literal["default"] | None = None,
         auto_tie_breaker: bool | Literal["default"] | None = None,
         auto_tie_breaker_node: (
-            Literal["lowest", "highest", "default"] | Sequence[str | int] | None
+            Literal["lowest", "highest", "default"] | Sequence[AnyNode] | None
         ) = None,
         last_man_standing: bool | Literal["default"] | None = None,
         last_man_standing_window: int | Literal["default"] | None = None,
         expected_votes: int | Literal["default"] | None = None,
-        votes: Mapping[str, int] | Mapping[int, int] | None = None,
+        votes: ByNode[int] | None = None,
         force: Iterable[str] = (),
     ) -> bool:
         """Sets options of votequorum, and the votes of nodes; "default" removes an option."""
@@ -271,9 +296,9 @@ class _Operations:
             "last_man_standing_window": last_man_standing_window,
             "expected_votes": expected_votes,
         }
-        return self._apply_one("set-quorum", force, options=options, votes=votes)
+        return self._apply_one("set-quorum", force, options=self._plain(options), votes=votes)
 
-    def set_key(self, path: str, value: str | int, *, force: Iterable[str] = ()) -> bool:
+    def set_key(self, path: str, value: Value, *, force: Iterable[str] = ()) -> bool:
         """Sets a key as "corosync-edit set" does: timers accept a unit, such as "10s"."""
         return self._apply_one("set-key", force, path=path, value=value)
 
@@ -284,8 +309,8 @@ class _Operations:
     def convert(
         self,
         *,
-        names: Mapping[str, str] | None = None,
-        nodes: Mapping[str, Sequence[str]] | None = None,
+        names: ByAddress[str] | None = None,
+        nodes: Mapping[str, Sequence[Address]] | None = None,
         force: Iterable[str] = (),
     ) -> bool:
         """Converts a file for corosync 1.x, 2.x, udp or udpu to knet.
@@ -293,16 +318,9 @@ class _Operations:
         names has the names of nodes by address. For a file without a nodelist, nodes has the
         addresses of each node by name.
         """
-        return self._apply_one("convert", force, names=names, nodes=node_list(nodes or {}))
+        listed = Converter().named_list(nodes, "nodes", "addresses")
+        return self._apply_one("convert", force, names=names, nodes=listed)
 
     def format(self, indent: int | Literal["tab"] = "tab") -> bool:
         """Changes only indentation, spacing and line endings; config_version stays."""
         return self._apply_one("format", (), indent=indent)
-
-
-def node_list(nodes: Mapping[str, Sequence[str]]) -> list[dict[str, object]]:
-    return [{"name": name, "addresses": addresses} for name, addresses in nodes.items()]
-
-
-def _command_list(commands: Mapping[str, str] | None) -> list[dict[str, str]]:
-    return [{"name": name, "command": line} for name, line in (commands or {}).items()]

@@ -31,7 +31,7 @@ package struct CheckedChange {
   /// Applies the operations in order, and checks the result.
   package func attempt(on document: Document) throws(EditError) -> Document.ChangeAttempt {
     var document = document
-    // The commands take only the file in /etc/pve for one of Proxmox VE.
+    // As with the commands, the layout alone does not make it a file of Proxmox VE.
     document.isOfProxmox = false
     let edited = try document.applying(operations)
     // Like "fmt", a new layout alone needs no new version.
@@ -47,7 +47,8 @@ package struct CheckedChange {
       new = Configuration(try version.apply(to: new.document))
     }
 
-    let subject = RuleSubject(new, base: keepsVersion ? nil : old)
+    let subject = RuleSubject(
+      new, base: keepsVersion ? nil : old, options: RuleOptions(profile: document.profile))
     let mistakes = NewMistakes(in: subject, since: old, hazardRules: .ofStart, forced: forced)
     return mistakes.map { .mistaken($0) } ?? .changed(new.document)
   }
@@ -56,7 +57,7 @@ package struct CheckedChange {
     -> Document
   {
     // A conversion decides itself which sections stay.
-    guard old.document.isInOrderOfProxmox, !operations.contains(where: { $0 is ConvertToKnet })
+    guard old.document.mayBeForProxmox, !operations.contains(where: { $0 is ConvertToKnet })
     else { return edited }
     return try KeepInterfaces(asIn: old).apply(to: edited)
   }

@@ -51,7 +51,8 @@ extension Document {
     guard document.bytes != bytes else { return .unchanged }
     let old = Configuration(self)
     let misspelling = HazardRuleSet([KeyNotReadHazard.self])
-    if let mistakes = NewMistakes(in: RuleSubject(changed), since: old, hazardRules: misspelling) {
+    let subject = RuleSubject(changed, options: RuleOptions(profile: profile))
+    if let mistakes = NewMistakes(in: subject, since: old, hazardRules: misspelling) {
       return .mistaken(mistakes)
     }
     if keepingVersion { return .changed(document) }

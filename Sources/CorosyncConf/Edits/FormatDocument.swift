@@ -6,6 +6,9 @@
 /// last one too. Comments stay between the same lines and are indented like keys. Formatting a file
 /// twice gives the same result as formatting it once.
 ///
+/// Proxmox VE ends its files with a blank line. That line stays if the file has Proxmox VE's order of
+/// sections, and gets its indentation of two blanks.
+///
 /// A line stays as it is if the daemon would read the new one differently or not at all: if it
 /// would be longer than 510 bytes, or if it has odd bytes, such as a carriage return in a value.
 public struct FormatDocument: EditOperation {
@@ -52,6 +55,17 @@ public struct Layout: Sendable, Hashable {
     /// This many blanks; a number below 0 counts as 0, and one above 16 as 16.
     case blanks(Int)
 
+    /// Reads `tab`, or a number from 0 to 16; nil for any other text.
+    package init?(_ text: String) {
+      if text == "tab" {
+        self = .tab
+      } else if let count = Int(text), (0...16).contains(count) {
+        self = .blanks(count)
+      } else {
+        return nil
+      }
+    }
+
     var bytes: [UInt8] {
       switch self {
       case .tab: [.tab]
@@ -74,11 +88,13 @@ struct LineFormatter {
   private let document: Document
   private let step: [UInt8]
   private let lineEnd: [UInt8]
+  private let keepsFinalBlankLine: Bool
 
   init(_ document: Document, _ layout: Layout) {
     self.document = document
     step = layout.indentation.bytes
     lineEnd = document.usualLineEnd
+    keepsFinalBlankLine = layout.indentation == .blanks(2) && document.isInOrderOfProxmox
   }
 
   func edits() -> [SourceEdit] {
@@ -96,7 +112,7 @@ struct LineFormatter {
       isFirst = false
       edits += self.edits(of: line)
     }
-    return edits + self.edits(ofBlanks: blanks, keepsOne: false)
+    return edits + self.edits(ofBlanks: blanks, keepsOne: keepsFinalBlankLine)
   }
 
   private func edits(ofBlanks blanks: [Line], keepsOne: Bool) -> [SourceEdit] {

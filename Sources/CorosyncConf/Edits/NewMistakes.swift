@@ -29,14 +29,14 @@ package struct NewMistakes {
     forced: Set<RuleID> = []
   ) {
     document = changed.document
-    hazards = hazardRules.hazards(of: HazardSubject(from: old, to: changed.configuration))
-      .filter { !forced.contains($0.id) }
+    let change = HazardSubject(from: old, to: changed.configuration, options: changed.options)
+    hazards = hazardRules.hazards(of: change).filter { !forced.contains($0.id) }
     // Most files have no error at all, and then need neither warnings nor the old findings.
     let hasErrors = Self.rulesWithErrors.check(changed).contains { $0.severity == .error }
     guard hasErrors || !hazards.isEmpty else { return nil }
 
     let rules = RuleSet.standard
-    findings = rules.check(changed).separated(known: rules.check(old)).new
+    findings = rules.check(changed).separated(known: rules.check(old, options: changed.options)).new
     errors = findings.filter { $0.severity == .error && !forced.contains($0.rule) }
     if errors.isEmpty, hazards.isEmpty { return nil }
   }

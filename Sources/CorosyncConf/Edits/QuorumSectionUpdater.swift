@@ -49,6 +49,8 @@ struct QuorumSectionUpdater {
 
   /// Returns true if `two_node` has to be switched on when a second node is added.
   func needsTwoNode(secondNodeVotes: UInt32) -> Bool {
+    // Proxmox VE does not use the option, and no running node depends on this file for quorum.
+    if document.profile == .proxmox { return false }
     var settings = QuorumSettings(configuration)
     settings.members.append(QuorumMember(NodeID(rawValue: .max), votes: secondNodeVotes))
     settings.expectedVotes = settings.expectedVotes.map { $0 &+ secondNodeVotes }
@@ -70,7 +72,8 @@ struct QuorumSectionUpdater {
   /// True if the file belongs to Proxmox VE, or comes from nowhere and is written as Proxmox VE
   /// writes it.
   private var isOfProxmox: Bool {
-    document.isOfProxmox
+    if document.profile == .proxmox { return true }
+    return document.isOfProxmox
       ?? (document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil })
   }
 

@@ -117,7 +117,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
         return (found, sections.dropFirst(section.components.count))
       }
       if section.names == "nodelist.node" {
-        throw .notMade(section, instead: "to add a node, use \"corosync-edit node add\"")
+        throw .notMade(section, instead: EditAdvice.addNode.text ?? "add the node first")
       }
       if case .position = section.last.selector { throw .noSuchSection(section) }
       next = section.parent

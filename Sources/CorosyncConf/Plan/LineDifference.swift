@@ -1,7 +1,7 @@
 /// The lines in which two contents of a file differ, as text without secrets.
 package struct LineDifference {
   /// A line of one of the contents, or of both.
-  private struct Row {
+  struct Row {
     /// `-` for a removed line, `+` for a new one, and a blank for one that stays.
     let sign: Character
 
@@ -16,13 +16,18 @@ package struct LineDifference {
   /// If there are more, all of these lines are shown as replaced, because the search for the
   /// shortest difference takes quadratic time.
   private static let searchLimit = 2000
-  private let rows: [Row]
+  let rows: [Row]
   private let secrets: (old: Secrets, new: Secrets)
 
   package init(from old: [UInt8], to new: [UInt8]) {
+    self.init(from: old, to: new, keepingLineFeeds: false)
+  }
+
+  /// With `keepingLineFeeds`, a last line without a line feed differs from one that has it.
+  init(from old: [UInt8], to new: [UInt8], keepingLineFeeds: Bool) {
     secrets = (Secrets(in: old), Secrets(in: new))
-    let old = Self.lines(of: old)
-    let new = Self.lines(of: new)
+    let old = Self.lines(of: old, keepingLineFeeds)
+    let new = Self.lines(of: new, keepingLineFeeds)
     let (removed, added) = Self.changes(old, new)
     var rows: [Row] = []
     var left = 0
@@ -44,11 +49,12 @@ package struct LineDifference {
     self.rows = rows
   }
 
-  /// The lines without their ends; a line end at the end of the file adds no empty line.
-  private static func lines(of bytes: [UInt8]) -> [ArraySlice<UInt8>] {
+  /// The lines of a content; a line end at the end of the file adds no empty line.
+  private static func lines(of bytes: [UInt8], _ keepsLineFeeds: Bool) -> [ArraySlice<UInt8>] {
     var lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     if lines.last?.isEmpty == true { lines.removeLast() }
-    return lines
+    guard keepsLineFeeds else { return lines }
+    return lines.map { bytes[$0.startIndex...].prefix($0.count + 1) }
   }
 
   /// The indices of the removed lines and of the new ones.
@@ -81,38 +87,17 @@ package struct LineDifference {
     }
   }
 
+  /// The bytes of a line without its line feed, and without secrets.
+  func content(of row: Row) -> ArraySlice<UInt8> {
+    let line = row.line.last == .lineFeed ? row.line.dropLast() : row.line
+    return (row.sign == "+" ? secrets.new : secrets.old).hidden(inLine: line)
+  }
+
   /// The text of a line for a terminal, without secrets.
   ///
   /// Tabs stay, because many files are indented with them.
-  private func text(of row: Row) -> String {
-    (row.sign == "+" ? secrets.new : secrets.old).hidden(inLine: row.line)
-      .split(separator: .init(ascii: "\t"), omittingEmptySubsequences: false)
+  func text(of row: Row) -> String {
+    content(of: row).split(separator: .init(ascii: "\t"), omittingEmptySubsequences: false)
       .map { escaped($0) }.joined(separator: "\t")
-  }
-
-  /// The difference in the format of `diff -u`; empty for equal contents.
-  package func unified(path: String) -> [String] {
-    let context = 3
-    let changed = rows.indices.filter { rows[$0].sign != " " }
-    if changed.isEmpty { return [] }
-    var lines = ["--- \(escaped(path))", "+++ \(escaped(path)) (repaired)"]
-    var position = 0
-    while position < changed.count {
-      var end = position
-      while end + 1 < changed.count, changed[end + 1] - changed[end] <= 2 * context { end += 1 }
-      let first = max(0, changed[position] - context)
-      lines += hunk(rows[first...min(rows.count - 1, changed[end] + context)])
-      position = end + 1
-    }
-    return lines
-  }
-
-  private func hunk(_ rows: ArraySlice<Row>) -> [String] {
-    let old = rows.count { $0.sign != "+" }
-    let new = rows.count { $0.sign != "-" }
-    let oldStart = old == 0 ? 0 : rows[rows.startIndex].old
-    let newStart = new == 0 ? 0 : rows[rows.startIndex].new
-    return ["@@ -\(oldStart),\(old) +\(newStart),\(new) @@"]
-      + rows.map { "\($0.sign)\(text(of: $0))" }
   }
 }

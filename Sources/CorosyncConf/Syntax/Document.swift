@@ -24,6 +24,11 @@ public struct Document: Sendable {
   /// Documents that operations make inherit this.
   package var isOfProxmox: Bool?
 
+  /// The tool or platform that the user has named for a file that no cluster runs here.
+  ///
+  /// Documents that operations make inherit this.
+  package var profile: Profile?
+
   /// The resolver of the cluster node on which the file is in use; nil for any other file.
   ///
   /// With it, nodes without a `nodeid` get the one that corosync derives from their address, by
@@ -47,6 +52,7 @@ public struct Document: Sendable {
   package func withContent(_ bytes: [UInt8]) -> Document {
     var document = Document(bytes, release: release)
     document.isOfProxmox = isOfProxmox
+    document.profile = profile
     document.nodeResolver = nodeResolver
     return document
   }

@@ -35,7 +35,8 @@ struct NewCluster {
     let bytes = new.bytes
     if FileSizeLimit.isExceeded(by: bytes) { throw Failure.tooLarge }
 
-    let document = Document(bytes, release: release)
+    var document = Document(bytes, release: release)
+    document.profile = profile
     let findings = RuleSet.standard.check(
       Configuration(document), options: RuleOptions(profile: profile))
     let objections = new.objections(among: findings, forced: forced)

@@ -2,9 +2,13 @@ import CorosyncConf
 
 extension OperationList {
   static func addDevice(_ fields: JSONFields) throws -> any EditOperation {
-    AddDevice(
-      host: try fields.required("host").string(),
-      algorithm: try fields.required("algorithm").word(), try deviceSettings(fields))
+    let host = try fields.required("host").string()
+    let chosen: DeviceAlgorithm? = try fields["algorithm"]?.word()
+    let settings = try deviceSettings(fields)
+    return LazyEditOperation { index throws(EditError) in
+      let algorithm = chosen ?? .suiting(Configuration(index.document))
+      return try AddDevice(host: host, algorithm: algorithm, settings).edits(in: index)
+    }
   }
 
   static func setDevice(_ fields: JSONFields) throws -> any EditOperation {

@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncStore
 import FoundationEssentials
 
 /// A server of the Language Server Protocol for `corosync.conf`, which turns data from an editor
@@ -7,7 +8,8 @@ import FoundationEssentials
 /// The server reads and writes no file, and asks no daemon. It checks a text when there is nothing
 /// else to do, and only the newest version of it.
 package struct LanguageServer {
-  private let layout: Layout
+  /// Returns the layout for a file; the path is nil for a text that is in no file.
+  private let layout: (_ path: String?) throws -> Layout
 
   /// Returns the checks for a file; the path is nil for a text that is in no file.
   private let standard: (_ path: String?) -> EditorCheckMode
@@ -32,7 +34,10 @@ package struct LanguageServer {
   /// True if a text has to be checked, and no incomplete message is waiting that may change it.
   package var hasWork: Bool { !unjudged.isEmpty && messages.isEmpty }
 
-  package init(layout: Layout, standard: @escaping (_ path: String?) -> EditorCheckMode) {
+  package init(
+    layout: @escaping (_ path: String?) throws -> Layout,
+    standard: @escaping (_ path: String?) -> EditorCheckMode
+  ) {
     self.layout = layout
     self.standard = standard
   }
@@ -61,7 +66,7 @@ package struct LanguageServer {
 
   private func read(_ message: ArraySlice<UInt8>) throws(LanguageServerError) -> LSPClientMessage {
     do {
-      return try JSONDecoder().decode(LSPClientMessage.self, from: Data(message))
+      return try JSONReader.decode(LSPClientMessage.self, from: message)
     } catch DecodingError.dataCorrupted {
       throw LanguageServerError(.parseError, "the message is not valid JSON")
     } catch {
@@ -172,11 +177,12 @@ package struct LanguageServer {
 
   /// Returns the edits that `fmt` would make.
   private func formatted(_ file: FileOpenInEditor) throws(LanguageServerError) -> [LSPTextEdit] {
-    do throws(EditError) {
+    do {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
-      return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))
+      let format = FormatDocument(try layout(Self.path(of: file.uri)))
+      return file.shown(try format.edits(in: file.configuration.index))
     } catch {
-      throw LanguageServerError(.failed, error.description)
+      throw LanguageServerError(.failed, "\(error)")
     }
   }
 

@@ -3,10 +3,18 @@ package import CorosyncConf
 /// The names of rules that a user may write: those in ``LintRules``, and a program's own.
 package struct KnownRuleNames: Sendable {
   private let own: [RuleID]
+  private var acceptsAll = false
 
   package init(own: [RuleID] = []) { self.own = own }
 
-  func contains(_ id: RuleID) -> Bool { LintRules.isKnown(id) || own.contains(id) }
+  /// Accepts any name, for readers of settings that check no rules.
+  static var unchecked: KnownRuleNames {
+    var names = KnownRuleNames()
+    names.acceptsAll = true
+    return names
+  }
+
+  func contains(_ id: RuleID) -> Bool { acceptsAll || LintRules.isKnown(id) || own.contains(id) }
 
   /// The end of a message about an unknown name; empty if no rule has a similar name.
   func suggestion(for name: String) -> String {

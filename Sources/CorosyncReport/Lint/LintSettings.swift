@@ -33,6 +33,9 @@ public struct LintSettings: Sendable, Hashable {
   /// `fail-on`: the lowest severity of findings that fail the check.
   public var failsOn: Diagnostic.Severity?
 
+  /// `indent`: the indentation of formatted files.
+  var indentation: Layout.Indentation?
+
   /// `require`: the team's own rules.
   var requirements: [LintRequirement] = []
 
@@ -65,6 +68,7 @@ public struct LintSettingsError: Error, Sendable, Hashable, CustomStringConverti
 extension LintSettings {
   private static let keys = [
     "select", "ignore", "severity", "fail-on", "corosync", "for", "files", "exclude", "require",
+    "indent",
   ]
 
   /// Reads the content of a settings file; throws ``LintSettingsError`` for the first line that
@@ -124,6 +128,14 @@ extension LintSettings {
     case "fail-on": failsOn = try Self.word(key, value, Diagnostic.Severity.self)
     case "severity": severity = try Self.word(key, value, Diagnostic.Severity.self)
     case "for": profile = try Self.word(key, value, Profile.self)
+    case "indent":
+      let words = LintSettingsText.words(value.lowercased())
+      guard words.count == 1, let indentation = Layout.Indentation(words[0]) else {
+        throw InputError(
+          "\"\(escaped(value))\" is not a valid value of \"indent\", which accepts \"tab\" or a "
+            + "number of spaces from 0 to 16")
+      }
+      self.indentation = indentation
     case "corosync":
       let words = LintSettingsText.words(value)
       guard words.count == 1, let release = Release(words[0]) else {

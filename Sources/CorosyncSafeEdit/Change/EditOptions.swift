@@ -56,6 +56,9 @@ public struct EditOptions: Sendable {
   /// The release that was set; nil if none was.
   private(set) var chosenRelease: Release?
 
+  /// The tool or platform that a file other than the live one is for.
+  package var profile: Profile?
+
   /// The rules that the new content must follow.
   public var rules: RuleSet = .standard
 

@@ -15,6 +15,9 @@ final class LocalNode: Sendable {
   let cluster: (any ClusterRuntime)?
   let release: Release
 
+  /// See ``EditOptions/profile``.
+  let profile: Profile?
+
   /// The reader of what the daemon reads along with its file; nil to check none of that.
   let host: HostReader?
 
@@ -33,6 +36,7 @@ final class LocalNode: Sendable {
     self.daemon = daemon
     self.cluster = cluster
     release = options.release
+    profile = options.profile
     host = options.host
     timeLimit = options.proofLimit
   }
@@ -55,6 +59,7 @@ extension ReadsLocalNode {
         Document(ofClusterNode: bytes, release: localNode.release)
       }
     document.isOfProxmox = store.isOfProxmox
+    document.profile = localNode.profile
     return document
   }
 

@@ -88,6 +88,11 @@ package struct StoreAndDaemon: Sendable {
     #endif
   }
 
+  /// True if this machine's corosync uses the file, or will use it when it starts.
+  package var isLiveFile: Bool {
+    cluster != nil || hasUnaskedDaemon || isFileOfStoppedDaemon || store.isOfProxmox
+  }
+
   /// True if this user can't change the file, and root has a journal that may have its changes.
   package var hasJournalOnlyForRoot: Bool {
     geteuid() != 0 && access(store.file.realPath.string, W_OK) != 0

@@ -20,7 +20,8 @@ package enum TwoNodeEffectOfRemoval: Equatable {
     }
     let getsTwoNode = new.twoNode && !QuorumSettings(old).twoNode
     guard getsTwoNode || new.needsTwoNode else { return nil }
-    self = getsTwoNode ? .getTwoNode : .needThirdVote(isOfProxmox: isOfProxmox)
+    let usesPvecm = isOfProxmox || document.profile == .proxmox
+    self = getsTwoNode ? .getTwoNode : .needThirdVote(isOfProxmox: usesPvecm)
   }
 
   /// The notes for the user before the change.

@@ -60,7 +60,7 @@ struct JobFolder: Sendable {
   private func read<Value: Decodable>(_ name: String) throws -> Value? {
     let file = path.appending(name)
     guard let bytes = try files.contentIfPresent(of: file) else { return nil }
-    guard let value = try? JSONDecoder().decode(Value.self, from: Data(bytes)) else {
+    guard let value = try? JSONReader.decode(Value.self, from: bytes) else {
       throw Objection(
         id: UnfinishedJob.objectionID,
         message: "the record of a job is damaged: \(escaped(file.string))",

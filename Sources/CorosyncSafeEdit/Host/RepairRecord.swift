@@ -1,3 +1,4 @@
+import CorosyncStore
 import FoundationEssentials
 
 /// What a repair stores in its ``JobRecord`` for the next one.
@@ -33,6 +34,6 @@ extension JobRecord {
   /// The details of a repair; nil for the record of a job.
   var repair: RepairRecord? {
     guard isOfRepair else { return nil }
-    return (try? JSONDecoder().decode(RepairRecord.self, from: details)) ?? RepairRecord()
+    return (try? JSONReader.decode(RepairRecord.self, from: details)) ?? RepairRecord()
   }
 }

@@ -102,7 +102,8 @@ extension SetUpDeviceJob {
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
-      settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
+      settings.algorithm == nil && live.quorum.device == nil
+      && DeviceAlgorithm.suiting(live) == .lms
     if let old = live.quorum.device?.net.host?.value, old != host {
       notes.append("the device at \(redacted(old)) will be replaced; that host is not contacted")
     }
@@ -131,18 +132,13 @@ extension SetUpDeviceJob {
     try context.refuse(objections)
   }
 
-  /// Returns the default algorithm; an odd number of nodes gains nothing from ffsplit.
-  private static func algorithm(for live: Configuration) -> DeviceAlgorithm {
-    live.nodes.count.isMultiple(of: 2) ? .ffsplit : .lms
-  }
-
   /// Returns the operations that add the device; if it exists, they change only the given settings.
   private static func operations(
     host: String, _ settings: DeviceSettings, for live: Configuration
   ) -> [any EditOperation] {
     guard let device = live.quorum.device else {
       return [
-        AddDevice(host: host, algorithm: settings.algorithm ?? algorithm(for: live), settings)
+        AddDevice(host: host, algorithm: settings.algorithm ?? .suiting(live), settings)
       ]
     }
     guard device.net.host?.value == host else { return [SetDevice(settings)] }

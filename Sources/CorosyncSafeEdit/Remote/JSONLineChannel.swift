@@ -118,7 +118,7 @@ final class JSONLineChannel: Sendable {
 
   /// Returns the message in a line; nil if the line has no message of this type.
   static func decode<Message: Decodable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
-    try? JSONDecoder().decode(type, from: Data(line))
+    try? JSONReader.decode(type, from: line)
   }
 
   /// Waits for input; returns true if there is some or if the connection has ended, false after the

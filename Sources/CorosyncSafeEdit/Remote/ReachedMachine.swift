@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
@@ -47,7 +48,7 @@ extension [ReachedMachine] {
   ) -> [Result<Value, Objection>] {
     decodedAnswers(to: task, in: run) { answer -> Value? in
       guard case .output(let data) = answer else { return nil }
-      return try? JSONDecoder().decode(type, from: data)
+      return try? JSONReader.decode(type, from: data)
     }
   }
 

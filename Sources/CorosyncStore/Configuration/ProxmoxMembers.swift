@@ -1,5 +1,4 @@
 import CorosyncConf
-import FoundationEssentials
 import SystemPackage
 
 /// The cluster as `/etc/pve/.members` describes it, which is readable without quorum too.
@@ -22,7 +21,7 @@ package struct ProxmoxMembers: Decodable {
 
   /// Returns nil if the bytes are not those of such a file.
   init?(_ bytes: [UInt8]) {
-    guard let members = try? JSONDecoder().decode(Self.self, from: Data(bytes)) else { return nil }
+    guard let members = try? JSONReader.decode(Self.self, from: bytes) else { return nil }
     self = members
   }
 

@@ -10,6 +10,9 @@ final class TargetFile: Sendable {
   private let live: StoreAndDaemon
   let release: Release
 
+  /// The tool or platform that a change has to suit; nil for the live file.
+  let profile: Profile?
+
   /// The options by which the file was found.
   let files: TargetFileOptions
 
@@ -27,7 +30,7 @@ final class TargetFile: Sendable {
   var path: String { store.file.path.string }
 
   /// Finds the file and its daemon; throws if the file can't be used.
-  init(_ files: TargetFileOptions, _ console: Console) throws {
+  init(_ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil) throws {
     self.files = files
     self.console = console
     let state = files.stateDir.map { FilePath($0) }
@@ -40,13 +43,21 @@ final class TargetFile: Sendable {
       throw CommandError(.files, separation.message)
     }
     release = files.target.corosync ?? live.release()
+    if let change, let file = files.file, !live.isLiveFile {
+      profile = try change.profile ?? RepositorySettings().profile(of: file)
+    } else {
+      profile = nil
+      if change?.profile != nil { console.complain("warning: --for is ignored for the live file") }
+    }
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }
 
   func configuration() throws -> Configuration {
     let bytes = try store.read().bytes
-    if cluster == nil { return Configuration(Document(bytes, release: release)) }
-    return Configuration(Document(ofClusterNode: bytes, release: release))
+    if cluster != nil { return Configuration(Document(ofClusterNode: bytes, release: release)) }
+    var document = Document(bytes, release: release)
+    document.profile = profile
+    return Configuration(document)
   }
 
   /// Like ``configuration()``, but throws for a template and the like, whose values would mislead.
@@ -96,6 +107,7 @@ final class TargetFile: Sendable {
   func editor(_ options: EditOptions, observer: ChangeReporter) -> SafeEditor {
     var options = options
     options.release = release
+    options.profile = profile
     return live.editor(options, observer: observer)
   }
 

@@ -67,7 +67,7 @@ struct ApplyCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
     runner.offersMethods = true

@@ -53,11 +53,13 @@ struct ConvertCommand: CommandWithOutputOptions {
 
   func run() throws {
     let files = input.files
-    let workspace = inPlace ? try TargetFile(files, console) : nil
+    let workspace = inPlace ? try TargetFile(files, console, for: change) : nil
     let path = workspace?.path ?? files.path
     let bytes = try InputReader.read(path)
     let release = workspace?.release ?? files.target.release
-    let old = DocumentIndex(Document(bytes, release: release))
+    var document = Document(bytes, release: release)
+    document.profile = try profile(of: workspace)
+    let old = DocumentIndex(document)
     let runsKnet = try ClusterStateReader.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
     let conversion: Conversion
@@ -79,10 +81,17 @@ struct ConvertCommand: CommandWithOutputOptions {
       console.note(isForKnet || change.restart ? report.changeLines : report.lines)
       return try ChangeRunner(workspace, change).run(.candidate(new.bytes, base: bytes), from: path)
     }
-    let findings = RuleSet.standard.check(Configuration(new))
+    let findings = RuleSet.standard.check(
+      Configuration(new), options: RuleOptions(profile: document.profile))
     try refuseErrors(findings, new, InputReader.name(of: path))
     try write(new, report)
     if !conversion.changes.isEmpty, console.format == .text { tell(findings, new) }
+  }
+
+  /// The tool or platform that the result is for; without a workspace, the result is a new file.
+  private func profile(of workspace: TargetFile?) throws -> Profile? {
+    if let workspace { return workspace.profile }
+    return try change.profile ?? input.files.file.flatMap(RepositorySettings().profile)
   }
 
   /// Shows the warnings about the new file.

@@ -10,7 +10,8 @@ struct FmtCommand: CommandWithConsole {
     commandName: "fmt",
     abstract: "Format files: only indentation, spacing and line endings change.",
     discussion: """
-      Keys, values and comments stay. The file of the running corosync is not written; for that file, \
+      Keys, values and comments stay. In a directory, fmt takes the files that lint checks, except \
+      templates. The file of the running corosync is not written; for that file, \
       use "fmt - <FILE >NEW" and "apply NEW".
       """)
 
@@ -19,7 +20,7 @@ struct FmtCommand: CommandWithConsole {
   @Flag(help: "Write nothing; list the files that would change, and fail if there is one.")
   var check = false
 
-  @Flag(help: "Write nothing; print the lines that would change.")
+  @Flag(help: "Write nothing; print the changes as a unified diff.")
   var diff = false
 
   @OptionGroup var layout: FileLayoutOptions
@@ -32,23 +33,33 @@ struct FmtCommand: CommandWithConsole {
 
   func run() throws {
     let release = target.release
-    var worst = ExitStatus.done
-    for path in input.all {
+    let settings = RepositorySettings()
+    let found = FilesToFormat(at: input.all, settings)
+    console.complain(found.failures.map { "error: \($0)" })
+    var worst: ExitStatus = found.failures.isEmpty ? .done : .files
+    var reported: Set<String> = []
+    for path in found.files {
       let status: ExitStatus
       do {
-        status = try format(path, for: release)
+        let layout = try settings.layout(of: path, chosen: self.layout.indent)
+        status = try format(path, as: layout, for: release)
       } catch {
         guard let failure = CommandError(error) else { throw error }
-        console.complain(failure)
+        // An error in a settings file is the failure of every file below it.
+        if reported.insert(failure.message).inserted { console.complain(failure) }
         status = failure.status
       }
       if status.rawValue > worst.rawValue { worst = status }
+    }
+    if found.files.isEmpty, found.failures.isEmpty {
+      console.note("nothing to format: templates and excluded paths are skipped")
     }
     try worst.throwUnlessDone()
   }
 
   /// Lays out a file, or the standard input for `-`; returns the exit status.
-  private func format(_ path: String, for release: Release) throws -> ExitStatus {
+  private func format(_ path: String, as layout: Layout, for release: Release) throws -> ExitStatus
+  {
     let name = InputReader.name(of: path)
     let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
     let snapshot = try file?.read()
@@ -61,7 +72,7 @@ struct FmtCommand: CommandWithConsole {
         throw EditError.refused("this is a template", instead: "change it by hand")
       }
       if let objection = document.objection(to: .rewrite) { throw objection }
-      new = try FormatDocument(layout.layout).apply(to: document).bytes
+      new = try FormatDocument(layout).apply(to: document).bytes
     } catch {
       console.complain(FindingText(path: name, document: document).syntaxErrors)
       console.complain("error: \(escaped(name)): \(error)")
@@ -72,10 +83,14 @@ struct FmtCommand: CommandWithConsole {
       return .done
     }
     if new == old { return .done }
-    if check || diff {
-      console.output(diff ? "\(escaped(name)):" : escaped(name))
-      if diff { console.output(LineDifference(from: old, to: new).lines) }
+    if diff {
+      let difference = UnifiedDiff(from: old, to: new, path: FilesToFormat.pathForPatch(name))
+      console.output(bytes: difference.bytes(escaping: console.isTerminal))
       return check ? .refused : .done
+    }
+    if check {
+      console.output(escaped(name))
+      return .refused
     }
     guard let file, let snapshot else { return .done }
     if let reason = try reasonNotToWrite(file) { throw CommandError(.refused, reason) }
@@ -104,27 +119,12 @@ struct FmtCommand: CommandWithConsole {
 struct FileLayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The indentation for each level: tab, or a number of spaces, 0 to 16.", valueName: "width"))
-  var indent: Layout.Indentation = .tab
-
-  var layout: Layout { Layout(indentation: indent) }
+      "The indentation for each level: tab, or a number of spaces, 0 to 16.",
+      discussion: "Default: \"indent\" in the settings file .corosync-edit, else tab.",
+      valueName: "width"))
+  var indent: Layout.Indentation?
 }
 
 extension Layout.Indentation: ExpressibleByArgument {
-  public init?(argument: String) {
-    if argument == "tab" {
-      self = .tab
-    } else if let count = Int(argument), (0...16).contains(count) {
-      self = .blanks(count)
-    } else {
-      return nil
-    }
-  }
-
-  public var defaultValueDescription: String {
-    switch self {
-    case .tab: "tab"
-    case .blanks(let count): String(count)
-    }
-  }
+  public init?(argument: String) { self.init(argument) }
 }

@@ -29,7 +29,9 @@ struct LanguageServerCommand: ParsableCommand {
 
   func run() throws {
     let files = LSPLintChecksChooser(given: target.corosync, release: target.release)
-    var server = LanguageServer(layout: layout.layout) { files.standard(for: $0) }
+    var server = LanguageServer(
+      layout: { try RepositorySettings().layout(of: $0, chosen: layout.indent) },
+      standard: { files.standard(for: $0) })
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {
       // Waiting input may change the text, so all input is read before the next check.

@@ -28,7 +28,7 @@ struct RestoreCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     try workspace.requireReadableJournal()
     let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)

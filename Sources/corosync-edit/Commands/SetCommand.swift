@@ -34,7 +34,7 @@ struct SetCommand: ChangingCommand {
     } catch let error where error is ConfigurationPathError || error is EditError {
       throw ValidationError("\(error)")
     }
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     do {
       try ChangeRunner(workspace, change).run(.operations(operations))
     } catch {
@@ -133,7 +133,7 @@ struct UnsetCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     let index = try workspace.configuration().index
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }

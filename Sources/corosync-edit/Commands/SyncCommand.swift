@@ -30,7 +30,7 @@ struct SyncCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     guard let reach = change.nodes.reach(for: console) else {
       throw ValidationError("sync needs ssh, and can't be combined with --here")
     }

@@ -1,5 +1,5 @@
 import ArgumentParser
-import FoundationEssentials
+import CorosyncStore
 
 /// An option or a positional argument, as ArgumentParser describes it.
 struct CommandArgument: Decodable {
@@ -36,7 +36,7 @@ struct CommandArgument: Decodable {
       }
       let command: Command
     }
-    let tool = try? JSONDecoder().decode(HelpDump.self, from: Data(command._dumpHelp().utf8))
+    let tool = try? JSONReader.decode(HelpDump.self, from: command._dumpHelp().utf8)
     return tool?.command.arguments ?? []
   }
 }

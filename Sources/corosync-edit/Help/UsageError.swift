@@ -54,14 +54,43 @@ struct UsageError {
     message = Self.clause(parserMessage)
     hints = ["for usage: corosync-edit \(path)--help"]
     let own = arguments.prefix { $0 != "--" }
-    if let option = own.first(where: ["--json", "--check"].contains) {
-      guard let better = Self.hints(forOption: option, of: command) else { return }
+    if let option = own.first(where: ["--json", "--check"].contains),
+      let better = Self.hints(forOption: option, of: command)
+    {
       message = "unknown option '\(option)'"
       hints = better
     } else if let later = own.first(where: Self.names(in: command).contains) {
       message = "an option precedes the command"
       hints = ["put options after the command: corosync-edit \(path)\(later) OPTIONS"]
+    } else if !parserMessage.hasPrefix("Unknown option"),
+      let option = Self.unknownOption(among: own, of: command)
+    {
+      // ArgumentParser reports it last, after it has taken its value for another argument.
+      message = "unknown option '\(escaped(option))'"
     }
+  }
+
+  /// Returns the first option that a command does not have; nil if it could be part of a secret.
+  private static func unknownOption(
+    among words: ArraySlice<String>, of command: any ParsableCommand.Type
+  ) -> String? {
+    let line = words.joined(separator: " ")
+    guard command.configuration.subcommands.isEmpty,
+      Secrets(inCommand: Array(words)).hidden(in: line) == line
+    else { return nil }
+    var kinds: [String: CommandArgument.Kind] = ["--version": .flag]
+    for argument in CommandArgument.all(of: command) {
+      for name in (argument.names ?? []).map(\.name) {
+        kinds[name.count == 1 ? "-\(name)" : "--\(name)"] = argument.kind
+      }
+    }
+    for (previous, word) in zip(words, words.dropFirst()) where kinds[previous] != .option {
+      let name = String(word.prefix { $0 != "=" })
+      let isOption = name.hasPrefix("-") && name.first { $0 != "-" }?.isLetter == true
+      let joinsShortOptions = name.dropFirst().allSatisfy { kinds["-\($0)"] != nil }
+      if isOption, kinds[name] == nil, !joinsShortOptions { return name }
+    }
+    return nil
   }
 
   /// A sentence of ArgumentParser in the form of this program's messages.

@@ -56,6 +56,13 @@ struct ChangeOptions: ParsableArguments {
     transform: Seconds.toConfirm)
   var confirmWithin: Int?
 
+  @Option(
+    name: .customLong("for"),
+    help: ArgumentHelp(
+      "The tool or platform that the file is for; not for the live file.",
+      discussion: "Default: \"for\" in the settings file .corosync-edit.", valueName: "platform"))
+  var profile: Profile?
+
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions

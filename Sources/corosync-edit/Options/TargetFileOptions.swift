@@ -77,7 +77,7 @@ struct InputFileOptions: ParsableArguments {
 /// The files that a command reads one by one, given with `--file` or without.
 struct InputFileListOptions: ParsableArguments {
   @Argument(
-    help: "The files; - is the standard input. lint also takes directories.", completion: .file())
+    help: "The files and directories; - is the standard input.", completion: .file())
   var paths: [String] = []
 
   @Option(

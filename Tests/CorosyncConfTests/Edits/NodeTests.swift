@@ -144,8 +144,7 @@ struct AddNodeTests {
       "node tre would have no address on link 0"),
     RefusalCase(
       "a link missing", tre(), SmallCluster.file(links: [0, 1]),
-      "no address on link 1, and corosync requires the same links on all nodes; "
-        + "add --addr 1=ADDRESS"),
+      "no address on link 1, and corosync requires the same links on all nodes"),
     RefusalCase(
       "a link more",
       AddNode(name: "tre", id: nil, addresses: [.lowest: "10.0.0.3", .one: "10.0.1.3"]),

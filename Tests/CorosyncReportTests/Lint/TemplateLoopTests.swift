@@ -109,6 +109,12 @@ struct TemplateLoopTests {
     ["loop.index": "ids.pop()"],
     ["loop.index": "h.id | default(1)"],
     ["h.ip": "a", "  node {": "{% set a = h.ip %}\n node {"],
+    ["loop.index": "n", "  node {": "{% set n = n + h.id %}\n node {"],
+    ["loop.index": "n", "  node {": "{% set n = ids.pop() %}\n node {"],
+    [
+      "loop.index": "n",
+      "  node {": "{% set n = 1 %}\n{% if h.a %}\n{% set n = 2 %}\n{% endif %}\n node {",
+    ],
     ["loop.index": "n.id", "  node {": "{% set n.id = n.id + 1 %}\n node {"],
     ["nodeid: {{ loop.index }}": "{% if h.a %}\nnodeid: 1\n{% else %}\nnodeid: 2\n{% endif %}"],
     ["loop.index": "loop.index0", "  node {": "{% if h.a %}\nnode {", "  }": "}\n{% endif %}"],
@@ -126,6 +132,16 @@ struct TemplateLoopTests {
   @Test(arguments: correctForms) func `nothing is said that depends on a value`(edits: Edits) {
     let text = Self.edited(edits)
     #expect(rules(text) == [])
+    #expect(rules(Self.inERB(text), named: "a.erb") == [])
+  }
+
+  @Test(arguments: ["  node {", "{% endfor %}"])
+  func `a counter starts anew in each iteration of Jinja`(before place: String) {
+    let step = "{% set n = n + 1 %}\n\(place)"
+    let text = "{% set n = 1 %}\n" + Self.edited(["loop.index": "n", place: step])
+    let findings = Linter().lint(LintSource(name: "a.j2", bytes: Array(text.utf8))).findings
+    #expect(findings.map(\.rule) == ["duplicate-node-id"])
+    #expect(findings.first?.message.hasSuffix("count with loop.index") == true)
     #expect(rules(Self.inERB(text), named: "a.erb") == [])
   }
 

@@ -51,6 +51,8 @@ static void pass_null(void) {
   FAILS(INVALID, corosync_conf_apply(NULL, "[]", NULL, NULL, &error));
   FAILS(INVALID, corosync_conf_apply(document, NULL, NULL, NULL, &error));
   FAILS(INVALID, corosync_conf_keep_config_version(NULL, true, &error));
+  FAILS(INVALID, corosync_conf_set_profile(NULL, "proxmox", &error));
+  FAILS(INVALID, corosync_conf_set_profile(document, "pve", &error));
   FAILS(INVALID, corosync_conf_keys(NULL, &text, &error));
   FAILS(INVALID, corosync_conf_keys(document, NULL, &error));
   FAILS(INVALID, corosync_conf_cluster(NULL, &text, &error));

@@ -18,7 +18,8 @@ from corosync_conf import (
     TooLargeError,
 )
 
-EXAMPLE = Path(sys.argv.pop(1)).read_bytes()
+EXAMPLE_PATH = Path(sys.argv.pop(1))
+EXAMPLE = EXAMPLE_PATH.read_bytes()
 SECRET = "Zq8Xw3Kp9Lm2Vb7Rt5Yh"
 
 
@@ -29,10 +30,24 @@ class DocumentTests(unittest.TestCase):
     def test_content_may_be_any_buffer_or_text(self):
         for data in bytearray(EXAMPLE), memoryview(EXAMPLE), EXAMPLE.decode():
             self.assertEqual(bytes(Document(data)), EXAMPLE)
-        for data in 5, None, Path("corosync.conf"):
+        for data in 5, None:
             self.assertRaises(TypeError, Document, data)
         self.assertRaises(TooLargeError, Document, b"\n" * 20_001)
         self.assertRaises(InvalidArgumentError, Document, EXAMPLE, "three")
+
+    def test_a_path_is_read_and_a_string_is_content(self):
+        self.assertEqual(Document(EXAMPLE_PATH), self.document)
+        self.assertEqual(Document(str(EXAMPLE_PATH)).text, str(EXAMPLE_PATH))
+        self.assertRaises(FileNotFoundError, Document, EXAMPLE_PATH.with_name("missing"))
+
+    def test_the_text_has_every_byte_and_str_has_no_secret(self):
+        document = Document(EXAMPLE.replace(b"token:", b"key: %s\xff\ntoken:" % SECRET.encode()))
+        self.assertEqual(Document(document.text), document)
+        self.assertNotIn(SECRET, str(document))
+
+    def test_an_assignment_takes_a_unit(self):
+        self.document["totem.token"] = "5s"
+        self.assertEqual(self.document["totem.token"], "5000")
 
     def test_keys_are_read_like_those_of_a_dictionary(self):
         self.assertEqual(self.document["totem.token"], "3000")
@@ -139,6 +154,42 @@ class OperationTests(unittest.TestCase):
             repr(self.document),
             "<Document cluster='farm' nodes=['uno', 'dos', 'tres'] links=[0, 1] device='qnetd'>",
         )
+
+    def test_a_node_object_stands_for_its_node(self) -> None:
+        uno, dos = self.document.nodes
+        self.document.add_link(addresses={uno: "10.1.0.1", dos: "10.1.0.2"})
+        self.document.add_device("qnetd", tie_breaker=dos)
+        self.assertEqual(self.document["quorum.device.net.tie_breaker"], "2")
+        self.document.remove_device()
+        self.document.rename_node(uno, "one")
+        self.document.remove_nodes(dos)
+        self.document.add_node("new", ["10.10.0.9", "10.1.0.9"], nodeid=dos.nodeid)
+        self.assertFalse(self.document.remove_nodes(dos, if_needed=True))
+        self.assertEqual([node.name for node in self.document.nodes], ["one", "new"])
+
+    def test_the_algorithm_suits_the_number_of_nodes(self) -> None:
+        for document, algorithm in (self.document, "ffsplit"), (Document(EXAMPLE), "lms"):
+            document.add_device("qnetd")
+            self.assertEqual(document.device.algorithm, algorithm)
+
+    def test_a_file_for_proxmox_never_gets_two_node(self) -> None:
+        created = Document.create("farm", {"uno": ["10.10.0.1"]}, profile="proxmox")
+        for document in created, copy.copy(created), Document(created.text, profile="proxmox"):
+            self.assertEqual(document.profile, "proxmox")
+            document.add_node("dos", ["10.10.0.2"])
+            document.add_node("tres", ["10.10.0.3"])
+            document.remove_nodes("tres")
+            self.assertNotIn("quorum.two_node", document)
+            document.add_device("qnetd")
+            document.remove_device()
+            self.assertNotIn("quorum.two_node", document)
+
+    def test_lint_follows_the_profile(self) -> None:
+        for profile in "proxmox", None:
+            self.document.profile = profile
+            rules = [finding.rule for finding in self.document.lint()]
+            self.assertEqual("two-node-on-proxmox" in rules, profile is not None)
+        self.assertRaisesRegex(InvalidArgumentError, "^profile must", Document, "", profile="pve")
 
     def test_nodes_are_frozen_and_hashable(self) -> None:
         self.assertEqual(len({*self.document.nodes, *self.document.nodes}), 2)

@@ -64,7 +64,7 @@ public struct ConvertToKnet: EditOperation {
   private func nothing(_ sign: AlreadyKnetEvidence) throws(EditError) -> Conversion {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
-        "nothing to convert: \(sign.reason); use \"corosync-edit node\" to name and add nodes"
+        EditAdvice.editNodesInstead.following("nothing to convert: \(sign.reason)")
       ])
     }
     return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: sign.reason)

@@ -11,7 +11,7 @@ extension KnetConversionBuilder {
     if configuration.nodes.isEmpty {
       nodes = listedNodes(interfaces, operation.nodes)
     } else {
-      if !operation.nodes.isEmpty { miss("the file already has a nodelist; omit --node") }
+      if !operation.nodes.isEmpty { miss("the file already has a nodelist", advising: .omitNodes) }
       nodes = configuration.nodes.map { NodeBeingConverted($0) }
     }
     nodeCount = nodes.count
@@ -37,13 +37,13 @@ extension KnetConversionBuilder {
     guard !given.isEmpty else {
       if interfaces.members.isEmpty {
         miss(
-          "the file does not list its nodes, which used multicast discovery; specify each with "
-            + "--node NAME=ADDRESS,... and its address on every ring")
+          "the file does not list its nodes, which used multicast discovery",
+          advising: .listMulticastNodes)
       }
       if let nodes = NodeBeingConverted.pairing(interfaces.members) { return nodes }
       miss(
-        "the \"member\" sections don't say which ring addresses belong to the same node; specify "
-          + "each with --node NAME=ADDRESS,ADDRESS")
+        "the \"member\" sections don't say which ring addresses belong to the same node",
+        advising: .pairRingAddresses)
       return []
     }
     let nodes = given.map { NodeBeingConverted($0) }
@@ -103,8 +103,7 @@ extension KnetConversionBuilder {
       }
       if node.name == nil, links.count > 1 {
         miss(
-          "\(node.label) has no name, which is required with multiple links; specify it with "
-            + "--name ADDRESS=NAME")
+          "\(node.label) has no name, which is required with multiple links", advising: .giveName)
       }
       if node.id.map({ $0.rawValue > NodeIDAllocator.highest }) ?? true {
         node.id = numbering.take()

@@ -207,7 +207,9 @@ extension KnetConversionBuilder {
     // A conversion adds no provider to a file that is already for corosync 3.
     guard configuration.quorum.provider == nil, !isForKnet else { return }
     var keys: [KeyValue] = [("provider", "corosync_votequorum")]
-    if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil {
+    if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil,
+      document.profile != .proxmox
+    {
       keys.append(("two_node", "1"))
     }
     let added = keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")

@@ -23,7 +23,9 @@ struct KnetConversionBuilder {
   /// Returns a name or a value from the file in quotes, for a message.
   func quoted(_ text: String) -> String { "\"\(configuration.secrets.redacted(text))\"" }
 
-  mutating func miss(_ what: String) { missing.append(what) }
+  mutating func miss(_ what: String, advising advice: EditAdvice? = nil) {
+    missing.append(advice?.following(what) ?? what)
+  }
 
   mutating func note(_ change: String, at line: Int?, _ reason: String) {
     let number = line.map { document.lines[$0].number }

@@ -49,9 +49,7 @@ public struct AddDevice: EditOperation {
   private static func refusePresent(in configuration: Configuration) throws(EditError) {
     if let device = configuration.quorum.device {
       let host = device.net.host.map { ", with host \"\(redacted($0.value))\"" } ?? ""
-      throw .refused(
-        "a quorum device is already configured\(host)",
-        instead: "change it with \"qdevice set\", or remove it first")
+      throw .refused("a quorum device is already configured\(host)", advising: .changeDevice)
     }
     if !configuration.index.sections(.device).isEmpty { throw .deviceWithoutModel }
     if !configuration.projection.entries(prefix: "quorum.device.").isEmpty {
@@ -133,7 +131,7 @@ public struct SetDevice: EditOperation {
     if device.model.value != "net" {
       throw .refused(
         "the quorum device has model \"\(redacted(device.model.value))\", which is not supported",
-        instead: "remove it, and add one with \"qdevice add\"")
+        advising: .replaceDevice)
     }
     if !hasSection { throw .deviceWrittenOtherwise }
   }
@@ -282,10 +280,10 @@ private struct DeviceRequirementsCheck {
 extension EditError {
   fileprivate static let deviceWithoutModel = EditError.refused(
     "the \"quorum.device\" section has no \"model\", so corosync ignores it",
-    instead: "remove it first with \"qdevice remove\"")
+    advising: .removeDevice)
 
   fileprivate static let noDevice = EditError.refused(
-    "there is no quorum device", instead: "set one up with \"corosync-edit qdevice setup\"")
+    "there is no quorum device", advising: .addDevice)
 
   fileprivate static let deviceWrittenOtherwise = EditError.refused(
     "quorum device keys are set outside a \"device\" section",

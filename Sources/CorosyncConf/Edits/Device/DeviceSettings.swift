@@ -64,6 +64,11 @@ public enum DeviceAlgorithm: String, Sendable, Hashable, CaseIterable {
 
   /// As many votes as all nodes but one have, so that the last node stays quorate with the device.
   case lms
+
+  /// Returns the algorithm to use if none is chosen; an odd number of nodes gains nothing from ffsplit.
+  package static func suiting(_ configuration: Configuration) -> DeviceAlgorithm {
+    configuration.nodes.count.isMultiple(of: 2) ? .ffsplit : .lms
+  }
 }
 
 /// The encryption of the connection to corosync-qnetd: `quorum.device.net.tls`.

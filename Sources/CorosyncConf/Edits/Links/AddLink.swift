@@ -65,14 +65,13 @@ public struct AddLink: EditOperation {
     if let node = nodes.nodes.first(where: { $0.addresses[link] != nil }) {
       if isMade(in: nodes.index) {
         throw .refused(
-          "link \(link) already exists with these addresses",
-          instead: "to treat that as success, add --if-needed")
+          "link \(link) already exists with these addresses", advising: .acceptExistingLink)
       }
       let free = LinkNumber.all.first { !present.contains($0) }
       let advice = free.map { "link \($0) is free" } ?? "remove a link first"
       throw .refused(
         "link \(link) is in use: node \(node.label) has \(redacted(node.addresses[link]?.value ?? ""))",
-        instead: "\(advice); to change its addresses: corosync-edit link move \(link)")
+        instead: EditAdvice.moveLink(link).following(advice))
     }
     guard !present.isEmpty || link != .lowest else { return }
     if nodes.configuration.totem.transport != .knet {
@@ -98,8 +97,7 @@ public struct AddLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else {
         throw .refused(
           "node \(node.label) would have no address on link \(link)",
-          instead:
-            "specify one for every node, such as \(command: "--addr \(node.label + "=ADDRESS")")")
+          advising: .giveMissingAddress(node: node.label))
       }
       table.set(address, row: row, link: link)
     }

@@ -115,6 +115,9 @@ extension Document {
     let names = sections.dropFirst().filter { $0.depth == 1 }.map { text($0.name) }
     return names.last == "totem" && names.contains("nodelist") && names == names.sorted()
   }
+
+  /// True if Proxmox VE may read the file, so that changes need ``KeepInterfaces``.
+  package var mayBeForProxmox: Bool { profile == .proxmox || isInOrderOfProxmox }
 }
 
 /// Removes a link from all nodes, together with its `interface` sections.

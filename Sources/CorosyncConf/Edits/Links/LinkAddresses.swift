@@ -73,7 +73,7 @@ public struct LinkAddresses: Sendable, Hashable {
       if let kind = network.specialKind(of: new) {
         throw .refused(
           "keeping the host part of \(old) would give node \(node.label) \(new), \(kind) address",
-          instead: "specify its address with \(command: "--addr \(node.label + "=ADDRESS")")")
+          advising: .giveAddress(node: node.label))
       }
       addresses[id] = "\(new)"
     }
@@ -91,7 +91,7 @@ public struct LinkAddresses: Sendable, Hashable {
     }
     throw .refused(
       "\(reason ?? "no node has an address"), so there are no host parts for \(network)",
-      instead: "specify every node's address with --addr NAME=ADDRESS")
+      advising: .giveAllAddresses)
   }
 
   /// Returns the reason why a link provides no host parts for a network, as a clause; nil if it
@@ -129,7 +129,7 @@ public struct LinkAddresses: Sendable, Hashable {
       throw .refused(
         "nodes \(try nodes.node(other).label) and \(try nodes.node(id).label) would both get "
           + "\(address)",
-        instead: "specify the address of one of them with --addr NAME=ADDRESS")
+        advising: .giveDistinctAddress)
     }
   }
 }

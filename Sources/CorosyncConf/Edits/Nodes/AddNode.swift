@@ -105,7 +105,7 @@ public struct AddNode: EditOperation {
       throw .refused(
         "node \(name) would have no address on \(missing.phrase), and corosync requires the same "
           + "links on all nodes",
-        instead: "add " + missing.map { "--addr \($0)=ADDRESS" }.joined(separator: " "))
+        advising: .giveAddressesOnLinks(missing))
     }
     if let other = addresses.keys.sorted().first(where: { !links.contains($0) }) {
       throw .refused(

@@ -88,8 +88,7 @@ struct EditableNodes {
       if node.name?.value.isEmpty ?? true {
         throw .refused(
           "node \(node.label) has no name, and \(reason)",
-          instead: "set the name of every node to its host name first: "
-            + "\(command: "corosync-edit set \("\(path(of: node)).name") HOST")")
+          advising: .nameAllNodes(firstPath: "\(path(of: node)).name"))
       }
     }
   }

@@ -28,9 +28,15 @@ final class BaseRevision: Sendable {
     of file: String, now bytes: [UInt8]
   ) throws(InputError) -> (base: [UInt8], target: [UInt8]?)? {
     let (path, named) = Self.paths(of: file)
+    let found: GitRevision
     do throws(InputError) {
-      return try revision(in: GitRepository(around: path))
-        .contents(of: path, named: named, now: bytes)
+      found = try revision(in: GitRepository(around: path))
+    } catch {
+      // All files of the repository get the same text, which is then printed once.
+      throw InputError("cannot read \"\(escaped(name))\": \(error)")
+    }
+    do throws(InputError) {
+      return try found.contents(of: path, named: named, now: bytes)
     } catch {
       throw InputError("cannot read \"\(escaped(name))\" for \"\(escaped(file))\": \(error)")
     }

@@ -103,7 +103,7 @@ struct GitRepository: Sendable, Hashable {
   /// Returns the end of a message that says how to get the whole history of a commit, or else of all
   /// branches.
   func adviceToFetch(_ name: String = "") throws(InputError) -> String {
-    guard let remote = try remote() else { return "" }
+    guard let remote = try remote() else { return "; add a remote that has it, and fetch it" }
     let options = try isShallow() ? ["--unshallow"] : []
     // After a forced push, a commit can be on no branch.
     let isID = name.count >= 40 && name.allSatisfy(\.isHexDigit)

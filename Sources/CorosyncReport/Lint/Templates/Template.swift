@@ -13,6 +13,7 @@ struct Template {
     case placeholder(TemplatePlaceholder)
     /// The variables may have other values from here on.
     case assignment(Set<String>)
+    case loopAssignment(JinjaLoopAssignment)
     /// A newline that the tag at this range removes.
     case trimmedNewline(Range<Int>)
     /// Branches that exclude each other; at least one.
@@ -51,11 +52,22 @@ struct Template {
     /// What the tags in this branch and in those within it do.
     fileprivate var assignedVariables: Set<String> = []
     fileprivate var skipsIteration = false
+
+    /// The variables with which every iteration starts anew: only loop assignments change them.
+    var iterationVariables: Set<String> {
+      var variables: Set<String> = []
+      for case .loopAssignment(let assignment) in parts { variables.insert(assignment.variable) }
+      for case .assignment(let others) in parts { variables.subtract(others) }
+      return variables
+    }
   }
 
   let bytes: [UInt8]
   private(set) var root = Branch(id: 0)
   private(set) var hasLoop = false
+
+  /// The variables with which a loop of Jinja tries to count.
+  private(set) var lostCounters: Set<String> = []
 
   /// True if a condition decides how many sections are open after it.
   private(set) var hasUnevenCondition = false
@@ -112,6 +124,10 @@ struct Template {
   init(_ bytes: [UInt8], _ tokens: [TemplateToken]) throws(TemplateError) {
     self.bytes = bytes
     for token in tokens {
+      if open.last?.kind == .loop, let assignment = JinjaLoopAssignment(token) {
+        addLoopAssignment(assignment)
+        continue
+      }
       // Code in a tag that opens or closes a block may run on either side of it.
       addEffects(of: token.code)
       try add(token)
@@ -179,6 +195,12 @@ struct Template {
     if variables.isEmpty { return }
     root.parts.append(.assignment(variables))
     root.assignedVariables.formUnion(variables)
+  }
+
+  private mutating func addLoopAssignment(_ assignment: JinjaLoopAssignment) {
+    root.parts.append(.loopAssignment(assignment))
+    root.assignedVariables.insert(assignment.variable)
+    if assignment.isCounter { lostCounters.insert(assignment.variable) }
   }
 
   private mutating func startBranch() {

@@ -5,6 +5,8 @@ struct TemplateCode {
   /// Words, strings with their quotes, line feeds and single punctuation characters.
   let lexemes: [String]
 
+  init(lexemes: [String]) { self.lexemes = lexemes }
+
   init(_ code: ArraySlice<UInt8> = []) {
     var lexemes: [String] = []
     var rest = code.trimmed

@@ -22,6 +22,14 @@ struct TemplateExpansion {
     var loopDepth = 0
     /// The time at which the current iteration of the innermost loop began.
     var iterationStart = 0
+    /// See ``Template/Branch/iterationVariables``.
+    var iterationVariables: Set<String> = []
+  }
+
+  /// Two runs of an assignment with equal keys assign the same value.
+  private struct AssignmentKey: Hashable {
+    let tag: Range<Int>
+    let lastChange: Int
   }
 
   /// Two visits of a branch with equal keys are both made, or neither is.
@@ -39,6 +47,7 @@ struct TemplateExpansion {
   private var assignmentTimes: [String: Int] = [:]
   private var lastImplicitAssignment = 0
   private var conditions: [ConditionKey: Int] = [:]
+  private var firstRunTimes: [AssignmentKey: Int] = [:]
 
   /// Expands the variant with a number below the template's count of variants.
   init(_ number: Int, of template: Template, mode: Mode) {
@@ -58,6 +67,7 @@ struct TemplateExpansion {
         for place in text.indices { write(.byte(text[place]), from: place..<place + 1, in: scope) }
       case .placeholder(let placeholder): write(placeholder, in: scope)
       case .assignment(let variables): assign(variables)
+      case .loopAssignment(let assignment): run(assignment, in: scope)
       case .trimmedNewline(let tag): output.noteTrimmedNewline(by: tag)
       case .block(let branches):
         var number = variant % branches.reduce(0) { $0 + $1.variantCount }
@@ -74,6 +84,7 @@ struct TemplateExpansion {
   private mutating func enter(_ branch: Template.Branch, variant: Int, from outer: Scope) {
     var scope = outer
     scope.branch = branch.id
+    scope.iterationVariables = branch.loop == nil ? [] : branch.iterationVariables
     guard let loop = branch.loop else {
       let lastChange = lastChange(of: branch.inputs)
       // The condition may exclude the first iteration.
@@ -83,8 +94,10 @@ struct TemplateExpansion {
     scope.loopDepth += 1
     let repeats =
       mode == .twoIterations && scope.loopDepth <= Self.repeatedDepth && !output.awaitsValue
+    let timesBefore = scope.iterationVariables.map { ($0, assignmentTimes[$0]) }
     for iteration in 0..<(repeats ? 2 : 1) {
       if iteration > 0 { output.noteTrimmedNewline(by: branch.endTag) }
+      for (variable, time) in timesBefore { assignmentTimes[variable] = time }
       assign(loop.variables)
       scope.iterationStart = time
       scope.counters = repeats ? loop.counters.mapValues { $0 + iteration } : [:]
@@ -94,7 +107,7 @@ struct TemplateExpansion {
         write(branch, variant: variant, in: scope)
       }
     }
-    assign(loop.variables)
+    assign(loop.variables?.union(scope.iterationVariables))
   }
 
   private mutating func writeConditionally(
@@ -126,6 +139,17 @@ struct TemplateExpansion {
     output.append(
       TemplateCell(
         content: content, origin: origin, branch: scope.branch, condition: scope.condition))
+  }
+
+  /// Records an assignment; one that repeats an earlier value gets the time of that value.
+  private mutating func run(_ assignment: JinjaLoopAssignment, in scope: Scope) {
+    let key = AssignmentKey(tag: assignment.tag, lastChange: lastChange(of: assignment.inputs))
+    if let first = firstRunTimes[key], scope.iterationVariables.contains(assignment.variable) {
+      assignmentTimes[assignment.variable] = first
+    } else {
+      assign([assignment.variable])
+      firstRunTimes[key] = time
+    }
   }
 
   /// Records an assignment; nil stands for all variables.

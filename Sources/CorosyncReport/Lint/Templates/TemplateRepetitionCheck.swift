@@ -88,11 +88,19 @@ struct TemplateRepetitionCheck {
     let noun = identifier.rawValue
     let message =
       if place == firstPlace {
-        "the loop gives more than one \(owner) the same \(noun); derive it from the loop variable"
+        "the loop gives more than one \(owner) the same \(noun); \(loopAdvice(at: place))"
       } else {
         "another \(owner) gets the same \(noun); give each \(owner) its own"
       }
     return finding(identifier.rule, at: place, message, notes: notes)
+  }
+
+  private func loopAdvice(at place: Range<Int>) -> String {
+    let words = TemplateCode(template.bytes[place]).lexemes
+    guard words.contains(where: template.lostCounters.contains) else {
+      return "derive it from the loop variable"
+    }
+    return "Jinja forgets a \"set\" after each iteration, so count with loop.index"
   }
 
   /// The keys that two lines of a section set to different expressions.

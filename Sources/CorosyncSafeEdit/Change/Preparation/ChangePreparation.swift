@@ -114,7 +114,7 @@ struct ChangePreparation: UsesEditContext {
     switch request.content {
     case .operations(let operations):
       let new = try rethrowing(live.document.applying(operations), as: SafeEditError.edit)
-      guard store.backend.distributes || live.document.isInOrderOfProxmox else { return new }
+      guard store.backend.distributes || live.document.mayBeForProxmox else { return new }
       return try rethrowing(KeepInterfaces(asIn: live).apply(to: new), as: SafeEditError.edit)
     case .candidate(let bytes, let base):
       return try content(ofCandidate: document(bytes), base, request.versionRole, live, snapshot)

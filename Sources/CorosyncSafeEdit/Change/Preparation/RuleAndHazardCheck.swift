@@ -124,7 +124,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private var host: HostReader? { asksMachine && cluster != nil ? localNode.host : nil }
 
   private var ruleOptions: RuleOptions {
-    RuleOptions(profile: store.isOfProxmox ? .proxmox : nil, resolver: host?.resolver)
+    RuleOptions(profile: store.isOfProxmox ? .proxmox : localNode.profile, resolver: host?.resolver)
   }
 
   /// Returns a configuration in which the names of users and groups are looked up.

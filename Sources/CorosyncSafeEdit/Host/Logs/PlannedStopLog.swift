@@ -21,7 +21,7 @@ struct PlannedStopLog {
   /// The stops, the oldest first.
   var stops: [Stop] {
     guard let bytes = try? state.fileSystem.contentIfPresent(of: path) else { return [] }
-    return (try? JSONDecoder().decode([Stop].self, from: Data(bytes))) ?? []
+    return (try? JSONReader.decode([Stop].self, from: bytes)) ?? []
   }
 
   func add(_ command: String, at time: UTCTime) {

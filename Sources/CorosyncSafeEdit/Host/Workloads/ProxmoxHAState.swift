@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import FoundationEssentials
 
 /// The state of the HA manager of Proxmox VE.
 ///
@@ -42,12 +41,10 @@ struct ProxmoxHAState {
 
   init(in files: WorkloadFileReader) {
     func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
-      let decoder = JSONDecoder()
-      decoder.keyDecodingStrategy = .convertFromSnakeCase
       // The files are empty until their daemon first writes them.
       guard let bytes = files.bytes(of: path), !bytes.isEmpty else { return nil }
       do {
-        return try decoder.decode(type, from: Data(bytes))
+        return try JSONReader.decode(type, from: bytes, hasSnakeCaseKeys: true)
       } catch {
         files.recordFailure(of: path, "unexpected content")
         return nil

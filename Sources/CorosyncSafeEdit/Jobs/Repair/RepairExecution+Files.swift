@@ -27,7 +27,7 @@ extension RepairExecution {
 
   /// Returns the owner and mode of a machine's file; nil if they can't be read, for the defaults.
   private func access(of path: String, on label: String) -> PortableFileAccess? {
-    try? JSONDecoder().decode(
+    try? JSONReader.decode(
       PortableFileAccess?.self, from: ask(label, .repair(.readAccess(path: path))))
   }
 

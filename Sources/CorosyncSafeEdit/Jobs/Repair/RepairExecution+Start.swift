@@ -41,7 +41,7 @@ extension RepairExecution {
     let task = MachineTask.repair(.readJoinProgress(Data(file.document.bytes)))
     var progress: [String: JoinProgress] = [:]
     for case (let label, .success(let json)) in zip(labels, answers(of: labels, to: task)) {
-      progress[label] = try? JSONDecoder().decode(JoinProgress.self, from: json)
+      progress[label] = try? JSONReader.decode(JoinProgress.self, from: json)
     }
     return progress
   }

@@ -56,7 +56,7 @@ extension ClusterJob {
   /// The subject is taken from the record, because earlier builds have made it in another way.
   static func restart(of record: JobRecord, with file: Configuration) -> ClusterJob? {
     guard record.kind == RestartClusterJob.name,
-      let job = try? JSONDecoder().decode(RestartClusterJob.self, from: record.details),
+      let job = try? JSONReader.decode(RestartClusterJob.self, from: record.details),
       job.replacesFile,
       Configuration(file.document.withContent(Array(job.file))).changes(to: file).isEmpty
     else { return nil }

@@ -1,3 +1,4 @@
+import CorosyncStore
 import FoundationEssentials
 
 /// Work on several machines, as a list of steps.
@@ -82,6 +83,6 @@ extension JobRecord {
 
   /// The job of the record; nil if another version of this program has written it.
   var job: (any Job)? {
-    Self.kinds.first { $0.name == kind }.flatMap { try? JSONDecoder().decode($0, from: details) }
+    Self.kinds.first { $0.name == kind }.flatMap { try? JSONReader.decode($0, from: details) }
   }
 }

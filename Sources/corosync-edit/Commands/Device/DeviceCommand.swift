@@ -50,7 +50,7 @@ struct DeviceAddCommand: ChangingCommand {
   func validate() throws { try StrayFileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var settings = device.settings
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
@@ -100,7 +100,7 @@ struct DeviceSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
     let warnings = try check(settings, isNew: false, workspace)
@@ -174,7 +174,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
     if ifNeeded.isGiven, !withService, operation.isMade(in: try workspace.configuration().index) {
       return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(operation)]))

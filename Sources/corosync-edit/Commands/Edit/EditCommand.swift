@@ -17,7 +17,7 @@ struct EditCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
     runner.throwsObjections = true

@@ -73,7 +73,7 @@ struct LinkAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(workspace, change)
     let (source, notes) = try addresses.source(workspace, by: runner.reach)
     let addition = LazyEditOperation.addLink(
@@ -95,7 +95,7 @@ struct LinkRemoveCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    try ChangeRunner(TargetFile(files, console), change)
+    try ChangeRunner(TargetFile(files, console, for: change), change)
       .run(.operations([RemoveLink(link).repeatable(if: ifNeeded.isGiven)]))
   }
 }
@@ -125,7 +125,7 @@ struct LinkSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    try ChangeRunner(TargetFile(files, console), change)
+    try ChangeRunner(TargetFile(files, console, for: change), change)
       .run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
   }
 }
@@ -196,7 +196,7 @@ struct LinkMoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(workspace, change)
     if let swap {
       return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)

@@ -21,8 +21,8 @@ struct LintReporter {
     if isDiff {
       for repair in result.repairs {
         guard let (old, new) = repair.contents, old != new else { continue }
-        let lines = LineDifference(from: old, to: new).unified(path: repair.file)
-        console.output(bytes: lines.flatMap { Array("\($0)\n".utf8) })
+        let difference = UnifiedDiff(from: old, to: new, path: repair.file, remark: " (repaired)")
+        console.output(bytes: difference.bytes(escaping: true))
       }
     } else if let repaired = result.repairs.first?.contents?.new {
       // The standard output is for the repaired text alone.
@@ -32,7 +32,7 @@ struct LintReporter {
     } else {
       try printFindings(result)
     }
-    // An error in a settings file is the failure of every file below it.
+    // An error in a settings file or in the base is the failure of many files.
     let failures = (result.unsearched + result.files).compactMap(\.failure).uniqued()
     console.complain(failures.map { "error: \($0)" })
     for report in result.files {
@@ -151,9 +151,10 @@ struct LintReporter {
   }
 
   private func printGitHub(_ reports: [FileReport]) {
+    var failures: Set<String> = []
     for report in reports {
       for finding in report.findings { console.output(GitHubCommands.line(finding)) }
-      if let failure = report.failure {
+      if let failure = report.failure, failures.insert(failure).inserted {
         console.output(GitHubCommands.line(file: report.file, failure: failure))
       }
     }

@@ -60,7 +60,7 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     var addresses: [LinkNumber: String] = [:]
     for (link, address) in try Self.pairs(self.addresses) {
       addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)

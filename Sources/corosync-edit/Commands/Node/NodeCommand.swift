@@ -61,7 +61,7 @@ struct NodeRemoveCommand: ChangingCommand {
 
   func run() throws {
     if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     let steps = ManualNodeStepsPrinter(workspace, change)
     let live = try workspace.configuration()
     let isOptional = ifNeeded.isGiven
@@ -160,7 +160,7 @@ struct NodeRenameCommand: ChangingCommand {
 
   func run() throws {
     try StrayFileArgumentCheck.refuseConfiguration(among: [name])
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     let machine = try LocalNodeIdentity(workspace)
     let node = node
     let name = name

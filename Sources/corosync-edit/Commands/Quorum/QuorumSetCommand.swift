@@ -33,7 +33,7 @@ struct QuorumSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
+    let workspace = try TargetFile(files, console, for: change)
     let parser = QuorumSetArgumentParser(try workspace.configuration())
     let operation = try SetQuorum(parser.assignments(arguments), votes: parser.votes(votes))
     var runner = ChangeRunner(workspace, change)

@@ -218,7 +218,7 @@ struct ConvertToKnetTests {
     #expect(
       try missing(Self.rings) == [
         "the node with the address \"10.0.0.1\" has no name, which is required with multiple "
-          + "links; specify it with --name ADDRESS=NAME"
+          + "links"
       ])
     #expect(
       try missing(Self.rings, names: ["10.1.0.1": "uno", "10.9.9.9": "otro"]) == [
@@ -283,7 +283,7 @@ struct ConvertToKnetTests {
     #expect(
       text.contains("  node {\n    name: tres\n    nodeid: 3\n    ring0_addr: 10.0.0.3\n  }\n"))
     let nodesBesides = try missing(Self.rings, names: ["10.0.0.1": "uno"], nodes: nodes)
-    #expect(nodesBesides == ["the file already has a nodelist; omit --node"])
+    #expect(nodesBesides == ["the file already has a nodelist"])
   }
 
   @Test func membersOnTwoRingsArePairedByTheirLastPart() throws {

@@ -212,7 +212,7 @@ struct AddLinkTests {
       "link 0 is in use: node uno has 10.0.0.1; link 1 is free"),
     RefusalCase(
       "already added", adding("10.0.1.1", "10.0.1.2"), SmallCluster.file(links: [0, 1]),
-      "link 1 already exists with these addresses; to treat that as success, add --if-needed"),
+      "link 1 already exists with these addresses"),
     RefusalCase(
       "in use on one node", adding("10.0.1.1", "10.0.1.2"),
       SmallCluster.file(nodes: 1, links: [0, 1]).replacing(
