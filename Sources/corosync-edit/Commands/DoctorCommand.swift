@@ -14,7 +14,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
       --fix gives every node the cluster's corosync.conf and key, and starts or restarts corosync \
       where needed. It shows the plan first, and backs up everything that it replaces. It never \
-      changes addresses, firewalls or host names, and never forces quorum.
+      changes addresses, firewalls or host names, and never lowers the expected votes.
 
         corosync-edit doctor
         corosync-edit doctor --fix

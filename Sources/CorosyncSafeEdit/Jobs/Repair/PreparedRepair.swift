@@ -8,7 +8,7 @@ extension JobRunner {
   ///
   /// The repair gives all nodes that ssh reaches the cluster's file and key, and starts or restarts
   /// corosync where that is needed. It works on any node, even if corosync does not run there. It
-  /// keeps a copy of everything that it replaces, and never forces quorum.
+  /// keeps a copy of everything that it replaces, and never lowers the expected votes.
   ///
   /// - Parameter node: The name, nodeid or address of the node whose file or key wins. It is needed
   ///   only if the result is ``RepairOutcome/Result/needsChoice``, or if this machine knows no other node.
