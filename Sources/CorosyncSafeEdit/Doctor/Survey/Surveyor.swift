@@ -391,11 +391,14 @@ final class Surveyor {
   /// has named.
   private var wanted: [MachineToReach] {
     let nodes = files.flatMap(\.nodes)
+    let known = Survey(
+      machines: contacts.compactMap(\.machine).filter { $0.kinship == .own }, unreachable: [])
+    let locations = files.filter(\.hasHostNames).flatMap { known.locations(in: $0) }
     let listed = nodes.uniqued(on: \.label).map { node in
       let written = nodes.filter { $0.label == node.label }.flatMap(\.addresses.texts)
       return reach.destination(
         label: node.label, id: node.id?.value, name: node.name?.value,
-        addresses: written + written.flatMap(addressesKnownElsewhere))
+        addresses: written + addressesKnownElsewhere(of: node, in: locations))
     }
     var names = [scope.named].compactMap(\.self)
     if nodes.isEmpty {
@@ -408,12 +411,13 @@ final class Surveyor {
       }
   }
 
-  /// Returns the addresses that a host name has on other nodes, but not on this machine.
-  private func addressesKnownElsewhere(of name: String) -> [String] {
-    let own = contacts.first?.machine?.facts.names[name] ?? []
-    return contacts.compactMap(\.machine).filter { $0.kinship == .own }
-      .compactMap { $0.facts.names[name]?.first }
-      .filter { !own.contains($0) && IPAddress($0)?.isLoopback == false }
+  /// Returns the addresses that a node's host names have for daemons and on other machines, but not
+  /// on this one.
+  private func addressesKnownElsewhere(of node: Node, in locations: [NodeLocation]) -> [String] {
+    locations.filter { $0.isName && $0.node == node.id?.value }.flatMap { name -> [String] in
+      guard let own = contacts.first?.machine?.facts.names[name.written] else { return [] }
+      return name.addresses.map(\.description).filter { !own.contains($0) }
+    }
   }
 
   /// Returns the nodes' addresses in a file so damaged that corosync finds no nodes in it.
