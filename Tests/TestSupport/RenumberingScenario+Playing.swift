@@ -38,7 +38,9 @@ extension RenumberingScenario {
     var transcript: [String] = []
     // If all daemons were restarted with corrected names, nothing is left to do.
     if try differences(of: cluster, from: wanted).isEmpty { return [] }
-    if living.count == 1, try !cluster.faults().isEmpty { return try askWithoutMajority(cluster) }
+    if living.count == 1, try hasTwoNode || !cluster.faults().isEmpty {
+      return try askWithoutMajority(cluster)
+    }
     var line = try firstLine(cluster, wanted, &transcript)
     var kill = killedStep
     var failures: [String] = []
@@ -61,13 +63,13 @@ extension RenumberingScenario {
     return failures.isEmpty ? [] : ["\(self)"] + failures + transcript
   }
 
-  /// The last of two nodes has no quorum, and `doctor` has to say what is missing.
+  /// The last of two nodes has no majority, and `doctor` has to say what is missing.
   private func askWithoutMajority(_ cluster: some RenumberedCluster) throws -> [String] {
     var transcript: [String] = []
     for words in try advice(cluster, &transcript) where words == ["doctor", "--fix"] {
       transcript.append(try cluster.run(words, on: desk, killedInStep: nil).output)
     }
-    if try cluster.faults().isEmpty { return [] }
+    if try cluster.faults().isEmpty, try cluster.faultsOfLinks().isEmpty { return [] }
     let isNamed = transcript.contains { $0.contains(/majority|is down|not quorate|wait_for_all/) }
     return isNamed ? [] : ["\(self)", "the missing majority is not named"] + transcript
   }

@@ -88,16 +88,14 @@ struct SeriesStepLoop: UsesEditContext {
     let plan = held.series.plan
     let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
     let origin = EditRequest(.operations([]), command: command, user: plan.user, login: plan.login)
+    var content = new
+    // The first step may have pinned host names, which the daemons would refuse to get back.
+    if step.isUndone, step.number == 1 {
+      let first = configuration(new)
+      content = first.pinning(try outdatedNames(in: first)).document.bytes
+    }
     return try SeriesStepWriter(context: context, mode: mode(of: step)).write(
-      step.isUndone ? try pinningOutdatedNames(in: new) : new, over: live, by: origin)
-  }
-
-  /// Returns an earlier content without the host names that the daemons would refuse.
-  private func pinningOutdatedNames(in earlier: [UInt8]) throws(SafeEditError)
-    -> [UInt8]
-  {
-    let earlier = configuration(earlier)
-    return earlier.pinning(try outdatedNames(in: earlier)).document.bytes
+      content, over: live, by: origin)
   }
 
   private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {

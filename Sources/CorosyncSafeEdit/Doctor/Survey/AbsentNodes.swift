@@ -14,7 +14,9 @@ struct AbsentNodes {
     let votes = QuorumSettings(file)
     let othersGetQuorum = votes.canBeQuorate(
       votes.ids.subtracting(ids), withDevice: true, after: .coldStart)
-    canBeLeftOut = kept != nil || othersGetQuorum && !votes.canBeQuorate(ids, withDevice: true)
+    // A quorate partition has the vote of the device, or does not need it.
+    let mayBeQuorate = votes.canBeQuorate(ids, withDevice: kept == nil)
+    canBeLeftOut = (kept != nil || othersGetQuorum) && !mayBeQuorate
   }
 
   var names: String { list(nodes.map { escaped($0.label) }) }

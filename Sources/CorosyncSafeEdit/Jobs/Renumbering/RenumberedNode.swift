@@ -59,7 +59,7 @@ struct RenumberedNodes {
     for node in base.nodes {
       // The label of a node without a name changes with its address.
       let label = proposal.node(node.id?.value)?.label ?? node.label
-      guard move?.absent?.contains(node.label) != true,
+      guard move?.absent?.contains(node.label) != true || survey.isMember(node),
         let machine = survey[label] ?? survey[node.label]
       else {
         addMissing(node, label: label)
@@ -87,6 +87,7 @@ struct RenumberedNodes {
     let byID = found.keyed(by: \.id)
     return survey.locations(in: file.configuration).compactMap { location in
       guard links.contains(location.link), let node = byID[location.node] else { return nil }
+      if let objection = lossOfName(of: node, at: location) { return objection }
       let problem: String
       if location.resolved.count > 1 {
         problem = "\"\(redacted(location.written))\" does not resolve to one address on all nodes"
@@ -97,6 +98,20 @@ struct RenumberedNodes {
       }
       return Objection(node: node.label, message: problem, advice: advice(for: node.label))
     }
+  }
+
+  /// Pacemaker knows a node without `name` by the host name in its `ring0_addr`.
+  private func lossOfName(of node: RenumberedNode, at new: NodeLocation) -> Objection? {
+    guard new.link == .lowest, !new.isName, node.machine.state.pacemaker != nil,
+      let entry = base.node(node.id), entry.name == nil,
+      let old = entry.addresses[.lowest]?.value, IPAddress(old) == nil,
+      old != node.machine.state.hostName
+    else { return nil }
+    return Objection(
+      node: node.label,
+      message:
+        "it has no name, so an address in place of its host name would rename it in Pacemaker",
+      advice: "first make \"\(redacted(old))\" resolve to \(new.written) on all nodes")
   }
 
   private mutating func addMissing(_ node: Node, label: String) {

@@ -164,16 +164,17 @@ struct RenumberingReader: UsesEditContext {
         message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
       throw .objected(objections + [end])
     }
-    // If no node has to rejoin, the members can make an ordinary change, which has a rollback.
-    if let kept, survey[here].map(kept.contains) == true,
-      kept.ids.isSuperset(of: base.nodeIDs) || leavesNodesOut && kept.ids.count > 1,
-      !objections.isEmpty || options.confirmWithin != nil
-    {
-      return nil
+    // An ordinary change can be rolled back, and on Proxmox VE it needs no ssh.
+    if let kept, survey[here].map(kept.contains) == true {
+      let isTimed = options.confirmWithin != nil
+      if kept.ids.isSuperset(of: base.nodeIDs), isTimed || !objections.isEmpty { return nil }
+      if leavesNodesOut, kept.ids.count > 1, isTimed || !nodes.unusable.isEmpty { return nil }
     }
     guard !objections.isEmpty else { return (nodes, file) }
     // Without a running corosync, the command can still change this node's file alone.
-    if cluster == nil, kept == nil, !objections.allSatisfy(\.isForcible) { return nil }
+    if cluster == nil, kept == nil, !leavesNodesOut, !objections.allSatisfy(\.isForcible) {
+      return nil
+    }
     throw .objected(objections)
   }
 
@@ -192,7 +193,7 @@ struct RenumberingReader: UsesEditContext {
     // The host names have their new addresses, and no daemon is left that uses the old ones.
     let isDoneByNames =
       request.move != nil && base.hasHostNames && base.links(movedIn: file.configuration).isEmpty
-    return isDoneByNames && nodes.found.contains { !$0.machine.state.isRunning }
+    return isDoneByNames && kept == nil && nodes.found.contains { !$0.machine.state.isRunning }
   }
 
   private func objectionsToLeavingOut(
