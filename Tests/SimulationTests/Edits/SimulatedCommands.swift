@@ -165,6 +165,8 @@ struct SimulatedCommands {
       }
     case .objected(let objections):
       lines += objections.filter(\.isForcible).map { "to override: --force \($0.id)" }
+    case .edit where "\(error)".hasSuffix("already exists with these addresses"):
+      lines.append("to treat that as success, add --if-needed")
     case .differentFiles(let files): lines += files.flatMap { $0.edit?.advice ?? [] }
     default: break
     }
