@@ -108,7 +108,7 @@ struct TemplateLoopTests {
     ["{{ loop.index }}": "1{{ loop.index0 }}"],
     ["loop.index": "ids.pop()"],
     ["loop.index": "h.id | default(1)"],
-    ["h.ip": "a", "  node {": "{% set a = h.ip %}\n node {"],
+    ["{{ h.ip }}": "{{ a }}", "  node {": "{% set a = h.ip %}\n node {"],
     ["loop.index": "n", "  node {": "{% set n = n + h.id %}\n node {"],
     ["loop.index": "n", "  node {": "{% set n = ids.pop() %}\n node {"],
     [
