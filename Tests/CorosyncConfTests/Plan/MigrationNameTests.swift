@@ -54,25 +54,28 @@ struct MigrationNameTests {
 
   @Test func aNameWhoseLookUpChangedNeedsThem() throws {
     let (old, new) = (Self.file("moved"), Self.file("moved", "token: 5000"))
-    // The file has no old address for a second temporary link.
-    #expect(try titles(old, new, running: "10.0.0.2").last == "remove link 1")
+    let pinning = #"replace "moved" with the address in use"#
+    #expect(try titles(old, new, running: "10.0.0.2") == [pinning] + Self.steps)
     #expect(try titles(old, new, running: "10.9.9.2").isEmpty)
     #expect(try titles(old, new).isEmpty)
   }
 
-  /// The daemon looks up the name for each new link, but not for one that stays.
-  @Test func theSpareLinkOfSuchANameHasTheName() throws {
+  /// The daemon looks up the name at each reload, also for a link that stays.
+  @Test func suchANameIsOnlyOnLinksWithItsNewAddress() throws {
     let (old, new) = (Self.file("moved"), Self.file("moved", "token: 5000"))
     let cluster = SeenCluster(joined: [1, 2], links: [2: [0]], addresses: [2: "10.0.0.2"])
     let migration = try Migration(
       HazardSubject(
         from: old.configuration, to: new.configuration, cluster: cluster.state,
         options: RuleOptions(resolver: Self.resolver)))
-    let first = Configuration(Document(migration.steps[0].bytes, release: .debian12))
-    #expect(
-      first.nodes.map { $0.addresses.sorted { $0.key < $1.key }.map(\.value.value) } == [
-        ["10.0.0.1", "10.0.0.1"], ["moved", "moved"],
-      ])
+    let addresses = migration.steps.map { step in
+      Configuration(Document(step.bytes, release: .debian12)).nodes[1].addresses.mapValues(\.value)
+    }
+    let expected: [[LinkNumber: String]] = [
+      [0: "10.0.0.2"], [0: "10.0.0.2", 1: "moved", 2: "10.0.0.2"], [1: "moved", 2: "10.0.0.2"],
+      [0: "moved", 1: "moved", 2: "10.0.0.2"], [0: "moved"],
+    ]
+    #expect(addresses == expected)
   }
 
   @Test func theSameIPv6AddressIsTheSame() throws {
