@@ -76,6 +76,9 @@ struct RenumberingCheck {
       return here.input.state.line(move.command.appending(options))
     }
     cause.risks = objections.map { "risk of --force \($0.id): \($0)" }
+    if needsRestart {
+      cause.risks.append("risk of --restart: quorum is lost while corosync restarts on all nodes")
+    }
     let line = ShellCommand(inOrder: commands)
     if !absent.nodes.isEmpty, !absent.canBeLeftOut {
       cause.advice =
