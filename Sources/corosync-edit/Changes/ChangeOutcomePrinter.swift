@@ -12,7 +12,7 @@ struct ChangeOutcomePrinter: Sendable {
       + "\(here: "corosync-edit restart --if-needed")"
   }
 
-  let workspace: TargetFile
+  let target: TargetFile
   let options: ChangeOptions
   let editor: SafeEditor
 
@@ -25,7 +25,7 @@ struct ChangeOutcomePrinter: Sendable {
   /// The network to which a link is moved; nil if none was given.
   let network: IPNetwork?
 
-  private var console: Console { workspace.console }
+  private var console: Console { target.console }
 
   /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
   func show(_ outcome: ChangeOutcome) throws {
@@ -53,17 +53,17 @@ struct ChangeOutcomePrinter: Sendable {
       if case .dryRun = outcome.ending, let edit = outcome.checkedEdit, console.format == .text {
         console.note(text(of: edit).warnings)
       }
-      SeriesRunner(workspace: workspace, editor: editor).show(outcome, network: network)
+      SeriesRunner(target: target, editor: editor).show(outcome, network: network)
     }
   }
 
   private func show(_ restart: ChangeOutcome.Restart, after file: FileOutcome?) throws {
-    var printer = JobPrinter(path: workspace.path, console: console)
+    var printer = JobPrinter(path: target.path, console: console)
     if file != nil, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart }
     switch restart {
     case .refused(let error):
       // If corosync is still stopped, that is the reason, and has an exit code of its own.
-      if workspace.cluster == nil { try TargetFile(workspace.files, console).requireAllNodes() }
+      if target.cluster == nil { try TargetFile(target.files, console).requireAllNodes() }
       try printer.refuse(error)
     case .declined: try printer.decline()
     case .ran(let job):
@@ -89,14 +89,14 @@ struct ChangeOutcomePrinter: Sendable {
   }
 
   private func text(of edit: PreparedEdit) -> PreparedChangeText {
-    PreparedChangeText(edit: edit, path: source, isOwnText: source != workspace.path)
+    PreparedChangeText(edit: edit, path: source, isOwnText: source != target.path)
   }
 
   private func show(_ outcome: EditOutcome) {
     let text = text(of: outcome.edit)
     let ending = OutcomeText(
-      outcome: outcome, path: workspace.path,
-      reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
+      outcome: outcome, path: target.path,
+      reasonForNoCluster: options.noReload ? nil : target.reasonForNoCluster)
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.note(outcome.edit.linesAboutReplacedEdits) }

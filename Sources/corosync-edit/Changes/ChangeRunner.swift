@@ -5,7 +5,7 @@ import CorosyncStore
 
 /// Runs a command that changes a file, and shows the result.
 struct ChangeRunner {
-  let workspace: TargetFile
+  let target: TargetFile
   let options: ChangeOptions
 
   /// The way to the other nodes; whoever asks them through it saves the change its ssh logins.
@@ -40,22 +40,22 @@ struct ChangeRunner {
   /// The handling of signals can be set up only once in a process.
   var signals: StopSignals?
 
-  private var console: Console { workspace.console }
+  private var console: Console { target.console }
 
-  init(_ workspace: TargetFile, _ options: ChangeOptions, beforehand: [String] = []) {
-    self.workspace = workspace
+  init(_ target: TargetFile, _ options: ChangeOptions, beforehand: [String] = []) {
+    self.target = target
     self.options = options
     self.beforehand = beforehand
-    reach = options.nodes.reach(for: workspace.console)
+    reach = options.nodes.reach(for: target.console)
   }
 
   /// The editor of the file; it does not use the daemon if `--no-reload` is given.
-  var editor: SafeEditor { workspace.editor(editOptions) }
+  var editor: SafeEditor { target.editor(editOptions) }
 
   private var editOptions: EditOptions {
     var editOptions = EditOptions(
       reach: reach, forced: options.overridden.force,
-      limit: options.proof.limit, isDryRun: options.dryRun || options.output != nil)
+      limit: options.timeouts.limit, isDryRun: options.dryRun || options.output != nil)
     editOptions.isPreview = options.output != nil
     editOptions.isLoaded = !options.noReload
     editOptions.confirmWithin = options.confirmWithin
@@ -81,20 +81,20 @@ struct ChangeRunner {
     if options.restart { methods.insert(.restart) }
 
     let kept = source.map { ["the new content is in \($0)"] } ?? []
-    let signals = signals ?? StopSignals(workspace, finalLines: ["nothing was written"] + kept)
-    let source = source ?? workspace.path
+    let signals = signals ?? StopSignals(target, finalLines: ["nothing was written"] + kept)
+    let source = source ?? target.path
     let printer = ChangeOutcomePrinter(
-      workspace: workspace, options: options, editor: editor, source: source,
+      target: target, options: options, editor: editor, source: source,
       beforehand: beforehand,
       network: request.move?.addresses.network)
     var reporter = ChangeReporter(
-      path: workspace.path, isConfirmed: options.yes || options.dryRun, console: console,
+      path: target.path, isConfirmed: options.yes || options.dryRun, console: console,
       signals: signals)
     reporter.asksAtEachStep = options.oneStepAtATime
     reporter.beforehand = beforehand
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
     reporter.showFileOutcome = printer.showText
-    let editor = workspace.editor(editOptions, observer: reporter)
+    let editor = target.editor(editOptions, observer: reporter)
     let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
@@ -121,14 +121,14 @@ struct ChangeRunner {
       throw ValidationError(
         "--output - can't be combined with --format json")
     }
-    if options.noReload, workspace.cluster != nil, workspace.store.backend.distributes {
+    if options.noReload, target.cluster != nil, target.store.backend.distributes {
       throw CommandError(
         .refused,
         "--no-reload is not possible here: Proxmox VE reloads corosync on all nodes automatically",
         hints: ["to write a copy instead: --output FILE"])
     }
     // Without a daemon, another command may be restarting it, and the change waits for that.
-    if options.restart, workspace.cluster != nil { try workspace.requireAllNodes() }
+    if options.restart, target.cluster != nil { try target.requireAllNodes() }
   }
 
   /// Runs `body`, which can fail before anything is written, and shows its error.
@@ -146,7 +146,7 @@ struct ChangeRunner {
   }
 
   private func text(_ edit: PreparedEdit, _ source: String) -> PreparedChangeText {
-    PreparedChangeText(edit: edit, path: source, isOwnText: source != workspace.path)
+    PreparedChangeText(edit: edit, path: source, isOwnText: source != target.path)
   }
 
   func show(_ error: SafeEditError, _ source: String) throws {
@@ -171,9 +171,9 @@ struct ChangeRunner {
       console.complain(error.lines(for: source) + error.adviceWithoutSSH(inFull: console.isVerbose))
       return
     case .edit(.notWellFormed):
-      let document = try workspace.configuration().document
-      console.complain(FindingText(path: workspace.path, document: document).syntaxErrors)
-      advice = ["to see what can be repaired: \(command: "corosync-edit lint \(workspace.path)")"]
+      let document = try target.configuration().document
+      console.complain(FindingText(path: target.path, document: document).syntaxErrors)
+      advice = ["to see what can be repaired: \(command: "corosync-edit lint \(target.path)")"]
     default: console.complain(error.details)
     }
     console.complain("error: \(error)")
@@ -203,7 +203,7 @@ struct ChangeRunner {
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : CommandError.notConfirmed.description
       return JSONObject("declined", edit, reasons: [reason])
-    default: return JSONObject(failed: workspace.path, error.objections + [error.description])
+    default: return JSONObject(failed: target.path, error.objections + [error.description])
     }
   }
 }

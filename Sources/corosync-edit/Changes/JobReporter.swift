@@ -28,13 +28,13 @@ struct JobReporter {
       observer: JobProgress(base: reporter))
   }
 
-  /// Sets up the runner of a job that changes the running cluster of a workspace.
+  /// Sets up the runner of a job that changes the running cluster of the target file.
   init(
-    _ job: some JobOptionsProtocol, _ workspace: TargetFile, isHere: Bool = false
+    _ job: some JobOptionsProtocol, _ target: TargetFile, isHere: Bool = false
   ) throws {
-    try workspace.requireAllNodes(isHere: isHere)
+    try target.requireAllNodes(isHere: isHere)
     try self.init(
-      EditOptions(job, workspace.console), workspace.files, workspace.console, isConfirmed: job.yes)
+      EditOptions(job, target.console), target.files, target.console, isConfirmed: job.yes)
   }
 
   /// Prepares a job, runs it and prints its result.
@@ -93,7 +93,7 @@ struct JobReporter {
 extension EditOptions {
   init(_ job: some JobOptionsProtocol, _ console: Console) {
     self.init(
-      reach: job.ssh.reach(for: console), forced: job.overridden.force, limit: job.proof.limit,
+      reach: job.ssh.reach(for: console), forced: job.overridden.force, limit: job.timeouts.limit,
       isDryRun: job.dryRun)
   }
 }

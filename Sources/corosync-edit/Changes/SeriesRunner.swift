@@ -4,10 +4,10 @@ import CorosyncStore
 
 /// Runs changes in steps, and shows how far they got.
 struct SeriesRunner {
-  let workspace: TargetFile
+  let target: TargetFile
   let editor: SafeEditor
 
-  private var console: Console { workspace.console }
+  private var console: Console { target.console }
 
   /// Continues an unfinished series or undoes it, without printing the result.
   func resume(
@@ -17,8 +17,8 @@ struct SeriesRunner {
     do throws(SafeEditError) {
       return try editor.resume(series, direction)
     } catch {
-      try console.printIfJSON(JSONObject(failed: workspace.path, [error.description]))
-      console.complain(error.lines(for: workspace.path) + error.advice)
+      try console.printIfJSON(JSONObject(failed: target.path, [error.description]))
+      console.complain(error.lines(for: target.path) + error.advice)
       throw error.exitStatus.code
     }
   }
@@ -26,7 +26,7 @@ struct SeriesRunner {
   /// Shows the result of a series as text; `network` is the one to which a link was moved.
   func show(_ outcome: SeriesOutcome, network: IPNetwork? = nil) {
     let text = SeriesText(
-      outcome: outcome, path: workspace.path, forced: editor.options.forced, network: network)
+      outcome: outcome, path: target.path, forced: editor.options.forced, network: network)
     if console.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       console.output(text.result(withHealthyMembers: console.isVerbose))
@@ -39,7 +39,7 @@ struct SeriesRunner {
     }
     console.note(warnings.map { "warning: \($0)" })
     switch outcome.ending {
-    case .stopped(let error): console.complain(error.lines(for: workspace.path))
+    case .stopped(let error): console.complain(error.lines(for: target.path))
     // The reasons were printed when the rollback began.
     case .failed(let step) where step.result.exitStatus == .rolledBack: break
     default: console.complain(outcome.reasons.map { "error: \($0)" })
@@ -62,7 +62,7 @@ struct SeriesRunner {
 
   /// Returns the contents, in which each one after `position` has the next higher `config_version`.
   private func numbered(_ contents: [[UInt8]], from position: Int) -> [[UInt8]] {
-    let documents = contents.map { Document($0, release: workspace.release) }
+    let documents = contents.map { Document($0, release: target.release) }
     guard let version = Configuration(documents[position]).totem.configVersion?.value,
       version <= UInt64.max - UInt64(contents.count)
     else { return contents }

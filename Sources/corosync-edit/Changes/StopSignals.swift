@@ -34,12 +34,12 @@ final class StopSignals: Sendable {
   ///
   /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
   /// `status`.
-  convenience init(_ workspace: TargetFile, finalLines: [String], status: ExitStatus = .refused) {
-    let store = workspace.store
-    let path = workspace.path
-    let release = workspace.release
+  convenience init(_ target: TargetFile, finalLines: [String], status: ExitStatus = .refused) {
+    let store = target.store
+    let path = target.path
+    let release = target.release
     let state = State(finalLines: finalLines, status: status)
-    self.init(workspace.console, state, consequence: "an unverified change is rolled back") {
+    self.init(target.console, state, consequence: "an unverified change is rolled back") {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"

@@ -67,44 +67,44 @@ struct ApplyCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(workspace, change)
+    let target = try TargetFile(files, console, for: change)
+    var runner = ChangeRunner(target, change)
     runner.throwsStaleCandidates = true
     runner.offersMethods = true
     runner.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
-    let base = owned ? nil : try baseBytes(workspace)
+    let base = owned ? nil : try baseBytes(target)
     let source = candidate == "-" ? "standard input" : candidate
     do {
       if merge {
         // The merged content has the line numbers of the candidate only if nobody else has changed
         // the live file.
-        let isFresh = base == (try? workspace.store.read().bytes)
+        let isFresh = base == (try? target.store.read().bytes)
         try runner.run(
-          .operations([try merging(bytes, base, workspace)]), from: isFresh ? source : nil)
+          .operations([try merging(bytes, base, target)]), from: isFresh ? source : nil)
       } else {
         try runner.run(.candidate(bytes, base: base), from: source)
       }
     } catch let error as SafeEditError {
       try runner.show(error, source)
       if !owned, case .staleCandidate(let madeFrom, _, _) = error {
-        console.complain(advice(bytes, hasBase: base != nil, madeFrom: madeFrom, workspace))
+        console.complain(advice(bytes, hasBase: base != nil, madeFrom: madeFrom, target))
       }
       throw error.exitStatus.code
     }
-    if !change.dryRun, change.output == nil { removeKeptCopy(workspace) }
+    if !change.dryRun, change.output == nil { removeKeptCopy(target) }
   }
 
   /// Removes the candidate if it is a copy that `edit` kept, with no unsaved text beside it.
-  private func removeKeptCopy(_ workspace: TargetFile) {
-    for copy in UnfinishedEditCopy.all(in: workspace)
+  private func removeKeptCopy(_ target: TargetFile) {
+    for copy in UnfinishedEditCopy.all(in: target)
     where copy.path == candidate && copy.unsaved.isEmpty {
       UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent())
     }
   }
 
   private func merging(
-    _ bytes: [UInt8], _ base: [UInt8]?, _ workspace: TargetFile
+    _ bytes: [UInt8], _ base: [UInt8]?, _ target: TargetFile
   ) throws -> MergeChanges {
     guard let base else {
       throw CommandError(
@@ -113,32 +113,32 @@ struct ApplyCommand: ChangingCommand {
     }
     let sides = mine.map { ($0, MergeChanges.Side.mine) } + theirs.map { ($0, .theirs) }
     return MergeChanges(
-      from: Document(base, release: workspace.release),
-      to: Document(bytes, release: workspace.release),
+      from: Document(base, release: target.release),
+      to: Document(bytes, release: target.release),
       choices: Dictionary(sides, uniquingKeysWith: { $1 }))
   }
 
-  private func baseBytes(_ workspace: TargetFile) throws -> [UInt8]? {
+  private func baseBytes(_ target: TargetFile) throws -> [UInt8]? {
     guard let base else {
       let path = "\(candidate).base"
       guard candidate != "-", let bytes = try InputReader.readIfPresent(path) else { return nil }
       return try InputReader.withinLimit(bytes, of: path)
     }
     guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
-    return try workspace.store.journal.oldBytes(of: id)
+    return try target.store.journal.oldBytes(of: id)
   }
 
   /// Advice for a candidate that was made from other content than the file has now.
   ///
   /// `hasBase` is true if the user gave the content from which the candidate was made.
   private func advice(
-    _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: TargetFile
+    _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ target: TargetFile
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
     let owning =
       "if a repository is the source of truth: add --owned"
     if !hasBase {
-      guard let change = changeAfter(base, candidate, workspace) else {
+      guard let change = changeAfter(base, candidate, target) else {
         return [
           "to keep both changes: add --merge, and --base with the file that the candidate is based on",
           owning,
@@ -159,13 +159,13 @@ struct ApplyCommand: ChangingCommand {
   /// If `base` is nil, the change is found by the `config_version` of the candidate, and exactly
   /// one change must fit. Nil if no change is found.
   private func changeAfter(
-    _ base: [UInt8]?, _ candidate: [UInt8], _ workspace: TargetFile
+    _ base: [UInt8]?, _ candidate: [UInt8], _ target: TargetFile
   ) -> EntryID? {
-    let journal = workspace.store.journal
+    let journal = target.store.journal
     let changes = (try? journal.list().entries) ?? []
-    let own = changes.filter { workspace.store.isAbout($0) }
+    let own = changes.filter { target.store.isAbout($0) }
     if let base { return own.first { (try? journal.oldBytes(of: $0.id)) == base }?.id }
-    let document = Document(candidate, release: workspace.release)
+    let document = Document(candidate, release: target.release)
     guard let version = Configuration(document).totem.configVersion?.value else { return nil }
     let matches = own.filter { $0.change.oldVersion == String(version) }
     return matches.count == 1 ? matches[0].id : nil

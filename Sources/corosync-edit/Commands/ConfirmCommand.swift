@@ -71,9 +71,9 @@ protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH {
 
 extension ConfirmOrRollbackCommand {
   fileprivate func editor() throws -> SafeEditor {
-    let workspace = try TargetFile(files, console)
-    try workspace.requireReadableJournal()
-    return workspace.editor(EditOptions(reach: nodes.reach(for: console)))
+    let target = try TargetFile(files, console)
+    try target.requireReadableJournal()
+    return target.editor(EditOptions(reach: nodes.reach(for: console)))
   }
 
   /// Sends the decision to all nodes; returns the change.

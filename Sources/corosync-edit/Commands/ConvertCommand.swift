@@ -53,12 +53,12 @@ struct ConvertCommand: CommandWithOutputOptions {
 
   func run() throws {
     let files = input.files
-    let workspace = inPlace ? try TargetFile(files, console, for: change) : nil
-    let path = workspace?.path ?? files.path
+    let target = inPlace ? try TargetFile(files, console, for: change) : nil
+    let path = target?.path ?? files.path
     let bytes = try InputReader.read(path)
-    let release = workspace?.release ?? files.target.release
+    let release = target?.release ?? files.target.release
     var document = Document(bytes, release: release)
-    document.profile = try profile(of: workspace)
+    document.profile = try profile(of: target)
     let old = DocumentIndex(document)
     let runsKnet = try ClusterStateReader.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
@@ -72,14 +72,14 @@ struct ConvertCommand: CommandWithOutputOptions {
       throw ExitStatus.refused.code
     }
     let isForKnet = Configuration(old.document).totem.transportName?.value == "knet"
-    if !isForKnet, !runsKnet, !conversion.changes.isEmpty { try refuseReload(workspace) }
+    if !isForKnet, !runsKnet, !conversion.changes.isEmpty { try refuseReload(target) }
     let report = ConversionReport(
       conversion: conversion, new: new, file: path, wasForKnet: isForKnet,
       isDryRun: change.dryRun)
-    if let workspace {
+    if let target {
       // No steps remain if the cluster need not stop, or if this command stops it.
       console.note(isForKnet || change.restart ? report.changeLines : report.lines)
-      return try ChangeRunner(workspace, change).run(.candidate(new.bytes, base: bytes), from: path)
+      return try ChangeRunner(target, change).run(.candidate(new.bytes, base: bytes), from: path)
     }
     let findings = RuleSet.standard.check(
       Configuration(new), options: RuleOptions(profile: document.profile))
@@ -88,9 +88,9 @@ struct ConvertCommand: CommandWithOutputOptions {
     if !conversion.changes.isEmpty, console.format == .text { tell(findings, new) }
   }
 
-  /// The tool or platform that the result is for; without a workspace, the result is a new file.
-  private func profile(of workspace: TargetFile?) throws -> Profile? {
-    if let workspace { return workspace.profile }
+  /// The tool or platform that the result is for; without a target, the result is a new file.
+  private func profile(of target: TargetFile?) throws -> Profile? {
+    if let target { return target.profile }
     return try change.profile ?? input.files.file.flatMap(RepositorySettings().profile)
   }
 
@@ -116,8 +116,8 @@ struct ConvertCommand: CommandWithOutputOptions {
       names: named, nodes: try nodes.map { try NewNode(option: $0) }, runsKnet: runsKnet)
   }
 
-  private func refuseReload(_ workspace: TargetFile?) throws {
-    guard workspace?.cluster != nil, !change.noReload, !change.dryRun, !change.restart else {
+  private func refuseReload(_ target: TargetFile?) throws {
+    guard target?.cluster != nil, !change.noReload, !change.dryRun, !change.restart else {
       return
     }
     throw CommandError(

@@ -76,7 +76,7 @@ struct CreateCommand: CommandWithConsole {
   var dryRun = false
 
   @OptionGroup var ssh: SSHOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var target: ReleaseOptions
   @OptionGroup var shown: OutputOptions
 
@@ -135,7 +135,7 @@ struct CreateCommand: CommandWithConsole {
         ])
     }
     let options = EditOptions(
-      reach: ssh.reach(for: console), forced: force, limit: proof.limit, isDryRun: dryRun)
+      reach: ssh.reach(for: console), forced: force, limit: timeouts.limit, isDryRun: dryRun)
     let reporter = try JobReporter(options, nil, console, isConfirmed: yes)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
     let content = job.clusterFile ?? new.bytes

@@ -55,7 +55,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var output: OutputOptions
 
@@ -85,7 +85,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
       throw CommandError(.refused, "a repair needs all nodes", hints: ["unset COROSYNC_EDIT_HERE"])
     }
     let options = EditOptions(
-      reach: reach, forced: overridden.force, limit: proof.limit, isDryRun: dryRun)
+      reach: reach, forced: overridden.force, limit: timeouts.limit, isDryRun: dryRun)
     try JobReporter(options, nil, console, isConfirmed: yes).repair(from: from)
   }
 

@@ -22,16 +22,16 @@ struct HistoryCommand: CommandWithOutputOptions {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
-    try workspace.requireReadableJournal()
-    let journal = workspace.store.journal
+    let target = try TargetFile(files, console)
+    try target.requireReadableJournal()
+    let journal = target.store.journal
     let listing = try journal.list()
-    let entries = listing.entries.filter { workspace.store.isAbout($0) }
+    let entries = listing.entries.filter { target.store.isAbout($0) }
     guard let id else {
       for damaged in listing.damaged { console.complain("warning: \(damaged.error)") }
-      return try list(entries, workspace)
+      return try list(entries, target)
     }
-    let entry = try id.entry(in: workspace)
+    let entry = try id.entry(in: target)
     var change = ChangesOfOneCommand(entry)
     // A number stands for a line of the list, and so for all steps of its command.
     if case .number = id {
@@ -41,10 +41,10 @@ struct HistoryCommand: CommandWithOutputOptions {
     try console.print(JSONObject(entry), HistoryText.details(of: change, in: journal))
   }
 
-  private func list(_ entries: [JournalEntry], _ workspace: TargetFile) throws {
+  private func list(_ entries: [JournalEntry], _ target: TargetFile) throws {
     if console.format == .json { return try console.output(json: entries.map { JSONObject($0) }) }
-    if entries.isEmpty { return console.note("no changes of \(workspace.path) are recorded") }
-    let text = HistoryText(entries, in: workspace.store.journal, width: console.columns)
+    if entries.isEmpty { return console.note("no changes of \(target.path) are recorded") }
+    let text = HistoryText(entries, in: target.store.journal, width: console.columns)
     console.output(console.fitted(text.lines))
   }
 }

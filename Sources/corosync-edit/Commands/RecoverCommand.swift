@@ -25,7 +25,7 @@ struct RecoverCommand: CommandWithOutputOptions {
   var keep = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
@@ -38,19 +38,19 @@ struct RecoverCommand: CommandWithOutputOptions {
   func run() throws {
     CommonSignalSetup.outliveTerminal()
     let options = EditOptions(
-      reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
+      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit)
     if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {
       return try endJob(options)
     }
-    let workspace = try TargetFile(files, console)
-    try workspace.requireReadableJournal()
+    let target = try TargetFile(files, console)
+    try target.requireReadableJournal()
     let signals = StopSignals(
-      workspace,
+      target,
       finalLines: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
       status: .uncertain)
-    let editor = workspace.editor(options, signals: signals)
+    let editor = target.editor(options, signals: signals)
     if let command = editor.unfinishedMove {
-      if direction == .onward { return try finishMove(command, workspace, editor) }
+      if direction == .onward { return try finishMove(command, target, editor) }
       // The steps that the members have made can still be rolled back.
       guard try !editor.openSeries().isEmpty else {
         throw CommandError(
@@ -61,12 +61,12 @@ struct RecoverCommand: CommandWithOutputOptions {
           ])
       }
     }
-    for damaged in try workspace.store.journal.list().damaged {
+    for damaged in try target.store.journal.list().damaged {
       console.complain("warning: \(damaged.error); it is left as it is")
     }
     let recoveries = try console.showingObjections(of: editor.recover(isKeeping: keep))
     let series = try editor.openSeries().first
-    let copies = UnfinishedEditCopy.all(in: workspace)
+    let copies = UnfinishedEditCopy.all(in: target)
     if console.format == .text {
       for recovery in recoveries { show(recovery) }
       // Only the first advice is printed, because a rollback and the change that it undoes need the
@@ -77,7 +77,7 @@ struct RecoverCommand: CommandWithOutputOptions {
     }
     let failures = recoveries.map(\.result.exitStatus).filter { !successes.contains($0) }
     let worst = failures.map(\.rawValue).max() ?? 0
-    let runner = SeriesRunner(workspace: workspace, editor: editor)
+    let runner = SeriesRunner(target: target, editor: editor)
     // A step that could not be verified is not tried again automatically.
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
     let json: JSONObject = ["changes": recoveries, "series": outcome, "keptCopies": copies]
@@ -102,15 +102,15 @@ struct RecoverCommand: CommandWithOutputOptions {
   }
 
   /// Finishes the move of a link whose nodes were renumbered first.
-  private func finishMove(_ command: String, _ workspace: TargetFile, _ editor: SafeEditor) throws {
+  private func finishMove(_ command: String, _ target: TargetFile, _ editor: SafeEditor) throws {
     guard editor.options.reach != nil else { throw Self.needsAllNodes }
     console.note("\"\(escaped(command))\" was left unfinished")
     let move: FileOutcome?
     do throws(SafeEditError) {
       move = try editor.finishMove()
     } catch {
-      try console.printIfJSON(JSONObject(failed: workspace.path, error.reasons.map(\.description)))
-      console.complain(error.lines(for: workspace.path) + error.advice)
+      try console.printIfJSON(JSONObject(failed: target.path, error.reasons.map(\.description)))
+      console.complain(error.lines(for: target.path) + error.advice)
       throw error.exitStatus.code
     }
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
@@ -118,7 +118,7 @@ struct RecoverCommand: CommandWithOutputOptions {
     guard case .single(let outcome) = move else { return }
     if console.format == .text {
       console.note(outcome.warnings.map { "warning: \($0)" })
-      console.output(OutcomeText(outcome: outcome, path: workspace.path).summary)
+      console.output(OutcomeText(outcome: outcome, path: target.path).summary)
     }
     if case .uncertain(let reasons) = outcome.result {
       console.complain(reasons.map { "error: \($0)" })

@@ -17,7 +17,7 @@ struct ReloadCommand: CommandWithOutputOptions {
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
@@ -26,14 +26,14 @@ struct ReloadCommand: CommandWithOutputOptions {
 
   func run() throws {
     CommonSignalSetup.outliveTerminal()
-    let workspace = try TargetFile(files, console)
+    let target = try TargetFile(files, console)
     let signals = StopSignals(
-      workspace,
+      target,
       finalLines: ["\"\(here: "corosync-edit verify")\" checks whether the cluster runs the file"],
       status: .uncertain)
-    guard let outcome = try reload(workspace, signals) else {
+    guard let outcome = try reload(target, signals) else {
       throw CommandError(
-        .daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
+        .daemon, "nothing to reload: \(target.reasonForNoCluster ?? "no cluster")")
     }
     let reasons = outcome.reasons
     let version = outcome.configuration.totem.configVersion?.value
@@ -41,7 +41,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     if console.format == .json {
       let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
       let json: JSONObject = [
-        "result": reasons.isEmpty ? "verified" : "uncertain", "file": workspace.path,
+        "result": reasons.isEmpty ? "verified" : "uncertain", "file": target.path,
         "configVersion": version, "reasons": reasons, "warnings": outcome.warnings,
         "members": members ?? [],
       ]
@@ -59,11 +59,11 @@ struct ReloadCommand: CommandWithOutputOptions {
   }
 
   private func reload(
-    _ workspace: TargetFile, _ signals: StopSignals
+    _ target: TargetFile, _ signals: StopSignals
   ) throws -> ReloadOutcome? {
     let options = EditOptions(
-      reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
-    let editor = workspace.editor(options, signals: signals)
+      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit)
+    let editor = target.editor(options, signals: signals)
     do {
       if options.reach == nil {
         // With `--here` the configuration files may differ, but a node with another key file would
@@ -78,7 +78,7 @@ struct ReloadCommand: CommandWithOutputOptions {
       switch error {
       case .refused(let edit):
         try console.printIfJSON(JSONObject("refused", edit))
-        console.complain(objections(to: edit, editor, workspace))
+        console.complain(objections(to: edit, editor, target))
         throw CommandError(.refused, "nothing was loaded")
       case .differentFiles:
         let edits = unloadedEdits(editor)
@@ -94,9 +94,9 @@ struct ReloadCommand: CommandWithOutputOptions {
 
   /// Returns the lines for a refused reload, with the command that can bring the file into effect.
   private func objections(
-    to edit: PreparedEdit, _ editor: SafeEditor, _ workspace: TargetFile
+    to edit: PreparedEdit, _ editor: SafeEditor, _ target: TargetFile
   ) -> [String] {
-    let text = PreparedChangeText(edit: edit, path: workspace.path)
+    let text = PreparedChangeText(edit: edit, path: target.path)
     let isAboutFile = !edit.objections.findings.isEmpty || !edit.objections.hazards.isEmpty
     let edits = isAboutFile ? unloadedEdits(editor) : []
     let isApplicable = edits.contains { if case .applicable = $0.verdict { true } else { false } }

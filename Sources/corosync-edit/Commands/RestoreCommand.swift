@@ -28,21 +28,21 @@ struct RestoreCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    try workspace.requireReadableJournal()
-    let changes = try ChangesOfOneCommand.all(in: workspace.store)
-    let chosen = try choice.change(among: changes, in: workspace)
+    let target = try TargetFile(files, console, for: change)
+    try target.requireReadableJournal()
+    let changes = try ChangesOfOneCommand.all(in: target.store)
+    let chosen = try choice.change(among: changes, in: target)
     let id = chosen.first.id
-    let entries = try workspace.store.journal.list().entries.filter { workspace.store.isAbout($0) }
+    let entries = try target.store.journal.list().entries.filter { target.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
-    try refuseImpossible(chosen, named: numbers[id], workspace)
+    try refuseImpossible(chosen, named: numbers[id], target)
     if !onlyThis,
-      let node = try SeparatedNode.first(after: chosen, among: changes, in: workspace.store)
+      let node = try SeparatedNode.first(after: chosen, among: changes, in: target.store)
     {
       let alone = "to keep later changes: corosync-edit restore \(numbers[id]) --only-this"
       throw CommandError(.refused, node.problem, hints: node.advice + [alone])
     }
-    var runner = ChangeRunner(workspace, change)
+    var runner = ChangeRunner(target, change)
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
       runner.beforehand = ["undoing \(subject) \(numbers[id]): \(escaped(chosen.command))"]
@@ -50,24 +50,24 @@ struct RestoreCommand: ChangingCommand {
     do {
       if !onlyThis {
         runner.beforehand +=
-          try ChangesLostByRestore(than: chosen, among: changes, numbers, workspace).lines
+          try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines
       }
       try runner.run(
-        onlyThis ? .operations([try undoing(chosen, named: numbers[id], workspace)]) : .restore(id),
+        onlyThis ? .operations([try undoing(chosen, named: numbers[id], target)]) : .restore(id),
         inSteps: chosen.isInSteps)
     } catch {
-      let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
+      let old = target.store.journal.directory.path.appending("entries/\(id)/old.conf")
       console.note("note: the configuration from before change \(numbers[id]) is in \(old)")
       throw error
     }
   }
 
   private func refuseImpossible(
-    _ change: ChangesOfOneCommand, named name: String, _ workspace: TargetFile
+    _ change: ChangesOfOneCommand, named name: String, _ target: TargetFile
   ) throws {
     let id = change.first.id
     let file = change.first.file
-    guard workspace.store.isAbout(change.first) else {
+    guard target.store.isAbout(change.first) else {
       throw CommandError(.refused, "change \(id) belongs to \"\(file)\", not to this file")
     }
     if change.lacksFirstStep {
@@ -76,10 +76,10 @@ struct RestoreCommand: ChangingCommand {
         "the first step of \"\(escaped(change.command))\" is not in the history of this node",
         hints: ["restore it on the node where it was started"])
     }
-    if let node = try SeparatedNode(by: change, in: workspace.store) {
+    if let node = try SeparatedNode(by: change, in: target.store) {
       throw CommandError(.refused, node.problem, hints: node.advice)
     }
-    if change.renewsKey(in: workspace.store.journal) {
+    if change.renewsKey(in: target.store.journal) {
       throw CommandError(
         .refused,
         "change \(name) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
@@ -87,14 +87,14 @@ struct RestoreCommand: ChangingCommand {
   }
 
   /// The operation that undoes one change in the current file.
-  private func undoing(_ change: ChangesOfOneCommand, named name: String, _ workspace: TargetFile)
+  private func undoing(_ change: ChangesOfOneCommand, named name: String, _ target: TargetFile)
     throws
     -> MergeChanges
   {
-    let (old, new) = try change.documents(in: workspace)
+    let (old, new) = try change.documents(in: target)
     let undo = MergeChanges(from: new, to: old)
     do {
-      _ = try undo.apply(to: workspace.configuration().document)
+      _ = try undo.apply(to: target.configuration().document)
     } catch EditError.conflicts(let conflicts) {
       let keys = list(conflicts.map { "\"\($0.path)\"" })
       let verb = conflicts.count == 1 ? "was" : "were"
@@ -122,34 +122,34 @@ struct ChangesLostByRestore {
 
   init(
     than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ numbers: ChangeNumbers,
-    _ workspace: TargetFile
+    _ target: TargetFile
   )
     throws
   {
     let id = change.first.id
     name = numbers[id]
-    let journal = workspace.store.journal
+    let journal = target.store.journal
     // On Proxmox VE a change without ssh is on record only where it was made.
     let unrecorded =
-      if workspace.store.backend.distributes {
+      if target.store.backend.distributes {
         "made on another node, or without this program"
       } else {
         "made without this program"
       }
-    var last = Configuration(try change.documents(in: workspace).new)
+    var last = Configuration(try change.documents(in: target).new)
     func differences(to next: Configuration) -> [String] {
       defer { last = next }
       return PlanText(Plan(from: last, to: next), from: last, to: next).differences
     }
     for later in all where later.first.id > id && later.stands(in: journal) {
       // A record that can no longer be read is skipped.
-      guard let (old, new) = try? later.documents(in: workspace) else { continue }
+      guard let (old, new) = try? later.documents(in: target) else { continue }
       add(unrecorded, differences(to: Configuration(old)))
       add(
         "\(numbers[later.first.id])  \(escaped(later.command))", differences(to: Configuration(new))
       )
     }
-    add(unrecorded, differences(to: try workspace.configuration()))
+    add(unrecorded, differences(to: try target.configuration()))
   }
 
   private mutating func add(_ heading: String, _ differences: [String]) {
@@ -173,11 +173,11 @@ struct ChangesLostByRestore {
 
 extension ChangesOfOneCommand {
   /// Returns the contents before and after the change.
-  fileprivate func documents(in workspace: TargetFile) throws -> (old: Document, new: Document) {
-    let journal = workspace.store.journal
+  fileprivate func documents(in target: TargetFile) throws -> (old: Document, new: Document) {
+    let journal = target.store.journal
     return (
-      Document(try journal.oldBytes(of: first.id), release: workspace.release),
-      Document(try journal.newBytes(of: (last ?? first).id), release: workspace.release)
+      Document(try journal.oldBytes(of: first.id), release: target.release),
+      Document(try journal.newBytes(of: (last ?? first).id), release: target.release)
     )
   }
 }
@@ -193,23 +193,23 @@ enum JournalEntryArgument: Sendable, Equatable {
     self = text == "last" ? .last : .named(try ChangeName(text))
   }
 
-  func change(among changes: [ChangesOfOneCommand], in workspace: TargetFile) throws
+  func change(among changes: [ChangesOfOneCommand], in target: TargetFile) throws
     -> ChangesOfOneCommand
   {
     if case .named(let name) = self {
-      let entry = try name.entry(in: workspace)
+      let entry = try name.entry(in: target)
       return changes.first { $0.entries.contains { $0.id == entry.id } }
         ?? ChangesOfOneCommand(entry)
     }
-    let undo = try workspace.dryRunEditor().undoCommand()
+    let undo = try target.dryRunEditor().undoCommand()
     let hints = undo.map { [$0.advice] } ?? []
     // The user means the change that waits, not the finished one before it.
     if undo == .rollback {
       throw CommandError(
         .refused, "the last change is still waiting for confirmation", hints: hints)
     }
-    guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
-      throw CommandError(.refused, "\(workspace.path) has no finished change to undo", hints: hints)
+    guard let last = changes.last(where: { $0.stands(in: target.store.journal) }) else {
+      throw CommandError(.refused, "\(target.path) has no finished change to undo", hints: hints)
     }
     return last
   }

@@ -34,20 +34,20 @@ struct SetCommand: ChangingCommand {
     } catch let error where error is ConfigurationPathError || error is EditError {
       throw ValidationError("\(error)")
     }
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     do {
-      try ChangeRunner(workspace, change).run(.operations(operations))
+      try ChangeRunner(target, change).run(.operations(operations))
     } catch {
       if !change.overridden.force.contains(RuleID.keyNotRead.rawValue) {
-        tellMeantPaths(operations, workspace)
+        tellMeantPaths(operations, target)
       }
       throw error
     }
   }
 
   /// Suggests a corrected command if the typed one would write a key that no program reads.
-  private func tellMeantPaths(_ operations: [SetKey], _ workspace: TargetFile) {
-    guard let live = try? workspace.configuration(),
+  private func tellMeantPaths(_ operations: [SetKey], _ target: TargetFile) {
+    guard let live = try? target.configuration(),
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
     else { return }
     let unread = MisnamedKey.added(to: Configuration(document), since: live)
@@ -133,15 +133,15 @@ struct UnsetCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    let index = try workspace.configuration().index
+    let target = try TargetFile(files, console, for: change)
+    let index = try target.configuration().index
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }
     for path in missing {
       console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
     let removals = paths.map(LazyEditOperation.removeIfPresent)
-    try ChangeRunner(workspace, change).run(.operations(removals))
+    try ChangeRunner(target, change).run(.operations(removals))
   }
 
   /// Throws if a path that the file does not have was probably meant as a file.

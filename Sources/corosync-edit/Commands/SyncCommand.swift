@@ -30,13 +30,13 @@ struct SyncCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     guard let reach = change.nodes.reach(for: console) else {
       throw ValidationError("sync needs ssh, and can't be combined with --here")
     }
-    let editor = workspace.editor()
+    let editor = target.editor()
     if !change.dryRun { try editor.refuseIfDaemonCannotBeAsked() }
-    let isForStart = workspace.cluster == nil && !change.dryRun
+    let isForStart = target.cluster == nil && !change.dryRun
     let copy = withKey ? nil : try editor.nodeCopy(of: from, by: reach)
     let (bytes, key) =
       try copy.map { ($0, nil) }
@@ -50,14 +50,14 @@ struct SyncCommand: ChangingCommand {
       }
     }
     if isForStart { try editor.leaveToOthers() }
-    var runner = ChangeRunner(workspace, change)
+    var runner = ChangeRunner(target, change)
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
-    if workspace.cluster == nil {
+    if target.cluster == nil {
       try runner.run(.copy(bytes))
     } else {
-      try runner.run(.candidate(bytes, base: try workspace.store.read().bytes))
+      try runner.run(.candidate(bytes, base: try target.store.read().bytes))
     }
     guard isJoining, isForStart else { return }
     do {

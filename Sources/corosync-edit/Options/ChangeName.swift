@@ -23,12 +23,12 @@ enum ChangeName: Sendable, Equatable {
   }
 
   /// Returns the entry; throws unless exactly one has this name.
-  func entry(in workspace: TargetFile) throws -> JournalEntry {
+  func entry(in target: TargetFile) throws -> JournalEntry {
     switch self {
-    case .id(let id): return try workspace.entry(id)
+    case .id(let id): return try target.entry(id)
     case .number(let number):
-      let matches = try workspace.store.journal.list().entries
-        .filter { $0.id.number == number && workspace.store.isAbout($0) }
+      let matches = try target.store.journal.list().entries
+        .filter { $0.id.number == number && target.store.isAbout($0) }
       guard let match = matches.first else {
         throw CommandError(
           .refused, "change \(number) is not in the history of this file", hints: [Self.hintToList])

@@ -65,7 +65,7 @@ struct ChangeOptions: ParsableArguments {
 
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
 
   func validate() throws {
     try overridden.check()
@@ -85,17 +85,17 @@ extension ChangeOptions {
   }
 
   /// True if the change is for a running cluster, now or as a dry run.
-  func reachesCluster(of workspace: TargetFile) -> Bool {
-    workspace.cluster != nil && !noReload && output == nil
+  func reachesCluster(of target: TargetFile) -> Bool {
+    target.cluster != nil && !noReload && output == nil
   }
 
   /// The way to reach machines that are not members, but whose files are changed together with the
   /// cluster's.
   ///
   /// Nil if nodes share one file, or if the change is not for a running cluster.
-  func reachOutside(_ workspace: TargetFile) -> NodeReach? {
-    guard reachesCluster(of: workspace), !workspace.store.backend.distributes else { return nil }
-    return nodes.reach(for: workspace.console)
+  func reachOutside(_ target: TargetFile) -> NodeReach? {
+    guard reachesCluster(of: target), !target.store.backend.distributes else { return nil }
+    return nodes.reach(for: target.console)
   }
 }
 

@@ -11,7 +11,7 @@ struct JobOptions: ParsableArguments, JobOptionsProtocol {
 
   @OptionGroup var ssh: SSHOptions
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: TimeoutOptions
+  @OptionGroup var timeouts: TimeoutOptions
 
   func validate() throws { try overridden.check() }
 }
@@ -50,7 +50,7 @@ protocol JobOptionsProtocol {
   var yes: Bool { get }
   var ssh: SSHOptions { get }
   var overridden: ForceOptions { get }
-  var proof: TimeoutOptions { get }
+  var timeouts: TimeoutOptions { get }
 }
 
 /// `node add` is a job only with `--start`.

@@ -50,14 +50,14 @@ struct DeviceAddCommand: ChangingCommand {
   func validate() throws { try StrayFileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     var settings = device.settings
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
-    let warnings = try check(settings, isNew: true, workspace)
-    let steps = ManualDeviceStepsText(workspace)
+    let warnings = try check(settings, isNew: true, target)
+    let steps = ManualDeviceStepsText(target)
     let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
-    try ChangeRunner(workspace, change, beforehand: notes)
+    try ChangeRunner(target, change, beforehand: notes)
       .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
     if change.output == nil { console.note(steps.afterAdding(isDone: !change.dryRun)) }
   }
@@ -100,18 +100,18 @@ struct DeviceSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
-    let warnings = try check(settings, isNew: false, workspace)
-    let steps = ManualDeviceStepsText(workspace)
-    try ChangeRunner(workspace, change, beforehand: warnings).run(
+    let warnings = try check(settings, isNew: false, target)
+    let steps = ManualDeviceStepsText(target)
+    try ChangeRunner(target, change, beforehand: warnings).run(
       .operations([SetDevice(settings)]))
     guard change.output == nil else { return }
     let manual = steps.afterChanging(settings, isDone: !change.dryRun)
     // corosync-qdevice is not asked for these two, so no restart is known to be pending for them.
     let isSeen = settings.connectTimeout == nil && settings.keepsActivePartition == nil
-    guard isSeen, change.reachesCluster(of: workspace), change.nodes.reach(for: console) != nil
+    guard isSeen, change.reachesCluster(of: target), change.nodes.reach(for: console) != nil
     else { return console.note(manual) }
     if !change.restart, !manual.isEmpty {
       console.note(
@@ -127,16 +127,16 @@ extension ChangingCommand {
   ///
   /// A file that no daemon here uses may be meant for other machines. The objections are then only
   /// returned, as warnings. `isNew` is true if the cluster has no device yet.
-  fileprivate func check(_ settings: DeviceSettings, isNew: Bool, _ workspace: TargetFile) throws
+  fileprivate func check(_ settings: DeviceSettings, isNew: Bool, _ target: TargetFile) throws
     -> [String]
   {
-    let isLive = change.reachesCluster(of: workspace)
+    let isLive = change.reachesCluster(of: target)
     let all = try DevicePreflight.objections(
-      to: settings, addedTo: isNew && isLive ? workspace.cluster : nil)
+      to: settings, addedTo: isNew && isLive ? target.cluster : nil)
     guard isLive else { return all.map { "warning: \($0.headline)" } }
     let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
     if objections.isEmpty { return [] }
-    try console.printIfJSON(JSONObject(failed: workspace.path, objections.map(\.message)))
+    try console.printIfJSON(JSONObject(failed: target.path, objections.map(\.message)))
     console.complain(objections.lines)
     throw CommandError(.refused, "the change is refused; nothing was written")
   }
@@ -174,24 +174,24 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
-    if ifNeeded.isGiven, !withService, operation.isMade(in: try workspace.configuration().index) {
-      return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(operation)]))
+    if ifNeeded.isGiven, !withService, operation.isMade(in: try target.configuration().index) {
+      return try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
     }
     // The host is known only while the device is in the file.
-    let steps = ManualDeviceStepsText(workspace)
-    let services = withService && !change.dryRun ? try reachServices(workspace) : nil
+    let steps = ManualDeviceStepsText(target)
+    let services = withService && !change.dryRun ? try reachServices(target) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
-    let isGone = try withService && workspace.configuration().quorum.device == nil
+    let isGone = try withService && target.configuration().quorum.device == nil
     let removal = isGone ? [] : [operation]
     let left = try TwoNodeEffectOfRemoval(
-      after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
+      after: removal, from: target.configuration(), isOfProxmox: target.store.isOfProxmox)
     var notes = left?.notes ?? []
     if withService {
       notes.append("corosync-qdevice will be stopped and disabled, and its certificates deleted")
     }
-    try ChangeRunner(workspace, change, beforehand: notes).run(.operations(removal))
+    try ChangeRunner(target, change, beforehand: notes).run(.operations(removal))
     if let services {
       try stop(services)
     } else if change.output == nil, !withService {
@@ -199,13 +199,13 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
   }
 
-  private func reachServices(_ workspace: TargetFile) throws -> DeviceServiceStopper {
-    guard workspace.cluster != nil, let reach = change.nodes.reach(for: console) else {
+  private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
+    guard target.cluster != nil, let reach = change.nodes.reach(for: console) else {
       throw CommandError(
         .daemon,
-        workspace.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
+        target.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
     }
-    return try DeviceServiceStopper(workspace.editor(), by: reach)
+    return try DeviceServiceStopper(target.editor(), by: reach)
   }
 
   /// Throws an exit code if a service was not stopped.
@@ -251,12 +251,12 @@ struct ManualDeviceStepsText {
   private let isProxmox: Bool
 
   /// Takes the names from the current file; there are none if it can't be read.
-  init(_ workspace: TargetFile) {
-    let configuration = try? workspace.configuration().withoutSecrets
+  init(_ target: TargetFile) {
+    let configuration = try? target.configuration().withoutSecrets
     nodes = configuration?.nodes.map(\.label) ?? []
     cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
     host = configuration?.quorum.device?.net.host.map { redacted($0.value) }
-    isProxmox = workspace.store.backend.distributes
+    isProxmox = target.store.backend.distributes
   }
 
   /// The steps before a device is added.

@@ -21,13 +21,13 @@ struct DeviceReport {
   private var tool: DeviceStatus?
   private var toolReason: String?
 
-  init(_ workspace: TargetFile) throws {
-    file = workspace.path
-    let configuration = try workspace.configurationToShow().withoutSecrets
+  init(_ target: TargetFile) throws {
+    file = target.path
+    let configuration = try target.configurationToShow().withoutSecrets
     device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
-    running = try workspace.cluster?.runningQuorum()
-    reason = running == nil ? workspace.reasonForNoCluster ?? "corosync counts no votes" : nil
-    guard workspace.cluster != nil else { return }
+    running = try target.cluster?.runningQuorum()
+    reason = running == nil ? target.reasonForNoCluster ?? "corosync counts no votes" : nil
+    guard target.cluster != nil else { return }
     do {
       tool = try QdeviceStatusReader.status()
     } catch {

@@ -36,14 +36,14 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
   func run() throws {
     var settings = device.settings
     settings.algorithm = algorithm
-    let workspace = try TargetFile(files, console)
-    let reporter = try JobReporter(job, workspace)
+    let target = try TargetFile(files, console)
+    let reporter = try JobReporter(job, target)
     let prepared = try reporter.prepare(.setUpDevice(host: host, settings), asking: "Set it up?")
     let outcome = try reporter.run(prepared, refusesLate: false)
     // Programs read the fields of the change, too.
     let options = EditOptions(reach: nil, isDryRun: job.dryRun)
     let change =
-      try outcome.change ?? workspace.editor(options).applyUnattended(EditRequest(.operations([])))
+      try outcome.change ?? target.editor(options).applyUnattended(EditRequest(.operations([])))
     let device: JSONObject = [
       "host": host, "votesOn": outcome.machines.map(\.name),
       "hasNewCertificates": prepared.makesCertificates,

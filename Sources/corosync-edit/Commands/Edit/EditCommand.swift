@@ -17,17 +17,17 @@ struct EditCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(workspace, change)
+    let target = try TargetFile(files, console, for: change)
+    var runner = ChangeRunner(target, change)
     runner.throwsStaleCandidates = true
     runner.throwsObjections = true
     runner.offersMethods = true
     let editor = try UserTextEditor()
     try refuseDuringSeries(runner)
-    try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace))
+    try mentionKeptCopies(UnfinishedEditCopy.all(in: target))
     let draft = try fileToComplete(runner)
-    var copy = try WorkingCopy(of: workspace.store.read().bytes, with: draft, in: workspace)
-    runner.signals = StopSignals(workspace, finalLines: finalLines(copy))
+    var copy = try WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
+    runner.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
       var isSaved = false
       while let bytes = try edited(&copy, isSaved: isSaved, runner, editor) {
@@ -82,7 +82,7 @@ struct EditCommand: ChangingCommand {
 
   /// Returns the rebuilt running file if the user has to complete it; nil to edit the file on disk.
   private func fileToComplete(_ runner: ChangeRunner) throws -> [UInt8]? {
-    guard change.reachesCluster(of: runner.workspace),
+    guard change.reachesCluster(of: runner.target),
       let (bytes, reason) = try runner.editor.fileToComplete()
     else { return nil }
     console.complain([
@@ -115,9 +115,9 @@ struct EditCommand: ChangingCommand {
         console.output("nothing was changed")
         return nil
       }
-      let live = try runner.workspace.store.read().bytes
+      let live = try runner.target.store.read().bytes
       if live != copy.original, !change.overridden.force.contains("base") {
-        isSaved = try bringUp(&copy, to: live, runner.workspace)
+        isSaved = try bringUp(&copy, to: live, runner.target)
         continue
       }
       return bytes
@@ -126,7 +126,7 @@ struct EditCommand: ChangingCommand {
 
   /// Returns true if the user has saved, without a change, a file that the cluster has not loaded.
   private func choosesUnloadedEdit(isWritten: Bool, _ runner: ChangeRunner) throws -> Bool {
-    guard change.reachesCluster(of: runner.workspace),
+    guard change.reachesCluster(of: runner.target),
       let edit = try runner.editor.unloadedEdits(asksAll: false).first(where: \.isOwn)
     else { return false }
     if !isWritten { console.complain(["warning: \(edit.summary)"] + edit.adviceLines) }
@@ -174,7 +174,7 @@ extension EditCommand {
   /// Returns true if the new copy has the user's changes, and false if they have to be typed again.
   /// Throws to stop and keep the old copy.
   private func bringUp(
-    _ copy: inout WorkingCopy, to live: [UInt8], _ workspace: TargetFile
+    _ copy: inout WorkingCopy, to live: [UInt8], _ target: TargetFile
   ) throws -> Bool {
     console.showChanges(from: copy.original, to: live)
     console.complain("error: the file was changed by someone else while you edited it")
@@ -183,14 +183,14 @@ extension EditCommand {
         "(m)erge both changes, (e)dit the new file, or (q)uit and keep the copy? [m/e/q]")
       {
       case "m":
-        guard let bytes = try merged(copy, with: live, workspace.release) else { continue }
+        guard let bytes = try merged(copy, with: live, target.release) else { continue }
         let former = copy
-        copy = try WorkingCopy(of: live, with: bytes, in: workspace)
+        copy = try WorkingCopy(of: live, with: bytes, in: target)
         former.remove()
         return true
       case "e":
         let former = copy
-        copy = try WorkingCopy(of: live, in: workspace)
+        copy = try WorkingCopy(of: live, in: target)
         former.keep()
         return false
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")

@@ -10,7 +10,7 @@ struct WorkingCopy {
   let path: FilePath
   let original: [UInt8]
   private let folder: FilePath
-  private let workspace: TargetFile
+  private let target: TargetFile
 
   /// The refusal of the copy's content; nil if there was none.
   private var refusal: PreparedEdit?
@@ -18,11 +18,11 @@ struct WorkingCopy {
   /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
-  init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: TargetFile) throws {
+  init(of original: [UInt8], with bytes: [UInt8]? = nil, in target: TargetFile) throws {
     self.original = original
-    self.workspace = workspace
-    let parent = UnfinishedEditCopy.folder(in: workspace)
-    let live = workspace.store.file.realPath
+    self.target = target
+    let parent = UnfinishedEditCopy.folder(in: target)
+    let live = target.store.file.realPath
     let mark = "\(time(nil))-\(getpid())"
     let names = [mark] + (2...99).map { "\(mark)-\($0)" }
     folder = parent.appending(
@@ -30,7 +30,7 @@ struct WorkingCopy {
     // The copy has the name of the live file, so that editors know its type.
     path = folder.appending(live.lastComponent?.string ?? "corosync.conf")
     do {
-      try workspace.store.journal.directory.prepare()
+      try target.store.journal.directory.prepare()
       for folder in [parent, folder] {
         if mkdir(folder.string, 0o700) != 0, errno != EEXIST { throw Errno(rawValue: errno) }
       }
@@ -63,12 +63,12 @@ struct WorkingCopy {
   func remove() { UnfinishedEditCopy.remove(folder) }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
-  func close() { if UnfinishedEditCopy(path, workspace.files).hasText { keep() } else { remove() } }
+  func close() { if UnfinishedEditCopy(path, target.files).hasText { keep() } else { remove() } }
 
   /// Says where the copy is and how to continue with it.
   func keep() {
-    workspace.console.complain("your edits are saved in: \(path)")
-    workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice(after: refusal))
+    target.console.complain("your edits are saved in: \(path)")
+    target.console.complain(UnfinishedEditCopy(path, target.files).advice(after: refusal))
   }
 
   /// Shows other programs that the copy is being edited, for as long as this program runs.
@@ -118,21 +118,21 @@ extension UnfinishedEditCopy {
   static let originName = ".live"
 
   /// The folder of all copies, each of which has its own folder.
-  static func folder(in workspace: TargetFile) -> FilePath {
-    workspace.store.journal.directory.path.appending("candidates")
+  static func folder(in target: TargetFile) -> FilePath {
+    target.store.journal.directory.path.appending("candidates")
   }
 
-  /// The copies of the workspace's file that are being edited or have typed text, oldest first.
-  static func all(in workspace: TargetFile) -> [UnfinishedEditCopy] {
-    let parent = folder(in: workspace)
+  /// The copies of the target file that are being edited or have typed text, oldest first.
+  static func all(in target: TargetFile) -> [UnfinishedEditCopy] {
+    let parent = folder(in: target)
     let names = (try? LocalFileSystem().names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in
       let folder = parent.appending(name)
-      let live = workspace.store.file.realPath
+      let live = target.store.file.realPath
       guard let origin = try? InputReader.read(folder.appending(originName).string),
         origin.elementsEqual(live.string.utf8), let file = live.lastComponent
       else { return nil }
-      let copy = UnfinishedEditCopy(folder.appending(file), workspace.files)
+      let copy = UnfinishedEditCopy(folder.appending(file), target.files)
       return copy.isOpen || copy.hasText ? copy : nil
     }
   }

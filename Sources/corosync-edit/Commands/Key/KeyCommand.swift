@@ -28,11 +28,11 @@ struct KeyRenewCommand: CommandWithOutputOptions {
   @Flag(help: .hidden) var here = false
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
-    if workspace.cluster == nil {
+    let target = try TargetFile(files, console)
+    if target.cluster == nil {
       throw CommandError(
         .refused, "corosync is not running here with this file", hints: ["run this on a member"])
     }
-    try JobReporter(job, workspace, isHere: here).perform(.renewKey, asking: "Renew the key?")
+    try JobReporter(job, target, isHere: here).perform(.renewKey, asking: "Renew the key?")
   }
 }

@@ -45,7 +45,7 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: TargetFile, by reach: NodeReach?
+    _ target: TargetFile, by reach: NodeReach?
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
@@ -53,11 +53,11 @@ struct AddressOptions: ParsableArguments {
     }
     var notes: [String] = []
     if let network {
-      if let reach, workspace.cluster != nil {
-        let configuration = try workspace.configuration()
+      if let reach, target.cluster != nil {
+        let configuration = try target.configuration()
         let ids = given.keys.compactMap { try? configuration.nodeID(of: $0) }
-        let found = try AddressesInNetwork(network, workspace.editor(EditOptions(reach: reach)))
-        workspace.console.note(Self.note(about: found, in: network))
+        let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
+        target.console.note(Self.note(about: found, in: network))
         for (id, address) in found.addresses where !ids.contains(id) {
           given["\(id)"] = "\(address)"
         }

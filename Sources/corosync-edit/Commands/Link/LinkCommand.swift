@@ -73,9 +73,9 @@ struct LinkAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(workspace, change)
-    let (source, notes) = try addresses.source(workspace, by: runner.reach)
+    let target = try TargetFile(files, console, for: change)
+    var runner = ChangeRunner(target, change)
+    let (source, notes) = try addresses.source(target, by: runner.reach)
     let addition = LazyEditOperation.addLink(
       link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven)
@@ -196,17 +196,17 @@ struct LinkMoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(workspace, change)
+    let target = try TargetFile(files, console, for: change)
+    var runner = ChangeRunner(target, change)
     if let swap {
       return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
     }
-    let (source, notes) = try addresses.source(workspace, by: runner.reach)
+    let (source, notes) = try addresses.source(target, by: runner.reach)
     let move = MoveLink(
       link, to: source, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks)
     runner.beforehand = notes
-    let steps = ManualNodeStepsPrinter(workspace, change)
+    let steps = ManualNodeStepsPrinter(target, change)
     let old = steps.configuration
     try runner.run(.operations([move]), inSteps: true)
     steps.printAfterMoving(link, of: old, to: source)

@@ -6,25 +6,25 @@ import CorosyncStore
 /// The steps for the user around a change of the node list: on the machine itself, and in other
 /// programs.
 struct ManualNodeStepsPrinter {
-  private let workspace: TargetFile
-  private var console: Console { workspace.console }
+  private let target: TargetFile
+  private var console: Console { target.console }
 
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private var occasion: String?
 
-  init(_ workspace: TargetFile, _ change: ChangeOptions) {
-    self.init(workspace, isDryRun: change.dryRun)
+  init(_ target: TargetFile, _ change: ChangeOptions) {
+    self.init(target, isDryRun: change.dryRun)
     if change.output != nil { occasion = nil }
   }
 
-  init(_ workspace: TargetFile, isDryRun: Bool) {
-    self.workspace = workspace
+  init(_ target: TargetFile, isDryRun: Bool) {
+    self.target = target
     occasion = isDryRun ? "to do after the change" : "left to do"
   }
 
   /// The current file; empty if it can't be read.
   var configuration: Configuration {
-    (try? workspace.configuration()) ?? Configuration(Document([], release: workspace.release))
+    (try? target.configuration()) ?? Configuration(Document([], release: target.release))
   }
 
   func id(of node: String) -> NodeID? { try? configuration.nodeID(of: node) }
@@ -61,13 +61,13 @@ struct ManualNodeStepsPrinter {
       "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) "
       + "between all nodes in any firewall"
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
-    var missing = hasFile ? [] : [escaped(workspace.path)]
+    var missing = hasFile ? [] : [escaped(target.path)]
     if !getsKey, let key = configuration.keyPath, !hasKey(machine, at: key) {
       missing.append("\(redacted(key)) (mode 0400)")
     }
     if !missing.isEmpty {
       steps.append("copy \(list(missing)) from this node")
-      if workspace.cluster != nil {
+      if target.cluster != nil {
         let peer = configuration.nodes.first?.addressInAdvice ?? "NODE"
         let sync: ShellCommand = "corosync-edit sync --from \(peer) --with-key"
         steps.append(
@@ -81,7 +81,7 @@ struct ManualNodeStepsPrinter {
           + "systemctl stop pacemaker && \(PacemakerFacts.commandToPutAside)")
     }
     if PacemakerFacts.mayBeRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
-    if workspace.cluster != nil, Workloads.here().hasSBD { steps.append(Workloads.sbdSetup) }
+    if target.cluster != nil, Workloads.here().hasSBD { steps.append(Workloads.sbdSetup) }
     let services = PacemakerFacts.mayBeRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }
@@ -129,7 +129,7 @@ struct ManualNodeStepsPrinter {
     // Pacemaker forgets a node by its name or its id.
     let removal: ShellCommand = "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
     let steps: [String]
-    if workspace.store.isOfProxmox {
+    if target.store.isOfProxmox {
       steps = [
         "never power it on in this network with its old configuration: reinstall it, or to make it "
           + "stand alone, run there: "
@@ -140,7 +140,7 @@ struct ManualNodeStepsPrinter {
       var disabling = "disable corosync there: systemctl disable corosync"
       // An enabled Pacemaker starts corosync even if that is disabled.
       if PacemakerFacts.mayBeRunning { disabling += " pacemaker" }
-      if hasFiles { disabling += ", and remove its \(escaped(workspace.path)) and key" }
+      if hasFiles { disabling += ", and remove its \(escaped(target.path)) and key" }
       steps = [disabling, "with Pacemaker: \(removal), on a node that stays"]
     }
     print(steps, at: ", for \(escaped(label))")
@@ -151,11 +151,11 @@ struct ManualNodeStepsPrinter {
   /// The host name of a node's machine; nil if the machine can't be asked.
   func hostName(of id: NodeID?, by nodes: HereOrSSHOptions) -> String? {
     // A file that no daemon here uses may have the addresses of another network.
-    guard workspace.cluster != nil, occasion != nil, let node = configuration.node(id) else {
+    guard target.cluster != nil, occasion != nil, let node = configuration.node(id) else {
       return nil
     }
     let options = EditOptions(reach: nodes.reach(for: console))
-    let report = workspace.editor(options).reports(of: [node]).first
+    let report = target.editor(options).reports(of: [node]).first
     return try? report?.get().hostName
   }
 
@@ -172,7 +172,7 @@ struct ManualNodeStepsPrinter {
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
     let old = escaped(old)
     let name = escaped(name)
-    if workspace.store.isOfProxmox {
+    if target.store.isOfProxmox {
       steps.append("move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)")
     } else if PacemakerFacts.here() != nil {
       steps.append(
@@ -191,7 +191,7 @@ struct ManualNodeStepsPrinter {
 
   /// Nil if the file is not that of this machine's cluster.
   private var referenceFinder: StaleReferenceFinder? {
-    workspace.cluster == nil ? nil : StaleReferenceFinder()
+    target.cluster == nil ? nil : StaleReferenceFinder()
   }
 }
 
@@ -212,8 +212,8 @@ struct LocalNodeIdentity: Sendable {
   let hostName: String
 
   /// Nil if the daemon that runs here does not use the file.
-  init?(_ workspace: TargetFile) throws {
-    guard let state = try workspace.clusterState() else { return nil }
+  init?(_ target: TargetFile) throws {
+    guard let state = try target.clusterState() else { return nil }
     node = state.localNode
     addresses = NetworkInterface.addresses()
     hostName = CorosyncStore.hostName()

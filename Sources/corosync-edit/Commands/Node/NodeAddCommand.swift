@@ -60,31 +60,31 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
+    let target = try TargetFile(files, console, for: change)
     var addresses: [LinkNumber: String] = [:]
     for (link, address) in try Self.pairs(self.addresses) {
       addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
     }
     // The running cluster also remembers nodes that the file no longer has.
-    let seen = try workspace.clusterState()?.members.map(\.id) ?? []
+    let seen = try target.clusterState()?.members.map(\.id) ?? []
     let addition = AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: Set(seen), allowsHostNames: keepNames
     ).knowing(NetworkInterface.networks())
-    if ifNeeded.isGiven, try isDone(addition, in: workspace) {
-      return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(addition)]))
+    if ifNeeded.isGiven, try isDone(addition, in: target) {
+      return try ChangeRunner(target, change).run(.operations([EditIfNeeded(addition)]))
     }
-    if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
+    if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = ManualNodeStepsPrinter(workspace, change)
+    let steps = ManualNodeStepsPrinter(target, change)
     if start {
-      try JobReporter(change, workspace).perform(
+      try JobReporter(change, target).perform(
         .addNode(addition), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(addition))
       return steps.printAfterJoining(name)
     }
-    if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
-    var runner = ChangeRunner(workspace, change, beforehand: steps.beforeAdding(addition))
+    if target.cluster != nil { try refuseKnown(addition, in: target.configuration()) }
+    var runner = ChangeRunner(target, change, beforehand: steps.beforeAdding(addition))
     let sender = try fileSender(for: addition, runner)
     let report = try sender?.report.get()
     if report?.pacemaker != nil {
@@ -99,10 +99,10 @@ struct NodeAddCommand: ChangingCommand {
 
   /// Returns nil if the new machine gets no files, because all nodes share one or it can't be reached.
   private func fileSender(for node: AddNode, _ runner: ChangeRunner) throws -> NewcomerFileSender? {
-    guard let reach = change.reachOutside(runner.workspace) else { return nil }
+    guard let reach = change.reachOutside(runner.target) else { return nil }
     let sender = try runner.explainingErrors(
       of: NewcomerFileSender(node, withKey: withKey, runner.editor, by: reach),
-      runner.workspace.path)
+      runner.target.path)
     guard case .failure(let failure) = sender.report else { return sender }
     console.note(
       "note: \(escaped(node.name)) \(failure.problem), so it gets no file: \(escaped(failure.reason))"
@@ -122,10 +122,10 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   /// True if the file has the node, and the node is a member if it was to be started.
-  private func isDone(_ node: AddNode, in workspace: TargetFile) throws -> Bool {
-    let live = try workspace.configuration()
+  private func isDone(_ node: AddNode, in target: TargetFile) throws -> Bool {
+    let live = try target.configuration()
     guard node.isMade(in: live.index) else { return false }
-    return try !start || workspace.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
+    return try !start || target.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
   }
 
   /// Refuses the name or the address of another node, whose machine would be mistaken for the new

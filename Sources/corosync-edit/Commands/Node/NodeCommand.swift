@@ -61,25 +61,25 @@ struct NodeRemoveCommand: ChangingCommand {
 
   func run() throws {
     if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
-    let workspace = try TargetFile(files, console, for: change)
-    let steps = ManualNodeStepsPrinter(workspace, change)
-    let live = try workspace.configuration()
+    let target = try TargetFile(files, console, for: change)
+    let steps = ManualNodeStepsPrinter(target, change)
+    let live = try target.configuration()
     let isOptional = ifNeeded.isGiven
     let present = node.filter { !isOptional || !live.lacksNode($0) }
     if stop, !present.isEmpty {
-      return try JobReporter(change, workspace).perform(
+      return try JobReporter(change, target).perform(
         .removeNodes(present, puttingFilesAside: withFiles), asking: "Stop and remove?")
     }
     let labels = present.map { steps.label(of: $0) }
-    var runner = ChangeRunner(workspace, change)
-    runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
+    var runner = ChangeRunner(target, change)
+    runner.adviceWithoutQuorum = try advice(target, besides: labels)
     let removals = LazyEditOperation.removeNodes(node, ifNeeded: isOptional)
     if present.isEmpty { return try runner.run(.operations(removals)) }
-    runner.beforehand = ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? []
+    runner.beforehand = ProxmoxNodeAdvice(target)?.beforeRemoving(labels) ?? []
     let effect = try TwoNodeEffectOfRemoval(
-      after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
+      after: removals, from: target.configuration(), isOfProxmox: target.store.isOfProxmox)
     runner.beforehand += effect?.notes ?? []
-    let archiver = try fileArchiver(workspace)
+    let archiver = try fileArchiver(target)
     try runner.run(.operations(removals))
     let withoutFiles = archiver.map(putFilesAside) ?? []
     for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
@@ -95,9 +95,9 @@ struct NodeRemoveCommand: ChangingCommand {
   }
 
   /// Returns nil if the removed machines keep their files, or have none of their own.
-  private func fileArchiver(_ workspace: TargetFile) throws -> RemovedNodeFileArchiver? {
-    guard withFiles, !change.dryRun, let reach = change.reachOutside(workspace) else { return nil }
-    let archiver = try RemovedNodeFileArchiver(node, workspace.editor(), by: reach)
+  private func fileArchiver(_ target: TargetFile) throws -> RemovedNodeFileArchiver? {
+    guard withFiles, !change.dryRun, let reach = change.reachOutside(target) else { return nil }
+    let archiver = try RemovedNodeFileArchiver(node, target.editor(), by: reach)
     for node in archiver.unreachable {
       console.note(
         "note: \(escaped(node.label)) \(node.problem), so it keeps its files: \(escaped(node.reason))"
@@ -126,9 +126,9 @@ struct NodeRemoveCommand: ChangingCommand {
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.
   ///
   /// Nil if no other node is offline.
-  private func advice(_ workspace: TargetFile, besides labels: [String]) throws -> String? {
-    guard let state = try workspace.clusterState() else { return nil }
-    let away = try workspace.configuration().nodes(awayFrom: state)
+  private func advice(_ target: TargetFile, besides labels: [String]) throws -> String? {
+    guard let state = try target.clusterState() else { return nil }
+    let away = try target.configuration().nodes(awayFrom: state)
     let others = away.map(\.label).filter { !labels.contains($0) }
     guard !others.isEmpty else { return nil }
     let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
@@ -160,8 +160,8 @@ struct NodeRenameCommand: ChangingCommand {
 
   func run() throws {
     try StrayFileArgumentCheck.refuseConfiguration(among: [name])
-    let workspace = try TargetFile(files, console, for: change)
-    let machine = try LocalNodeIdentity(workspace)
+    let target = try TargetFile(files, console, for: change)
+    let machine = try LocalNodeIdentity(target)
     let node = node
     let name = name
     let renaming = LazyEditOperation { index throws(EditError) in
@@ -170,11 +170,11 @@ struct NodeRenameCommand: ChangingCommand {
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
       return try RenameNode(id, to: name).edits(in: index)
     }
-    let steps = ManualNodeStepsPrinter(workspace, change)
+    let steps = ManualNodeStepsPrinter(target, change)
     let id = steps.id(of: node)
     let old = steps.label(of: node)
-    let notes = ProxmoxNodeAdvice(workspace)?.beforeRenaming(old, to: name) ?? []
-    try ChangeRunner(workspace, change, beforehand: notes).run(.operations([renaming]))
+    let notes = ProxmoxNodeAdvice(target)?.beforeRenaming(old, to: name) ?? []
+    try ChangeRunner(target, change, beforehand: notes).run(.operations([renaming]))
     // If the name is unchanged, no steps are printed: they would tell the user to remove a name
     // that the node still has.
     if old == name { return }

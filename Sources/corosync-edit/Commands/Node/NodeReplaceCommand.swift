@@ -33,13 +33,13 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
   func run() throws {
-    let workspace = try TargetFile(files, console)
-    let steps = ManualNodeStepsPrinter(workspace, isDryRun: job.dryRun)
+    let target = try TargetFile(files, console)
+    let steps = ManualNodeStepsPrinter(target, isDryRun: job.dryRun)
     let name = steps.label(of: node)
-    if let proxmox = ProxmoxNodeAdvice(workspace) { throw proxmox.refusalToReplace(name) }
+    if let proxmox = ProxmoxNodeAdvice(target) { throw proxmox.refusalToReplace(name) }
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
-    try JobReporter(job, workspace).perform(
+    try JobReporter(job, target).perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
     steps.printAfterJoining(name)
   }

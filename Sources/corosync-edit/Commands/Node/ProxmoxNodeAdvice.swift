@@ -9,12 +9,12 @@ struct ProxmoxNodeAdvice {
   private let peers: [Node]
 
   /// Nil for a file that Proxmox VE does not manage.
-  init?(_ workspace: TargetFile) {
-    guard workspace.store.isOfProxmox, let configuration = try? workspace.configuration() else {
+  init?(_ target: TargetFile) {
+    guard target.store.isOfProxmox, let configuration = try? target.configuration() else {
       return nil
     }
     // If the members are not known, every node counts as one.
-    let joined = (try? workspace.clusterState())?.joinedIDs
+    let joined = (try? target.clusterState())?.joinedIDs
     peers = configuration.nodes.filter { node in
       node.id.map { joined?.contains($0.value) ?? true } ?? true
     }

@@ -25,13 +25,13 @@ struct QuorumShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try TargetFile(input.filesForReading, console)
-    let configuration = try workspace.configurationToShow()
-    try configuration.checkNodeCount(at: workspace.path)
+    let target = try TargetFile(input.filesForReading, console)
+    let configuration = try target.configurationToShow()
+    try configuration.checkNodeCount(at: target.path)
     let report = QuorumShowReport(
-      configuration, running: try workspace.cluster?.runningQuorum(),
-      reason: workspace.reasonForNoCluster ?? "corosync runs without a quorum provider",
-      file: workspace.path)
+      configuration, running: try target.cluster?.runningQuorum(),
+      reason: target.reasonForNoCluster ?? "corosync runs without a quorum provider",
+      file: target.path)
     try console.print(report.json, console.fitted(report.lines))
   }
 }

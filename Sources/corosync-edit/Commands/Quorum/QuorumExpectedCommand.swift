@@ -39,12 +39,12 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
 
   func run() throws {
     CommonSignalSetup.outliveTerminal()
-    let workspace = try TargetFile(files, console)
-    guard let cluster = workspace.cluster as? any QuorumRuntime & ClusterRuntime else {
+    let target = try TargetFile(files, console)
+    guard let cluster = target.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw CommandError(
-        .daemon, "no quorum to change: \(workspace.reasonForNoCluster ?? "no cluster")")
+        .daemon, "no quorum to change: \(target.reasonForNoCluster ?? "no cluster")")
     }
-    let file = try workspace.configuration()
+    let file = try target.configuration()
     guard let change = try ExpectedVotesSetter(to: votes, configuration: file, on: cluster) else {
       throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
@@ -55,7 +55,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       after: QuorumStatus? = nil
     ) -> JSONObject {
       [
-        "result": result, "file": workspace.path, "reasons": reasons, "forcible": forcible,
+        "result": result, "file": target.path, "reasons": reasons, "forcible": forcible,
         "risks": risks, "before": change.before.json, "after": after?.json,
       ]
     }

@@ -33,10 +33,10 @@ struct QuorumSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files, console, for: change)
-    let parser = QuorumSetArgumentParser(try workspace.configuration())
+    let target = try TargetFile(files, console, for: change)
+    let parser = QuorumSetArgumentParser(try target.configuration())
     let operation = try SetQuorum(parser.assignments(arguments), votes: parser.votes(votes))
-    var runner = ChangeRunner(workspace, change)
+    var runner = ChangeRunner(target, change)
     if operation.options.contains(SetQuorum.Assignment(.twoNode, .on)) {
       runner.beforehand = [
         "note: if the two nodes lose contact, both stay quorate: only fencing prevents a split brain"

@@ -47,22 +47,22 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   }
 
   private func screen() throws -> Screen {
-    let workspace = try TargetFile(input.filesForReading, console)
-    let warnings = try workspace.warnings()
+    let target = try TargetFile(input.filesForReading, console)
+    let warnings = try target.warnings()
     do {
-      return Screen(report: try report(on: workspace), warnings: warnings)
+      return Screen(report: try report(on: target), warnings: warnings)
     } catch {
       console.complain(warnings)
       throw error
     }
   }
 
-  private func report(on workspace: TargetFile) throws -> [ColoredLine] {
+  private func report(on target: TargetFile) throws -> [ColoredLine] {
     let status = try ClusterStatus(
-      of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
+      of: target.view(), by: target.dryRunEditor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
     console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
-    let copies = UnfinishedEditCopy.all(in: workspace)
+    let copies = UnfinishedEditCopy.all(in: target)
     guard console.format == .json else {
       return console.fitted({ status.lines($0, keptCopies: copies) }, text: \.text)
     }

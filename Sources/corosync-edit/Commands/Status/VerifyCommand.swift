@@ -71,14 +71,14 @@ struct VerifyCommand: ReadOnlyCommand {
   }
 
   private func verify() throws -> VerifyReport {
-    let workspace = try TargetFile(reading: input, console)
+    let target = try TargetFile(reading: input, console)
     do {
-      let report = try workspace.dryRunEditor(reaching: nodes).verify()
+      let report = try target.dryRunEditor(reaching: nodes).verify()
       console.note(report.notAsked.notCheckedLines)
       return report
     } catch let error as NoClusterError {
       console.note(error.joinCheck?.notAsked.notCheckedLines ?? [])
-      var reasons = [workspace.reasonForNoCluster ?? "no cluster"]
+      var reasons = [target.reasonForNoCluster ?? "no cluster"]
       if let check = error.joinCheck, format == .text {
         console.complain(check.lines)
       } else {
