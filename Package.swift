@@ -104,7 +104,7 @@ let package = Package(
     .executableTarget(
       name: "runtime-probe",
       dependencies: ["CorosyncConf", "CorosyncRuntime"],
-      path: "Tests/RuntimeProbe"),
+      path: "Tests/Helpers/RuntimeProbe"),
 
     .target(
       name: "CorosyncSafeEdit",
@@ -129,7 +129,7 @@ let package = Package(
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["README.md"]),
-    .target(name: "CFiber", path: "Tests/CFiber"),
+    .target(name: "CFiber", path: "Tests/Helpers/CFiber"),
 
     // MARK: The command
 
@@ -219,11 +219,11 @@ let package = Package(
         "CorosyncConf", "TestSupport", "async-call", "async-callers", "corosync-edit",
         "cpg-witness", "set-token", "unchecked-edit",
       ]),
-    .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
+    .systemLibrary(name: "CCpg", path: "Tests/Helpers/CCpg"),
     .executableTarget(
       name: "cpg-witness",
       dependencies: [.target(name: "CCpg", condition: .when(traits: ["Runtime"]))],
-      path: "Tests/CpgWitness"),
+      path: "Tests/Helpers/CpgWitness"),
     // A program that goes into a reload unchecked.
     .executableTarget(
       name: "unchecked-edit",
@@ -231,34 +231,34 @@ let package = Package(
         "CorosyncConf", "CorosyncSafeEdit", "CorosyncStore",
         .product(name: "SystemPackage", package: "swift-system"),
       ],
-      path: "Tests/UncheckedEdit"),
+      path: "Tests/Helpers/UncheckedEdit"),
     // A program that calls the library from many tasks.
     .executableTarget(
       name: "async-callers", dependencies: ["CorosyncConf", "CorosyncSafeEdit"],
-      path: "Tests/AsyncCallers"),
+      path: "Tests/Helpers/AsyncCallers"),
     // A program that makes one asynchronous call.
     .executableTarget(
       name: "async-call", dependencies: ["CorosyncSafeEdit", "CorosyncStore"],
-      path: "Tests/AsyncCall"),
+      path: "Tests/Helpers/AsyncCall"),
 
     // MARK: For the tests
 
-    .target(name: "TestSupport", path: "Tests/TestSupport"),
+    .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
     .target(
       name: "ConfTestSupport", dependencies: ["CorosyncConf", "TestSupport"],
-      path: "Tests/ConfTestSupport"),
+      path: "Tests/Support/ConfTestSupport"),
     .target(
       name: "LintTestSupport", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"],
-      path: "Tests/LintTestSupport"),
+      path: "Tests/Support/LintTestSupport"),
 
     // SwiftPM links all test targets into one program, so one of them brings this along for all.
-    .target(name: "CSerialTests", path: "Tests/CSerialTests"),
+    .target(name: "CSerialTests", path: "Tests/Helpers/CSerialTests"),
 
     // A disk in memory that can fail, and lose its power.
     .target(
       name: "MemoryFiles",
       dependencies: ["CorosyncStore", .product(name: "SystemPackage", package: "swift-system")],
-      path: "Tests/MemoryFiles"),
+      path: "Tests/Support/MemoryFiles"),
 
     // What reading costs; Tests/Benchmarks/reader counts the instructions.
     .executableTarget(

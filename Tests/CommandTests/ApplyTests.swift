@@ -2,12 +2,12 @@ import TestSupport
 import Testing
 
 @Suite struct ApplyTests {
-  let bench: Bench
+  let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   private func candidate(_ old: String, _ new: String) throws -> String {
-    try bench.folder.write("candidate.conf", Bench.content(old, new))
+    try bench.folder.write("candidate.conf", CommandBench.content(old, new))
   }
 
   private func changedCandidate(version: Int) throws -> String {
@@ -35,7 +35,7 @@ import Testing
     for _ in 1...2 {
       let result = try bench.run("apply", path, "-y", "--owned")
       #expect(result.status == 0, "\(result)")
-      #expect(try bench.text() == Bench.content("7\n    token: 3000", "8\n    token: 5000"))
+      #expect(try bench.text() == CommandBench.content("7\n    token: 3000", "8\n    token: 5000"))
     }
     #expect(try bench.history().count == 1)
   }
@@ -47,14 +47,14 @@ import Testing
     #expect(result.status == 0, "\(result)")
     #expect(
       try bench.text()
-        == Bench.content("token: 3000", "token: 5000")
+        == CommandBench.content("token: 3000", "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
     #expect(try CommandFile.identity(of: path) == before, "the candidate stays as it is")
   }
 
   @Test func readsTheStandardInput() throws {
     let result = try bench.run(
-      "apply", "-", "-y", input: Bench.content("token: 3000", "token: 5000"))
+      "apply", "-", "-y", input: CommandBench.content("token: 3000", "token: 5000"))
     #expect(result.status == 0, "\(result)")
     #expect(try bench.run("get", "totem.token").output == "5000\n")
   }
@@ -67,7 +67,8 @@ import Testing
 
   @Test(arguments: ["18446744073709551615", "-1"])
   func refusesWhereTheVersionCannotBeRaised(version: String) throws {
-    let bench = try Bench(Bench.content("config_version: 7", "config_version: \(version)"))
+    let bench = try CommandBench(
+      CommandBench.content("config_version: 7", "config_version: \(version)"))
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "-y")
     #expect(result.status == 1, "\(result)")
@@ -95,20 +96,20 @@ import Testing
     #expect(line.hasPrefix("\(path):\(place): error: "), "\(result)")
     #expect(line.contains(advice), "\(result)")
     #expect(try bench.identity() == before)
-    #expect(try CommandFile.text(path) == Bench.content(old, new))
+    #expect(try CommandFile.text(path) == CommandBench.content(old, new))
   }
 
   @Test func refusesACandidateWhoseBaseBesideItIsNotTheFile() throws {
     let path = try candidate("token: 3000", "token: 5000")
-    try bench.folder.write("candidate.conf.base", Bench.content)
-    try CommandFile.write(Array(Bench.content("demo", "other").utf8), to: bench.live)
+    try bench.folder.write("candidate.conf.base", CommandBench.content)
+    try CommandFile.write(Array(CommandBench.content("demo", "other").utf8), to: bench.live)
     try expectStale(try bench.run("apply", path, "-y"), showing: "+ 4:     cluster_name: other")
-    #expect(try CommandFile.text(path) == Bench.content("token: 3000", "token: 5000"))
+    #expect(try CommandFile.text(path) == CommandBench.content("token: 3000", "token: 5000"))
   }
 
   @Test func refusesACandidateWhoseNamedBaseIsNotTheFile() throws {
     let path = try candidate("token: 3000", "token: 5000")
-    let base = try bench.folder.write("base", Bench.content("demo", "former"))
+    let base = try bench.folder.write("base", CommandBench.content("demo", "former"))
     try expectStale(
       try bench.run("apply", path, "-y", "--base", base), showing: "- 4:     cluster_name: former")
   }
@@ -116,7 +117,7 @@ import Testing
   @Test func takesTheNamedBaseInsteadOfTheOneBesideTheCandidate() throws {
     let path = try candidate("token: 3000", "token: 5000")
     try bench.folder.write("candidate.conf.base", "something else")
-    let base = try bench.folder.write("base", Bench.content)
+    let base = try bench.folder.write("base", CommandBench.content)
     #expect(try bench.run("apply", path, "-y", "--base", base).status == 0)
   }
 
@@ -132,7 +133,7 @@ import Testing
     let path = try candidate("config_version: 7", "config_version: \(version)")
     let result = try bench.run("apply", path, "-y")
     #expect(result.status == 0, "\(result)")
-    #expect(try bench.text() == Bench.content("config_version: 7", "config_version: 9"))
+    #expect(try bench.text() == CommandBench.content("config_version: 7", "config_version: 9"))
   }
 
   @Test func aCandidateFromBeforeTheLastChangeWithChangesOfItsOwnIsStale() throws {
@@ -165,7 +166,7 @@ import Testing
   @Test(arguments: [true, false])
   func aRefusalSaysHowToKeepBothChanges(hasBase: Bool) throws {
     let path = try candidate("token: 3000", "token: 5000")
-    if hasBase { try bench.folder.write("candidate.conf.base", Bench.content) }
+    if hasBase { try bench.folder.write("candidate.conf.base", CommandBench.content) }
     #expect(try bench.run("set", "totem.cluster_name", "other", "-y").status == 0)
     let refused = try bench.run("apply", path, "-y")
     #expect(refused.status == 1, "\(refused)")
@@ -173,13 +174,13 @@ import Testing
     #expect(merged.status == 0, "\(merged)")
     #expect(
       try bench.text()
-        == Bench.content("token: 3000", "token: 5000").replacing("demo", with: "other")
+        == CommandBench.content("token: 3000", "token: 5000").replacing("demo", with: "other")
         .replacing("config_version: 7", with: "config_version: 9"))
   }
 
   @Test func whatBothChangedDifferentlyIsForAPersonToChoose() throws {
     let path = try candidate("token: 3000", "token: 5000")
-    try bench.folder.write("candidate.conf.base", Bench.content)
+    try bench.folder.write("candidate.conf.base", CommandBench.content)
     #expect(try bench.run("set", "totem.token", "4000", "-y").status == 0)
     let before = try bench.identity()
     let refused = try bench.run("apply", path, "-y", "--merge")
@@ -215,22 +216,23 @@ import Testing
   }
 
   @Test func accessByNameIsShownAndNotLostToAnOlderCopy() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     func apply(_ text: String) throws -> CommandResult {
       try bench.run("apply", try bench.folder.write("new.conf", text), "-y")
     }
-    let granted = try apply(Bench.content + "uidgid {\ngid: daemon\n}\n")
+    let granted = try apply(CommandBench.content + "uidgid {\ngid: daemon\n}\n")
     #expect(granted.output.hasPrefix("uidgid.config.gid.daemon: unset -> 1"), "\(granted)")
-    let older = try apply(Bench.content("3000", "5000").replacing("version: 7", with: "version: 8"))
+    let older = try apply(
+      CommandBench.content("3000", "5000").replacing("version: 7", with: "version: 8"))
     #expect(older.status == 1 && older.errors.contains("lacks the last change"), "\(older)")
     let newer = try apply(try bench.text().replacing("3000", with: "5000"))
     #expect(newer.status == 0, "\(newer)")
   }
 
   @Test(arguments: [12, 13]) func linesAreShownIfTheSummaryLeavesSomeOut(count: Int) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let sections = (1...count).map { "uidgid {\nuid: \($0)\n}\n" }.joined()
-    let file = try bench.folder.write("new.conf", Bench.content + sections)
+    let file = try bench.folder.write("new.conf", CommandBench.content + sections)
     let result = try bench.run("apply", file, "-y")
     #expect(result.status == 0 && result.output.contains("uid: 9") == (count > 12), "\(result)")
   }

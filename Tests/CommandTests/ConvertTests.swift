@@ -36,17 +36,17 @@ import Testing
 
   private static let names = ["--name", "10.0.0.1=uno", "--name", "10.1.0.2=dos"]
 
-  private let bench: Bench
+  private let bench: CommandBench
 
-  init() throws { bench = try Bench(Self.old) }
+  init() throws { bench = try CommandBench(Self.old) }
 
   private func convert(_ arguments: [String] = names, _ more: String...) throws -> CommandResult {
     try CommandProcess.run(try bench.words(["convert"] + arguments + more))
   }
 
   @Test func aClusterWithKnetIsNotToBeStopped() throws {
-    let bench = try Bench(
-      Bench.content("    token: 3000\n", "    token: 3000\n    rrp_mode: none\n"))
+    let bench = try CommandBench(
+      CommandBench.content("    token: 3000\n", "    token: 3000\n    rrp_mode: none\n"))
     let result = try CommandProcess.run(try bench.words(["convert"]))
     #expect(result.status == 0, "\(result)")
     #expect(result.errors.contains("line 8: removed \"rrp_mode\""), "\(result)")
@@ -113,13 +113,13 @@ import Testing
       result.errors
         == "\(bench.live): error: the node with the address \"10.0.0.2\" has no name, which is "
         + "required with multiple links; specify it with --name ADDRESS=NAME\n")
-    let broken = try Bench("totem {\n")
+    let broken = try CommandBench("totem {\n")
     let unreadable = try broken.run("convert")
     #expect(unreadable.status == 1 && unreadable.errors.contains(":1:"), "\(unreadable)")
   }
 
   @Test func refusesAResultThatWouldNotWork() throws {
-    let twice = try Bench(
+    let twice = try CommandBench(
       Self.old.replacing("10.0.0.2", with: "10.0.0.1").replacing(
         "ring1_addr: 10.1.0.1", with: "name: uno\n    ring1_addr: 10.1.0.1"))
     let result = try twice.run("convert", "--name", "10.1.0.2=dos")

@@ -11,7 +11,7 @@ import Testing
     let file = try folder.write("corosync.conf", goodFile.replacing("\n", with: "\r"))
     let before = try CommandFile.identity(of: file)
     let words = command.split(separator: " ").map(String.init)
-    let result = try Bench().runBare(arguments: words + ["--file", file])
+    let result = try CommandBench().runBare(arguments: words + ["--file", file])
     #expect(result.status == 1, "\(result)")
     #expect(result.errors.contains("\(file):1:1: "), "\(result)")
     #expect(result.errors.contains("carriage returns"), "\(result)")
@@ -23,7 +23,7 @@ import Testing
     ("{", "\u{FF5B}", "character-look-alike"), ("\n", "<br>\n", "html-code"),
   ]) func garbledTextIsNotOfAnotherProgram(old: String, new: String, rule: String) throws {
     let text = goodFile.replacing(old, with: new)
-    let bench = try Bench(text)
+    let bench = try CommandBench(text)
     for words in [["get", "totem.version", "--file"], ["fmt"], ["lint"], ["show"]] {
       let result = try bench.runBare(arguments: words + [bench.live])
       let all = result.output + result.errors
@@ -37,7 +37,7 @@ import Testing
   @Test(arguments: ["\u{A0}{", "&nbsp;{", " \u{FF5B}"])
   func aFileWithGarbledSectionsIsNotChanged(brace: String) throws {
     let text = goodFile.replacing(" {", with: brace)
-    let bench = try Bench(text)
+    let bench = try CommandBench(text)
     #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 1)
     #expect(try bench.text() == text)
   }

@@ -109,7 +109,7 @@ import Testing
       let forced = try runProgram(
         ["create", name, "--force", "cluster-name-unusable"] + node)
       #expect(forced.status == 0 && forced.lines.contains("\tcluster_name: \(name)"), "\(forced)")
-      let set = try Bench().run("set", "totem.cluster_name=\(name)", "-y")
+      let set = try CommandBench().run("set", "totem.cluster_name=\(name)", "-y")
       #expect(set.errors.contains("[cluster-name-unusable]"), "\(set)")
     }
   }

@@ -8,7 +8,7 @@ import Testing
   /// The file with a device that has these lines after `model` and `votes`.
   private static func content(_ lines: String...) -> String {
     let device = ["device {", "    model: net", "    votes: 1"] + lines.map { "    \($0)" } + ["}"]
-    return Bench.content(provider, provider + device.map { "    \($0)\n" }.joined())
+    return CommandBench.content(provider, provider + device.map { "    \($0)\n" }.joined())
   }
 
   private static let net = ["net {", "    host: q", "    algorithm: ffsplit", "}"]
@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test func saysBeforehandThatCertificatesAreDeleted() throws {
-    let bench = try Bench(Self.plain)
+    let bench = try CommandBench(Self.plain)
     let whole = try bench.run("qdevice", "remove", "--with-service", "--dry-run")
     #expect(whole.errors.contains("its certificates deleted"), "\(whole)")
     let plain = try bench.run("qdevice", "remove", "--dry-run")
@@ -44,7 +44,7 @@ import Testing
 
   /// No daemon is asked, because a running daemon's device is not the one in this file.
   @Test func showsTheFileAndAsksNobody() throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.content(
         "timeout: 5000", "net {", "    host: q", "    algorithm: ffsplit", "    tie_breaker: 2",
         "}", "heuristics {", "    mode: on", "    exec_b: /bin/true", "    exec_a: /bin/ls /", "}"))
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test func saysThatThereIsNone() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("qdevice", "show")
     #expect(result.status == 0, "\(result)")
     #expect(
@@ -75,7 +75,7 @@ import Testing
   }
 
   @Test func addsAndRemovesOneAndSaysWhatIsLeft() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let added = try bench.run("qdevice", "add", "q", "--algorithm", "ffsplit", "-y")
     #expect(added.status == 0, "\(added)")
     #expect(try bench.text() == Self.raised(Self.plain))
@@ -86,14 +86,14 @@ import Testing
     #expect(removed.status == 0, "\(removed)")
     #expect(
       try bench.text()
-        == Bench.content("config_version: 7", "config_version: 9")
+        == CommandBench.content("config_version: 7", "config_version: 9")
         .replacing("votequorum\n", with: "votequorum\n    two_node: 1\n"))
     #expect(removed.errors.contains("note: two_node will be enabled"), "\(removed)")
     #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
   }
 
   @Test func heuristicsNeedNothingMore() throws {
-    let bench = try Bench(Self.plain)
+    let bench = try CommandBench(Self.plain)
     let result = try bench.run(
       "qdevice", "set", "--exec", #"well=/usr/bin/test -e "/run/a b""#, "-y")
     #expect(result.status == 0, "\(result)")
@@ -126,7 +126,7 @@ import Testing
       (["remove"], 1, "there is no quorum device"),
     ] as [([String], Int32, String)])
   func tellsWhatIsWrong(_ arguments: [String], _ status: Int32, _ reason: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try CommandProcess.run(try bench.words(["qdevice"] + arguments + ["-y"]))
     #expect(result.status == status, "\(result)")
@@ -136,7 +136,7 @@ import Testing
   }
 
   @Test func hostsAndProgramsThatAreNotHereAreNamed() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run(
       "qdevice", "add", "no.such.host.invalid", "--algorithm", "ffsplit", "--exec",
       "a=/no/such/program", "--exec", "b=/bin/sh -c true", "-y")
@@ -148,7 +148,7 @@ import Testing
 
   @Test(arguments: ["--dry-run", "--yes"])
   func whatIsToDoFirstIsSaidBeforeTheChange(_ option: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("qdevice", "add", "q", "--algorithm", "ffsplit", option)
     #expect(result.status == 0, "\(result)")
     let lines = result.errors.split(separator: "\n")

@@ -16,7 +16,7 @@ import Testing
     ("quorum set last_man_standing_window=20s", "last_man_standing_window: 20000"),
   ])
   func `the file gets a number in the unit of the key`(command: String, line: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try run(command, on: bench)
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("\(line)\n"))
@@ -27,9 +27,9 @@ import Testing
     "totem.token 5h", "totem.knet_pmtud_interval 500ms", "totem.window_size 10s",
   ])
   func `what the key can't hold is refused`(assignment: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(try run("set \(assignment)", on: bench).status == 1)
-    #expect(try bench.text() == Bench.content)
+    #expect(try bench.text() == CommandBench.content)
   }
 
   @Test(arguments: [("90", 90), ("90s", 90), ("5m", 300), ("5min", 300), ("1.5m", 90)])
@@ -43,7 +43,7 @@ import Testing
     #expect(throws: (any Error).self) { try ChangeOptions.parse(["--confirm-within", text]) }
   }
 
-  private func run(_ command: String, on bench: Bench) throws -> CommandResult {
+  private func run(_ command: String, on bench: CommandBench) throws -> CommandResult {
     let words = command.split(separator: " ").map(String.init)
     return try CommandProcess.run(
       try bench.words(words + ["--yes"]), environment: bench.environment)

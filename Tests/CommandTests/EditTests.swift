@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 
 @Suite struct EditTests {
-  let bench: Bench
+  let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   private func edit(_ editor: String, _ options: String...) throws -> CommandResult {
     try CommandProcess.run(
@@ -40,7 +40,7 @@ import Testing
     #expect(result.status == 0, "\(result)")
     #expect(
       try bench.text()
-        == Bench.content("token: 3000", "token: 5000")
+        == CommandBench.content("token: 3000", "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
     #expect(try copies().isEmpty, "the copy has done its work")
   }
@@ -62,7 +62,7 @@ import Testing
 
   @Test func takesTheEditorThatIsThere() throws {
     for names in [["vi"], ["vi", "vim"], ["vi", "vim", "nano"], ["vi", "vim", "nano", "editor"]] {
-      try CommandFile.write(Array(Bench.content.utf8), to: bench.live)
+      try CommandFile.write(Array(CommandBench.content.utf8), to: bench.live)
       let (folder, environment) = try withoutAChoice(names)
       let terminal = try CommandTerminal(
         try bench.words(["edit", "-y"]), environment: bench.environment.merging(environment) { $1 })
@@ -103,7 +103,7 @@ import Testing
     #expect(try bench.identity() == before)
     let copy = try #require(try copies().first)
     #expect(result.errors.contains(copy), "\(result)")
-    #expect(try CommandFile.text(copy) == Bench.content("token: 3000", "token: 5000"))
+    #expect(try CommandFile.text(copy) == CommandBench.content("token: 3000", "token: 5000"))
   }
 
   @Test func keepsAFaultyCopyWhichCanBeMendedAndApplied() throws {
@@ -148,7 +148,9 @@ import Testing
     #expect(result.errors.contains("--yes"), "\(result)")
     #expect(try bench.identity() == before)
     #expect(
-      try copies().map { try CommandFile.text($0) } == [Bench.content("token: 3000", "token: 5000")]
+      try copies().map { try CommandFile.text($0) } == [
+        CommandBench.content("token: 3000", "token: 5000")
+      ]
     )
   }
 
@@ -168,13 +170,13 @@ import Testing
     let result = try bench.run("edit", "-y", environment: ["EDITOR": editor, "LIVE": bench.live])
     #expect(result.status == 1, "\(result)")
     #expect(result.errors.contains("changed by someone else"), "\(result)")
-    #expect(try bench.text() == Bench.content("demo", "other"))
+    #expect(try bench.text() == CommandBench.content("demo", "other"))
     #expect(try copies().count == 1)
     let applied = try follow(result)
     #expect(applied.status == 0, "\(applied)")
     #expect(
       try bench.text()
-        == Bench.content("demo", "other").replacing("token: 3000", with: "token: 5000")
+        == CommandBench.content("demo", "other").replacing("token: 3000", with: "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
   }
 

@@ -5,12 +5,12 @@ import Testing
 /// Properties of a file that stay the same when its content changes.
 @Suite struct FileTests {
   @Test func keepsLineEndsOfCarriageReturns() throws {
-    let bench = try Bench(Bench.content("\n", "\r\n"))
+    let bench = try CommandBench(CommandBench.content("\n", "\r\n"))
     let result = try bench.run("set", "totem.token=5000", "totem.hold=90", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(
       try bench.text()
-        == Bench.content
+        == CommandBench.content
         .replacing("token: 3000", with: "token: 5000")
         .replacing("crypto_hash: sha256\n", with: "crypto_hash: sha256\n    hold: 90\n")
         .replacing("config_version: 7", with: "config_version: 8")
@@ -21,7 +21,7 @@ import Testing
     "show", "get totem.token", "status", "verify", "link list", "node list", "quorum show",
     "quorum simulate", "qdevice show", "cmap", "draw", "convert", "lint", "fmt --check",
   ]) func isNamedInEitherWay(_ command: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let words = command.split(separator: " ").map(String.init)
     let named = try bench.runBare(arguments: words + ["--file", bench.live])
     let plain = try bench.runBare(arguments: words + [bench.live])
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func warningsNameTheLinesOfTheFileAsItIsWritten() throws {
-    let bench = try Bench(Bench.content("    config_version: 7\n", ""))
+    let bench = try CommandBench(CommandBench.content("    config_version: 7\n", ""))
     let path = "nodelist.node[name=dos].ring0_addr"
     let result = try bench.run("set", path, "10.0.0.02", "-y")
     #expect(result.status == 0, "\(result)")
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func followsASymbolicLinkAndLeavesItThere() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let link = bench.folder["link.conf"]
     #expect(symlink("corosync.conf", link) == 0)
     let result = try bench.runBare(
@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test func refusesAFileWithOtherHardLinksUnlessForced() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let other = bench.folder["other.conf"]
     #expect(link(bench.live, other) == 0)
     let before = try bench.identity()
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test func keepsTheMode() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(chmod(bench.live, 0o640) == 0)
     #expect(try bench.run("set", "totem.token", "5000", "-y").status == 0)
     var status = stat()
@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test func keepsItsRecordsFromOthers() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(try bench.run("set", "totem.token", "5000", "-y").status == 0)
     var status = stat()
     #expect(stat(bench.state, &status) == 0)
@@ -97,7 +97,7 @@ import Testing
   ])
   func aConfigurationHasALimitOfLinesAndBytes(command: String) throws {
     for filler in [String(repeating: "\n", count: 20_000), String(repeating: "#", count: 1 << 20)] {
-      let bench = try Bench(Bench.content + filler)
+      let bench = try CommandBench(CommandBench.content + filler)
       let words = command.split(separator: " ").map(String.init)
       let result = try bench.runBare(arguments: words + ["--file", bench.live])
       #expect(result.status == 2 && result.errors.contains("more than 20000 lines"), "\(result)")
@@ -107,14 +107,14 @@ import Testing
   /// Each of these characters could become an edit with a line and a column.
   @Test(arguments: ["\u{1}", "a: 1\r"])
   func aLongLineOfWrongCharactersGetsAShortAnswer(part: String) throws {
-    let bench = try Bench("totem {\r" + String(repeating: part, count: 25_000))
+    let bench = try CommandBench("totem {\r" + String(repeating: part, count: 25_000))
     let result = try bench.runBare("lint", bench.live, "--format", "json")
     #expect(result.status == 1 && result.outputBytes.count < 10_000)
   }
 
   @Test(arguments: ["get totem.token", "lint", "fmt", "set totem.token 5000"])
   func theLimitIsNamedWhereItIsTooLong(command: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(truncate(bench.live, (16 << 20) + 1) == 0)
     let words = command.split(separator: " ").map(String.init)
     let result = try bench.runBare(arguments: words + ["--file", bench.live])
@@ -122,7 +122,7 @@ import Testing
   }
 
   @Test func endsWithTwoWhereTheStateDirectoryCannotBeMade() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let state = try bench.folder.write("file", "no folder") + "/state"
     let result = try bench.runBare(
@@ -133,7 +133,7 @@ import Testing
   }
 
   @Test func endsWithTwoWhereOthersCanChangeTheStateDirectory() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     #expect(mkdir(bench.state, 0o700) == 0)
     #expect(chmod(bench.state, 0o777) == 0)
@@ -145,7 +145,7 @@ import Testing
 
   @Test(.enabled(if: geteuid() != 0, "root can write everywhere"))
   func endsWithTwoWhereTheFolderCannotBeWrittenTo() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     #expect(mkdir(bench.state, 0o700) == 0)
     #expect(chmod(bench.folder.path, 0o500) == 0)
@@ -170,8 +170,8 @@ struct OtherUserTests {
   ])
   func aFileOfAGroupThatIsNotHisCanBeChanged(command: [String]) throws {
     // Each command finds something to change in this content.
-    let content = "# corosync-edit: ignore duplicate-node-id was 2\n" + Bench.content
-    let bench = try Bench(content)
+    let content = "# corosync-edit: ignore duplicate-node-id was 2\n" + CommandBench.content
+    let bench = try CommandBench(content)
     try Self.checked("chown", OtherUser.id, bench.folder.path)
     try Self.checked("chown", "\(OtherUser.id):\(OtherUser.foreignGroup)", bench.live)
     try Self.checked("chmod", "0664", bench.live)
@@ -208,9 +208,9 @@ private enum OtherUser {
 
 /// Commands whose output can't be written.
 @Suite struct FullDiskTests {
-  let bench: Bench
+  let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   /// Runs a shell script that gets the command as `"$@"`.
   private func shell(_ script: String, _ command: [String]) throws -> CommandResult {

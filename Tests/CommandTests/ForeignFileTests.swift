@@ -10,7 +10,7 @@ import Testing
   ]
 
   /// A configuration with faults that `--fix` repairs in a file of its own.
-  private static let inner = Bench.content("token: 3000", "token = 3000")
+  private static let inner = CommandBench.content("token: 3000", "token = 3000")
 
   private static func indented(_ text: String) -> String {
     text.split(separator: "\n").map { "      \($0)\n" }.joined()
@@ -26,7 +26,7 @@ import Testing
     "windows.env": "START=yes\rOPTIONS=-f\rUSER=root\r",
     "cloud-init.yaml":
       "write_files:\n  - path: /etc/corosync/corosync.conf\n    content: |\n"
-      + indented(Bench.content("token: 3000", "token: \"3000\"")),
+      + indented(CommandBench.content("token: 3000", "token: \"3000\"")),
     "corosync.conf.j2": inner.replacing("demo", with: "{{ name }}").replacing("\n", with: "\r"),
     "drbd.conf": "common {\n  net {\n    protocol: C;\n  }\n}\n",
     "named.conf": "options {\n};\nlogging { channel: main; };\n",
@@ -41,7 +41,7 @@ import Testing
       "FROM debian\nENV START=yes\nCOPY <<EOF /etc/corosync/corosync.conf\n\(inner)EOF\n",
   ]
 
-  private func expectUnchanged(_ bench: Bench) throws {
+  private func expectUnchanged(_ bench: CommandBench) throws {
     let before = try CommandFile.read(bench.live)
     for words in [
       ["lint", "--fix", "--unsafe"], ["lint", "--fix", "--ignore", "file-of-other-program"],
@@ -56,7 +56,7 @@ import Testing
 
   @Test(arguments: others.map(\.key))
   func `no command writes it`(name: String) throws {
-    try expectUnchanged(try Bench(try #require(Self.others.first { $0.key == name }).value))
+    try expectUnchanged(try CommandBench(try #require(Self.others.first { $0.key == name }).value))
   }
 
   /// An archive has the text of a small file as it is, between bytes that look like mistakes.
@@ -65,19 +65,19 @@ import Testing
   )
   func `no command writes an archive`(start: [UInt8]) throws {
     let noise = Array("\u{1}a=b\r\u{2}\r\u{1B}\n".utf8)
-    try expectUnchanged(try Bench(bytes: start + noise + Array(Self.inner.utf8) + noise))
+    try expectUnchanged(try CommandBench(bytes: start + noise + Array(Self.inner.utf8) + noise))
   }
 
   @Test(arguments: ["install.sh", "default", "windows.env", "cloud-init.yaml", "drbd.conf"])
   func `it has one finding`(name: String) throws {
-    let bench = try Bench(try #require(Self.others.first { $0.key == name }).value)
+    let bench = try CommandBench(try #require(Self.others.first { $0.key == name }).value)
     let result = try bench.runBare("lint", bench.live)
     #expect(result.output.contains("[file-of-other-program]"), "\(result)")
     #expect(result.errors.contains("1 error, 0 warnings"), "\(result)")
   }
 
   @Test func `a file is repaired once the text around it is gone`() throws {
-    let bench = try Bench("root@uno:~# cat corosync.conf\n" + Self.inner)
+    let bench = try CommandBench("root@uno:~# cat corosync.conf\n" + Self.inner)
     let refused = try bench.runBare("lint", "--fix", bench.live)
     #expect(refused.errors.contains("as in line 1; remove that text first"), "\(refused)")
     try CommandFile.write(Array(Self.inner.utf8), to: bench.live)
@@ -87,13 +87,13 @@ import Testing
 
   /// corosync takes the note for a key, so a cluster can run with such a file.
   @Test func `a file that corosync can read stays changeable`() throws {
-    let bench = try Bench("Note: the same on all nodes\n" + Bench.content)
+    let bench = try CommandBench("Note: the same on all nodes\n" + CommandBench.content)
     #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 0)
   }
 
   @Test(arguments: files)
   func `fmt leaves it alone and says so`(text: String) throws {
-    let bench = try Bench(text)
+    let bench = try CommandBench(text)
     for options in [[], ["--check"], ["--diff"]] {
       let result = try bench.runBare(arguments: ["fmt", bench.live] + options)
       #expect(result.status == 1 && result.output.isEmpty, "\(result)")
@@ -106,7 +106,7 @@ import Testing
     "node{\nname:uno\n}\n",
   ])
   func `one with mistakes is laid out`(text: String) throws {
-    let bench = try Bench(text)
+    let bench = try CommandBench(text)
     #expect(try bench.runBare("fmt", bench.live).status == 0)
     #expect(try bench.text().contains(" {\n\t"))
   }
@@ -122,7 +122,7 @@ import Testing
       "unfinished-merge": "<<<<<<< ours\ntoken: 1000\n=======\ntoken: 2000\n>>>>>>> theirs",
     ]
     for (rule, lines) in drafts {
-      let bench = try Bench(Bench.content("token: 3000", lines))
+      let bench = try CommandBench(CommandBench.content("token: 3000", lines))
       let words = command.split(separator: " ").map(String.init)
       let result = try bench.runBare(arguments: words + ["--file", bench.live])
       #expect(result.status == 1 && result.output.isEmpty, "\(result)")
@@ -133,7 +133,7 @@ import Testing
   /// Lines that corosync can't read, and no section: there is nothing to show of them.
   @Test(arguments: ["show", "cmap", "draw", "status", "lint"])
   func aLetterIsNoConfiguration(command: String) throws {
-    let bench = try Bench("Dear all,\nplease change the token.\n")
+    let bench = try CommandBench("Dear all,\nplease change the token.\n")
     let result = try bench.runBare(command, bench.live)
     #expect(result.status == 1, "\(result)")
     #expect(command == "lint" || result.output.isEmpty, "\(result)")
@@ -151,16 +151,16 @@ import Testing
       "global\n  daemon\n\ndefaults\n  mode http\n  timeout connect 5s\n",
     ])
   func aFileOfAnotherProgramIsNotChanged(words: [String], text: String) throws {
-    let bench = try Bench(text)
+    let bench = try CommandBench(text)
     let result = try bench.runBare(
       arguments: words + ["--yes", "--file", bench.live, "--state-dir", bench.state])
     #expect(
       result.status == 1 && result.errors.contains("not a corosync configuration"), "\(result)")
     #expect(try bench.text() == text)
-    let good = try Bench()
+    let good = try CommandBench()
     #expect(
       try good.run("apply", bench.live, "--yes").errors.contains("not a corosync configuration"))
-    #expect(try good.text() == Bench.content)
+    #expect(try good.text() == CommandBench.content)
   }
 
   /// A change would add a second section, and a repair then opens the first one too.
@@ -171,7 +171,7 @@ import Testing
     ],
     ["", "nodelist {\n}\n"])
   func aSectionThatIsNotOpenedIsNotAddedAgain(section: String, rest: String) throws {
-    let bench = try Bench(rest + section)
+    let bench = try CommandBench(rest + section)
     let result = try bench.runBare(
       arguments: ["set", "totem.token", "5000", "--yes", "--file", bench.live]
         + ["--state-dir", bench.state])
@@ -183,7 +183,8 @@ import Testing
 
   /// The sections of such a file are only hidden, so the cause is named.
   @Test func aFileThatWasCopiedFromAMailIsNotOfAnotherProgram() throws {
-    let bench = try Bench(Bench.content.split(separator: "\n").map { "> \($0)\n" }.joined())
+    let bench = try CommandBench(
+      CommandBench.content.split(separator: "\n").map { "> \($0)\n" }.joined())
     let result = try bench.runBare(
       arguments: ["set", "totem.token", "5000", "--yes", "--file", bench.live]
         + ["--state-dir", bench.state])

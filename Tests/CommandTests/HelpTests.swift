@@ -17,7 +17,7 @@ import Testing
       ("restore", change), ("recover", file + ["--timeout"]),
     ])
   func namesTheOptionsOfACommand(command: String, options: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.runBare("help", command)
     #expect(result.status == 0)
     let described = result.lines.filter { $0.hasPrefix("  -") }.joined(separator: "\n")
@@ -79,7 +79,7 @@ import Testing
   ///
   /// A command that continues on the next line ends in a backslash.
   @Test func breaksNoCommandOfAnExample() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     for command in ["create", "convert", "set", "link add", "node add", "qdevice add"] {
       let words = command.split(separator: " ").map(String.init)
       let help = try runProgram(words + ["--help"])
@@ -131,9 +131,9 @@ import Testing
 
 /// Completion with the Tab key.
 @Suite(.slow) struct CompletionTests {
-  let bench: Bench
+  let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   /// The words that the program tells a shell to offer for a command line on the bench's file.
   private func choices(_ line: String, part: String? = nil) throws -> [String] {
@@ -185,8 +185,9 @@ import Testing
   }
 
   @Test func `no secret is completed, and no control character`() throws {
-    let bench = try Bench(
-      Bench.content("token: 3000", "key: hunter2").replacing("name: dos", with: "name: d\u{1B}c"))
+    let bench = try CommandBench(
+      CommandBench.content("token: 3000", "key: hunter2").replacing(
+        "name: dos", with: "name: d\u{1B}c"))
     for line in ["get -f F totem.", "set -f F totem.", "set -f F totem.key ", "node remove -f F "] {
       let question = "corosync-edit \(line)".replacing("F", with: bench.live)
       let answer = try bench.runBare("---complete", question)

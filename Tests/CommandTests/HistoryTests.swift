@@ -2,10 +2,10 @@ import TestSupport
 import Testing
 
 @Suite struct HistoryTests {
-  let bench: Bench
+  let bench: CommandBench
 
   init() throws {
-    bench = try Bench()
+    bench = try CommandBench()
     for value in ["4000", "5000"] {
       let result = try bench.run("set", "totem.token", value, "-y")
       guard result.status == 0 else { throw CommandFailure("\(result)") }
@@ -70,7 +70,7 @@ import Testing
   }
 
   @Test func listsOnlyTheChangesOfTheFile() throws {
-    let other = try bench.folder.write("other.conf", Bench.content)
+    let other = try bench.folder.write("other.conf", CommandBench.content)
     let result = try bench.runBare("history", "--file", other, "--state-dir", bench.state)
     #expect(result.status == 0)
     #expect(result.output.isEmpty)
@@ -108,7 +108,7 @@ import Testing
     let result = try bench.run("restore", id, "-y")
     #expect(result.status == 0, "\(result)")
     #expect(
-      try bench.text() == Bench.content("config_version: 7", "config_version: 10"))
+      try bench.text() == CommandBench.content("config_version: 7", "config_version: 10"))
     #expect(try bench.history().count == 3)
   }
 
@@ -170,12 +170,12 @@ import Testing
   }
 
   @Test func refusesToRestoreAChangeOfAnotherFile() throws {
-    let other = try bench.folder.write("other.conf", Bench.content)
+    let other = try bench.folder.write("other.conf", CommandBench.content)
     let id = try #require(try bench.history().last?.id)
     let result = try bench.runBare(
       "restore", id, "-y", "--file", other, "--state-dir", bench.state)
     #expect(result.status == 1, "\(result)")
-    #expect(try CommandFile.text(other) == Bench.content)
+    #expect(try CommandFile.text(other) == CommandBench.content)
   }
 
   @Test(arguments: [(["rollback"], Int32(1)), (["recover", "--back"], Int32(0))])

@@ -28,26 +28,26 @@ import Testing
   }
 
   private static let templates = [
-    Bench.content("cluster_name: demo", "cluster_name: @"),
-    Bench.content("name: uno", "name: @"),
-    Bench.content("ring0_addr: 10.0.0.1", "ring0_addr: @"),
-    Bench.content("token: 3000", "token: @"),
-    Bench.content("token: 3000", "to@ken: 3000"),
-    Bench.content("quorum {", "quo@rum {"),
-    Bench.content("transport: knet", "transport: @"),
-    Bench.content("crypto_cipher: aes256", "crypto_cipher: @"),
-    Bench.content("config_version: 7", "config_version: @"),
-    Bench.content("nodeid: 2", "nodeid: @"),
-    Bench.content("quorum {", "@\nquorum {"),
-    Bench.content("quorum {", "quorum { @"),
-    Bench.content("}\n", "} @\n"),
-    Bench.content("# Two nodes", "# @"),
+    CommandBench.content("cluster_name: demo", "cluster_name: @"),
+    CommandBench.content("name: uno", "name: @"),
+    CommandBench.content("ring0_addr: 10.0.0.1", "ring0_addr: @"),
+    CommandBench.content("token: 3000", "token: @"),
+    CommandBench.content("token: 3000", "to@ken: 3000"),
+    CommandBench.content("quorum {", "quo@rum {"),
+    CommandBench.content("transport: knet", "transport: @"),
+    CommandBench.content("crypto_cipher: aes256", "crypto_cipher: @"),
+    CommandBench.content("config_version: 7", "config_version: @"),
+    CommandBench.content("nodeid: 2", "nodeid: @"),
+    CommandBench.content("quorum {", "@\nquorum {"),
+    CommandBench.content("quorum {", "quorum { @"),
+    CommandBench.content("}\n", "} @\n"),
+    CommandBench.content("# Two nodes", "# @"),
   ]
 
   @Test(arguments: TestRun.inputs(templates, every: 4))
   func neverReachThePlainOutput(template: String) throws {
-    let bench = try Bench(bytes: Self.file(template))
-    let good = try bench.folder.write("good.conf", Bench.content)
+    let bench = try CommandBench(bytes: Self.file(template))
+    let good = try bench.folder.write("good.conf", CommandBench.content)
     let commands = [
       ["get", "totem"], ["get", "nodelist"], ["get", "totem.token"], ["status"], ["verify"],
       ["get", "quorum"], ["set", "totem.token", "5000", "--dry-run"],
@@ -68,7 +68,7 @@ import Testing
 
   @Test(arguments: templates)
   func neverReachTheMessagesAboutACandidate(template: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let candidate = try bench.folder.write("candidate.conf", Self.file(template))
     for options in [["--dry-run"], ["-y"]] {
       let result = try CommandProcess.run(try bench.words(["apply", candidate] + options))
@@ -79,20 +79,21 @@ import Testing
 
   @Test(arguments: templates)
   func areTakenApartByEveryReaderOfJSON(template: String) throws {
-    let bench = try Bench(bytes: Self.file(template))
+    let bench = try CommandBench(bytes: Self.file(template))
     _ = try decode([FoundValue].self, try bench.run("get", "totem", "--format", "json"))
     _ = try decode(StatusDocument.self, try bench.run("status", "--format", "json"))
   }
 
   /// A file that corosync accepts, with these bytes in the names of the cluster and of a node.
   private static let names = file(
-    Bench.content("cluster_name: demo", "cluster_name: @").replacing("name: uno", with: "name: @"))
+    CommandBench.content("cluster_name: demo", "cluster_name: @").replacing(
+      "name: uno", with: "name: @"))
 
   @Test(arguments: [
     "get nodelist", "show", "status", "link list", "node list", "quorum show",
     "set totem.token 5000 --dry-run",
   ]) func areEscapedInTheJSONOfACommand(words: String) throws {
-    let bench = try Bench(bytes: Self.names)
+    let bench = try CommandBench(bytes: Self.names)
     let command = words.split(separator: " ").map(String.init) + ["--format", "json"]
     let result = try CommandProcess.run(try bench.words(command))
     #expect(!Self.isRaw(result.everything), "\(result)")
@@ -102,7 +103,7 @@ import Testing
     "cmap json", "draw json", "draw svg", "convert json", "lint json", "lint sarif", "lint gitlab",
     "lint junit", "lint github",
   ]) func areEscapedInEveryFormat(words: String) throws {
-    let bench = try Bench(bytes: Self.names)
+    let bench = try CommandBench(bytes: Self.names)
     let words = words.split(separator: " ").map(String.init)
     var files = [bench.live]
     if words[0] == "lint" {
@@ -116,15 +117,16 @@ import Testing
 
   @Test func inJSONSayWhatTheySaidBefore() throws {
     let name = "a\u{9B}31m\u{202E}\u{7F}\u{E0041}é\u{1F600}"
-    let bench = try Bench(Bench.content("cluster_name: demo", "cluster_name: \(name)"))
+    let bench = try CommandBench(
+      CommandBench.content("cluster_name: demo", "cluster_name: \(name)"))
     let result = try bench.run("get", "totem.cluster_name", "--format", "json")
     #expect(try decode([FoundValue].self, result).map(\.value) == [name])
     #expect(result.output.contains(#"a\u009b31m\u202e\u007f\udb40\udc41é"#))
   }
 
   @Test func withNULBytesAreShownAndRefused() throws {
-    let bench = try Bench()
-    let bytes = Array(Bench.content("demo", "de\u{00}mo").utf8)
+    let bench = try CommandBench()
+    let bytes = Array(CommandBench.content("demo", "de\u{00}mo").utf8)
     let candidate = try bench.folder.write("candidate.conf", bytes)
     let before = try bench.identity()
     let result = try bench.run("apply", candidate, "-y")
@@ -134,7 +136,7 @@ import Testing
   }
 
   @Test func inTheArgumentsAreShownByTheirCodes() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("set", "totem.cluster_name", "a\u{1B}[2Jb", "-y")
     #expect(!Self.isRaw(result.everything), "\(result.everything)")
     #expect(!Self.isRaw(try bench.run("history").everything))

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 @Suite struct LinkTests {
-  private static let withLink1 = Bench.content
+  private static let withLink1 = CommandBench.content
     .replacing("ring0_addr: 10.0.0.1\n", with: "ring0_addr: 10.0.0.1\n\t\tring1_addr: 10.20.20.1\n")
     .replacing("ring0_addr: 10.0.0.2\n", with: "ring0_addr: 10.0.0.2\n\t\tring1_addr: 10.20.20.2\n")
 
@@ -11,7 +11,7 @@ import Testing
   }
 
   @Test func addsALinkInANetwork() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("link", "add", "1", "--network", "10.20.20.0/24", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text() == Self.raised(Self.withLink1))
@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test func aLinkWithoutANumberGetsTheLowestFreeOne() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     for _ in 1...2 {
       let result = try bench.run("link", "add", "--network", "10.20.20.0/24", "--if-needed", "-y")
       #expect(result.status == 0, "\(result)")
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test func addsALinkOfAddressesAndSettings() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run(
       "link", "add", "1", "--addr", "uno=fd00::1", "--addr", "2=fd00::2", "--priority", "20",
       "--port", "5500", "--ping-interval", "300", "--ping-timeout", "900", "-y")
@@ -56,14 +56,15 @@ import Testing
   }
 
   @Test func addingAndRemovingGivesTheFileBack() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(
       try bench.run(
         "link", "add", "1", "--network", "10.20.20.0/24", "--priority", "2", "-y"
       ).status == 0)
     #expect(try bench.run("link", "remove", "1", "-y").status == 0)
     #expect(
-      try bench.text() == Bench.content.replacing("config_version: 7", with: "config_version: 9"))
+      try bench.text()
+        == CommandBench.content.replacing("config_version: 7", with: "config_version: 9"))
   }
 
   /// A file as Proxmox VE writes it, with its sections in alphabetical order.
@@ -98,7 +99,7 @@ import Testing
   func everyLinkHasASectionOrNone(
     _ command: [String], _ interfaces: String, _ expected: [Int]
   ) throws {
-    let bench = try Bench(Self.proxmox(interfaces))
+    let bench = try CommandBench(Self.proxmox(interfaces))
     let result = try CommandProcess.run(try bench.words(command + ["-y"]))
     #expect(result.status == 0, "\(result)")
     let numbers = try bench.text().split(separator: "\n").filter { $0.contains("linknumber") }
@@ -107,7 +108,7 @@ import Testing
   }
 
   @Test func changesASetting() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(try bench.run("link", "set", "0", "--priority", "3", "-y").status == 0)
     #expect(
       try bench.run("get", "totem.interface[linknumber=0].knet_link_priority").output == "3\n")
@@ -152,7 +153,7 @@ import Testing
       (["set", "0", "--ping-interval", "200", "--ping-timeout", "200"], 0, ""),
     ] as [([String], Int32, String)])
   func tellsWhatIsWrong(_ arguments: [String], _ status: Int32, _ reason: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try CommandProcess.run(
       try bench.words(["link"] + arguments + (arguments.first == "move" ? [] : ["--dry-run"])))
@@ -163,7 +164,7 @@ import Testing
   }
 
   @Test func listsLinksInTheirOrder() throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.withLink1.replacing(
         "token: 3000",
         with: "interface {\n        linknumber: 1\n        knet_link_priority: 9\n    }"))
@@ -200,7 +201,7 @@ import Testing
       let links: [Link]
       let reason: String?
     }
-    let bench = try Bench(Self.withLink1)
+    let bench = try CommandBench(Self.withLink1)
     let document = try decode(Document.self, bench.run("link", "list", "--format", "json"))
     #expect(document.mode == "passive" && document.order == [0, 1] && document.reason != nil)
     #expect(document.links.map(\.port) == [5405, 5406])
@@ -212,7 +213,7 @@ import Testing
   }
 
   @Test func aDryRunAsksNobodyBetweenSteps() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let words = ["link", "set", "0", "--priority", "3", "--one-step-at-a-time"]
     let dry = try CommandProcess.run(try bench.words(words + ["--dry-run"]))
     #expect(dry.status == 0, "\(dry)")
@@ -225,7 +226,7 @@ import Testing
       let result: String
       let reasons: [String]
     }
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("link", "remove", "0", "-y", "--format", "json")
     #expect(result.status == 1)
     let failure = try decode(Failure.self, result)

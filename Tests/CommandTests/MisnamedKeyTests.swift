@@ -17,7 +17,7 @@ import Testing
   func aKeyThatNothingReadsIsRefusedWithTheCommandThatWasMeant(
     typed: [String], meant: [String]
   ) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let options = ["--file", bench.live, "--state-dir", bench.state, "--dry-run"]
     let refused = try bench.runBare(arguments: ["set"] + typed + options)
     #expect(refused.status == 1, "\(refused)")
@@ -29,7 +29,7 @@ import Testing
       ["sh", "-c", String(command)], environment: bench.environmentWithProgram)
     let same = try bench.runBare(arguments: ["set"] + meant + options)
     #expect(followed.outputBytes == same.outputBytes && followed.status == same.status)
-    #expect(try bench.text() == Bench.content)
+    #expect(try bench.text() == CommandBench.content)
     let forced = try bench.runBare(
       arguments: ["set"] + typed + ["--force", "key-not-read"] + options)
     #expect(forced.status == 0, "\(forced)")
@@ -37,19 +37,20 @@ import Testing
 
   @Test(arguments: [["totem.threads_new", "1"], ["nodelist.node[name=uno].site", "a"]])
   func aKeyThatIsOnlyUnknownIsWritten(typed: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.runBare(
       arguments: ["set"] + typed + ["--yes", "--file", bench.live, "--state-dir", bench.state])
     #expect(result.status == 0, "\(result)")
   }
 
   @Test func anotherFileWithANewKeyThatNothingReadsIsRefused() throws {
-    let bench = try Bench()
-    let file = try bench.folder.write("new.conf", Bench.content("token: 3000", "tokne: 3000"))
+    let bench = try CommandBench()
+    let file = try bench.folder.write(
+      "new.conf", CommandBench.content("token: 3000", "tokne: 3000"))
     let refused = try bench.run("apply", file, "--yes")
     #expect(refused.status == 1 && refused.errors.contains("use \"token\""), "\(refused)")
     // An unread key that the file already has is not part of the change.
-    let old = try Bench(Bench.content("token: 3000", "tokne: 3000"))
+    let old = try CommandBench(CommandBench.content("token: 3000", "tokne: 3000"))
     #expect(try old.run("set", "totem.join", "60", "--yes").status == 0)
   }
 }

@@ -58,7 +58,7 @@ struct NeovimTests {
 
   @Test(.enabled(if: isInstalled, "neovim is not installed"))
   func `an edit is accompanied from the first letter to the file`() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let settings = try bench.folder.write("init.lua", try Self.settings)
     let session = try bench.folder.write("session.lua", Self.session)
     let command = "\(Self.editor) --headless -n -i NONE -u \(settings) -S \(session)"
@@ -70,7 +70,7 @@ struct NeovimTests {
     #expect(seen.first?.hasPrefix("seen: found: ") == true && run.output.contains("tokne"))
     #expect(run.output.contains("seen: offered: rename the key to \"token\""))
     #expect(run.output.contains("in effect:   3000 ms"))
-    let text = Bench.content("    token: 3000\n", "    token: 3000\n    token_warning: 60\n")
+    let text = CommandBench.content("    token: 3000\n", "    token: 3000\n    token_warning: 60\n")
     #expect(try bench.text() == text.replacing("config_version: 7", with: "config_version: 8"))
   }
 }

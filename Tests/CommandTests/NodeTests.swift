@@ -12,7 +12,7 @@ import Testing
 
     """
 
-  private static let three = Bench.content.replacing(
+  private static let three = CommandBench.content.replacing(
     "10.0.0.2\n\t}\n", with: "10.0.0.2\n\t}\n" + third)
 
   private static func raised(_ text: String) -> String {
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func addsANodeAndSaysWhatIsLeft() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("node", "add", "tres", "--addr", "10.0.0.3", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text() == Self.raised(Self.three))
@@ -29,7 +29,7 @@ import Testing
     #expect(result.errors.contains("open UDP 5405"), "\(result)")
   }
 
-  private static let one = Bench.content(
+  private static let one = CommandBench.content(
     """
 
     \tnode {
@@ -41,12 +41,12 @@ import Testing
     """, "")
 
   @Test func theSecondNodeBringsTwoNodeAndTheThirdTakesIt() throws {
-    let bench = try Bench(Self.one)
+    let bench = try CommandBench(Self.one)
     let second = try bench.run("node", "add", "dos", "--addr", "10.0.0.2", "-y")
     #expect(second.status == 0, "\(second)")
     #expect(second.errors.contains("note: two_node is enabled"), "\(second)")
     // A file with only one node doesn't show that nodes are separated by a blank line.
-    let two = Self.raised(Bench.content).replacing("\t}\n\n\tnode", with: "\t}\n\tnode")
+    let two = Self.raised(CommandBench.content).replacing("\t}\n\n\tnode", with: "\t}\n\tnode")
       .replacing("corosync_votequorum\n", with: "corosync_votequorum\n    two_node: 1\n")
     #expect(try bench.text() == two)
     let third = try bench.run("node", "add", "tres", "--addr", "10.0.0.3", "-y")
@@ -64,16 +64,16 @@ import Testing
   @Test func theFirewallIsToldWhatCarriesEachLink() throws {
     func content(links: Int, sctp: Int) -> String {
       let addresses = (0..<links).map { "ring\($0)_addr: 10.\($0).0." }
-      return Bench.content(
+      return CommandBench.content(
         "token: 3000", "interface {\nlinknumber: \(sctp)\nknet_transport: sctp\n}"
       )
       .replacing("ring0_addr: 10.0.0.1", with: addresses.map { $0 + "1" }.joined(separator: "\n"))
       .replacing("ring0_addr: 10.0.0.2", with: addresses.map { $0 + "2" }.joined(separator: "\n"))
     }
-    let one = try Bench(content(links: 1, sctp: 0))
+    let one = try CommandBench(content(links: 1, sctp: 0))
       .run("node", "add", "tres", "--addr", "10.0.0.3", "--dry-run")
     #expect(one.errors.contains("  open SCTP 5405 between all nodes"), "\(one)")
-    let three = try Bench(content(links: 3, sctp: 1)).run(
+    let three = try CommandBench(content(links: 3, sctp: 1)).run(
       "node", "add", "tres", "--addr", "10.0.0.3", "--addr", "1=10.1.0.3", "--addr", "2=10.2.0.3",
       "--dry-run")
     #expect(
@@ -82,11 +82,11 @@ import Testing
 
   @Test func removesANodeByNameOrNumber() throws {
     for node in ["tres", "3"] {
-      let bench = try Bench(Self.three)
+      let bench = try CommandBench(Self.three)
       let result = try bench.run("node", "remove", node, "-y")
       #expect(result.status == 0, "\(result)")
       let votequorum = "provider: corosync_votequorum"
-      let left = Bench.content(votequorum, "\(votequorum)\n    two_node: 1")
+      let left = CommandBench.content(votequorum, "\(votequorum)\n    two_node: 1")
       #expect(try bench.text() == Self.raised(left))
       #expect(result.errors.contains("left to do, for tres:"), "\(result)")
       #expect(result.errors.contains("note: two_node will be enabled"), "\(result)")
@@ -98,7 +98,7 @@ import Testing
     let nodes = (1...3).map {
       "node {\nname: n\($0)\nnodeid: \($0)\nquorum_votes: 1\nring0_addr: 10.0.0.\($0)\n}\n"
     }
-    let bench = try Bench(
+    let bench = try CommandBench(
       "nodelist {\n\(nodes.joined())}\nquorum {\nprovider: corosync_votequorum\n}\n"
         + "totem {\ncluster_name: demo\nversion: 2\n}\n")
     let result = try bench.run("node", "remove", "n3", "-y")
@@ -106,7 +106,7 @@ import Testing
   }
 
   @Test func removesSeveralNodesInOneChange() throws {
-    let bench = try Bench(Self.three)
+    let bench = try CommandBench(Self.three)
     let result = try bench.run("node", "remove", "tres", "2", "-y")
     #expect(result.status == 0, "\(result)")
     let text = try bench.text()
@@ -118,7 +118,7 @@ import Testing
   }
 
   @Test func pacemakerIsToldTheNumberOfANodeWithoutAName() throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.three.split(separator: "\n", omittingEmptySubsequences: false)
         .filter { !$0.contains("name: uno") && !$0.contains("name: dos") && !$0.contains("tres") }
         .joined(separator: "\n"))
@@ -128,16 +128,16 @@ import Testing
   }
 
   @Test func renamesANode() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("node", "rename", "dos", "due", "-y")
     #expect(result.status == 0, "\(result)")
-    #expect(try bench.text() == Self.raised(Bench.content("name: dos", "name: due")))
+    #expect(try bench.text() == Self.raised(CommandBench.content("name: dos", "name: due")))
     #expect(result.errors.contains("hostnamectl set-hostname due"), "\(result)")
   }
 
   @Test func theNameThatANodeHasLeavesNothingToDo() throws {
     for node in ["dos", "2"] {
-      let bench = try Bench()
+      let bench = try CommandBench()
       let result = try bench.run("node", "rename", node, "dos", "-y")
       #expect(result.status == 0 && result.output.contains("nothing to do"), "\(result)")
       #expect(
@@ -147,15 +147,15 @@ import Testing
   }
 
   @Test func noKeyIsCopiedWhereNothingIsEncrypted() throws {
-    let plain = Bench.content("    crypto_cipher: aes256\n    crypto_hash: sha256\n", "")
-    let bench = try Bench(plain)
+    let plain = CommandBench.content("    crypto_cipher: aes256\n    crypto_hash: sha256\n", "")
+    let bench = try CommandBench(plain)
     let result = try bench.run("node", "add", "tres", "--addr", "10.0.0.3", "-y")
     #expect(result.errors.contains("  copy \(bench.live) from this node\n"), "\(result)")
     #expect(!result.errors.contains("authkey"), "\(result)")
   }
 
   @Test func aDryRunSaysWhatWouldBeLeft() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("node", "add", "tres", "--addr", "10.0.0.3", "--dry-run")
     #expect(result.status == 0, "\(result)")
@@ -164,7 +164,7 @@ import Testing
   }
 
   @Test func anotherFileLeavesNothingToDo() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("node", "add", "tres", "--addr", "0=10.0.0.3", "-o", "-")
     #expect(result.status == 0, "\(result)")
     #expect(result.output == Self.raised(Self.three))
@@ -188,7 +188,7 @@ import Testing
       (["rename", "dos", "a b"], 1, "is not a valid host name"),
     ] as [([String], Int32, String)])
   func tellsWhatIsWrong(_ arguments: [String], _ status: Int32, _ reason: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try CommandProcess.run(try bench.words(["node"] + arguments + ["-y"]))
     #expect(result.status == status, "\(result)")
@@ -201,14 +201,14 @@ import Testing
       "    provider: corosync_votequorum\n",
       with: "    provider: corosync_votequorum\n    wait_for_all: 1\n    auto_tie_breaker: 1\n"
         + "    auto_tie_breaker_node: 3\n")
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let result = try bench.run("node", "remove", "tres", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(result.errors.contains("warning: no node has nodeid \"3\""), "\(result)")
   }
 
   @Test func listsNodes() throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.three.replacing("nodeid: 3", with: "nodeid: 3\n\t\tquorum_votes: 2"))
     let result = try bench.run("node", "list")
     #expect(result.status == 0, "\(result)")
@@ -222,12 +222,12 @@ import Testing
 
   /// A list with eight links and long names still fits 80 columns.
   @Test func listsManyLinksWithin80Columns() throws {
-    var content = Bench.content.replacing("name: dos", with: "name: dos.example.org")
+    var content = CommandBench.content.replacing("name: dos", with: "name: dos.example.org")
     for number in 1...2 {
       let more = (1...7).map { "\t\tring\($0)_addr: 192.168.10\($0).10\(number)\n" }.joined()
       content = content.replacing("10.0.0.\(number)\n", with: "10.0.0.\(number)\n\(more)")
     }
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let nodes = try bench.run("node", "list").lines.dropLast()
     #expect(nodes.allSatisfy { $0.count <= 80 }, "\(nodes)")
     #expect(nodes.joined().contains("7=192.168.107.102"))

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct OutputTests {
   @Test func printsAChangeAsJSON() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let document = try decode(
       ChangeReport.self, try bench.run("set", "totem.token", "5000", "-y", "--format", "json"))
     #expect(document.result == "written")
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func printsADryRunAndAnUnchangedFileAsJSON() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let dry = try bench.run("set", "totem.token", "5000", "--dry-run", "--format", "json")
     #expect(try decode(ChangeReport.self, dry).result == "dry-run")
     #expect(try decode(ChangeReport.self, dry).version == 7)
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test func printsARefusalAsJSON() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run(
       "set", "nodelist.node[name=dos].nodeid", "1", "-y", "--format", "json")
     #expect(result.status == 1)
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func tellsProgramsWhatIsInAnotherFile() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let words = ["set", "totem.token", "5000", "--format", "json", "--output"]
     let result = try CommandProcess.run(try bench.words(words + [bench.folder["new.conf"]]))
     #expect(result.status == 0, "\(result)")
@@ -63,11 +63,12 @@ import Testing
     ["edit"], ["apply"],
     ["quorum", "set", "last_man_standing=1"], ["convert"],
   ]) func warnsOfWhatIsInAnotherFile(_ command: [String]) throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       command == ["convert"]
-        ? Bench.content("transport: knet", "transport: udpu\n    consensus: 3000") : Bench.content)
+        ? CommandBench.content("transport: knet", "transport: udpu\n    consensus: 3000")
+        : CommandBench.content)
     let candidate = try bench.folder.write(
-      "candidate", Bench.content("token: 3000", "token_x: 3000"))
+      "candidate", CommandBench.content("token: 3000", "token_x: 3000"))
     let words = command == ["apply"] ? command + [candidate] : command
     for (name, isQuiet) in [(bench.folder["new.conf"], false), ("-", false), ("-", true)] {
       let result = try CommandProcess.run(
@@ -81,7 +82,7 @@ import Testing
   }
 
   @Test func printsAChangeThatNobodyConfirmedAsJSON() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "--format", "json")
     #expect(result.status == 1)
@@ -93,20 +94,21 @@ import Testing
   }
 
   @Test func countsOldWarningsInWords() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let one = try bench.run("set", "totem.token", "5000", "-y")
     #expect(one.errors.contains("note: the file already had 1 lint warning\n"), "\(one)")
   }
 
   @Test(arguments: [
     (
-      Bench.content("quorum {", "# corosync-edit: ignore two-node-missing soon three\nquorum {"), ""
+      CommandBench.content(
+        "quorum {", "# corosync-edit: ignore two-node-missing soon three\nquorum {"), ""
     ),
-    (Bench.content, "ignore: two-node-missing\n"),
-    (Bench.content("transport: knet", "transport: udpu\nrrp_mode: none") + "amf {\n}\n", ""),
+    (CommandBench.content, "ignore: two-node-missing\n"),
+    (CommandBench.content("transport: knet", "transport: udpu\nrrp_mode: none") + "amf {\n}\n", ""),
   ])
   func `the old warnings are those that lint shows`(content: String, settings: String) throws {
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     try bench.folder.write(".corosync-edit", settings)
     let shown = try bench.runBare("lint", bench.live).lines.count { $0.contains(": warning: ") }
     let result = try bench.run("set", "totem.token", "5000", "-y")
@@ -115,7 +117,7 @@ import Testing
   }
 
   @Test func tellsOldFindingsFromNewOnes() throws {
-    let bench = try Bench(Bench.content("nodeid: 2", "nodeid: 1"))
+    let bench = try CommandBench(CommandBench.content("nodeid: 2", "nodeid: 1"))
     let result = try bench.run("set", "totem.token", "5000", "-y", "--format", "json")
     #expect(result.status == 0, "what the file has already is not blamed on the change")
     let document = try decode(ChangeReport.self, result)
@@ -123,7 +125,7 @@ import Testing
   }
 
   @Test func printsTheStatusOfAFileWithoutADaemon() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let text = try bench.run("status")
     #expect(text.status == 0, "\(text)")
     #expect(text.output.hasPrefix("demo: state unknown: "))
@@ -137,14 +139,14 @@ import Testing
   }
 
   @Test func canNotVerifyAFileWithoutADaemon() throws {
-    let result = try Bench().run("verify")
+    let result = try CommandBench().run("verify")
     #expect(result.status == 3, "\(result)")
     #expect(result.errors.contains("nothing to verify"))
   }
 
   @Test(arguments: [["--no-color"], []])
   func doesTheSameWithoutColors(options: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try CommandProcess.run(
       try bench.words(["set", "totem.token", "5000", "--dry-run"] + options),
       environment: bench.environment.merging(["NO_COLOR": "1"]) { $1 })
@@ -155,7 +157,7 @@ import Testing
   }
 
   @Test func saysNothingOfTheWorkWhereThatIsAsked() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("set", "totem.token", "5000", "-y", "--quiet")
     #expect(result.status == 0)
     #expect(result.errors.isEmpty && result.lines.count == 1, "\(result)")
@@ -164,7 +166,7 @@ import Testing
   }
 
   @Test func showsAChangeOnceUnlessItsLinesAreAskedFor() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("set", "totem.token", "5000", "-y")
     #expect(result.lines.first == "totem.token: 3000 -> 5000 (applies on reload)", "\(result)")
     let verbose = try bench.run("set", "totem.token", "6000", "-y", "--verbose")
@@ -174,7 +176,7 @@ import Testing
 
 @Suite struct DryRunTests {
   @Test func showsThePlanAndWritesNothing() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "--dry-run")
     #expect(result.status == 0, "\(result)")
@@ -189,7 +191,7 @@ import Testing
   }
 
   @Test func saysWhatNeedsARestart() throws {
-    let result = try Bench().run("set", "totem.netmtu", "1400", "--dry-run")
+    let result = try CommandBench().run("set", "totem.netmtu", "1400", "--dry-run")
     #expect(result.status == 0)
     #expect(
       result.lines.dropLast().suffix(3) == [
@@ -200,13 +202,13 @@ import Testing
   }
 
   @Test func printsTheResultToTheStandardOutput() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "--output", "-")
     #expect(result.status == 0)
     #expect(
       result.output
-        == Bench.content
+        == CommandBench.content
         .replacing("token: 3000", with: "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
     #expect(try bench.identity() == before)
@@ -214,7 +216,7 @@ import Testing
   }
 
   @Test func printsTheResultToANewFile() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let path = bench.folder["new.conf"]
     let result = try bench.run("set", "totem.token", "5000", "--output", path)
@@ -224,7 +226,7 @@ import Testing
   }
 
   @Test func doesNotOverwriteAFileWithTheResult() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let path = try bench.folder.write("there.conf", "mine")
     let result = try bench.run("set", "totem.token", "5000", "--output", path)
     #expect(result.status == 2, "\(result)")
@@ -233,13 +235,13 @@ import Testing
   }
 
   @Test func refusesThereAsWell() throws {
-    let result = try Bench().run("set", "totem.token", "abc", "--output", "-")
+    let result = try CommandBench().run("set", "totem.token", "abc", "--output", "-")
     #expect(result.status == 1)
     #expect(result.output.isEmpty)
   }
 
   @Test func wantsConfirmationBeforeItWrites() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", input: "y\n")
     #expect(result.status == 1)
@@ -253,7 +255,7 @@ import Testing
 struct MonitoringTests {
   @Test func `Nagios gets UNKNOWN`() throws {
     for file in ["corosync.conf", "a|b"] {
-      let bench = try Bench()
+      let bench = try CommandBench()
       let result = try bench.runBare("verify", "--format", "nagios", "-f", bench.folder[file])
       #expect(result.status == 3, "\(result)")
       #expect(result.lines.count == 1 && result.output.hasPrefix("COROSYNC UNKNOWN - "))
@@ -275,7 +277,7 @@ struct MonitoringTests {
   }
 
   @Test func `Prometheus gets a metric that says so`() throws {
-    let result = try Bench().run("verify", "--format", "prometheus")
+    let result = try CommandBench().run("verify", "--format", "prometheus")
     #expect(result.status == 0 && result.lines.last == "corosync_up 0", "\(result)")
     #expect(result.lines.filter { !$0.hasPrefix("#") }.count == 1)
   }

@@ -17,7 +17,7 @@ struct ProxmoxMachineTests {
     let before = try machine.text(of: Self.shared)
     let result = try machine.run("\(command) --yes")
     #expect(result.status == 0, "\(result)")
-    let changed = Bench.content("token: 3000", "token: 5000")
+    let changed = CommandBench.content("token: 3000", "token: 5000")
       .replacing("config_version: 7", with: "config_version: 9")
     #expect(
       try machine.text(of: "/etc/corosync/corosync.conf")
@@ -46,7 +46,7 @@ struct ProxmoxMachineTests {
       result.errors.hasSuffix("hint: run on tres: pvecm add 10.0.0.1 --link0 10.0.0.3\n"),
       "\(result)")
     #expect(try machine.text(of: Self.shared) == before)
-    #expect(try machine.text(of: "/etc/corosync/corosync.conf") == Bench.content)
+    #expect(try machine.text(of: "/etc/corosync/corosync.conf") == CommandBench.content)
   }
 
   /// pmxcfs takes the node's copy at its start if that has a higher version.
@@ -117,7 +117,7 @@ private struct ProxmoxMachine {
     access("/dev/fuse", R_OK | W_OK) == 0
     && (try? CommandProcess.run(["python3", "--version"]))?.status == 0
 
-  static let fileOfDos = Bench.content("config_version: 7", "config_version: 12")
+  static let fileOfDos = CommandBench.content("config_version: 7", "config_version: 12")
 
   /// A network namespace of its own hides every corosync of the machine.
   private static let mounting = """
@@ -153,9 +153,9 @@ private struct ProxmoxMachine {
     try folder.write("etc/pve/nodes/dos/ssh_known_hosts", "")
     try folder.write(
       "etc/pve/.members", #"{"nodelist": {"uno": {"id": 1}, "dos": {"id": 2, "ip": "192.0.2.2"}}}"#)
-    try folder.write("etc/corosync/corosync.conf", Bench.content)
+    try folder.write("etc/corosync/corosync.conf", CommandBench.content)
     try folder.write(
-      "etc/pve/corosync.conf", Bench.content("config_version: 7", "config_version: 8"))
+      "etc/pve/corosync.conf", CommandBench.content("config_version: 7", "config_version: 8"))
     try folder.write("dos.conf", Self.fileOfDos)
     let ssh = "printf '%s\\n' \"$@\" >>'\(folder["words"])'\nexec cat '\(folder["dos.conf"])'\n"
     try folder.write("bin/ssh", "#!/bin/sh\n\(ssh)", mode: 0o755)

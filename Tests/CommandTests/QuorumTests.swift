@@ -21,7 +21,7 @@ import Testing
   // MARK: simulate
 
   @Test func theSurveyFitsAScreen() throws {
-    let bench = try Bench(Self.content(4, "auto_tie_breaker: 1", "wait_for_all: 1"))
+    let bench = try CommandBench(Self.content(4, "auto_tie_breaker: 1", "wait_for_all: 1"))
     let result = try bench.runBare("quorum", "simulate", bench.live)
     #expect(result.status == 0, "\(result)")
     #expect(
@@ -58,7 +58,7 @@ import Testing
     QuorumTests.content(3, "auto_tie_breaker: 1", "auto_tie_breaker_node: 3 1"),
   ])
   func noLineIsWiderThanATerminal(_ content: String) throws {
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let result = try bench.runBare("quorum", "simulate", bench.live)
     let lines = result.lines.filter { !$0.hasPrefix("file:") }
     #expect(lines.count > 5, "\(result)")
@@ -85,14 +85,14 @@ import Testing
       (["--fail", "1,2,3,4"], 1, ["no node is left"]),
     ] as [([String], Int32, [String])])
   func aQuestionIsAnswered(_ question: [String], _ status: Int32, _ lines: [String]) throws {
-    let bench = try Bench(Self.content(4))
+    let bench = try CommandBench(Self.content(4))
     let result = try bench.quorum(["simulate", bench.live] + question)
     #expect(result.lines == lines, "\(result)")
     #expect(result.status == status)
   }
 
   @Test func theDeviceDecidesForTheHalfThatSeesIt() throws {
-    let bench = try Bench(Self.content(4, Self.device))
+    let bench = try CommandBench(Self.content(4, Self.device))
     let halves = ["simulate", bench.live, "--partition", "uno,dos/tres,cuatro"]
     let all = try bench.quorum(halves)
     #expect(all.lines.first == "uno, dos: quorate, 3 votes, 3 needed, the device votes for it")
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test func failuresInARowLetTheWindowPass() throws {
-    let bench = try Bench(Self.content(5, "last_man_standing: 1", "wait_for_all: 1"))
+    let bench = try CommandBench(Self.content(5, "last_man_standing: 1", "wait_for_all: 1"))
     let atOnce = try bench.quorum(["simulate", bench.live, "--fail", "uno,dos,tres"])
     #expect(atOnce.status == 1)
     let inARow = try bench.quorum([
@@ -114,7 +114,7 @@ import Testing
   }
 
   @Test func twoPartsThatActAreASplitBrain() throws {
-    let bench = try Bench(Self.content(2, "two_node: 1"))
+    let bench = try CommandBench(Self.content(2, "two_node: 1"))
     let result = try bench.quorum(["simulate", bench.live, "--partition", "uno/dos"])
     #expect(result.status == 0)
     #expect(result.lines.last == "warning: split brain: several partitions are quorate")
@@ -153,7 +153,7 @@ import Testing
       content = content.replacing(
         "nodeid: \(index + 1)\n", with: "nodeid: \(index + 1)\n    quorum_votes: \(votes)\n")
     }
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let half = "  \(votes.count / 2) + \(votes.count / 2)"
     let shown = try bench.quorum(["simulate", bench.live]).lines.filter { $0.hasPrefix(half) }
     let plain = { (line: String) in line.split(separator: " ").joined(separator: " ") }
@@ -166,7 +166,7 @@ import Testing
   }
 
   @Test func whereNoNodeCanFailItIsSaid() throws {
-    let bench = try Bench(Self.content(2))
+    let bench = try CommandBench(Self.content(2))
     let result = try bench.quorum(["simulate", bench.live])
     #expect(result.lines.contains("sequential failures: no node of 2 can fail"), "\(result)")
   }
@@ -216,7 +216,7 @@ import Testing
   }
 
   @Test func programsGetTheSame() throws {
-    let bench = try Bench(Self.content(4, Self.device))
+    let bench = try CommandBench(Self.content(4, Self.device))
     let survey = try decode(
       Survey.self, try bench.quorum(["simulate", bench.live, "--format", "json"]))
     #expect(survey.complete && survey.survivedAtOnce == 2 && survey.neededToStart == 2)
@@ -232,7 +232,7 @@ import Testing
 
   @Test func programsGetTheDeviceAndTheOptionsInForce() throws {
     func survey(_ content: String) throws -> Survey {
-      let bench = try Bench(content)
+      let bench = try CommandBench(content)
       return try decode(
         Survey.self, try bench.quorum(["simulate", bench.live, "--format", "json"]))
     }
@@ -250,7 +250,7 @@ import Testing
   }
 
   @Test func twoFilesAreCompared() throws {
-    let bench = try Bench(Self.content(4))
+    let bench = try CommandBench(Self.content(4))
     let new = try bench.folder.write("new.conf", Self.content(4, Self.device))
     let arguments = ["simulate", new, "--before", bench.live]
     let text = try bench.quorum(arguments)
@@ -273,7 +273,7 @@ import Testing
       (["--before", "x", "--fail", "uno"], "can't be combined with --fail or --partition"),
     ] as [([String], String)])
   func aWrongQuestionIsRefused(_ question: [String], _ message: String) throws {
-    let bench = try Bench(Self.content(4))
+    let bench = try CommandBench(Self.content(4))
     let result = try bench.quorum(["simulate", bench.live] + question)
     #expect(result.status == 64)
     #expect(result.errors.contains(message), "\(result)")
@@ -281,7 +281,7 @@ import Testing
   }
 
   @Test func aFileThatCorosyncRefusesIsNotSimulated() throws {
-    let bench = try Bench(Self.content(4) + "}\n")
+    let bench = try CommandBench(Self.content(4) + "}\n")
     let result = try bench.quorum(["simulate", bench.live])
     #expect(result.status == 1)
     #expect(result.output.isEmpty)
@@ -294,7 +294,7 @@ import Testing
     ("two_node", QuorumTests.content(2, "two_node: 1", "auto_tie_breaker: 1")),
   ])
   func whatCorosyncSwitchesOffIsNotExplained(_ option: String, _ content: String) throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       option == "last_man_standing"
         ? content.replacing("nodeid: 3\n", with: "nodeid: 3\n    quorum_votes: 2\n") : content)
     let result = try bench.quorum(["simulate", bench.live])
@@ -303,7 +303,7 @@ import Testing
   }
 
   @Test func aFileThatCorosyncRefusesIsAFailureForPrograms() throws {
-    let bench = try Bench(Self.content(4) + "}\n")
+    let bench = try CommandBench(Self.content(4) + "}\n")
     let result = try bench.quorum(["simulate", bench.live, "--format", "json"])
     #expect(result.status == 1)
     let failure = try decode(FailureDocument.self, result)
@@ -317,7 +317,7 @@ import Testing
       "  node {\n    name: n\($0)\n    nodeid: \($0)\n    quorum_votes: \(1 + $0 % 5)\n"
         + "    ring0_addr: 10.0.0.\($0)\n  }\n"
     }
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.content(1, "wait_for_all: 1").replacing(
         "nodelist {\n", with: "nodelist {\n" + nodes.joined()
       )
@@ -341,7 +341,7 @@ import Testing
   // MARK: show
 
   @Test func showTellsWhatTheFileSays() throws {
-    let bench = try Bench(Self.content(2, "two_node: 1"))
+    let bench = try CommandBench(Self.content(2, "two_node: 1"))
     let result = try bench.run("quorum", "show")
     #expect(result.status == 0, "\(result)")
     #expect(
@@ -357,7 +357,7 @@ import Testing
     let nodes = (1...3000).map {
       "  node {\n    name: n\($0)\n    nodeid: \($0)\n    ring0_addr: 10.0.\($0 / 256).\($0 % 256)\n  }\n"
     }
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.content(1).replacing("nodelist {\n", with: "nodelist {\n\(nodes.dropFirst().joined())"))
     let result = try bench.run("quorum", "show")
     #expect(result.status == 1, "\(result)")
@@ -367,7 +367,7 @@ import Testing
   // MARK: set
 
   @Test func optionsAreWrittenInTheStyleOfTheFile() throws {
-    let bench = try Bench(Self.content(4))
+    let bench = try CommandBench(Self.content(4))
     let result = try bench.run(
       "quorum", "set", "auto_tie_breaker_node=tres,uno", "auto_tie_breaker=on", "wait_for_all=1",
       "--yes")
@@ -380,7 +380,7 @@ import Testing
   }
 
   @Test func votesAreGivenToNodes() throws {
-    let bench = try Bench(Self.content(3))
+    let bench = try CommandBench(Self.content(3))
     let result = try bench.run("quorum", "set", "--votes", "dos=2", "--votes", "3=1", "--yes")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("ring0_addr: 10.0.0.2\n    quorum_votes: 2\n"))
@@ -388,7 +388,7 @@ import Testing
   }
 
   @Test func aKeyGoesByItsDefault() throws {
-    let bench = try Bench(Self.content(3, "expected_votes: 5", "wait_for_all: 1"))
+    let bench = try CommandBench(Self.content(3, "expected_votes: 5", "wait_for_all: 1"))
     #expect(try bench.run("quorum", "set", "expected_votes=default", "--yes").status == 0)
     #expect(!(try bench.text().contains("expected_votes")))
     let again = try bench.run("quorum", "set", "expected_votes=default", "--yes")
@@ -447,7 +447,7 @@ import Testing
     _ content: String, _ argument: String, _ refusal: String?, _ message: String
   ) throws {
     for words in [["quorum", "set", argument], ["set", "quorum.\(argument)"]] {
-      let bench = try Bench(content)
+      let bench = try CommandBench(content)
       let result = try CommandProcess.run(try bench.words(words + ["--yes"]))
       #expect(result.status == (refusal == nil ? 0 : 1), "\(result)")
       #expect(
@@ -477,7 +477,7 @@ import Testing
       ),
     ] as [(String, [String])])
   func everyCommandRefusesASplitBrain(_ content: String, _ words: [String]) throws {
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let refused = try CommandProcess.run(try bench.words(words + ["--yes"]))
     #expect(refused.status == 1, "\(refused)")
     #expect(refused.errors.contains("to override: --force split-brain"), "\(refused)")
@@ -489,7 +489,7 @@ import Testing
   }
 
   @Test func aNewNameOfTheClusterTellsWhatTheDeviceNeeds() throws {
-    let bench = try Bench(Self.content(4, Self.device))
+    let bench = try CommandBench(Self.content(4, Self.device))
     let result = try bench.run("set", "totem.cluster_name", "heath", "--yes")
     #expect(result.status == 1, "\(result)")
     #expect(
@@ -499,7 +499,7 @@ import Testing
   }
 
   @Test func applyAndRestoreRefuseASplitBrain() throws {
-    let bench = try Bench(Self.content(3))
+    let bench = try CommandBench(Self.content(3))
     let new = try bench.folder.write(
       "new.conf", Self.content(3, "two_node: 1").replacing("version: 3", with: "version: 4"))
     let applied = try bench.run("apply", new, "--yes")
@@ -512,7 +512,7 @@ import Testing
   }
 
   @Test func withoutVotequorumThereAreNoOptions() throws {
-    let bench = try Bench(Self.content(2).replacing("corosync_votequorum", with: "none"))
+    let bench = try CommandBench(Self.content(2).replacing("corosync_votequorum", with: "none"))
     let before = try bench.identity()
     let result = try bench.run("quorum", "set", "two_node=1", "--yes")
     #expect(result.status == 1, "\(result)")
@@ -522,14 +522,14 @@ import Testing
   }
 
   @Test func oddVotesWithTheTieBreakerAreTold() throws {
-    let bench = try Bench(Self.content(4, "auto_tie_breaker: 1"))
+    let bench = try CommandBench(Self.content(4, "auto_tie_breaker: 1"))
     let result = try bench.run("quorum", "set", "--votes", "uno=2", "--yes")
     #expect(result.status == 0, "\(result)")
     #expect(result.errors.contains("the number of votes (5) is odd"), "\(result)")
   }
 
   @Test func whatIsSoAlreadyIsNotBlamedOnTheChange() throws {
-    let bench = try Bench(Self.content(3, "two_node: 1"))
+    let bench = try CommandBench(Self.content(3, "two_node: 1"))
     let result = try bench.run("quorum", "set", "expected_votes=3", "--yes")
     #expect(result.status == 0, "\(result)")
   }
@@ -541,7 +541,7 @@ import Testing
       .replacing("host: q", with: "host: q\n      algorithm: lms")
     let content = Self.content(count, device)
       .replacing("nodeid: 3\n", with: "nodeid: 3\n    quorum_votes: 2\n")
-    let result = try Bench(content).run("quorum", "set", "\(option)=1", "--yes")
+    let result = try CommandBench(content).run("quorum", "set", "\(option)=1", "--yes")
     // With an odd number of votes corosync switches the tie breaker off, and starts.
     let isStarting = option == "auto_tie_breaker" && count == 4
     #expect(result.status == (isStarting ? 0 : 1), "\(result)")
@@ -553,11 +553,11 @@ import Testing
   }
 
   @Test func aWindowNeedsTheLastManStanding() throws {
-    let both = try Bench(Self.content(4)).run(
+    let both = try CommandBench(Self.content(4)).run(
       "quorum", "set", "last_man_standing=1", "last_man_standing_window=5000", "wait_for_all=1",
       "--yes")
     #expect(both.status == 0, "\(both)")
-    let gone = try Bench(Self.content(4, "last_man_standing_window: 5000")).run(
+    let gone = try CommandBench(Self.content(4, "last_man_standing_window: 5000")).run(
       "quorum", "set", "last_man_standing_window=default", "--yes")
     #expect(gone.status == 0, "\(gone)")
   }
@@ -570,7 +570,7 @@ import Testing
     ("auto_tie_breaker_node=", "auto_tie_breaker_node is lowest, highest, or nodes, not \"\""),
   ])
   func wrongArgumentsAreExplained(_ argument: String, _ message: String) throws {
-    let bench = try Bench(Self.content(2))
+    let bench = try CommandBench(Self.content(2))
     let result = try bench.run("quorum", "set", argument, "--yes")
     #expect(result.status == 64)
     #expect(result.errors.contains(message), "\(result)")
@@ -578,7 +578,7 @@ import Testing
   }
 
   @Test func twoValuesForOneThingAreRefused() throws {
-    let bench = try Bench(Self.content(3))
+    let bench = try CommandBench(Self.content(3))
     let before = try bench.identity()
     let options = try bench.run("quorum", "set", "wait_for_all=1", "wait_for_all=0", "--yes")
     #expect(options.status == 64, "\(options)")
@@ -593,7 +593,7 @@ import Testing
     ["simulate", "--fail", "juan"], ["set", "auto_tie_breaker_node=juan"],
     ["set", "--votes", "juan=2"],
   ]) func aNodeThatIsNotThereIsRefused(_ words: [String]) throws {
-    let bench = try Bench(Self.content(2))
+    let bench = try CommandBench(Self.content(2))
     let file = words[0] == "set" ? ["--file", bench.live] : [bench.live]
     let result = try bench.quorum(words + file)
     #expect(result.status == 1 && result.output.isEmpty)
@@ -602,7 +602,7 @@ import Testing
   }
 
   @Test func namesReachNoTerminalRaw() throws {
-    let bench = try Bench(
+    let bench = try CommandBench(
       Self.content(3).replacing("name: dos", with: "name: d\u{1B}[31mos\u{7}"))
     for arguments in [
       ["simulate", bench.live, "--fail", "\u{1B}x"], ["set", "--votes", "x=1", "-f", bench.live],
@@ -615,7 +615,7 @@ import Testing
   }
 
   @Test func aFileWithoutNodesHasNoneToChoose() throws {
-    let bench = try Bench("quorum {\n  provider: corosync_votequorum\n}\n")
+    let bench = try CommandBench("quorum {\n  provider: corosync_votequorum\n}\n")
     let result = try bench.run("quorum", "set", "auto_tie_breaker_node=uno")
     #expect(
       result.errors.contains("no node has the name or nodeid \"uno\"; the file lists no nodes"),
@@ -625,7 +625,7 @@ import Testing
   // MARK: expected
 
   @Test func expectedNeedsARunningCluster() throws {
-    let bench = try Bench(Self.content(3))
+    let bench = try CommandBench(Self.content(3))
     let result = try bench.run("quorum", "expected", "1", "--yes")
     #expect(result.status == 3)
     #expect(result.errors.hasPrefix("error: no quorum to change: "), "\(result)")
@@ -634,7 +634,7 @@ import Testing
   }
 }
 
-extension Bench {
+extension CommandBench {
   /// Runs a command of `quorum` without the options that name this bench's file.
   func quorum(_ arguments: [String]) throws -> CommandResult {
     try CommandProcess.run(

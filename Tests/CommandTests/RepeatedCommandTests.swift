@@ -3,9 +3,9 @@ import Testing
 
 /// The options for scripts that run the same command again and again.
 struct RepeatedCommandTests {
-  private let bench: Bench
+  private let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   private func run(_ line: String) throws -> CommandResult {
     let words = line.split(separator: " ").map(String.init) + ["--yes"]
@@ -36,7 +36,7 @@ struct RepeatedCommandTests {
     "node add dos --addr 10.0.0.2 --votes 2",
   ]) func `a link or node with other values is still refused`(_ line: String) throws {
     #expect(try run("\(line) --if-needed").status == 1)
-    #expect(try bench.text() == Bench.content)
+    #expect(try bench.text() == CommandBench.content)
   }
 
   @Test func `of several nodes those that are there are removed`() throws {

@@ -4,15 +4,16 @@ import Testing
 @Suite struct ReportTests {
   private static let hasXMLLint = (try? CommandProcess.run(["xmllint", "--version"]))?.status == 0
 
-  private func report(_ bench: Bench, _ arguments: String...) throws -> CommandResult {
+  private func report(_ bench: CommandBench, _ arguments: String...) throws -> CommandResult {
     try runProgram(["report", bench.live, "--offline"] + arguments)
   }
 
   /// The page predicts no survival for a file with which corosync does not start.
   @Test(arguments: ["two_node: 1\n  device {\n    model: net\n    votes: 1\n  }", "two_node: x"])
   func tellsNoSurvivalOfAFileThatIsRefused(_ lines: String) throws {
-    let bench = try Bench(
-      Bench.content("provider: corosync_votequorum", "provider: corosync_votequorum\n  \(lines)"))
+    let bench = try CommandBench(
+      CommandBench.content(
+        "provider: corosync_votequorum", "provider: corosync_votequorum\n  \(lines)"))
     let page = try report(bench, "--html", "-")
     #expect(page.output.contains("<p>Corosync refuses this file; see "), "\(page)")
     #expect(
@@ -20,8 +21,9 @@ import Testing
   }
 
   @Test func tellsOfNodesQuorumTimersAndFindings() throws {
-    let bench = try Bench(
-      Bench.content("provider: corosync_votequorum", "provider: corosync_votequorum\n  two_node: 1")
+    let bench = try CommandBench(
+      CommandBench.content(
+        "provider: corosync_votequorum", "provider: corosync_votequorum\n  two_node: 1")
     )
     let page = try report(bench, "--html", "-")
     #expect(page.status == 0 && page.errors.isEmpty, "\(page)")
@@ -40,7 +42,8 @@ import Testing
   }
 
   @Test func tellsFindingsWithTheirLinesAndWhatToDo() throws {
-    let page = try report(Bench(Bench.content("token: 3000", "token: soon")), "--html", "-")
+    let page = try report(
+      CommandBench(CommandBench.content("token: 3000", "token: soon")), "--html", "-")
     #expect(page.status == 1 && page.errors.contains("soon"))
     #expect(
       page.output.contains("<span class=\"muted\">line 7</span>      token: <mark>soon</mark>"))
@@ -48,10 +51,10 @@ import Testing
   }
 
   @Test func tellsWhatACandidateWouldChange() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let candidate = try bench.folder.write(
       "new.conf",
-      Bench.content("token: 3000", "token: 5000\n    token_coeficient: 1")
+      CommandBench.content("token: 3000", "token: 5000\n    token_coeficient: 1")
         .replacing("config_version: 7", with: "config_version: 8"))
     let page = try report(bench, "--candidate", candidate, "--html", "-")
     #expect(page.output.contains("totem.token: 3000 -&gt; 5000 (applies on reload)"), "\(page)")
@@ -61,7 +64,7 @@ import Testing
   }
 
   @Test func aPageIsWrittenOnceAndHasNoSecrets() throws {
-    let bench = try Bench(Bench.content("token: 3000", "key: c2VjcmV0"))
+    let bench = try CommandBench(CommandBench.content("token: 3000", "key: c2VjcmV0"))
     let path = bench.folder["page.html"]
     // The key is too short for corosync.
     #expect(try report(bench, "--html", path).status == 1)
@@ -73,12 +76,14 @@ import Testing
   @Test(
     .enabled(if: hasXMLLint, "xmllint is not installed"),
     arguments: [
-      "", "totem {", "totem {\n}\n\u{0}\u{1B}]0;x\u{7}{\n}\n}", Bench.content,
-      Bench.content("name: uno", "name: </svg></style><script>alert(1)</script>&\"\u{202E}\u{9B}")
-        .replacing("demo", with: "</title><script>\u{1B}[2J&amp;"),
+      "", "totem {", "totem {\n}\n\u{0}\u{1B}]0;x\u{7}{\n}\n}", CommandBench.content,
+      CommandBench.content(
+        "name: uno", "name: </svg></style><script>alert(1)</script>&\"\u{202E}\u{9B}"
+      )
+      .replacing("demo", with: "</title><script>\u{1B}[2J&amp;"),
     ])
   func isWellFormedWhateverTheFileHas(_ content: String) throws {
-    let bench = try Bench(content)
+    let bench = try CommandBench(content)
     let path = bench.folder["page.html"]
     _ = try report(bench, "--html", path)
     let check = try CommandProcess.run(["xmllint", "--noout", "--nonet", path])
@@ -94,12 +99,12 @@ import Testing
 }
 
 @Suite struct DrawTests {
-  private func draw(_ bench: Bench, _ arguments: String...) throws -> CommandResult {
+  private func draw(_ bench: CommandBench, _ arguments: String...) throws -> CommandResult {
     try runProgram(["draw", bench.live, "--offline"] + arguments)
   }
 
   @Test func drawsTextOfTheWantedWidth() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try draw(bench)
     #expect(result.status == 0 && result.errors.isEmpty, "\(result)")
     #expect(result.lines.first == "demo")
@@ -110,7 +115,7 @@ import Testing
   }
 
   @Test func writesAPictureOnce() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let path = bench.folder["picture.svg"]
     #expect(try draw(bench, "--format", "svg", "--output", path).status == 0)
     let svg = try CommandFile.text(path)
@@ -135,20 +140,20 @@ import Testing
         let state: String
       }
     }
-    let picture = try decode(Picture.self, try draw(Bench(), "--format", "json"))
+    let picture = try decode(Picture.self, try draw(CommandBench(), "--format", "json"))
     #expect(picture.cluster == "demo" && !picture.live)
     #expect(picture.nodes.map(\.name) == ["uno", "dos"])
     #expect(picture.nodes.flatMap { $0.links.map(\.state) } == ["first", "first"])
   }
 
   @Test func drawsAFileThatCorosyncRefusesAndSaysSo() throws {
-    let result = try draw(Bench(Bench.content("token: 3000", "token: soon")))
+    let result = try draw(CommandBench(CommandBench.content("token: 3000", "token: soon")))
     #expect(result.status == 1 && result.output.hasPrefix("demo\n"))
     #expect(result.errors.contains("soon"))
   }
 
   @Test func readsTheStandardInput() throws {
-    let result = try runProgram(["draw", "-"], input: Array(Bench.content.utf8))
+    let result = try runProgram(["draw", "-"], input: Array(CommandBench.content.utf8))
     #expect(result.status == 0 && result.lines.first == "demo")
   }
 

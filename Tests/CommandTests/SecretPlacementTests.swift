@@ -39,11 +39,11 @@ import Testing
     var random = SplitMix64(seed: seed)
     for spelling in Self.spellings {
       let key = String((0..<40).map { _ in random.pick(Self.letters) })
-      var lines = Bench.content.split(separator: "\n", omittingEmptySubsequences: false)
+      var lines = CommandBench.content.split(separator: "\n", omittingEmptySubsequences: false)
       let added = spelling.replacing("@", with: key)
       lines.insert(added[...], at: random.number(0...lines.count - 1))
-      let bench = try Bench(lines.joined(separator: "\n"))
-      let clean = try bench.folder.write("clean.conf", Bench.content)
+      let bench = try CommandBench(lines.joined(separator: "\n"))
+      let clean = try bench.folder.write("clean.conf", CommandBench.content)
       for _ in 0..<5 {
         let command = random.pick(Self.commands)
         let words = command.split(separator: " ").map {
@@ -62,7 +62,8 @@ import Testing
   func `the picture and the page have no part of a value with a key`(name: String) throws {
     let key = "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0"
     let value = name.replacing("@", with: key)
-    let bench = try Bench(Bench.content("cluster_name: demo", "cluster_name: \(value)"))
+    let bench = try CommandBench(
+      CommandBench.content("cluster_name: demo", "cluster_name: \(value)"))
     for command in ["draw", "draw --format svg", "status", "report --html -"] {
       let words = command.split(separator: " ").map(String.init) + ["--file", bench.live]
       let result = try bench.runBare(arguments: words)
@@ -77,7 +78,7 @@ import Testing
     "node remove key=@ --dry-run --file FILE",
   ])
   func `a key in place of a name or a file is not repeated`(command: String) throws {
-    let (bench, key) = (try Bench(), "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0")
+    let (bench, key) = (try CommandBench(), "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0")
     let words = command.split(separator: " ").map {
       $0 == "FILE" ? bench.live : String($0).replacing("@", with: key)
     }
@@ -86,13 +87,13 @@ import Testing
   }
 
   @Test func `words that are no secret stay whole`() throws {
-    let bench = try Bench(
-      Bench.content(
+    let bench = try CommandBench(
+      CommandBench.content(
         "# Two nodes and a comment.",
         "# The key: file is missing, value unknown, see /etc/corosync/authkey and corosync.conf(5)")
     )
     let file = try bench.folder.write(
-      "key-joined.conf", Bench.content("token: 3000", "token: many"))
+      "key-joined.conf", CommandBench.content("token: 3000", "token: many"))
     let refused = try bench.runBare("convert", file)
     #expect(refused.errors.contains("key-joined.conf"), "\(refused)")
     let lint = try bench.run("lint")
@@ -114,14 +115,15 @@ import Testing
     "diff FILE CLEAN --format json",
   ])
   func `the words of a secret change no message`(command: String) throws {
-    let bench = try Bench()
-    let clean = try bench.folder.write("clean.conf", Bench.content)
+    let bench = try CommandBench()
+    let clean = try bench.folder.write("clean.conf", CommandBench.content)
     let words = command.split(separator: " ").map {
       $0 == "FILE" ? bench.live : $0 == "CLEAN" ? clean : String($0)
     }
     let outputs = try [Self.decoy, "x"].map { value in
       let lines = "transport: udpu\n    vsftype: none\n    authkey: \(value)"
-      try CommandFile.write(Array(Bench.content("transport: knet", lines).utf8), to: bench.live)
+      try CommandFile.write(
+        Array(CommandBench.content("transport: knet", lines).utf8), to: bench.live)
       let result = try bench.runBare(arguments: words)
       // A fingerprint is a hash of the line.
       return (result.output + result.errors).split(separator: "\n").filter {
@@ -135,7 +137,7 @@ import Testing
     "Could not open /etc/corosync/authkey: Too many open files",
     "Nobody knows /etc/corosync/authkey: it is not a known file",
   ]) func `a line about the key file is explained in whole words`(line: String) throws {
-    let result = try Bench().runBare("explain", line)
+    let result = try CommandBench().runBare("explain", line)
     #expect(!"\(result)".contains("(secret)"), "\(result)")
   }
 
@@ -145,9 +147,9 @@ import Testing
   ]) func `a key is hidden in names and in advice`(command: String) throws {
     let key = "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0"
     let device = "\ndevice {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd key: @\n}\n}"
-    let text = Bench.content("token: 3000", "key: @\n@: @\n@ {\na: b\n}\nkey=@:@")
+    let text = CommandBench.content("token: 3000", "key: @\n@: @\n@ {\na: b\n}\nkey=@:@")
       .replacing("votequorum", with: "votequorum" + device).replacing("demo", with: "demo key: @")
-    let bench = try Bench(text.replacing("@", with: key))
+    let bench = try CommandBench(text.replacing("@", with: key))
     let words = command.split(separator: " ").map(String.init) + ["--file", bench.live]
     let result = try bench.runBare(arguments: words)
     #expect(result.status != 64 && Self.leaks(of: key, in: result) == [], "\(result)")

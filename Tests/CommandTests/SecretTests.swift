@@ -129,8 +129,8 @@ import Testing
 
   @Test(.slow, arguments: [true, false])
   func areNotPrinted(isReadable: Bool) throws {
-    let bench = try Bench(isReadable ? Self.readable : Self.broken)
-    let clean = try bench.folder.write("clean.conf", Bench.content)
+    let bench = try CommandBench(isReadable ? Self.readable : Self.broken)
+    let clean = try bench.folder.write("clean.conf", CommandBench.content)
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
     for command in TestRun.inputs(Self.commands, every: 3) {
       let names = ["FILE": bench.live, "CLEAN": clean, "STATE": bench.state]
@@ -153,7 +153,7 @@ import Testing
       ["totem.key", "-\(marker)"], ["totem.key", "--\(marker)"],
     ])
   func areNotRepeatedFromTheCommandLine(words: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let force = ["--force", "crypto-changed", "--force", "key-too-short"]
     for options in [["--dry-run"], [], ["-y"], ["-y", "--format", "json"]] {
       let options = force + options
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test func arePrintedWhereThatIsAsked() throws {
-    let bench = try Bench(Bench.content("token: 3000", "key: \(Self.marker)"))
+    let bench = try CommandBench(CommandBench.content("token: 3000", "key: \(Self.marker)"))
     let refused = try bench.run("get", "totem.key")
     #expect(refused.status == 1 && refused.output.isEmpty)
     #expect(

@@ -7,7 +7,7 @@ import Testing
     ("nodelist.dos.nodeid", "nodelist.node[name=dos].nodeid"),
   ])
   func namesTheKeyThatWasMeant(wrong: String, right: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     for words in [["get", wrong], ["unset", wrong, "--yes"]] {
       let result = try bench.runBare(
         arguments: words + ["--file", bench.live, "--state-dir", bench.state])
@@ -16,14 +16,14 @@ import Testing
   }
 
   @Test func printsTheValueOfOneKeyAlone() throws {
-    let result = try Bench().run("get", "totem.token")
+    let result = try CommandBench().run("get", "totem.token")
     #expect(result.status == 0, "\(result)")
     #expect(result.output == "3000\n")
     #expect(result.errors.isEmpty)
   }
 
   @Test func printsTheKeysOfASectionWithTheirPaths() throws {
-    let result = try Bench().run("get", "nodelist.node[name=dos]")
+    let result = try CommandBench().run("get", "nodelist.node[name=dos]")
     #expect(result.status == 0)
     #expect(
       result.lines == [
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test func tellsSeveralSectionsApart() throws {
-    let result = try Bench().run("get", "nodelist.node.ring0_addr")
+    let result = try CommandBench().run("get", "nodelist.node.ring0_addr")
     #expect(result.status == 0)
     #expect(
       result.lines == [
@@ -43,20 +43,21 @@ import Testing
   }
 
   @Test func printsTheLastOfEqualKeysWhichIsTheOneThatCounts() throws {
-    let bench = try Bench(Bench.content("token: 3000", "token: 3000\n    token: 4000"))
+    let bench = try CommandBench(
+      CommandBench.content("token: 3000", "token: 3000\n    token: 4000"))
     #expect(try bench.run("get", "totem.token").output == "4000\n")
   }
 
   @Test(arguments: ["totem.tokn", "quorum.device.timeout", "nodelist.node[name=tres]"])
   func endsWithOneWhereTheKeyIsMissing(path: String) throws {
-    let result = try Bench().run("get", path)
+    let result = try CommandBench().run("get", path)
     #expect(result.status == 1)
     #expect(result.output.isEmpty)
     #expect(result.errors.contains("has no \"\(path)\""), "\(result)")
   }
 
   @Test func pointsToTheDefaultOfAKeyThatIsNotWritten() throws {
-    let result = try Bench().run("get", "totem.join")
+    let result = try CommandBench().run("get", "totem.join")
     #expect(result.errors.hasSuffix("corosync-edit explain totem.join\n"), "\(result)")
     #expect(try runProgram(["explain", "totem.join"]).output.contains("default:"))
   }
@@ -68,19 +69,19 @@ import Testing
     ("nodelist.node[name=tres].quorum_votes", nil),
   ])
   func namesTheValueInEffectOfAnUnsetKey(path: String, value: String?) throws {
-    let result = try Bench().run("get", path)
+    let result = try CommandBench().run("get", path)
     #expect(result.status == 1 && result.output.isEmpty, "\(result)")
     let named = result.errors.firstMatch(of: /is not set; in effect: (.*)/).map { String($0.1) }
     #expect(named == value, "\(result)")
   }
 
   @Test func saysThatAFileIsEmpty() throws {
-    let result = try Bench("").run("get", "totem.token")
+    let result = try CommandBench("").run("get", "totem.token")
     #expect(result.status == 1 && result.errors.hasSuffix("is empty\n"), "\(result)")
   }
 
   @Test func printsJSON() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let one = try decode([FoundValue].self, try bench.run("get", "totem.token", "--format", "json"))
     #expect(one == [FoundValue(path: "totem.token", value: "3000")])
     let missing = try bench.run("get", "totem.hold", "--format", "json")
@@ -89,7 +90,7 @@ import Testing
   }
 
   @Test func endsWithTwoWhereTheFileCannotBeRead() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let path = bench.folder["nothing.conf"]
     let result = try bench.runBare("get", "totem.token", "--file", path)
     #expect(result.status == 2, "\(result)")
@@ -99,7 +100,7 @@ import Testing
   }
 
   @Test func needsNoStateDirectory() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     _ = try bench.run("get", "totem")
     #expect(try bench.folder.names() == ["corosync.conf"])
   }
@@ -107,13 +108,13 @@ import Testing
 
 @Suite struct SetTests {
   @Test func changesOneLineAndTheVersion() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "--yes")
     #expect(result.status == 0, "\(result)")
     #expect(
       try bench.text()
-        == Bench.content
+        == CommandBench.content
         .replacing("token: 3000", with: "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
     #expect(try bench.identity().inode != before.inode, "the file is replaced, never written into")
@@ -126,14 +127,14 @@ import Testing
     ["totem.keyfile", "/x", "totem.token", "5"],
   ])
   func twoKeysAreNoValue(words: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.runBare(arguments: ["set"] + words + ["--file", bench.live, "--yes"])
     #expect(result.status == 64 && result.errors.contains("PATH=VALUE"), "\(result)")
-    #expect(try bench.text() == Bench.content)
+    #expect(try bench.text() == CommandBench.content)
   }
 
   @Test func listsTheChangesBeforeTheyAreMade() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let words = try bench.words(["set", "totem.token", "5000", "--yes", "--verbose"])
     let result = try CommandProcess.run(
       ["sh", "-c", "exec \"$0\" \"$@\" 2>&1"] + words, environment: bench.environment)
@@ -143,14 +144,14 @@ import Testing
   }
 
   @Test func joinsTheWordsOfAValue() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("set", "totem.cluster_name", "a", "long", "name", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("\n    cluster_name: a long name\n"))
   }
 
   @Test func writesSeveralValuesInOneChange() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run(
       "set", "totem.token=5000", "nodelist.node[name=uno].quorum_votes=2",
       "totem.interface[linknumber=0].knet_link_priority=3", "-y")
@@ -164,14 +165,14 @@ import Testing
   }
 
   @Test func makesAKeyThatIsMissing() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(try bench.run("set", "quorum.two_node", "1", "-y").status == 0)
     #expect(
       try bench.text().contains("    provider: corosync_votequorum\n    two_node: 1\n}\n"))
   }
 
   @Test func writesNothingWhereNothingChanges() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "3000", "-y")
     #expect(result.status == 0)
@@ -181,7 +182,7 @@ import Testing
   }
 
   @Test func refusesAPathOfSeveralSectionsAndNamesTheChoices() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "nodelist.node.quorum_votes", "2", "-y")
     #expect(result.status == 1)
@@ -193,7 +194,7 @@ import Testing
 
   @Test(arguments: ["a{b", "two\nlines", " blank", String(repeating: "x", count: 600)])
   func refusesAValueThatCannotBeWritten(value: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", "totem.cluster_name", value, "-y")
     #expect(result.status == 1, "\(result)")
@@ -208,7 +209,7 @@ import Testing
       ["totem.token", "1", "--corosync", "new"],
     ])
   func endsWith64WhereTheUsageIsWrong(arguments: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try CommandProcess.run(try bench.words(["set", "-y"] + arguments))
     #expect(result.status == 64, "\(result)")
@@ -218,7 +219,7 @@ import Testing
 
   @Test(arguments: [("totem.token", "abc"), ("totem.ip_version", "ipv5")])
   func refusesAValueThatTheDaemonDoes(path: String, value: String) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run("set", path, value, "-y")
     #expect(result.status == 1, "\(result)")
@@ -228,7 +229,7 @@ import Testing
   }
 
   @Test func canNotBeForcedToWriteWhatTheDaemonCannotRead() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let result = try bench.run(
       "set", "totem.token", "abc", "-y", "--force", "value-out-of-range")
@@ -237,7 +238,7 @@ import Testing
   }
 
   @Test func canBeForcedWhereTheDaemonWouldReadIt() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let arguments = ["set", "nodelist.node[name=dos].nodeid", "1", "-y"]
     let refused = try CommandProcess.run(try bench.words(arguments))
     #expect(refused.status == 1, "\(refused)")
@@ -250,18 +251,18 @@ import Testing
 
 @Suite struct UnsetTests {
   @Test func removesAKey() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("unset", "totem.token", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(
       try bench.text()
-        == Bench.content
+        == CommandBench.content
         .replacing("    token: 3000\n", with: "")
         .replacing("config_version: 7", with: "config_version: 8"))
   }
 
   @Test func removesSeveralThingsInOneChange() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try bench.run("unset", "totem.token", "nodelist.node[name=dos]", "-y")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.run("get", "nodelist.node[name=uno].name").output == "uno\n")
@@ -270,7 +271,7 @@ import Testing
   }
 
   @Test func whatIsNotThereIsSaidAndTheRestIsDone() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let before = try bench.identity()
     let nothing = try bench.run("unset", "totem.hold", "-y")
     #expect(nothing.status == 0, "\(nothing)")
@@ -282,7 +283,7 @@ import Testing
   }
 
   @Test func givesTheFileAVersionAgain() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     #expect(try bench.run("unset", "totem.config_version", "-y").status == 0)
     #expect(try bench.run("get", "totem.config_version").output == "8\n")
   }
@@ -292,14 +293,14 @@ import Testing
   /// Two changes of different keys at the same time; neither may be lost.
   @Test func keepsBothOfTwoChangesAtOnce() throws {
     for round in 1...TestRun.rounds(20, few: 4) {
-      let bench = try Bench()
+      let bench = try CommandBench()
       let first = try bench.start("set", "totem.token", "5000", "-y")
       let second = try bench.start("set", "totem.join", "60", "-y")
       let results = [try first.wait(), try second.wait()]
       #expect(results.map(\.status) == [0, 0], "round \(round): \(results)")
       #expect(
         try bench.text()
-          == Bench.content
+          == CommandBench.content
           .replacing("token: 3000", with: "token: 5000")
           .replacing("crypto_hash: sha256\n", with: "crypto_hash: sha256\n    join: 60\n")
           .replacing("config_version: 7", with: "config_version: 9"), "round \(round)")

@@ -14,19 +14,20 @@ struct StrayFileArgumentCheckTests {
     "node add FILE --addr 10.0.0.3", "qdevice add FILE --algorithm ffsplit",
   ])
   func nothingIsWritten(command: String) throws {
-    let bench = try Bench()
-    let other = try bench.folder.write("other", Bench.content)
+    let bench = try CommandBench()
+    let other = try bench.folder.write("other", CommandBench.content)
     let words = command.split(separator: " ").map { $0 == "FILE" ? other : String($0) }
     let result = try CommandProcess.run(try bench.words(words + ["--yes"]))
     #expect(result.status == 64, "\(result)")
-    #expect(try bench.text() == Bench.content && CommandFile.text(other) == Bench.content)
+    #expect(
+      try bench.text() == CommandBench.content && CommandFile.text(other) == CommandBench.content)
   }
 
   @Test(arguments: [
     ["two", "words"], ["/bin/ping", "10.0.0.9"], ["/usr/bin/test -e /etc/hosts"], ["/etc/hosts"],
   ])
   func otherValuesAreWritten(words: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let result = try CommandProcess.run(try bench.words(["set", "--yes", "notes.text"] + words))
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("text: \(words.joined(separator: " "))\n"))

@@ -15,7 +15,7 @@ struct SurroundingsTests {
     """
 
   @Test func aLostConnectionIsToldAndDoesNotEndTheProgram() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let folder = try CommandFolder()
     try folder.write("ssh", Self.ssh, mode: 0o755)
     let result = try bench.run(
@@ -40,7 +40,7 @@ struct SurroundingsTests {
     .enabled(if: canMount, "needs root and a mount namespace"),
     arguments: [["lint"], ["get", "totem.token", "--file"], ["fmt", "--check"], ["--version"]])
   func withoutProcEachCommandFailsAndSaysWhatIsMissing(_ command: [String]) throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
     let script = "umount -l /proc && exec \"$0\" \"$@\""
     let result = try CommandProcess.run(
@@ -50,7 +50,7 @@ struct SurroundingsTests {
   }
 
   @Test func historyHasRoomOnATerminalOf80Columns() throws {
-    let bench = try Bench()
+    let bench = try CommandBench()
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
     let change =
       "cd \"$0\" && exec \"$1\" set totem.token 5000 -y -f corosync.conf --state-dir state"

@@ -3,9 +3,9 @@ import Testing
 
 /// Behaviour that needs a terminal.
 @Suite struct TerminalTests {
-  let bench: Bench
+  let bench: CommandBench
 
-  init() throws { bench = try Bench() }
+  init() throws { bench = try CommandBench() }
 
   private func terminal(
     _ arguments: String..., editor: String = "true"
@@ -107,7 +107,7 @@ import Testing
     #expect(try terminal.end() == 0, "\(terminal.screen)")
     #expect(
       try bench.text()
-        == Bench.content("demo", "other").replacing("token: 3000", with: "token: 5000")
+        == CommandBench.content("demo", "other").replacing("token: 3000", with: "token: 5000")
         .replacing("config_version: 7", with: "config_version: 8"))
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
   }
@@ -296,10 +296,10 @@ import Testing
     """
   }
 
-  private let bench: Bench
+  private let bench: CommandBench
 
   init() throws {
-    bench = try Bench(
+    bench = try CommandBench(
       """
       totem {
         version: 2

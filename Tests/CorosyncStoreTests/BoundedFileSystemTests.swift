@@ -11,7 +11,7 @@ import Testing
   @Test func aFileSystemThatHangsIsGivenUp() throws {
     let (hanging, gate) = (MemoryFileSystem(), Gate())
     defer { gate.open() }
-    hanging.put("/etc/pve/corosync.conf", Bench.old)
+    hanging.put("/etc/pve/corosync.conf", StoreBench.old)
     hanging.put("/etc/hosts", [])
     hanging.state.withLock { state in
       state.hook = { call, _, _ in if call.path.starts(with: "/etc/pve") { gate.wait() } }

@@ -35,35 +35,35 @@ import Testing
   }
 
   @Test func makesNoMoreCallsThanItNeeds() throws {
-    files.put(path, Bench.old)
+    files.put(path, StoreBench.old)
     _ = try file().read()
     #expect(
       files.calls.map(\.name) == ["realpath", "open", "fstat", "read", "read", "fstat", "close"])
   }
 
   @Test func readsAnewWhatWasChangedMeanwhile() throws {
-    files.put(path, Bench.old)
+    files.put(path, StoreBench.old)
     changeDuringRead(times: 2) { disk in
       guard let inode = try? disk.inode(of: "/etc/corosync.conf") else { return }
-      disk.nodes[inode]?.content = .file(Bench.new)
+      disk.nodes[inode]?.content = .file(StoreBench.new)
       disk.touch(inode)
     }
-    #expect(try file().read().bytes == Bench.new)
+    #expect(try file().read().bytes == StoreBench.new)
   }
 
   @Test func readsAnewWhatWasReplacedMeanwhile() throws {
-    files.put(path, Bench.old)
+    files.put(path, StoreBench.old)
     changeDuringRead(times: 1) { disk in
       guard let place = try? disk.place(of: "/etc/corosync.conf") else { return }
       let inode = disk.nextNumber()
-      disk.nodes[inode] = MemoryNode(.file(Bench.new), permissions: 0o644, modified: 0)
+      disk.nodes[inode] = MemoryNode(.file(StoreBench.new), permissions: 0o644, modified: 0)
       disk.setName(place.name, in: place.directory, to: inode)
     }
-    #expect(try file().read().bytes == Bench.new)
+    #expect(try file().read().bytes == StoreBench.new)
   }
 
   @Test func givesUpOnAFileThatNeverStandsStill() throws {
-    files.put(path, Bench.old)
+    files.put(path, StoreBench.old)
     changeDuringRead(times: .max) { disk in
       if let inode = try? disk.inode(of: "/etc/corosync.conf") { disk.touch(inode) }
     }
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test func followsALink() throws {
-    files.put("/etc/real/corosync.conf", Bench.old)
+    files.put("/etc/real/corosync.conf", StoreBench.old)
     files.putLink(path, to: "real/corosync.conf")
     #expect(try file().realPath == "/etc/real/corosync.conf")
     #expect(try file().read().path == "/etc/real/corosync.conf")

@@ -10,7 +10,7 @@ import Testing
   static let errors: [Errno] = [.noSpace, .ioError, .readOnlyFileSystem, .permissionDenied]
 
   /// The calls from the lock to its release.
-  static func calls(_ bench: Bench) throws -> [MemoryFileSystem.Call] {
+  static func calls(_ bench: StoreBench) throws -> [MemoryFileSystem.Call] {
     bench.files.set(.none)
     try bench.write().entry.release()
     return bench.files.calls
@@ -18,10 +18,10 @@ import Testing
 
   @Test(.slowInDebugBuild, arguments: errors)
   func theFileIsWhollyOldOrNewAndTheErrorSaysWhich(errno: Errno) throws {
-    let calls = try Self.calls(Bench())
+    let calls = try Self.calls(StoreBench())
     #expect(calls.count > 40)
     for index in calls.indices {
-      try check(Bench(), index, calls[index], errno)
+      try check(StoreBench(), index, calls[index], errno)
     }
   }
 
@@ -33,18 +33,20 @@ import Testing
     }
   }
 
-  func check(_ bench: Bench, _ index: Int, _ call: MemoryFileSystem.Call, _ errno: Errno) throws {
+  func check(_ bench: StoreBench, _ index: Int, _ call: MemoryFileSystem.Call, _ errno: Errno)
+    throws
+  {
     let comment: Comment = "\(call) as number \(index)"
     bench.files.set(.fail(at: index, with: errno))
     do {
       let written = try bench.write()
-      #expect(bench.files.bytes(at: bench.live) == Bench.new, comment)
+      #expect(bench.files.bytes(at: bench.live) == StoreBench.new, comment)
       #expect(
         written.entry.entry.stage == (written.doubts.isEmpty ? .written : .prepared)
           || isNotDurable(written), comment)
       written.entry.release()
     } catch {
-      #expect(bench.files.bytes(at: bench.live) == Bench.old, comment)
+      #expect(bench.files.bytes(at: bench.live) == StoreBench.old, comment)
       #expect(error.description.contains(errno.explained), comment)
       if case .write(let failure) = error {
         #expect(failure.liveContent == .old, comment)
@@ -58,7 +60,7 @@ import Testing
     bench.files.set(.none)
     try bench.write(Array("next".utf8)).entry.release()
     #expect(bench.files.bytes(at: bench.live) == Array("next".utf8), comment)
-    #expect(!bench.files.list(Bench.entries).contains { $0.hasPrefix(".") }, comment)
+    #expect(!bench.files.list(StoreBench.entries).contains { $0.hasPrefix(".") }, comment)
     #expect(try bench.listing().damaged.isEmpty, comment)
   }
 
@@ -68,11 +70,11 @@ import Testing
 
   @Test(arguments: errors)
   func aTemporaryFileThatCannotBeRemovedIsNamed(errno: Errno) throws {
-    let calls = try Self.calls(Bench())
+    let calls = try Self.calls(StoreBench())
     let first = try #require(calls.firstIndex { $0.name == "fchown" })
     let last = try #require(calls.lastIndex { $0.name == "rename" && isLive($0.path) })
     for index in first...last {
-      let bench = Bench()
+      let bench = StoreBench()
       let comment: Comment = "\(calls[index]) as number \(index)"
       bench.files.set(
         .rule { call, number in
@@ -85,7 +87,7 @@ import Testing
         continue
       }
       bench.files.set(.none)
-      #expect(bench.files.bytes(at: Bench.live) == Bench.old, comment)
+      #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old, comment)
       #expect(try bench.store().leftovers() == failure.leftovers, comment)
       #expect(failure.leftovers.count == 1, comment)
       // The entry stays open, so that the next program removes the temporary file.
@@ -99,7 +101,7 @@ import Testing
     path.removingLastComponent() == "/etc/corosync"
   }
 
-  private func recover(_ bench: Bench, _ id: EntryID) throws {
+  private func recover(_ bench: StoreBench, _ id: EntryID) throws {
     let store = try bench.store()
     let lock = try store.lock()
     let held = try #require(try store.journal.hold(id))
@@ -109,7 +111,7 @@ import Testing
   }
 
   @Test func aFolderThatCannotBeSynchronizedLeavesTheNewContentInDoubt() throws {
-    let bench = Bench()
+    let bench = StoreBench()
     bench.files.set(
       .rule { call, _ in call == .init(name: "fsync", path: "/etc/corosync") ? .ioError : nil })
     let written = try bench.write()
@@ -122,7 +124,7 @@ import Testing
   }
 
   @Test func theMessageNamesCallPathsReasonAndContent() {
-    let bench = Bench()
+    let bench = StoreBench()
     bench.files.set(
       .rule { call, _ in
         call.name == "rename" && call.path.removingLastComponent() == "/etc/corosync"
@@ -147,7 +149,7 @@ import Testing
   }
 
   /// A whole change, up to its proof.
-  static func change(_ bench: Bench) throws(StoreError) {
+  static func change(_ bench: StoreBench) throws(StoreError) {
     let written = try bench.write()
     try written.entry.advance(to: .reloaded)
     try written.entry.advance(to: .verified)
@@ -156,11 +158,11 @@ import Testing
 
   @Test(.slowInDebugBuild, arguments: End.allCases)
   func theJournalTellsTheTruth(end: End) throws {
-    let dry = Bench()
+    let dry = StoreBench()
     dry.files.set(.none)
     try Self.change(dry)
     for index in dry.files.calls.indices {
-      try check(Bench(), index, dry.files.calls[index], end)
+      try check(StoreBench(), index, dry.files.calls[index], end)
     }
   }
 
@@ -174,7 +176,7 @@ import Testing
     }
   }
 
-  func check(_ bench: Bench, _ index: Int, _ call: MemoryFileSystem.Call, _ end: End) throws {
+  func check(_ bench: StoreBench, _ index: Int, _ call: MemoryFileSystem.Call, _ end: End) throws {
     let comment: Comment = "died before \(call), number \(index), \(end)"
     bench.files.set(.crash(at: index))
     try? Self.change(bench)
@@ -184,21 +186,21 @@ import Testing
     case .powerLostButNamesKept: bench.files.losePower(keepingNames: true)
     }
     let live = try #require(bench.files.bytes(at: bench.live), comment)
-    #expect(live == Bench.old || live == Bench.new, comment)
+    #expect(live == StoreBench.old || live == StoreBench.new, comment)
 
     let listing = try bench.listing()
     #expect(listing.damaged.isEmpty, comment)
     #expect(listing.entries.count <= 1, comment)
-    if live == Bench.new { #expect(listing.entries.count == 1, comment) }
+    if live == StoreBench.new { #expect(listing.entries.count == 1, comment) }
     if let entry = listing.entries.first, entry.stage != .prepared {
-      #expect(live == Bench.new, comment)
+      #expect(live == StoreBench.new, comment)
     }
     try recover(bench, listing, live, comment)
     try checkNothingIsLeft(bench, comment)
   }
 
   private func recover(
-    _ bench: Bench, _ listing: JournalListing, _ live: [UInt8], _ comment: Comment
+    _ bench: StoreBench, _ listing: JournalListing, _ live: [UInt8], _ comment: Comment
   ) throws {
     let store = try bench.store(pid: 101)
     PmxcfsTests.letLocksExpire(bench.files)
@@ -208,22 +210,23 @@ import Testing
       let held = try #require(try store.journal.hold(entry.id), comment)
       let (content, file) = try store.liveContent(of: held.entry)
       #expect(file.bytes == live, comment)
-      #expect(content == (live == Bench.old ? .old : live == Bench.new ? .new : nil), comment)
+      #expect(
+        content == (live == StoreBench.old ? .old : live == StoreBench.new ? .new : nil), comment)
       #expect(content != nil, comment)
-      #expect(try store.journal.oldBytes(of: entry.id) == Bench.old, comment)
+      #expect(try store.journal.oldBytes(of: entry.id) == StoreBench.old, comment)
       try store.removeLeftovers(of: held, under: lock)
-      try held.advance(to: live == Bench.new ? .completed : .abandoned)
+      try held.advance(to: live == StoreBench.new ? .completed : .abandoned)
     }
   }
 
-  private func checkNothingIsLeft(_ bench: Bench, _ comment: Comment) throws {
+  private func checkNothingIsLeft(_ bench: StoreBench, _ comment: Comment) throws {
     #expect(try bench.store().leftovers().isEmpty, comment)
     try bench.write(Array("next".utf8)).entry.release()
     #expect(bench.files.bytes(at: bench.live) == Array("next".utf8), comment)
-    for name in bench.files.list(Bench.entries) {
+    for name in bench.files.list(StoreBench.entries) {
       #expect(EntryID(name) != nil, comment)
       #expect(
-        bench.files.list(Bench.entries.appending(name)) == ["entry", "new.conf", "old.conf"],
+        bench.files.list(StoreBench.entries.appending(name)) == ["entry", "new.conf", "old.conf"],
         comment)
     }
   }

@@ -6,7 +6,7 @@ import Testing
 @testable import CorosyncStore
 
 @Suite struct JournalTests {
-  let bench = Bench()
+  let bench = StoreBench()
 
   func journal() throws -> Journal { try bench.store().journal }
 
@@ -45,7 +45,7 @@ import Testing
   @Test(arguments: WriteFaultTests.errors)
   func aFailedAdvanceLeavesEitherStage(errno: Errno) throws {
     for index in 0..<6 {
-      let bench = Bench()
+      let bench = StoreBench()
       let held = try bench.write().entry
       bench.files.set(.fail(at: index, with: errno))
       try? held.advance(to: .verified)
@@ -53,7 +53,7 @@ import Testing
       let stage = try bench.store().journal.entry(held.entry.id).stage
       #expect(stage == .written || stage == .verified, "call \(index)")
       #expect(
-        bench.files.list(Bench.entries.appending(held.entry.id.description))
+        bench.files.list(StoreBench.entries.appending(held.entry.id.description))
           == ["entry", "new.conf", "old.conf"], "call \(index)")
       try held.advance(to: .completed)
       #expect(try bench.store().journal.entry(held.entry.id).stage == .completed)
@@ -89,7 +89,8 @@ import Testing
 
   @Test func whoOnlyLooksDoesNotDisturb() throws {
     let id = try makeClosedEntries(1)[0]
-    let looking = try bench.files.open(Bench.entries.appending(id.description), for: .directory)
+    let looking = try bench.files.open(
+      StoreBench.entries.appending(id.description), for: .directory)
     #expect(try bench.files.tryLock(looking, shared: true))
     #expect(try !journal().isHeldByLivingProcess(id))
   }
@@ -97,7 +98,7 @@ import Testing
   @Test(arguments: ["entry", "old.conf", "new.conf"])
   func aMissingFileIsNamed(name: String) throws {
     let ids = try makeClosedEntries(2)
-    try bench.files.removeFile(Bench.entries.appending(ids[0].description).appending(name))
+    try bench.files.removeFile(StoreBench.entries.appending(ids[0].description).appending(name))
     let journal = try journal()
     #expect(throws: StoreError.self) {
       _ = try journal.entry(ids[0])
@@ -112,7 +113,7 @@ import Testing
   @Test func anOpenEntryWithoutItsOldContentHoldsNothingUp() throws {
     let id = try bench.write().entry.entry.id
     bench.files.restart()
-    bench.files.put(Bench.entries.appending(id.description).appending("old.conf"), [1])
+    bench.files.put(StoreBench.entries.appending(id.description).appending("old.conf"), [1])
     let listing = try journal().list()
     #expect(listing.openEntries.isEmpty)
     #expect(listing.damaged.map(\.id) == [id])
@@ -121,10 +122,10 @@ import Testing
 
   @Test func damagedEntriesHideNoOthers() throws {
     let ids = try makeClosedEntries(3)
-    bench.files.put(Bench.entries.appending(ids[1].description).appending("entry"), [0, 1, 2])
-    bench.files.put(Bench.entries.appending("note.txt"), [])
-    bench.files.put(Bench.entries.appending("lost+found").appending("x"), [])
-    bench.files.put(Bench.entries.appending("20261121T041530Z-000009"), [])
+    bench.files.put(StoreBench.entries.appending(ids[1].description).appending("entry"), [0, 1, 2])
+    bench.files.put(StoreBench.entries.appending("note.txt"), [])
+    bench.files.put(StoreBench.entries.appending("lost+found").appending("x"), [])
+    bench.files.put(StoreBench.entries.appending("20261121T041530Z-000009"), [])
     let listing = try journal().list()
     #expect(listing.entries.map(\.id) == [ids[2], ids[0]])
     #expect(listing.damaged.map(\.id.number) == [9, 2])
@@ -137,13 +138,14 @@ import Testing
     let ids = try makeClosedEntries(1)
     let other = EntryID(time: ids[0].time, number: 5)
     try bench.files.rename(
-      Bench.entries.appending(ids[0].description), to: Bench.entries.appending(other.description))
+      StoreBench.entries.appending(ids[0].description),
+      to: StoreBench.entries.appending(other.description))
     #expect(try journal().list().damaged.map(\.id) == [other])
   }
 
   @Test func aLaterFormatIsRefusedNotMisread() throws {
     let id = try makeClosedEntries(1)[0]
-    let path = Bench.entries.appending(id.description).appending("entry")
+    let path = StoreBench.entries.appending(id.description).appending("entry")
     let text = String(decoding: try #require(bench.files.bytes(at: path)), as: UTF8.self)
     bench.files.put(path, Array(text.replacing("edit-entry: 1", with: "edit-entry: 9").utf8))
     let damaged = try journal().list().damaged
@@ -159,21 +161,21 @@ import Testing
     #expect(try store.journal.prune(keeping: 2, under: lock) == [closed[1], closed[0]])
     let left = try store.journal.list().entries.map(\.id)
     #expect(left == [closed[3], closed[2], open.entry.id])
-    #expect(bench.files.list(Bench.entries).count == 3)
+    #expect(bench.files.list(StoreBench.entries).count == 3)
     lock.release()
     #expect(throws: StoreError.self) { try store.journal.prune(keeping: 0, under: lock) }
   }
 
   @Test func aClockSetBackDoesNotReorder() throws {
     _ = try bench.write([1])
-    let earlier = Bench(clock: ManualClock(start: 0))
+    let earlier = StoreBench(clock: ManualClock(start: 0))
     bench.files.state.withLock { $0.disk.open = [:] }
     let store = try ConfigurationStore(
-      path: Bench.live,
+      path: StoreBench.live,
       state: StateDirectory(path: "/var/lib/corosync-edit", user: 0, fileSystem: bench.files),
       process: ProcessFacts(id: 1, command: "x"), backend: .directory, clock: earlier.clock)
     let lock = try store.lock()
-    _ = try store.write([2], over: store.read(), as: Bench.change, under: lock)
+    _ = try store.write([2], over: store.read(), as: StoreBench.change, under: lock)
     #expect(try store.journal.list().entries.map(\.id.number) == [2, 1])
   }
 }

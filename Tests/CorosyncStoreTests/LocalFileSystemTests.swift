@@ -14,7 +14,7 @@ import Testing
 
   init() throws {
     folder = try CommandFolder()
-    try files.writeFile(live, Bench.old, for: .creating)
+    try files.writeFile(live, StoreBench.old, for: .creating)
   }
 
   func store(
@@ -30,7 +30,7 @@ import Testing
     let lock = try store.lock()
     defer { lock.release() }
     return try store.write(
-      Bench.new, over: store.read(), as: Bench.change, under: lock,
+      StoreBench.new, over: store.read(), as: StoreBench.change, under: lock,
       allowingHardLinks: allowingHardLinks)
   }
 
@@ -42,12 +42,12 @@ import Testing
     let before = try files.status(at: live)
     let written = try write(try store())
     #expect(written.doubts.isEmpty)
-    #expect(try bytes(live) == Bench.new)
+    #expect(try bytes(live) == StoreBench.new)
     #expect(try files.status(at: live).inode != before.inode)
     #expect(Set(try files.names(in: directory).map(\.string)) == ["corosync.conf", "state"])
     let journal = try store().journal
     #expect(try journal.list().entries == [written.entry.entry])
-    #expect(try journal.oldBytes(of: written.entry.entry.id) == Bench.old)
+    #expect(try journal.oldBytes(of: written.entry.entry.id) == StoreBench.old)
     #expect(try files.status(at: directory.appending("state")).permissions == 0o700)
   }
 
@@ -95,7 +95,7 @@ import Testing
     let link = directory.appending("link.conf")
     #expect(symlink("corosync.conf", link.string) == 0)
     _ = try write(try store(link))
-    #expect(try bytes(live) == Bench.new)
+    #expect(try bytes(live) == StoreBench.new)
     #expect(try files.status(at: link).kind == .symbolicLink)
   }
 
@@ -133,10 +133,10 @@ import Testing
     let other = directory.appending("other")
     #expect(link(live.string, other.string) == 0)
     #expect(throws: StoreError.self) { try write(try store()) }
-    #expect(try bytes(live) == Bench.old)
+    #expect(try bytes(live) == StoreBench.old)
     _ = try write(try store(), allowingHardLinks: true)
-    #expect(try bytes(live) == Bench.new)
-    #expect(try bytes(other) == Bench.old)
+    #expect(try bytes(live) == StoreBench.new)
+    #expect(try bytes(other) == StoreBench.old)
   }
 
   /// Only the final rename would fail, after other files were already written.
@@ -155,7 +155,7 @@ import Testing
     let error = #expect(throws: StoreError.self) { try write(store) }
     let advice = "to allow changes: chattr -\(attribute) \"\(path)\""
     #expect(error?.description.hasSuffix(advice) == true, "\(error?.description ?? "none")")
-    #expect(try bytes(live) == Bench.old)
+    #expect(try bytes(live) == StoreBench.old)
     #expect(try store.journal.list().entries.isEmpty)
   }
 
@@ -184,7 +184,7 @@ import Testing
             let lock = try store.lock(waiting: .seconds(60))
             let snapshot = try store.read()
             let written = try store.write(
-              snapshot.bytes + [writer], over: snapshot, as: Bench.change, under: lock)
+              snapshot.bytes + [writer], over: snapshot, as: StoreBench.change, under: lock)
             lock.release()
             try written.entry.advance(to: .completed)
             written.entry.release()
@@ -193,7 +193,7 @@ import Testing
       }
       try await group.waitForAll()
     }
-    let added = try #require(try bytes(path)).dropFirst(Bench.old.count)
+    let added = try #require(try bytes(path)).dropFirst(StoreBench.old.count)
     let numbers: [UInt8] = (0..<4).flatMap { [UInt8](repeating: $0, count: 5) }
     #expect(added.sorted() == numbers)
     #expect(try store.leftovers().isEmpty)
@@ -216,7 +216,7 @@ import Testing
     let (own, other) = (directory.appending("own"), directory.appending("other"))
     for folder in [own, other] {
       try files.makeDirectory(folder, permissions: 0o755)
-      try files.writeFile(folder.appending("corosync.conf"), Bench.old, for: .creating)
+      try files.writeFile(folder.appending("corosync.conf"), StoreBench.old, for: .creating)
     }
     let file = try ConfigurationFile(path: own.appending("corosync.conf"))
     try files.rename(own, to: directory.appending("away"))
@@ -227,8 +227,8 @@ import Testing
   @Test func aLinkInThePlaceOfTheFolderIsNotFollowed() throws {
     let (file, other) = try swapFolders()
     let snapshot = try file.read()
-    #expect(throws: StoreError.self) { try file.replace(with: Bench.new, over: snapshot) }
-    #expect(try bytes(other) == Bench.old)
+    #expect(throws: StoreError.self) { try file.replace(with: StoreBench.new, over: snapshot) }
+    #expect(try bytes(other) == StoreBench.old)
   }
 
   @Test func aFolderThatIsHeldStaysTheOne() throws {
@@ -251,16 +251,16 @@ import Testing
 
   @Test func aNewFileIsThereAsAWholeOrNotAtAll() throws {
     let path = directory.appending("new.conf")
-    try ConfigurationFile.make(path, with: Bench.new, permissions: 0o640)
-    #expect(try bytes(path) == Bench.new)
+    try ConfigurationFile.make(path, with: StoreBench.new, permissions: 0o640)
+    #expect(try bytes(path) == StoreBench.new)
     #expect(try files.status(at: path).permissions & 0o137 == 0)
     #expect {
-      try ConfigurationFile.make(path, with: Bench.old, permissions: 0o640)
+      try ConfigurationFile.make(path, with: StoreBench.old, permissions: 0o640)
     } throws: {
       guard case StoreError.call(let error) = $0 else { return false }
       return error.errno == .fileExists
     }
-    #expect(try bytes(path) == Bench.new)
+    #expect(try bytes(path) == StoreBench.new)
     #expect(try files.names(in: directory).map(\.string).sorted() == ["corosync.conf", "new.conf"])
   }
 
@@ -281,8 +281,8 @@ import Testing
   @Test func actsAsPmxcfsInAnOrdinaryDirectory() throws {
     let store = try store(backend: .pmxcfs(Pmxcfs(root: directory)))
     _ = try write(store)
-    #expect(try bytes(live) == Bench.new)
-    #expect(try bytes(directory.appending("corosync.conf.bak")) == Bench.old)
+    #expect(try bytes(live) == StoreBench.new)
+    #expect(try bytes(directory.appending("corosync.conf.bak")) == StoreBench.old)
     let locks = directory.appending("priv").appending("lock")
     #expect(try files.names(in: locks) == [])
   }

@@ -11,8 +11,8 @@ import Testing
   static let lockDirectory: FilePath = "/etc/pve/priv/lock/file-corosync_conf"
   static let members: FilePath = "/etc/pve/.members"
 
-  static func bench(clock: ManualClock = ManualClock()) -> Bench {
-    let bench = Bench(backend: .pmxcfs(Pmxcfs()), live: live, clock: clock)
+  static func bench(clock: ManualClock = ManualClock()) -> StoreBench {
+    let bench = StoreBench(backend: .pmxcfs(Pmxcfs()), live: live, clock: clock)
     bench.files.put(members, Array(#"{"cluster": {"quorate": 1}}"#.utf8))
     return bench
   }
@@ -29,8 +29,8 @@ import Testing
     let bench = Self.bench()
     bench.files.put("/etc/pve/corosync.conf.bak", [1])
     try bench.write()
-    #expect(bench.files.bytes(at: Self.live) == Bench.new)
-    #expect(bench.files.bytes(at: "/etc/pve/corosync.conf.bak") == Bench.old)
+    #expect(bench.files.bytes(at: Self.live) == StoreBench.new)
+    #expect(bench.files.bytes(at: "/etc/pve/corosync.conf.bak") == StoreBench.old)
     #expect(
       bench.files.list("/etc/pve") == [".members", "corosync.conf", "corosync.conf.bak", "priv"])
   }
@@ -98,7 +98,8 @@ import Testing
   // MARK: Locks that outlive their programs
 
   /// The store of a program on a node, with a state folder for each node.
-  private func store(_ bench: Bench, on node: String, _ id: Int32 = 7) throws -> ConfigurationStore
+  private func store(_ bench: StoreBench, on node: String, _ id: Int32 = 7) throws
+    -> ConfigurationStore
   {
     try ConfigurationStore(
       path: Self.live,
@@ -108,7 +109,7 @@ import Testing
   }
 
   /// Leaves a lock that its program could not remove, because the change ended the quorum.
-  private func leaveLock(_ bench: Bench, on node: String) throws {
+  private func leaveLock(_ bench: StoreBench, on node: String) throws {
     let lock = try store(bench, on: node).lock()
     bench.files.set(.rule { call, _ in call.name == "rmdir" ? .permissionDenied : nil })
     #expect(lock.release() != nil)
@@ -185,8 +186,8 @@ import Testing
   ) throws -> String? {
     let files = MemoryFileSystem()
     files.put("/proc/self/mountinfo", isMounted ? Self.mount : [])
-    files.put(Self.copy, Bench.old)
-    if isMounted, isShared { files.put(Self.live, Bench.old) }
+    files.put(Self.copy, StoreBench.old)
+    if isMounted, isShared { files.put(Self.live, StoreBench.old) }
     if isProxmox { files.put("/var/lib/pve-cluster/config.db", []) }
     if isDead {
       files.set(
@@ -225,8 +226,8 @@ import Testing
   @Test func theNodesCopyIsChangedForTheNextStart() throws {
     let files = MemoryFileSystem()
     files.put("/proc/self/mountinfo", Self.mount)
-    files.put(Self.copy, Bench.old)
-    files.put(Self.live, Bench.new)
+    files.put(Self.copy, StoreBench.old)
+    files.put(Self.live, StoreBench.new)
     files.put("/var/lib/pve-cluster/config.db", [])
     let store = try ConfigurationStore(
       path: Self.copy, state: StateDirectory(path: "/var/lib/x", user: 0, fileSystem: files),
@@ -234,7 +235,7 @@ import Testing
     ).forNextStart
     #expect(store.objection == nil)
     #expect(store.sharedFile == Self.live)
-    #expect(try store.counterpart() == Bench.new)
+    #expect(try store.counterpart() == StoreBench.new)
   }
 
   /// Users restore the backup with `cp`.
@@ -244,7 +245,7 @@ import Testing
     let store = try bench.store()
     let lock = try store.lock()
     _ = try store.write(
-      Bench.new, over: store.read(), as: Bench.change, under: lock, keepingBackup: true)
+      StoreBench.new, over: store.read(), as: StoreBench.change, under: lock, keepingBackup: true)
     #expect(bench.files.bytes(at: "/etc/pve/corosync.conf.bak") == [1])
   }
 
@@ -285,7 +286,7 @@ import Testing
     }
     #expect(failure.backendError == .notQuorate(members: Self.members, isSeen: true))
     #expect(failure.liveContent == .old)
-    #expect(bench.files.bytes(at: Self.live) == Bench.old)
+    #expect(bench.files.bytes(at: Self.live) == StoreBench.old)
   }
 
   @Test(arguments: ["mkdir", "open", "write", "rename", "fsync", "rmdir"])
@@ -299,7 +300,7 @@ import Testing
       })
     try bench.write()
     #expect(clock.uptime() == .seconds(4))
-    #expect(bench.files.bytes(at: Self.live) == Bench.new)
+    #expect(bench.files.bytes(at: Self.live) == StoreBench.new)
   }
 
   /// A new membership makes pmxcfs refuse changes for some seconds, whatever a program is doing.
@@ -316,7 +317,8 @@ import Testing
       let store = try bench.store()
       let lock = try store.lock()
       let series = try store.journal.begin(SeriesTests.plan, of: Self.live, under: lock)
-      let written = try store.write(Bench.new, over: store.read(), as: Bench.change, under: lock)
+      let written = try store.write(
+        StoreBench.new, over: store.read(), as: StoreBench.change, under: lock)
       try store.removeLeftovers(of: written.entry, under: lock)
       _ = try store.place(.old, of: written.entry, under: lock)
       try store.journal.end(series, under: lock)
@@ -325,9 +327,9 @@ import Testing
       let shared = try #require(try SharedFile(of: store))
       try shared.lock(waiting: .seconds(5), isPatient: false)
       try shared.replace(
-        shared.read(), with: Bench.new, as: written.entry.entry.id, keepingBackup: false)
+        shared.read(), with: StoreBench.new, as: written.entry.entry.id, keepingBackup: false)
       shared.unlock()
-      #expect(bench.files.bytes(at: Self.live) == Bench.new)
+      #expect(bench.files.bytes(at: Self.live) == StoreBench.new)
       #expect(bench.files.list("/etc/pve/priv/lock") == [], "busy from call \(first)")
       return bench.files.calls.count
     }
@@ -344,7 +346,7 @@ import Testing
       })
     let error = #expect(throws: StoreError.self) { try bench.write() }
     #expect(error?.description.contains("was still synchronizing after 15 s") == true)
-    #expect(bench.files.bytes(at: Self.live) == Bench.old)
+    #expect(bench.files.bytes(at: Self.live) == StoreBench.old)
     #expect(try bench.store().leftovers().isEmpty)
   }
 

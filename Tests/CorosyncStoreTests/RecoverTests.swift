@@ -5,21 +5,21 @@ import Testing
 @testable import CorosyncStore
 
 @Suite struct RecoverTests {
-  let bench = Bench()
+  let bench = StoreBench()
 
   @Test func theOldContentCanBePutBack() throws {
     let changed = try bench.write().entry
     let store = try bench.store()
     let lock = try store.lock()
     let snapshot = try store.read()
-    var change = Bench.change
+    var change = StoreBench.change
     change.undoes = changed.entry.id
     let undone = try store.write(
       store.journal.oldBytes(of: changed.entry.id), over: snapshot, as: change, under: lock)
     lock.release()
     try undone.entry.advance(to: .completed)
     try changed.advance(to: .rolledBack)
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
     let listing = try bench.listing()
     #expect(listing.entries.map(\.stage) == [.completed, .rolledBack])
     #expect(listing.entries.first?.change.undoes == changed.entry.id)
@@ -30,9 +30,9 @@ import Testing
     let entry = try bench.write().entry.entry
     let store = try bench.store()
     #expect(try store.liveContent(of: entry).content == .new)
-    bench.files.put(Bench.live, Bench.old)
+    bench.files.put(StoreBench.live, StoreBench.old)
     #expect(try store.liveContent(of: entry).content == .old)
-    bench.files.put(Bench.live, [1])
+    bench.files.put(StoreBench.live, [1])
     let other = try store.liveContent(of: entry)
     #expect(other.content == nil)
     #expect(other.file.bytes == [1])
@@ -40,8 +40,8 @@ import Testing
 
   @Test func onlyTheFilesOfTheEntryAreRemoved() throws {
     let held = try bench.write().entry
-    let own = Bench.live.sibling(held.entry.temporaryName)
-    let next = Bench.entries.appending(held.entry.id.description).appending("entry.new")
+    let own = StoreBench.live.sibling(held.entry.temporaryName)
+    let next = StoreBench.entries.appending(held.entry.id.description).appending("entry.new")
     let foreign: FilePath = "/etc/corosync/.corosync.conf.swp"
     for path in [own, next, foreign] { bench.files.put(path, []) }
     let store = try bench.store()
@@ -56,7 +56,7 @@ import Testing
   @Test func theLiveFileIsNeverTakenForATemporaryOne() throws {
     let id = try bench.write().entry.entry.id
     bench.files.restart()
-    let path = Bench.entries.appending(id.description).appending("entry")
+    let path = StoreBench.entries.appending(id.description).appending("entry")
     let text = String(decoding: try #require(bench.files.bytes(at: path)), as: UTF8.self)
     bench.files.put(
       path,
@@ -69,13 +69,13 @@ import Testing
     let lock = try store.lock()
     let held = try #require(try store.journal.hold(id))
     #expect(try store.removeLeftovers(of: held, under: lock).isEmpty)
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
   }
 
   @Test(arguments: ["old.conf", "new.conf"])
   func aDamagedContentIsNeverGivenOut(name: String) throws {
     let entry = try bench.write().entry.entry
-    let path = Bench.entries.appending(entry.id.description).appending(name)
+    let path = StoreBench.entries.appending(entry.id.description).appending(name)
     let bytes = try #require(bench.files.bytes(at: path))
     bench.files.put(path, Array(bytes.dropLast(3)))
     let store = try bench.store()
@@ -86,20 +86,20 @@ import Testing
     #expect(error?.description.contains("\"\(name)\" was damaged or changed") == true)
     // The content of the live file is still recognized.
     #expect(try store.liveContent(of: entry).content == .new)
-    bench.files.put(Bench.live, Bench.old)
+    bench.files.put(StoreBench.live, StoreBench.old)
     #expect(try store.liveContent(of: entry).content == .old)
   }
 
   @Test func recordsWithoutChecksumsAreRead() throws {
     let entry = try bench.write().entry.entry
-    let folder = Bench.entries.appending(entry.id.description)
+    let folder = StoreBench.entries.appending(entry.id.description)
     let text = String(
       decoding: try #require(bench.files.bytes(at: folder.appending("entry"))), as: UTF8.self)
     let lines = text.split(separator: "\n").filter { !$0.hasPrefix("sha256-") }
     #expect(lines.count == text.split(separator: "\n").count - 2)
     bench.files.put(folder.appending("entry"), Array((lines.joined(separator: "\n") + "\n").utf8))
     let store = try bench.store()
-    #expect(try store.journal.oldBytes(of: entry.id) == Bench.old)
+    #expect(try store.journal.oldBytes(of: entry.id) == StoreBench.old)
     let former = try store.journal.entry(entry.id)
     #expect(try store.liveContent(of: former).content == .new)
     // An entry that lacks one of its contents causes no error.
@@ -116,6 +116,6 @@ import Testing
       process: ProcessFacts(id: 1, command: "x"), backend: .directory, clock: bench.clock)
     let live = try other.liveContent(of: entry)
     #expect(live.content == .new)
-    #expect(live.file.path == Bench.live)
+    #expect(live.file.path == StoreBench.live)
   }
 }

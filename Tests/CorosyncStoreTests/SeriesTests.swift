@@ -10,11 +10,11 @@ import Testing
     purpose: "link move 0\n\u{1B}[31m", titles: ["add link 1", "remove link 0: now"],
     contents: [Array("a".utf8), [0, 255, 10], []], user: 7, login: "anna")
 
-  let bench = Bench()
+  let bench = StoreBench()
 
   @discardableResult
   static func begin(
-    _ bench: Bench, of file: FilePath = Bench.live
+    _ bench: StoreBench, of file: FilePath = StoreBench.live
   ) throws(StoreError) -> HeldSeries {
     let store = try bench.store()
     let lock = try store.lock()
@@ -22,7 +22,7 @@ import Testing
     return try store.journal.begin(plan, of: file, under: lock)
   }
 
-  static func end(_ bench: Bench, _ held: HeldSeries) throws(StoreError) {
+  static func end(_ bench: StoreBench, _ held: HeldSeries) throws(StoreError) {
     let store = try bench.store()
     let lock = try store.lock()
     defer { lock.release() }
@@ -30,7 +30,7 @@ import Testing
   }
 
   private func open() throws -> [ChangeSeries] {
-    try bench.store().journal.openSeries(of: Bench.live)
+    try bench.store().journal.openSeries(of: StoreBench.live)
   }
 
   @Test func isReadAsItWasRecorded() throws {
@@ -89,7 +89,7 @@ import Testing
     let lock = try store.lock()
     lock.release()
     #expect(throws: StoreError.self) {
-      try store.journal.begin(Self.plan, of: Bench.live, under: lock)
+      try store.journal.begin(Self.plan, of: StoreBench.live, under: lock)
     }
     let held = try Self.begin(bench)
     #expect(throws: StoreError.self) { try store.journal.end(held, under: lock) }
@@ -142,13 +142,13 @@ import Testing
 
   @Test(arguments: CrashTests.End.allCases)
   func isWholeOrNotThereWhereverTheProgramDies(end: CrashTests.End) throws {
-    func run(_ bench: Bench) throws(StoreError) { try Self.end(bench, try Self.begin(bench)) }
-    let dry = Bench()
+    func run(_ bench: StoreBench) throws(StoreError) { try Self.end(bench, try Self.begin(bench)) }
+    let dry = StoreBench()
     dry.files.set(.none)
     try run(dry)
     #expect(dry.files.calls.count > 20)
     for index in dry.files.calls.indices {
-      let bench = Bench()
+      let bench = StoreBench()
       bench.files.set(.crash(at: index))
       try? run(bench)
       switch end {
@@ -158,7 +158,7 @@ import Testing
       }
       let comment: Comment = "died before \(dry.files.calls[index]), number \(index)"
       let journal = try bench.store(pid: 101).journal
-      for series in try journal.openSeries(of: Bench.live) {
+      for series in try journal.openSeries(of: StoreBench.live) {
         #expect(series.plan == Self.plan, comment)
         try Self.end(bench, try #require(try journal.hold(series), comment))
       }
@@ -170,15 +170,15 @@ import Testing
 
   @Test(arguments: WriteFaultTests.errors)
   func aFailureLeavesNothingBehind(errno: Errno) throws {
-    let dry = Bench()
+    let dry = StoreBench()
     dry.files.set(.none)
     try Self.begin(dry)
     for index in dry.files.calls.indices {
-      let bench = Bench()
+      let bench = StoreBench()
       bench.files.set(.fail(at: index, with: errno))
       let held = try? Self.begin(bench)
       bench.files.set(.none)
-      let open = try bench.store().journal.openSeries(of: Bench.live)
+      let open = try bench.store().journal.openSeries(of: StoreBench.live)
       #expect(open == (held.map { [$0.series] } ?? []), "call \(index)")
     }
   }

@@ -78,7 +78,7 @@ import Testing
 
 @Suite struct LockTests {
   @Test func aSecondProgramWaitsAndSaysWhoHasIt() throws {
-    let bench = Bench()
+    let bench = StoreBench()
     let lock = try bench.store(pid: 4711).lock()
     let error = #expect(throws: StoreError.self) {
       try bench.store(pid: 2).lock(waiting: .milliseconds(2500))
@@ -93,7 +93,7 @@ import Testing
   }
 
   @Test func whatALongerRecordLeftIsNotRead() throws {
-    let bench = Bench()
+    let bench = StoreBench()
     try bench.store(pid: 1_234_567).lock().release()
     let lock = try bench.store(pid: 2).lock()
     let error = #expect(throws: StoreError.self) { try bench.store().lock(waiting: .zero) }
@@ -102,7 +102,7 @@ import Testing
   }
 
   @Test func aDamagedRecordIsLeftOut() throws {
-    let bench = Bench()
+    let bench = StoreBench()
     let lock = try bench.store().lock()
     bench.files.state.withLock { state in
       guard let inode = try? state.disk.inode(of: "/var/lib/corosync-edit/lock") else { return }
@@ -114,15 +114,18 @@ import Testing
   }
 
   @Test func anOperationThatReadsInsideTheLockLosesNoUpdate() throws {
-    let bench = Bench()
+    let bench = StoreBench()
     for _ in 0..<20 {
       let store = try bench.store()
       let lock = try store.lock()
       let snapshot = try store.read()
-      _ = try store.write(snapshot.bytes + [0x23], over: snapshot, as: Bench.change, under: lock)
+      _ = try store.write(
+        snapshot.bytes + [0x23], over: snapshot, as: StoreBench.change, under: lock)
       lock.release()
     }
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old + [UInt8](repeating: 0x23, count: 20))
+    #expect(
+      bench.files.bytes(at: StoreBench.live) == StoreBench.old + [UInt8](repeating: 0x23, count: 20)
+    )
   }
 
   @Test func theLockIsTakenAsSoonAsItIsFree() throws {
@@ -130,7 +133,7 @@ import Testing
     let clock = ManualClock { elapsed in
       if elapsed >= .seconds(1) { _ = held.withLock { $0.take() } }
     }
-    let bench = Bench(clock: clock)
+    let bench = StoreBench(clock: clock)
     try held.withLock { $0 = try bench.store().lock() }
     _ = try bench.store().lock()
     #expect(clock.uptime() == .seconds(1))

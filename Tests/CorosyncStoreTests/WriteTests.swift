@@ -6,21 +6,21 @@ import Testing
 @testable import CorosyncStore
 
 @Suite struct WriteTests {
-  let bench = Bench()
+  let bench = StoreBench()
 
   @Test func replacesTheFileAndRecordsTheChange() throws {
     let written = try bench.write()
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
     #expect(bench.files.list(bench.directory) == ["corosync.conf"])
     #expect(written.doubts.isEmpty)
     let entry = written.entry.entry
     #expect(entry.stage == .written)
-    #expect(entry.file == Bench.live)
-    #expect(entry.change == Bench.change)
+    #expect(entry.file == StoreBench.live)
+    #expect(entry.change == StoreBench.change)
     let journal = try bench.store().journal
     #expect(try journal.entry(entry.id) == entry)
-    #expect(try journal.oldBytes(of: entry.id) == Bench.old)
-    #expect(try journal.newBytes(of: entry.id) == Bench.new)
+    #expect(try journal.oldBytes(of: entry.id) == StoreBench.old)
+    #expect(try journal.newBytes(of: entry.id) == StoreBench.new)
   }
 
   @Test func doesNothingUnderAReleasedLock() throws {
@@ -29,29 +29,29 @@ import Testing
     let snapshot = try store.read()
     lock.release()
     #expect(throws: StoreError.self) {
-      try store.write(Bench.new, over: snapshot, as: Bench.change, under: lock)
+      try store.write(StoreBench.new, over: snapshot, as: StoreBench.change, under: lock)
     }
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
   }
 
   @Test func writesNothingOverWhatAnotherProgramWrote() throws {
     let store = try bench.store()
     let snapshot = try store.read()
-    bench.files.put(Bench.live, Array("other".utf8))
+    bench.files.put(StoreBench.live, Array("other".utf8))
     let lock = try store.lock()
     #expect {
-      try store.write(Bench.new, over: snapshot, as: Bench.change, under: lock)
+      try store.write(StoreBench.new, over: snapshot, as: StoreBench.change, under: lock)
     } throws: {
       guard case StoreError.changedMeanwhile(let now) = $0 else { return false }
       return now.bytes == Array("other".utf8)
     }
-    #expect(bench.files.bytes(at: Bench.live) == Array("other".utf8))
+    #expect(bench.files.bytes(at: StoreBench.live) == Array("other".utf8))
     #expect(try store.journal.list().entries.isEmpty)
   }
 
   @Test func noticesAChangeUpToTheRename() throws {
     bench.files.setHook { call, _, disk in
-      guard call.name == "fchmod", let inode = try? disk.inode(of: Bench.live) else { return }
+      guard call.name == "fchmod", let inode = try? disk.inode(of: StoreBench.live) else { return }
       disk.nodes[inode]?.content = .file(Array("other".utf8))
       disk.touch(inode)
     }
@@ -68,15 +68,15 @@ import Testing
   @Test func sameBytesInANewFileAreNoChange() throws {
     let store = try bench.store()
     let snapshot = try store.read()
-    bench.files.put(Bench.live, Bench.old)
+    bench.files.put(StoreBench.live, StoreBench.old)
     let lock = try store.lock()
-    _ = try store.write(Bench.new, over: snapshot, as: Bench.change, under: lock)
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
+    _ = try store.write(StoreBench.new, over: snapshot, as: StoreBench.change, under: lock)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
   }
 
   @Test func keepsOwnerModeListAndLabel() throws {
     bench.files.state.withLock { state in
-      guard let inode = try? state.disk.inode(of: Bench.live) else { return }
+      guard let inode = try? state.disk.inode(of: StoreBench.live) else { return }
       state.disk.nodes[inode]?.user = 33
       state.disk.nodes[inode]?.group = 34
       state.disk.nodes[inode]?.permissions = 0o640
@@ -84,7 +84,7 @@ import Testing
     }
     try bench.write()
     let node = bench.files.state.withLock { state in
-      (try? state.disk.inode(of: Bench.live)).flatMap { state.disk.nodes[$0] }
+      (try? state.disk.inode(of: StoreBench.live)).flatMap { state.disk.nodes[$0] }
     }
     #expect(node?.user == 33)
     #expect(node?.group == 34)
@@ -95,7 +95,7 @@ import Testing
   @Test(arguments: [true, false])
   func aLabelThatMayNotBeSetHasToBeThereAlready(isThere: Bool) throws {
     bench.files.state.withLock { state in
-      guard let inode = try? state.disk.inode(of: Bench.live) else { return }
+      guard let inode = try? state.disk.inode(of: StoreBench.live) else { return }
       state.disk.nodes[inode]?.attributes = [.securityLabel: [3]]
     }
     bench.files.setHook { call, _, disk in
@@ -109,36 +109,36 @@ import Testing
       try bench.write()
     } else {
       #expect(throws: StoreError.self) { try bench.write() }
-      #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+      #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
     }
   }
 
   @Test func otherHardLinksAreRefusedUnlessAllowed() throws {
     bench.files.state.withLock { state in
-      guard let place = try? state.disk.place(of: Bench.live) else { return }
+      guard let place = try? state.disk.place(of: StoreBench.live) else { return }
       state.disk.setName(Array("copy".utf8), in: place.directory, to: place.inode)
     }
     #expect {
       try bench.write()
     } throws: {
-      if case StoreError.otherHardLinks(Bench.live, count: 2) = $0 { true } else { false }
+      if case StoreError.otherHardLinks(StoreBench.live, count: 2) = $0 { true } else { false }
     }
     #expect(try bench.listing().entries.isEmpty)
     try bench.write(allowingHardLinks: true)
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
-    #expect(bench.files.bytes(at: "/etc/corosync/copy") == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
+    #expect(bench.files.bytes(at: "/etc/corosync/copy") == StoreBench.old)
   }
 
   @Test func shortWritesAreContinued() throws {
     bench.files.state.withLock { $0.largestWrite = 7 }
     try bench.write()
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
   }
 
   @Test func aWriteThatTakesNothingEnds() throws {
     bench.files.state.withLock { $0.largestWrite = 0 }
     #expect(throws: StoreError.self) { try bench.write() }
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
   }
 
   @Test func theTemporaryFileOfADeadProgramGoesAndThatOfALivingOneStays() throws {
@@ -166,7 +166,7 @@ import Testing
     mode: UInt32, refused: Set<String>, left: UInt32, lost: [LostAttribute]
   ) throws {
     bench.files.state.withLock { state in
-      guard let inode = try? state.disk.inode(of: Bench.live) else { return }
+      guard let inode = try? state.disk.inode(of: StoreBench.live) else { return }
       state.disk.nodes[inode]?.user = 33
       state.disk.nodes[inode]?.group = 34
       state.disk.nodes[inode]?.permissions = mode
@@ -176,9 +176,10 @@ import Testing
     }
     bench.files.set(.rule { call, _ in refused.contains(call.name) ? .notPermitted : nil })
     let written = try bench.write()
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
-    #expect(try bench.files.status(at: Bench.live).permissions == left)
-    guard case .notKept(Bench.live, lost)? = written.doubts.first, written.doubts.count == 1 else {
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
+    #expect(try bench.files.status(at: StoreBench.live).permissions == left)
+    guard case .notKept(StoreBench.live, lost)? = written.doubts.first, written.doubts.count == 1
+    else {
       Issue.record("\(written.doubts)")
       return
     }
@@ -202,21 +203,21 @@ import Testing
     let error = #expect(throws: StoreError.self) { try bench.write() }
     #expect(error?.description.contains("(EEXIST); the old content of") == true)
     #expect(bench.files.bytes(at: taken) == [1])
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
     #expect(try bench.listing().entries.map(\.stage) == [.failed])
   }
 
   @Test func aRenameThatFailsAfterTheFactCounts() throws {
     bench.files.setHook { call, _, disk in
       guard call.name == "rename", call.path.removingLastComponent() == "/etc/corosync",
-        let old = try? disk.place(of: call.path), let new = try? disk.place(of: Bench.live)
+        let old = try? disk.place(of: call.path), let new = try? disk.place(of: StoreBench.live)
       else { return }
       disk.setName(old.name, in: old.directory, to: nil)
       disk.setName(new.name, in: new.directory, to: old.inode)
     }
     let written = try bench.write()
     #expect(written.doubts.isEmpty)
-    #expect(bench.files.bytes(at: Bench.live) == Bench.new)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
   }
 
   @Test func numbersCountUp() throws {
@@ -233,6 +234,6 @@ import Testing
     } throws: {
       if case StoreError.tooLarge = $0 { true } else { false }
     }
-    #expect(bench.files.bytes(at: Bench.live) == Bench.old)
+    #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.old)
   }
 }

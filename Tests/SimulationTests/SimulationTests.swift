@@ -231,7 +231,7 @@ import Testing
     print(([heading] + rows).joined(separator: "\n"))
   }
 
-  /// `ScheduleTests` expects the same ends of a real cluster.
+  /// `MidChangeFaultTests` expects the same ends of a real cluster.
   @Test(arguments: FaultSchedule.all)
   func aScheduleEndsAsInARealCluster(_ schedule: FaultSchedule) {
     let results = KnownResults()
