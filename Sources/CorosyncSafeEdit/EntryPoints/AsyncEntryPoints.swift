@@ -25,6 +25,15 @@ extension SafeEditor {
     }
   }
 
+  /// The asynchronous form of ``recoverAll(_:)``.
+  public func recoverAllAsync(_ direction: SeriesDirection = .onward) async throws(SafeEditError)
+    -> RecoveryOutcome
+  {
+    try await onOwnThread(observedBy: observer) { observer throws(SafeEditError) in
+      try observed(by: observer).recoverAll(direction)
+    }
+  }
+
   /// The asynchronous form of ``recover(isKeeping:)``.
   public func recoverAsync(isKeeping: Bool = false) async throws(SafeEditError) -> [Recovery] {
     try await onOwnThread(observedBy: observer) { observer throws(SafeEditError) in

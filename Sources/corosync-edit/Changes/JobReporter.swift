@@ -71,12 +71,8 @@ struct JobReporter {
     return outcome
   }
 
-  /// Ends the unfinished job of this machine; returns nil if there is none.
-  func resume(_ direction: SeriesDirection) throws -> JobOutcome? {
-    let outcome = try refusing(runner.resume(direction))
-    if let outcome { reporter.didEnd(outcome) }
-    return outcome
-  }
+  /// Ends the progress of a job that was resumed with the ``runner``.
+  func didEnd(_ outcome: JobOutcome) { reporter.didEnd(outcome) }
 
   /// Calls a function; if that is refused, prints why and ends the command.
   func refusing<Value>(_ body: @autoclosure () throws(SafeEditError) -> Value) throws

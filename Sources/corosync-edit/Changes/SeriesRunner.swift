@@ -2,26 +2,12 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// Runs changes in steps, and shows how far they got.
+/// Shows how far a change in steps has got.
 struct SeriesRunner {
   let target: TargetFile
   let editor: SafeEditor
 
   private var console: Console { target.console }
-
-  /// Continues an unfinished series or undoes it, without printing the result.
-  func resume(
-    _ series: ChangeSeries, _ direction: SeriesDirection
-  ) throws -> SeriesOutcome {
-    console.note("\"\(series.plan.purpose)\" was left unfinished")
-    do throws(SafeEditError) {
-      return try editor.resume(series, direction)
-    } catch {
-      try console.printIfJSON(JSONObject(failed: target.path, [error.description]))
-      console.complain(error.lines(for: target.path) + error.advice)
-      throw error.exitStatus.code
-    }
-  }
 
   /// Shows the result of a series as text; `network` is the one to which a link was moved.
   func show(_ outcome: SeriesOutcome, network: IPNetwork? = nil) {

@@ -1,0 +1,90 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The program that asks for a recovery: it provides the tools, and is told of the progress.
+package protocol RecoveryCaller {
+  /// Returns the runner for an unfinished job, which needs no configuration file.
+  mutating func makeJobRunner() throws -> JobRunner
+
+  /// Returns the editor for all other unfinished work.
+  mutating func makeEditor() throws -> SafeEditor
+
+  /// Called before the editor starts on a stage.
+  mutating func willBegin(_ stage: RecoveryRunner.Stage) throws
+
+  /// Called with the results of the interrupted changes; `series` is the one that is still open.
+  mutating func didRecover(_ changes: [Recovery], leaving series: ChangeSeries?)
+}
+
+/// Ends the unfinished work of this machine in the right order.
+///
+/// A job or a move of renumbered nodes comes first, and deals with its own changes. Otherwise the
+/// interrupted changes come before the series, whose position depends on how they end.
+package struct RecoveryRunner {
+  package enum Stage {
+    case move(command: String)
+    case changes
+    case series(ChangeSeries)
+  }
+
+  package enum Refusal: Error, CustomStringConvertible {
+    case needsAllNodes
+    case moveCannotBeUndone(command: String)
+
+    package var description: String {
+      switch self {
+      case .needsAllNodes: "the unfinished job needs all nodes"
+      case .moveCannotBeUndone(let command):
+        "\"\(escaped(command))\" can't be undone, because the old addresses are gone"
+      }
+    }
+  }
+
+  private let direction: SeriesDirection
+  private let hasJob: Bool
+  private let reachesOtherNodes: Bool
+
+  /// Creates a runner; `hasJob` is the answer of `JobRunner.hasWork`.
+  package init(_ direction: SeriesDirection, hasJob: Bool, reachesOtherNodes: Bool) {
+    self.direction = direction
+    self.hasJob = hasJob
+    self.reachesOtherNodes = reachesOtherNodes
+  }
+
+  /// Throws a ``Refusal``, a ``SafeEditError``, or an error of the caller.
+  package func run(for caller: inout some RecoveryCaller) throws -> RecoveryOutcome {
+    var outcome = RecoveryOutcome()
+    if hasJob {
+      guard reachesOtherNodes else { throw Refusal.needsAllNodes }
+      outcome.job = try caller.makeJobRunner().resume(direction)
+      return outcome
+    }
+
+    let editor = try caller.makeEditor()
+    if let command = editor.unfinishedMove {
+      if direction == .onward {
+        guard reachesOtherNodes else { throw Refusal.needsAllNodes }
+        try caller.willBegin(.move(command: command))
+        outcome.move = try editor.finishMove()
+        return outcome
+      }
+      // The steps that the members have made can still be rolled back.
+      if try editor.openSeries().isEmpty { throw Refusal.moveCannotBeUndone(command: command) }
+    }
+
+    try caller.willBegin(.changes)
+    outcome.changes = try editor.recover(isKeeping: direction == .stay)
+    let series = try editor.openSeries().first
+    caller.didRecover(outcome.changes, leaving: series)
+
+    guard let series else { return outcome }
+    // A step that could not be verified is not tried again automatically.
+    guard outcome.failedChanges(going: direction).isEmpty else {
+      outcome.skippedSeries = series
+      return outcome
+    }
+    try caller.willBegin(.series(series))
+    outcome.series = try editor.resume(series, direction)
+    return outcome
+  }
+}

@@ -1,0 +1,186 @@
+import ArgumentParser
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// Shows the progress and the result of `recover`.
+struct RecoveryReporter: RecoveryCaller {
+  private let direction: SeriesDirection
+  private let options: EditOptions
+  private let files: TargetFileOptions
+  private let console: Console
+
+  /// The reporter of the unfinished job; nil if there is none.
+  private var job: JobReporter?
+
+  /// The file with its editor; nil if a job is recovered.
+  private var file: (target: TargetFile, editor: SafeEditor)?
+
+  private var stage: RecoveryRunner.Stage?
+  private var keptCopies: [UnfinishedEditCopy] = []
+
+  init(
+    _ direction: SeriesDirection, _ options: EditOptions, _ files: TargetFileOptions,
+    _ console: Console
+  ) {
+    self.direction = direction
+    self.options = options
+    self.files = files
+    self.console = console
+  }
+
+  // MARK: Progress
+
+  mutating func makeJobRunner() throws -> JobRunner {
+    let reporter = try JobReporter(options, files, console, isConfirmed: true)
+    job = reporter
+    return reporter.runner
+  }
+
+  mutating func makeEditor() throws -> SafeEditor {
+    let target = try TargetFile(files, console)
+    try target.requireReadableJournal()
+    let signals = StopSignals(
+      target,
+      finalLines: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
+      status: .uncertain)
+    let editor = target.editor(options, signals: signals)
+    file = (target, editor)
+    return editor
+  }
+
+  mutating func willBegin(_ stage: RecoveryRunner.Stage) throws {
+    self.stage = stage
+    switch stage {
+    case .move(let command): console.note("\"\(escaped(command))\" was left unfinished")
+    case .series(let series): console.note("\"\(series.plan.purpose)\" was left unfinished")
+    case .changes:
+      for damaged in try file?.target.store.journal.list().damaged ?? [] {
+        console.complain("warning: \(damaged.error); it is left as it is")
+      }
+    }
+  }
+
+  mutating func didRecover(_ changes: [Recovery], leaving series: ChangeSeries?) {
+    if let file { keptCopies = UnfinishedEditCopy.all(in: file.target) }
+    guard console.format == .text else { return }
+    for change in changes {
+      console.output("change \(change.entry.id): \(change.summary)")
+      console.output(change.removedFiles.map { "  removed \($0)" })
+      console.complain(change.result.reasons.map { "  error: \($0)" })
+      console.note(change.warnings.map { "  warning: \($0)" })
+    }
+    // Only the first advice is printed, because a rollback and the change that it undoes need the
+    // same advice.
+    console.complain(changes.first?.result.advice ?? [])
+    if changes.isEmpty, series == nil { console.output("no interrupted change found") }
+    console.output(keptCopies.flatMap(\.lines))
+  }
+
+  // MARK: The result
+
+  /// Prints the error of the stage that has begun last, and ends the command.
+  func fail(with error: SafeEditError) throws -> Never {
+    if let job { try job.printer.refuse(error) }
+    guard let stage, let path = file?.target.path else { throw error }
+    switch stage {
+    case .changes:
+      guard case .objected(let objections) = error else { throw error }
+      console.complain(objections.lines)
+      throw error.exitStatus.code
+    case .move: try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
+    case .series: try console.printIfJSON(JSONObject(failed: path, [error.description]))
+    }
+    console.complain(error.lines(for: path) + error.advice)
+    throw error.exitStatus.code
+  }
+
+  /// Prints the result; throws the exit code unless it is a success.
+  func show(_ outcome: RecoveryOutcome) throws {
+    if let job { return try showJob(outcome.job, job) }
+    guard let (target, editor) = file else { return }
+    if case .move = stage { return try showMove(outcome.move, target) }
+    try showChanges(outcome, target, editor)
+  }
+
+  private func showJob(_ outcome: JobOutcome?, _ reporter: JobReporter) throws {
+    if let outcome { reporter.didEnd(outcome) }
+    let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
+    try console.printIfJSON(json)
+    guard let outcome else { return }
+    reporter.printer.showText(outcome)
+    if direction == .back, outcome.result == .rolledBack { return }
+    try outcome.exitStatus.throwUnlessDone()
+  }
+
+  private func showMove(_ move: FileOutcome?, _ target: TargetFile) throws {
+    let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
+    try console.printIfJSON(json)
+    guard case .single(let outcome) = move else { return }
+    if console.format == .text {
+      console.note(outcome.warnings.map { "warning: \($0)" })
+      console.output(OutcomeText(outcome: outcome, path: target.path).summary)
+    }
+    if case .uncertain(let reasons) = outcome.result {
+      console.complain(reasons.map { "error: \($0)" })
+    }
+    try outcome.result.exitStatus.throwUnlessDone()
+  }
+
+  private func showChanges(_ outcome: RecoveryOutcome, _ target: TargetFile, _ editor: SafeEditor)
+    throws
+  {
+    let json: JSONObject = [
+      "changes": outcome.changes, "series": outcome.series, "keptCopies": keptCopies,
+    ]
+    try console.printIfJSON(json)
+    let failures = outcome.failedChanges(going: direction)
+    // The timers do no harm, so a failed read must not change the result.
+    if failures.isEmpty, let warning = try? editor.warningOfLeftoverTimers() {
+      console.note("warning: \(warning)")
+    }
+    // Without steps to roll back, the user probably means another change. The hint must not change
+    // the result.
+    let hadSteps = outcome.series != nil || outcome.skippedSeries != nil
+    if direction == .back, !hadSteps, let undo = try? editor.undoCommand(), undo != .recover {
+      console.complain("hint: \(undo.advice)")
+    }
+    if let series = outcome.series {
+      SeriesRunner(target: target, editor: editor).show(series)
+      try series.exitStatus.throwUnlessDone()
+    }
+    if outcome.skippedSeries != nil { console.complain(SeriesText.advice) }
+    if let worst = failures.map(\.result.exitStatus.rawValue).max() { throw ExitCode(worst) }
+  }
+}
+
+extension Recovery.Result {
+  var advice: [String] {
+    switch self {
+    case .notWritten, .verified, .completed, .rolledBack, .overtaken, .inProgress: []
+    case .kept: ["\"\(here: "corosync-edit verify")\" shows what the cluster runs"]
+    case .failed:
+      [
+        "to try again: \(here: "corosync-edit recover")",
+        "to leave the file as it is: \(here: "corosync-edit recover --keep")",
+      ]
+    case .waitingForOthers:
+      ["to bring this node back: \(here: "corosync-edit doctor --fix")"]
+    case .waiting(_, let version):
+      ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]
+        + (version.map { Self.adviceAfterStop($0) } ?? [])
+    }
+  }
+
+  /// Advice for nodes that share a file, if the other nodes may have loaded the new content without
+  /// this node seeing it.
+  private static func adviceAfterStop(_ version: UInt64) -> [String] {
+    [
+      "if corosync then exits with \"Received config version (\(version))\", the other nodes run the "
+        + "new content:",
+      "  \(here: "corosync-edit recover --keep")",
+      "  corosync-edit set totem.config_version=\(version + 1) --here",
+      "  start corosync", "  \(here: "corosync-edit reload")",
+    ]
+  }
+}
