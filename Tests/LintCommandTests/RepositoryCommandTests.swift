@@ -58,14 +58,34 @@ struct RepositoryCommandTests {
     #expect(try run("fmt --check --indent tab .").lines == ["a/corosync.conf"])
   }
 
-  @Test func `wrong settings are reported once, and nothing is written`() throws {
+  @Test func `fmt takes named files in their order, even excluded ones`() throws {
+    try bench.write("old/corosync.conf", Self.file)
+    let check = try run("fmt --check --indent 4 old/corosync.conf ./a/corosync.conf .")
+    #expect(check.status == 1 && check.lines == ["old/corosync.conf", "./a/corosync.conf"])
+    #expect(try run("fmt --indent 4 old/corosync.conf").status == 0)
+    #expect(try bench.text("old/corosync.conf") != Self.file)
+  }
+
+  @Test func `wrong settings are reported once, and no directory is formatted`() throws {
     try bench.write("b/corosync.conf", Self.file)
     try bench.write(".corosync-edit", "indent: wide\n")
-    for line in ["fmt --indent 4 .", "node remove pve3 -y --state-dir state -f a/corosync.conf"] {
-      let result = try run(line)
-      #expect(result.status == 2 && result.errors.ranges(of: "wide").count == 1, "\(result)")
-    }
+    let result = try run("fmt --indent 4 .")
+    #expect(result.status == 2 && result.errors.ranges(of: "wide").count == 1, "\(result)")
     #expect(try bench.text("a/corosync.conf") == Self.file)
+  }
+
+  @Test(arguments: [".corosync-edit", ".corosync-edit.yml"])
+  func `a named file follows the valid lines of wrong settings`(name: String) throws {
+    try bench.write(name, "severity: loud\nfor: proxmox\nindent: 2\n")
+    for line in [
+      "fmt --check a/corosync.conf", "convert --output - -f a/corosync.conf",
+      "node remove pve3 -y --state-dir state -f a/corosync.conf",
+    ] {
+      let result = try run(line)
+      let warnings = result.errors.ranges(of: /warning: \S*\.corosync-edit/)
+      #expect(result.status == 0 && warnings.count == 1, "\(result)")
+    }
+    #expect(try !bench.text("a/corosync.conf").contains(/pve3|two_node/))
   }
 
   @Test func `patch makes of the diff what fmt writes`() throws {
@@ -90,7 +110,9 @@ struct RepositoryCommandTests {
     #expect(result.status == 0 && result.lines.count == contents.count + 1, "\(result)")
   }
 
-  @Test func `an editor formats by the settings`() throws {
+  @Test(arguments: ["indent: 2", "severity: loud\nindent: 2"])
+  func `an editor formats by the settings`(settings: String) throws {
+    try bench.write(".corosync-edit", settings)
     let uri = #""uri": "file://\#(bench.folder["corosync.conf"])""#
     let text = #""text": "totem {\nversion: 2\n}\n""#
     let calls = [

@@ -9,7 +9,7 @@ import FoundationEssentials
 /// else to do, and only the newest version of it.
 package struct LanguageServer {
   /// Returns the layout for a file; the path is nil for a text that is in no file.
-  private let layout: (_ path: String?) throws -> Layout
+  private let layout: (_ path: String?) -> Layout
 
   /// Returns the checks for a file; the path is nil for a text that is in no file.
   private let standard: (_ path: String?) -> EditorCheckMode
@@ -35,7 +35,7 @@ package struct LanguageServer {
   package var hasWork: Bool { !unjudged.isEmpty && messages.isEmpty }
 
   package init(
-    layout: @escaping (_ path: String?) throws -> Layout,
+    layout: @escaping (_ path: String?) -> Layout,
     standard: @escaping (_ path: String?) -> EditorCheckMode
   ) {
     self.layout = layout
@@ -179,7 +179,7 @@ package struct LanguageServer {
   private func formatted(_ file: FileOpenInEditor) throws(LanguageServerError) -> [LSPTextEdit] {
     do {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
-      let format = FormatDocument(try layout(Self.path(of: file.uri)))
+      let format = FormatDocument(layout(Self.path(of: file.uri)))
       return file.shown(try format.edits(in: file.configuration.index))
     } catch {
       throw LanguageServerError(.failed, "\(error)")

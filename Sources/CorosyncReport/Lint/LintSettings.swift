@@ -93,6 +93,13 @@ extension LintSettings {
     }
   }
 
+  /// Reads the content of a settings file, and skips the lines that can't be parsed.
+  init(validLinesOf bytes: [UInt8]) {
+    self.init()
+    var seen: Set<String> = []
+    for line in LintSettingsText.lines(of: bytes) { try? read(line, &seen, .unchecked) }
+  }
+
   private mutating func read(
     _ content: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: KnownRuleNames
   ) throws(InputError) {

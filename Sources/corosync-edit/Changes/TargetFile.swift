@@ -44,7 +44,7 @@ final class TargetFile: Sendable {
     }
     release = files.target.corosync ?? live.release()
     if let change, let file = files.file, !live.isLiveFile {
-      profile = try change.profile ?? RepositorySettings().profile(of: file)
+      profile = change.profile(of: file, console)
     } else {
       profile = nil
       if change?.profile != nil { console.complain("warning: --for is ignored for the live file") }

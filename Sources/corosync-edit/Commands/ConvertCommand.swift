@@ -58,7 +58,7 @@ struct ConvertCommand: CommandWithOutputOptions {
     let bytes = try InputReader.read(path)
     let release = target?.release ?? files.target.release
     var document = Document(bytes, release: release)
-    document.profile = try profile(of: target)
+    document.profile = profile(of: target)
     let old = DocumentIndex(document)
     let runsKnet = try ClusterStateReader.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
@@ -89,9 +89,9 @@ struct ConvertCommand: CommandWithOutputOptions {
   }
 
   /// The tool or platform that the result is for; without a target, the result is a new file.
-  private func profile(of target: TargetFile?) throws -> Profile? {
+  private func profile(of target: TargetFile?) -> Profile? {
     if let target { return target.profile }
-    return try change.profile ?? input.files.file.flatMap(RepositorySettings().profile)
+    return change.profile(of: input.files.file, console)
   }
 
   /// Shows the warnings about the new file.

@@ -35,18 +35,17 @@ struct FmtCommand: CommandWithConsole {
     let release = target.release
     let settings = RepositorySettings()
     let found = FilesToFormat(at: input.all, settings)
+    console.complain(found.warnings.map { "warning: \($0)" })
     console.complain(found.failures.map { "error: \($0)" })
     var worst: ExitStatus = found.failures.isEmpty ? .done : .files
-    var reported: Set<String> = []
     for path in found.files {
       let status: ExitStatus
       do {
-        let layout = try settings.layout(of: path, chosen: self.layout.indent)
+        let layout = settings.layout(of: path, chosen: self.layout.indent)
         status = try format(path, as: layout, for: release)
       } catch {
         guard let failure = CommandError(error) else { throw error }
-        // An error in a settings file is the failure of every file below it.
-        if reported.insert(failure.message).inserted { console.complain(failure) }
+        console.complain(failure)
         status = failure.status
       }
       if status.rawValue > worst.rawValue { worst = status }

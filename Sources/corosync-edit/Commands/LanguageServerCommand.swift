@@ -30,7 +30,7 @@ struct LanguageServerCommand: ParsableCommand {
   func run() throws {
     let files = LSPLintChecksChooser(given: target.corosync, release: target.release)
     var server = LanguageServer(
-      layout: { try RepositorySettings().layout(of: $0, chosen: layout.indent) },
+      layout: { RepositorySettings().layout(of: $0, chosen: layout.indent) },
       standard: { files.standard(for: $0) })
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {

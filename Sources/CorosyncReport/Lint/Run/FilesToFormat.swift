@@ -2,19 +2,49 @@ import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
-/// The files that `lint` finds at some paths, without the templates in directories.
+/// The files that the user has named, and those that `lint` finds in the named directories.
+///
+/// Templates and excluded paths are skipped only in directories.
 package struct FilesToFormat {
+  /// The named files in their order, then those of the directories.
   package let files: [String]
 
-  /// The reasons why directories were not searched, or have no configuration.
+  /// The reasons why directories were not searched, have no configuration, or had files left out.
   package let failures: [String]
 
+  /// The mistakes in the settings of the named files.
+  package let warnings: [String]
+
   package init(at paths: [String], _ settings: RepositorySettings) {
-    let search = ConfigurationFileSearch(paths, settings: settings.finder, scope: .named)
-    // A template that the user has named stays, so that it is refused with the reason.
-    let named = Set(paths)
-    files = search.files.filter { named.contains($0) || !Self.isTemplate($0) }
-    failures = search.unsearched.compactMap(\.failure)
+    var named: [String] = []
+    var directories: [String] = []
+    for path in paths {
+      if Self.isDirectory(path) { directories.append(path) } else { named.append(path) }
+    }
+    let search = ConfigurationFileSearch(directories, settings: settings.finder, scope: .named)
+    let realPathsOfNamed = Set(named.map(Self.realPath))
+    var found: [String] = []
+    var mistakes: Set<String> = []
+    for path in search.files {
+      if realPathsOfNamed.contains(Self.realPath(path)) || Self.isTemplate(path) { continue }
+      if let mistake = settings.mistake(for: path) {
+        // The broken line may be meant to exclude the file.
+        mistakes.insert(mistake)
+      } else {
+        found.append(path)
+      }
+    }
+    files = named + found
+    failures = search.unsearched.compactMap(\.failure) + mistakes.sorted()
+    warnings = Set(named.compactMap(settings.mistake)).subtracting(mistakes).sorted()
+  }
+
+  private static func realPath(_ path: String) -> FilePath {
+    (try? BoundedFileSystem().resolve(FilePath(path))) ?? FilePath(path)
+  }
+
+  private static func isDirectory(_ path: String) -> Bool {
+    path != "-" && (try? BoundedFileSystem().status(at: realPath(path)))?.kind == .directory
   }
 
   private static func isTemplate(_ path: String) -> Bool {
