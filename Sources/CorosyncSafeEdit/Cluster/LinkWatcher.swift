@@ -8,7 +8,14 @@ import CorosyncStore
 /// The first look is short. If it shows a sign of trouble, a second one lasts for several of
 /// corosync's own pings. Packets go only to the addresses of the links.
 final class LinkWatcher {
-  private static let firstLook = 1.5
+  private static let secondsOfFirstLook = 1.5
+
+  /// The time for a little more than two of corosync's own pings, but from 4.5 to 7 seconds.
+  private var secondsOfSecondLook: Double {
+    let milliseconds = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
+    let twoPings = 2.2 * Double(milliseconds) / 1000
+    return min(max(4.5, twoPings), 7)
+  }
 
   /// The time between two small pings on one path, with few paths and with many.
   private var pingInterval: Duration { .milliseconds(paths.count <= 8 ? 25 : 75) }
@@ -40,24 +47,29 @@ final class LinkWatcher {
   ) {
     self.configuration = configuration
     counters = (try? cluster.linkCounters(of: configuration, within: Self.answerLimit)) ?? []
-    paths = counters.map(\.link).map {
+    paths = counters.map(\.link).map { link in
       PathSample(
-        peer: $0.peer.rawValue, link: $0.number.rawValue,
-        localAddress: $0.localAddress?.description, remoteAddress: $0.remoteAddress?.description)
+        peer: link.peer.rawValue, link: link.number.rawValue,
+        localAddress: link.localAddress?.description,
+        remoteAddress: link.remoteAddress?.description)
     }
-    if paths.isEmpty {
-      func address(_ id: NodeID, _ link: LinkNumber) -> String? {
-        configuration.node(id)?.addresses[link].flatMap { resolve($0.value) }?.description
-      }
-      paths = configuration.nodes.compactMap(\.id?.value).filter { $0 != local }.flatMap { peer in
-        configuration.links.map {
-          PathSample(
-            peer: peer.rawValue, link: $0.rawValue, localAddress: address(local, $0),
-            remoteAddress: address(peer, $0))
-        }
-      }
-    }
+    if paths.isEmpty { paths = pathsInFile(from: local, resolve: resolve) }
     openSockets()
+  }
+
+  private func pathsInFile(from local: NodeID, resolve: (String) -> IPAddress?) -> [PathSample] {
+    func address(of id: NodeID, on link: LinkNumber) -> String? {
+      guard let written = configuration.node(id)?.addresses[link] else { return nil }
+      return resolve(written.value)?.description
+    }
+    let peers = configuration.nodes.compactMap(\.id?.value).filter { $0 != local }
+    return peers.flatMap { peer in
+      configuration.links.map { link in
+        PathSample(
+          peer: peer.rawValue, link: link.rawValue, localAddress: address(of: local, on: link),
+          remoteAddress: address(of: peer, on: link))
+      }
+    }
   }
 
   private func openSockets() {
@@ -81,30 +93,30 @@ final class LinkWatcher {
   ) -> LinkMeasurement {
     let start = ContinuousClock.now
     let traffic = NetworkInterface.traffic()
-    let before = retransmits
-    func resent() -> Int {
-      before.flatMap { before in retransmits.map { max(0, $0 - before) } } ?? 0
+    let retransmitsAtStart = totalRetransmits
+    var members = look(for: paths.isEmpty ? 0 : Self.secondsOfFirstLook)
+    let hasSuspectPath = paths.filter(matter).contains { path in
+      let leadsToMember = members?.contains(path.peer) ?? false
+      return path.needsSecondLook || !leadsToMember
     }
-    var members = look(for: paths.isEmpty ? 0 : Self.firstLook)
-    let isProlonged =
-      paths.filter(matter).contains { $0.needsSecondLook || members?.contains($0.peer) != true }
-      || resent() > 0 || hadTrouble()
+    let isProlonged = hasSuspectPath || retransmits(since: retransmitsAtStart) > 0 || hadTrouble()
     var deadAddresses: Set<IPAddress> = []
     if isProlonged {
       let silent = paths.filter(\.isSilent).compactMap(\.remote)
       let answering = BackgroundResult(onThread: true) {
         ReachabilityProbe.answering(silent, within: .seconds(4))
       }
-      let interval = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
-      members = look(for: min(max(4.5, 2.2 * Double(interval) / 1000), 7))
+      members = look(for: secondsOfSecondLook)
       deadAddresses = Set(silent).subtracting(answering.value)
     }
     let seconds = (ContinuousClock.now - start) / .seconds(1)
     note(trafficSince: traffic, seconds: seconds)
     noteAnswersToTCP(skipping: deadAddresses)
+    let daemonAnswers = members != nil
     return LinkMeasurement(
-      paths: paths, seconds: seconds, retransmits: members == nil ? 0 : resent(), pauses: pauses(),
-      isProlonged: isProlonged, isHeldUp: members == nil && isAlive())
+      paths: paths, seconds: seconds,
+      retransmits: daemonAnswers ? retransmits(since: retransmitsAtStart) : 0, pauses: pauses(),
+      isProlonged: isProlonged, isHeldUp: !daemonAnswers && isAlive())
   }
 
   /// Sends pings for some seconds, updates the paths, and returns the members as ``update()``.
@@ -113,19 +125,26 @@ final class LinkWatcher {
       if let remote = path.remote { listener(of: path)?.ask(for: remote) }
     }
     let rounds = Int(.seconds(seconds) / pingInterval)
-    let end = ContinuousClock.now + .seconds(2 * seconds)
-    for round in 0..<rounds where ContinuousClock.now < end {
+    let roundsPerLargePing = max(1, rounds / 6)
+    // On a busy machine, the rounds take longer than planned.
+    let deadline = ContinuousClock.now + .seconds(2 * seconds)
+    for round in 0..<rounds where ContinuousClock.now < deadline {
       for probe in probes { probe?.send() }
-      if round.isMultiple(of: max(1, rounds / 6)) {
+      if round.isMultiple(of: roundsPerLargePing) {
         for probe in probes { probe?.sendBig() }
-        for (text, interface) in interfaces {
-          IPAddress(text).map { interface.listener?.ask(for: $0) }
-        }
+        askForOwnAddresses()
       }
       rest()
     }
     awaitSlowAnswers()
     return update()
+  }
+
+  /// Sends ARP requests that only a machine with a duplicate address answers.
+  private func askForOwnAddresses() {
+    for (text, interface) in interfaces {
+      if let address = IPAddress(text) { interface.listener?.ask(for: address) }
+    }
   }
 
   /// Waits for the answers to the last pings, which would otherwise count as lost.
@@ -135,8 +154,8 @@ final class LinkWatcher {
   private func awaitSlowAnswers() {
     var awaited = probes.compactMap(\.self)
     if !awaited.allSatisfy(\.hasAnswer), isNodeOffline { awaited.removeAll { !$0.hasAnswer } }
-    let last = ContinuousClock.now + .milliseconds(1500)
-    while awaited.contains(where: \.isWaiting), ContinuousClock.now < last { rest() }
+    let deadline = ContinuousClock.now + .milliseconds(1500)
+    while awaited.contains(where: \.isWaiting), ContinuousClock.now < deadline { rest() }
   }
 
   /// False also if corosync does not answer at once.
@@ -147,8 +166,10 @@ final class LinkWatcher {
 
   private func rest() {
     cluster.rest(for: pingInterval)
-    let halt = process.flatMap(ProcessStatus.init)?.halt
-    stall = halt == .signal || halt == .disk ? stall + pingInterval : .zero
+    switch process.flatMap(ProcessStatus.init)?.halt {
+    case .signal, .disk: stall += pingInterval
+    default: stall = .zero
+    }
     longestStall = max(longestStall, stall)
     for probe in probes { probe?.collect() }
   }
@@ -160,22 +181,18 @@ final class LinkWatcher {
     let state = try? cluster.state(within: Self.answerLimit)
     let members = state.map { Set($0.joined.map(\.id.rawValue)) }
     let former = counters
-    let current =
-      state.flatMap { _ in try? cluster.linkCounters(of: configuration, within: Self.answerLimit) }
-      ?? []
+    counters = []
+    if state != nil {
+      counters = (try? cluster.linkCounters(of: configuration, within: Self.answerLimit)) ?? []
+    }
     let addresses = Set(paths.flatMap { [$0.local, $0.remote] }.compactMap(\.self))
     for interface in interfaces.values { interface.listener?.collect(from: addresses) }
-    counters = current
     for index in paths.indices {
       var path = paths[index]
       path.echo = probes[index]?.result
-      let senders = listener(of: path)?.senders ?? [:]
-      let remote = path.remote.flatMap { senders[$0] }
-      path.remoteDevices = remote?.devices ?? []
-      path.arpQuestions = remote?.questions ?? 0
-      path.localDevices = path.local.flatMap { senders[$0] }?.devices ?? []
+      path.noteARPPackets(heardBy: listener(of: path))
       path.isToldByDaemon = true
-      if let new = current.first(where: path.isCounted) {
+      if let new = counters.first(where: path.isCounted) {
         path.note(from: former.first(where: path.isCounted) ?? new, to: new)
       } else if let members, configuration.totem.transport != .knet {
         path.isConnected = members.contains(path.peer)
@@ -194,7 +211,8 @@ final class LinkWatcher {
         let old = old[name], let new = new[name]
       else { continue }
       let bytes = max(new.received - old.received, new.sent - old.sent, 0)
-      paths[index].traffic = bytes * 8 / 1e6 / max(seconds, 1)
+      let megabits = bytes * 8 / 1e6
+      paths[index].traffic = megabits / max(seconds, 1)
     }
   }
 
@@ -207,20 +225,29 @@ final class LinkWatcher {
     }
   }
 
-  /// Returns the pauses in the keys `stats.schedmiss.N.*`, and one that the watch has seen.
+  /// Returns the pauses that corosync has recorded, and one that only the watch has seen.
   private func pauses() -> [LinkMeasurement.SchedulingPause] {
+    let recorded = recordedPauses()
+    let isStallRecorded = recorded.contains { $0.age < 15 }
+    guard longestStall > .seconds(1), !isStallRecorded else { return recorded }
+    return recorded + [LinkMeasurement.SchedulingPause(age: 0, seconds: longestStall / .seconds(1))]
+  }
+
+  /// Returns the pauses in the keys `stats.schedmiss.N.*`.
+  private func recordedPauses() -> [LinkMeasurement.SchedulingPause] {
     let entries = try? cluster.daemon.entries(
       prefix: "stats.schedmiss.", in: .statistics, within: Self.answerLimit)
-    func values(_ name: String) -> [Double] {
-      (entries ?? []).filter { $0.key.description.hasSuffix(name) }
-        .map { (Double("\($0.value)") ?? 0) / 1000 }
+    func seconds(in suffix: String) -> [Double] {
+      let matching = (entries ?? []).filter { $0.key.description.hasSuffix(suffix) }
+      return matching.map { entry in
+        let milliseconds = Double("\(entry.value)") ?? 0
+        return milliseconds / 1000
+      }
     }
     let now = LocalDateTime.now.seconds
-    let noted = zip(values(".timestamp"), values(".delay")).map {
-      LinkMeasurement.SchedulingPause(age: now - $0, seconds: $1)
+    return zip(seconds(in: ".timestamp"), seconds(in: ".delay")).map { time, delay in
+      LinkMeasurement.SchedulingPause(age: now - time, seconds: delay)
     }
-    guard longestStall > .seconds(1), !noted.contains(where: { $0.age < 15 }) else { return noted }
-    return noted + [LinkMeasurement.SchedulingPause(age: 0, seconds: longestStall / .seconds(1))]
   }
 
   private func listener(of path: PathSample) -> ARPListener? {
@@ -228,23 +255,32 @@ final class LinkWatcher {
   }
 
   /// The number of messages that this node has sent again; nil if corosync does not answer.
-  private var retransmits: Int? {
+  private var totalRetransmits: Int? {
     let value = try? cluster.daemon.value(
       of: "stats.srp.mcast_retx", in: .statistics, within: Self.answerLimit)
     return value?.unsigned.map { Int(clamping: $0) }
   }
 
+  private func retransmits(since earlierTotal: Int?) -> Int {
+    guard let earlierTotal, let total = totalRetransmits else { return 0 }
+    return max(0, total - earlierTotal)
+  }
+
+  /// The line in which the kernel counts how often the main thread of corosync has gone to sleep.
+  private var contextSwitches: ArraySlice<UInt8>? {
+    guard let process, let status = try? FileReader.read("/proc/\(process)/status", limit: 1 << 16)
+    else { return nil }
+    let lines = status.split(separator: UInt8(ascii: "\n"))
+    return lines.last { $0.starts(with: "voluntary_ctxt".utf8) }
+  }
+
   /// Returns true if the main thread of corosync wakes up within some seconds, as it does for each
   /// token.
   private func isAlive() -> Bool {
-    func wakeUps() -> [UInt8]? {
-      process.flatMap { try? FileReader.read("/proc/\($0)/status", limit: 1 << 16) }?
-        .split(separator: 0x0A).last { $0.starts(with: "voluntary_ctxt".utf8) }.map { Array($0) }
-    }
-    let first = wakeUps()
+    let first = contextSwitches
     for _ in 0..<30 {
       cluster.rest(for: .milliseconds(100))
-      if wakeUps() != first { return true }
+      if contextSwitches != first { return true }
     }
     return false
   }
@@ -262,10 +298,21 @@ extension PathSample {
     return echo.lost > 0 || echo.lostSize != nil
   }
 
+  fileprivate mutating func noteARPPackets(heardBy listener: ARPListener?) {
+    let senders = listener?.senders ?? [:]
+    let ofRemoteAddress = remote.flatMap { senders[$0] }
+    let ofLocalAddress = local.flatMap { senders[$0] }
+    remoteDevices = ofRemoteAddress?.devices ?? []
+    arpQuestions = ofRemoteAddress?.questions ?? 0
+    localDevices = ofLocalAddress?.devices ?? []
+  }
+
   fileprivate mutating func note(from old: LinkCounters, to new: LinkCounters) {
     // Somebody may have cleared the counters.
     func growth(_ count: KeyPath<LinkCounters, UInt64>) -> Int {
-      Int(clamping: new[keyPath: count] - min(new[keyPath: count], old[keyPath: count]))
+      let before = old[keyPath: count]
+      let after = new[keyPath: count]
+      return after > before ? Int(clamping: after - before) : 0
     }
     isConnected = new.link.isConnected
     averageLatency = new.latency.map { Double($0) / 1000 }
@@ -273,7 +320,8 @@ extension PathSample {
     pongsReceived = growth(\.pongsReceived)
     pingsReceived = growth(\.pingsReceived)
     // On a slow path the last pong may still be on its way.
-    let pending = (echo?.latency ?? 0) > 20 ? 1 : 0
+    let isSlow = (echo?.latency ?? 0) > 20
+    let pending = isSlow ? 1 : 0
     if old.link.isConnected, pongsReceived > 0 {
       pingsLost += max(0, pingsSent - pongsReceived - pending)
     }

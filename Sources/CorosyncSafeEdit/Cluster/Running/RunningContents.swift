@@ -78,14 +78,11 @@ struct RunningContents {
   /// Sorts contents by their evidence, and never by the names or the order of the nodes.
   private static func sorted(_ contents: [Content]) -> [Content] {
     let copies = Dictionary(contents.map { ($0.file.document.bytes, 1) }, uniquingKeysWith: +)
-    func rank(_ content: Content) -> [Int] {
-      let bytes = content.file.document.bytes
-      // Of two rebuilt files, the one with more keys has lost fewer.
-      let doubts = content.reconstruction.map { [1 + $0.missing.count, -content.keyCount] }
-      return (doubts ?? [0, 0]) + [-copies[bytes, default: 0], -bytes.count] + bytes.map(Int.init)
+    let ranked = contents.map { content in
+      let copyCount = copies[content.file.document.bytes, default: 0]
+      return (content: content, rank: Rank(of: content, copyCount: copyCount))
     }
-    return contents.map { (rank: rank($0), content: $0) }
-      .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }.map(\.content)
+    return ranked.sorted { $0.rank < $1.rank }.map(\.content)
   }
 
   private mutating func add(_ content: Content) {
@@ -108,6 +105,46 @@ struct RunningContents {
     for index in all.indices { contents.all[index].daemons.removeAll { !isIncluded($0) } }
     contents.all.removeAll(where: \.daemons.isEmpty)
     return contents
+  }
+}
+
+// MARK: The ranking
+
+extension RunningContents {
+  /// The position of a content among others; the one with the best evidence comes first.
+  private struct Rank: Comparable {
+    let isRebuilt: Bool
+    let missingSettingCount: Int
+
+    /// The number of keys of a rebuilt file; 0 for other files.
+    let rebuiltKeyCount: Int
+
+    /// The number of daemons for which exactly these bytes were found.
+    let copyCount: Int
+    let bytes: [UInt8]
+
+    init(of content: Content, copyCount: Int) {
+      isRebuilt = content.reconstruction != nil
+      missingSettingCount = content.reconstruction?.missing.count ?? 0
+      rebuiltKeyCount = isRebuilt ? content.file.projection.entries.count : 0
+      self.copyCount = copyCount
+      bytes = content.file.document.bytes
+    }
+
+    static func < (left: Rank, right: Rank) -> Bool {
+      if left.isRebuilt != right.isRebuilt { return right.isRebuilt }
+      if left.missingSettingCount != right.missingSettingCount {
+        return left.missingSettingCount < right.missingSettingCount
+      }
+      // Of two rebuilt files, the one with more keys has lost fewer.
+      if left.rebuiltKeyCount != right.rebuiltKeyCount {
+        return left.rebuiltKeyCount > right.rebuiltKeyCount
+      }
+      if left.copyCount != right.copyCount { return left.copyCount > right.copyCount }
+      // The longer file may have comments that the other one lacks.
+      if left.bytes.count != right.bytes.count { return left.bytes.count > right.bytes.count }
+      return left.bytes.lexicographicallyPrecedes(right.bytes)
+    }
   }
 }
 
@@ -156,10 +193,6 @@ extension RunningContents.Winner {
     case .majority(let content), .tie(let content): content
     }
   }
-}
-
-extension RunningContents.Content {
-  fileprivate var keyCount: Int { file.projection.entries.count }
 }
 
 // MARK: The file of one daemon

@@ -35,16 +35,16 @@ struct Incident: Sendable {
   /// The node that probably missed the messages which were sent again; nil if none were.
   let missingNode: UInt32?
 
-  init(_ reader: IncidentAnalyzer) {
-    signs = reader.signs
-    missingNode = reader.missingNode
-    let first = reader.origin
+  init(_ analyzer: IncidentAnalyzer) {
+    signs = analyzer.signs
+    missingNode = analyzer.missingNode
+    let first = analyzer.beginning
     origin = first.origin
     time = first.time
     message = first.message
-    node = first.node.flatMap { reader.names[$0] }
+    node = first.node.flatMap { analyzer.names[$0] }
     end = signs.last?.time ?? first.time
-    results = reader.results.filter { $0.text != first.message }
+    results = analyzer.results.filter { $0.text != first.message }
   }
 
   /// True if nothing on a node explains the incident, or if a NIC does.

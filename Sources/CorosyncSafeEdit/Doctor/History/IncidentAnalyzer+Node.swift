@@ -1,0 +1,148 @@
+import CorosyncConf
+
+/// The origins of an incident on one node.
+extension IncidentAnalyzer {
+  // MARK: Causes in the log
+
+  /// Returns the origin if a node's own log has one, or if the node has said that it stops.
+  func loggedCause(on node: UInt32) -> Beginning? {
+    let candidates = possibleCauses(on: node)
+    func first(_ kinds: LogEvent.Kind...) -> Entry? { candidates.first { kinds.contains($0.kind) } }
+    func found(_ origin: Incident.Origin, _ entry: Entry, _ message: String) -> Beginning {
+      Beginning(origin, on: node, at: entry.time, message)
+    }
+    if let reset = first(.watchdog) {
+      return found(.watchdog, reset, "the watchdog reset \(name(node))")
+    }
+    if let crash = first(.crash) {
+      return found(.crash, crash, text(ofCrash: crash, among: candidates))
+    }
+    if let shutdown = first(.shutdown) {
+      return found(.shutdown, shutdown, "\(name(node)) was shut down or rebooted cleanly")
+    }
+    if let stop = first(.stop, .peerStop) {
+      return found(.stop, stop, text(ofStop: stop, on: node))
+    }
+    if let pause = first(.pause) {
+      return found(.pause, pause, text(ofPause: pause, among: candidates))
+    }
+    if let fault = first(.cardHang, .cardDown) {
+      return found(.card, fault, text(ofNICFault: fault))
+    }
+    return nil
+  }
+
+  /// Returns the events of a node that are close enough to the first sign to have caused it.
+  private func possibleCauses(on node: UInt32) -> [Entry] {
+    // Whatever happened before corosync last started, or its links last came up, is over.
+    let lastRecovery = events.last { entry in
+      entry.node == node && [.start, .linkUp].contains(entry.kind) && entry.time < start
+    }
+    let upToFirstSign = events.prefix { $0.time <= start + 3 }
+    return upToFirstSign.filter { entry in
+      let lead = entry.kind == .shutdown ? Self.leadOfShutdown : Self.lead
+      guard entry.time >= max(start - lead, lastRecovery?.time ?? 0) else { return false }
+      if entry.kind == .peerStop { return entry.event.nodes == [node] }
+      return entry.node == node
+    }
+  }
+
+  private func text(ofCrash crash: Entry, among causes: [Entry]) -> String {
+    let daemon = "corosync on \(name(crash.node))"
+    if let killer = crash.event.killer { return "\(daemon) was killed by \(name(killer))" }
+    let ending = escaped(crash.event.name ?? "an error")
+    let isOwnFault = ending.hasPrefix("SIG") && ending != "SIGKILL"
+    let text = "\(daemon) \(isOwnFault ? "crashed" : "exited") with \(ending)"
+    guard let shortage = memoryShortage(among: causes) else { return text }
+    return "\(text), when \(shortage)"
+  }
+
+  private func text(ofStop stop: Entry, on node: UInt32) -> String {
+    // The time of a planned stop has whole seconds, so it can seem too old for a possible cause.
+    let plan = events.last { entry in
+      entry.kind == .plannedStop && entry.node == node && (-1...10).contains(stop.time - entry.time)
+    }
+    let text = "corosync on \(name(node)) was stopped"
+    guard let command = plan?.event.name else { return text }
+    return "\(text) by \"\(escaped(command))\""
+  }
+
+  private func text(ofPause pause: Entry, among causes: [Entry]) -> String {
+    let text =
+      "\(name(pause.node)) was paused or starved of CPU: corosync was not scheduled for "
+      + secondsText(pause.event.amount)
+    if let shortage = memoryShortage(among: causes) { return "\(text), when \(shortage)" }
+    if causes.contains(where: { $0.kind == .kernelStall }) {
+      return "\(text), when its kernel hung"
+    }
+    return text
+  }
+
+  private func text(ofNICFault fault: Entry) -> String {
+    let nic = fault.event.name.map { "NIC \(escaped($0))" } ?? "a NIC"
+    let verb = fault.kind == .cardHang ? "hung" : "lost carrier"
+    return "\(nic) of \(name(fault.node)) \(verb)"
+  }
+
+  private func memoryShortage(among causes: [Entry]) -> String? {
+    guard let kill = causes.first(where: { $0.kind == .outOfMemory }) else { return nil }
+    return "the OOM killer killed \"\(escaped(kill.event.name ?? ""))\""
+  }
+
+  // MARK: Logs that break off
+
+  /// Returns the origin if a node's log breaks off, and goes on with a start or not at all.
+  func unloggedEnd(of node: UInt32) -> Beginning? {
+    guard scope != nil, scope != .everywhere else { return nil }
+    let nextEvent = events.first { entry in
+      entry.node == node && entry.time >= start - 1 && entry.kind != .change
+    }
+    guard let continuation = quickRestart(of: node) ?? nextEvent else { return silence(of: node) }
+    switch continuation.kind {
+    case .boot:
+      return Beginning(
+        .reset, on: node, at: start,
+        "\(name(node)) rebooted without a shutdown: a reset, a power failure or a kernel crash")
+    case .start:
+      return Beginning(
+        .crash, on: node, at: start,
+        "corosync on \(name(node)) exited unexpectedly: it crashed or was killed")
+    default: return nil
+    }
+  }
+
+  /// Returns a restart that was over before the others missed the node.
+  private func quickRestart(of node: UInt32) -> Entry? {
+    events.first { entry in
+      let isRestart = entry.node == node && [.boot, .start].contains(entry.kind)
+      let isJustBefore = entry.time > start - 10 && entry.time <= start
+      return isRestart && isJustBefore && !hasJoined(node, during: entry.time..<start)
+    }
+  }
+
+  private func hasJoined(_ node: UInt32, during period: Range<Double>) -> Bool {
+    events.contains { entry in
+      entry.kind == .membersJoined && entry.pair.contains(node) && period.contains(entry.time)
+    }
+  }
+
+  /// Returns the origin if there is no event of a node after the first sign.
+  private func silence(of node: UInt32) -> Beginning? {
+    // Only a node that says goodbye leaves without a lost token.
+    let isTokenLost = signs.contains { $0.kind == .tokenLost }
+    if departure?.event.nodes == [node], !isTokenLost {
+      return Beginning(.stop, on: node, at: start, "corosync on \(name(node)) was stopped")
+    }
+    if idle.contains(node) {
+      return Beginning(
+        .silence, on: node, at: start,
+        "corosync on \(name(node)) stopped responding, and has logged nothing since: "
+          + "it crashed or hangs")
+    }
+    let isLostToAllOthers = scope == .node(node) || names.count == 2
+    guard isLostToAllOthers, !asked.contains(node) else { return nil }
+    return Beginning(
+      .silence, on: node, at: start,
+      "\(name(node)) stopped responding: it lost power or its network")
+  }
+}
