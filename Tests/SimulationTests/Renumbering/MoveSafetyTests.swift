@@ -1,0 +1,150 @@
+import CorosyncConf
+import MemoryFiles
+import Synchronization
+import TestSupport
+import Testing
+
+/// Mistakes and accidents that no ``RenumberingScenario`` has.
+@Suite(.slowInDebugBuild) struct MoveSafetyTests {
+  @Test func `leaving out a dead node does not excuse a mistyped address`() {
+    Cluster.run(nodes: 5) { cluster in
+      cluster.switchOff(4)
+      cluster.renumber(3, to: "10.0.0.34")
+      let reply = cluster.type("link move 0 --addr 4=10.0.0.43 --force members")
+      #expect(reply.output.contains("does not have its new address"), "\(reply)")
+      #expect(cluster.contents == [cluster.firstContent])
+    }
+  }
+
+  @Test func `a stopped node can't leave out the majority`() {
+    Cluster.run(nodes: 3) { cluster in
+      cluster.switchOff(1)
+      cluster.switchOff(2)
+      cluster.change { $0.stopCorosync(0, "by hand") }
+      cluster.renumber(0, to: "10.0.0.31")
+      let reply = cluster.type("link move 0 --addr 1=10.0.0.31 --force members")
+      #expect(reply.output.contains("no safe majority"), "\(reply)")
+      #expect(cluster.contents == [cluster.firstContent])
+    }
+  }
+
+  @Test func `a move to the same address starts no stopped node`() {
+    Cluster.run(nodes: 3, hasHostNames: true) { cluster in
+      cluster.change { $0.stopCorosync(2, "by hand") }
+      let reply = cluster.type("link move 0 --addr 1=10.0.0.1")
+      #expect(cluster.world.state.withLock { $0.quoratePartitions } == [[0, 1]], "\(reply)")
+    }
+  }
+
+  /// With an address in place of the name, the file would be none of the contents of the series.
+  @Test func `a host name that moves during a series does not end its rollback halfway`() {
+    Cluster.run(nodes: 3, hasHostNames: true) { cluster in
+      let wanted = cluster.firstContent.replacing("name: node", with: "quorum_votes: 9\nname: node")
+      let change = cluster.type(
+        "apply \(SimulatedCommands.offeredPath) --in-steps", offering: wanted, interruptedInStep: 3)
+      #expect(change.kind == .uncertain, "\(change)")
+      cluster.resolve("ring0-3", to: "10.0.0.33")
+      let first = cluster.type("recover --back")
+      cluster.resolve("ring0-3", to: "10.0.0.3")
+      let second = cluster.type("recover --back")
+      let settings = cluster.contents.map(EditScenario.Texts.settings)
+      let former = EditScenario.Texts.settings(in: cluster.firstContent)
+      #expect(settings == [former], "\(first), \(second)")
+    }
+  }
+}
+
+extension MoveSafetyTests {
+  /// A running cluster, whose user works on the first node.
+  private struct Cluster {
+    let world: World
+    let director: Int
+    let firstContent: String
+
+    static func run(nodes count: Int, hasHostNames: Bool = false, _ body: (Cluster) -> Void) {
+      var scenario = RenumberingScenario()
+      scenario.nodeCount = count
+      scenario.hosts = hasHostNames ? .outdated : nil
+      let hosts = scenario.hostTable(on: nil, "10.0")
+      let content = scenario.formerFile(from: Simulation.content(nodes: count), "10.0")
+      let world = World(seed: 1, nodes: count, content: [], tellsStory: false)
+      world.run("the simulation") { director in
+        let cluster = Cluster(world: world, director: director, firstContent: content)
+        cluster.change { state in
+          state.networks = Networks()
+          state.site = Site(
+            machines: (1...count).map { id in
+              Site.Machine(
+                managementAddress: IPAddress("192.168.0.\(id)"), nics: [nic("10.0.0.\(id)")],
+                hosts: hosts)
+            })
+          for node in state.nodes { node.files.put(Node.file, Array(content.utf8)) }
+          for node in state.nodes.indices { state.startCorosync(node) }
+        }
+        body(cluster)
+        Simulation(world: world).end(director)
+      }
+    }
+
+    private static func nic(_ addresses: String...) -> Site.NIC {
+      Site.NIC(addresses: addresses.compactMap { IPAddress($0) })
+    }
+
+    /// The different files of the nodes.
+    var contents: Set<String> {
+      Set(world.state.withLock { $0.nodes }.map { String(decoding: $0.content, as: UTF8.self) })
+    }
+
+    /// Changes the world, and waits until the daemons have noticed.
+    func change(_ body: (inout World.State) -> Void) {
+      world.state.withLock { body(&$0) }
+      pause(seconds: 20)
+    }
+
+    private func pause(seconds: Int) {
+      world.wait(director, for: .time(world.now + .seconds(seconds)))
+    }
+
+    func switchOff(_ node: Int) {
+      change { state in
+        state.stopCorosync(node, "its machine dies")
+        state.nodes[node].isUp = false
+        state.site?.machines[node].nics = [Self.nic()]
+      }
+    }
+
+    func renumber(_ node: Int, to address: String) {
+      change { state in
+        state.site?.machines[node].nics = [Self.nic(address)]
+        state.schedule(.gather, after: .seconds(8))
+      }
+    }
+
+    func resolve(_ name: String, to address: String) {
+      change { state in
+        for node in state.nodes.indices { state.site?.machines[node].hosts[name] = address }
+      }
+    }
+
+    func type(_ line: String, offering file: String = "", interruptedInStep step: Int? = nil)
+      -> SimulatedCommands.Reply
+    {
+      let reply = Mutex<SimulatedCommands.Reply?>(nil)
+      _ = world.start(line, on: 0) { number in
+        let program = SimulatedProgram(world: world, number: number, node: 0)
+        var commands = SimulatedCommands(program: program, offered: Array(file.utf8))
+        commands.whenAtStep = { current in
+          if current == step { world.state.withLock { $0.isInterrupted = true } }
+        }
+        let result = commands.run(line.split(separator: " ").map(String.init))
+        reply.withLock { $0 = result }
+      }
+      let deadline = world.now + .seconds(900)
+      while reply.withLock({ $0 == nil }), world.now < deadline { pause(seconds: 3) }
+      change { $0.isInterrupted = false }
+      if let result = reply.withLock({ $0 }) { return result }
+      Issue.record("\"\(line)\" has not ended")
+      return SimulatedCommands.Reply(kind: .uncertain, output: "")
+    }
+  }
+}
