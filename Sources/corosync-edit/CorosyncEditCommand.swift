@@ -37,7 +37,7 @@ struct CorosyncEditCommand: ParsableCommand {
         error: "/proc is not mounted", hints: ["mount it: mount -t proc proc /proc"])
       Glibc.exit(ExitStatus.files.rawValue)
     }
-    var code = run()
+    var code = exitCodeOfRun()
     if let error = StandardOutput.finish() {
       Console().complain("error: cannot write the results to the standard output: \(error)")
       code = max(code, ExitStatus.files.rawValue)
@@ -47,9 +47,9 @@ struct CorosyncEditCommand: ParsableCommand {
 
   /// Runs the command and returns its exit code; for a ``CommandError`` this is the status of the
   /// failure.
-  private static func run() -> Int32 {
+  static func exitCodeOfRun() -> Int32 {
     var console = Console()
-    let arguments = Array(CommandLine.arguments.dropFirst())
+    let arguments = Invocation.current.arguments
     do {
       if CompletionResponder.answer(arguments) { return ExitStatus.done.rawValue }
       if let script = CompletionScript.requested(by: arguments) {

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import Glibc
 import SystemPackage
 
 /// The search for the reasons why corosync does not start, a node does not join, or a link is bad.
@@ -31,6 +30,10 @@ public struct Doctor: Sendable {
 
   private let reach: NodeReach?
 
+  private var local: any LocalFileEnvironment {
+    reach?.machine as? any LocalFileEnvironment ?? RealMachineEnvironment()
+  }
+
   /// Creates a doctor.
   ///
   /// - Parameter reach: The way to reach other machines; nil to ask them only if a node is named.
@@ -48,7 +51,7 @@ public struct Doctor: Sendable {
 
   /// Looks for the problems like ``examine(_:)``, and for the incidents since a time.
   package func examine(_ name: String?, since: LocalDateTime?) throws(Failure) -> DoctorReport {
-    guard geteuid() == 0 else { throw .notRoot }
+    guard local.isRoot else { throw .notRoot }
     let path = LocalDaemonProcess.file()
     if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)
@@ -71,8 +74,8 @@ public struct Doctor: Sendable {
     var options = EditOptions()
     options.reach = reach
     // The report is complete without them, and names any failure that would occur here.
-    let editor = try? SafeEditor.live(command: "corosync-edit doctor", options: options)
-    return (try? editor?.unloadedEdits(besides: running)) ?? []
+    let live = try? local.live(path: nil, state: nil, command: "corosync-edit doctor")
+    return (try? live?.editor(options).unloadedEdits(besides: running)) ?? []
   }
 
   /// Surveys the cluster; also returns the labels of this machine, and of the one with this name.
@@ -82,7 +85,7 @@ public struct Doctor: Sendable {
     let reach = reach ?? name.map { _ in NodeReach() }
     do {
       let surveyor = Surveyor(
-        withoutPasswords: reach, state: try StateDirectory(ofThisUserAt: nil).path, named: name)
+        withoutPasswords: reach, state: try local.stateDirectory(at: nil).path, named: name)
       return (try surveyor.survey(logAge: logAge), surveyor.here, surveyor.named)
     } catch {
       // A program that links the library can check its own machine without `corosync-edit`.

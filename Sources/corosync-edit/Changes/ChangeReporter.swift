@@ -82,7 +82,7 @@ struct ChangeReporter: EditObserver {
 
   private func notes(before edit: PreparedEdit) -> [String] {
     var notes = edit.linesAboutReplacedEdits
-    if edit.state != nil { notes += Workloads.here().note }
+    if edit.state != nil { notes += Invocation.machine.workloads().note }
     // These are about a cluster that keeps running.
     if !edit.delivery.stopsAllNodes { notes += beforehand }
     notes += edit.restartNotes.map { "then: \($0)" }

@@ -72,7 +72,7 @@ struct ChangeRunner {
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
   ) throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     try refuseImpossibleOptions()
     var request = EditRequest(content)
     request.versionRole = versionRole

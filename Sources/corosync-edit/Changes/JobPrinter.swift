@@ -18,7 +18,7 @@ struct JobPrinter {
       let text = PreparedChangeText(edit: edit, path: path)
       lines = text.preview(withLines: console.isVerbose) + text.warnings
     }
-    lines += Workloads.here().note + notes
+    lines += Invocation.machine.workloads().note + notes
     guard let question else {
       console.note(lines)
       return true

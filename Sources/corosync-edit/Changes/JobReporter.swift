@@ -14,7 +14,7 @@ struct JobReporter {
   init(
     _ options: EditOptions, _ files: TargetFileOptions?, _ console: Console, isConfirmed: Bool
   ) throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     var options = options
     if let release = files?.target.corosync { options.release = release }
     let path = files?.file ?? LocalDaemonProcess.file()

@@ -1,15 +1,13 @@
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
-import Dispatch
-import Glibc
 import Synchronization
 
 /// Handles SIGINT and SIGTERM while a live file is changed.
 ///
 /// As long as the program has written nothing, a signal ends it at once. After that the first
 /// signal undoes the change, and a second one ends the program and leaves everything as it is.
-final class StopSignals: Sendable {
+final class StopSignals: StopSignalHandler {
   private struct State {
     /// The message if a signal ends the program at once; `status` is the exit status in that case.
     var finalLines: [String]
@@ -66,7 +64,7 @@ final class StopSignals: Sendable {
     self.state = Mutex(state)
     self.console = console
     self.fileState = fileState
-    watch()
+    Invocation.current.sendStopSignals(to: self)
   }
 
   /// The reason to undo the change; nil if there was no signal.
@@ -85,62 +83,18 @@ final class StopSignals: Sendable {
     }
   }
 
-  /// Blocks the signals on all threads, and receives them on a separate one.
-  private func watch() {
-    let watched = Self.signals()
-    var signals = watched
-    pthread_sigmask(SIG_BLOCK, &signals, nil)
-    for number in [SIGINT, SIGTERM] where sigismember(&signals, number) == 1 {
-      Self.blockWhereItArrives(number)
-    }
-    DispatchQueue(label: "signals").async { [self] in
-      var signals = watched
-      var number: Int32 = 0
-      while sigwait(&signals, &number) == 0 {
-        // While the user's editor runs, Ctrl-C is meant for the editor.
-        if !CommonSignalSetup.isIgnored(number) { take(number == SIGTERM ? "SIGTERM" : "SIGINT") }
-      }
-    }
-  }
-
-  /// Installs a handler for threads that were started before the signal was blocked.
-  ///
-  /// The handler blocks the signal on its thread and sends it to the process again, so that it
-  /// reaches the thread that waits for it.
-  private static func blockWhereItArrives(_ number: Int32) {
-    var action = sigaction()
-    action.sa_flags = SA_SIGINFO | SA_RESTART
-    action.__sigaction_handler.sa_sigaction = { number, _, context in
-      guard let context = context?.assumingMemoryBound(to: ucontext_t.self) else { return }
-      // The thread blocks these signals once this function returns.
-      sigaddset(&context.pointee.uc_sigmask, number)
-      kill(getpid(), number)
-    }
-    sigaction(number, &action, nil)
-  }
-
-  /// SIGINT and SIGTERM, without those that the parent process has set to be ignored.
-  private static func signals() -> sigset_t {
-    var signals = sigset_t()
-    sigemptyset(&signals)
-    for number in [SIGINT, SIGTERM] where !CommonSignalSetup.isIgnored(number) {
-      sigaddset(&signals, number)
-    }
-    return signals
-  }
-
   /// Handles a signal; the lock is held to the end, so that nothing is written meanwhile.
-  private func take(_ name: String) {
+  func handle(signal name: String) {
     state.withLock { state in
       if console.isInteractive { console.complain("") }
       guard state.isWriting else {
         console.complain("error: stopped by \(name)")
         console.complain(state.finalLines)
-        _exit(state.status.rawValue)
+        return Invocation.current.exit(with: state.status)
       }
       guard state.reason == nil else {
         console.complain("error: \(fileState())")
-        _exit(ExitStatus.uncertain.rawValue)
+        return Invocation.current.exit(with: .uncertain)
       }
       state.reason = "stopped by \(name)"
       console.complain("stopping: \(consequence); a second signal aborts immediately")

@@ -35,7 +35,8 @@ final class TargetFile: Sendable {
     self.console = console
     let state = files.stateDir.map { FilePath($0) }
     do {
-      live = try StoreAndDaemon(path: files.file, state: state, command: CurrentUser.command)
+      live = try Invocation.machine.live(
+        path: files.file, state: state, command: CurrentUser.command)
     } catch {
       guard files.file == nil, let separation = FinishedSeparation.here(state: state) else {
         throw error
@@ -150,7 +151,7 @@ extension TargetFile {
   }
 
   private func warning(about entry: JournalEntry) throws -> [String] {
-    if let seconds = entry.secondsToConfirm(at: SystemClock().now()), seconds > 0 {
+    if let seconds = entry.secondsToConfirm(at: Invocation.machine.clock.now()), seconds > 0 {
       return [
         "warning: change \(entry.id) will be rolled back in \(seconds) s",
         hintLine("to keep it: \(here: "corosync-edit confirm")"),

@@ -48,7 +48,7 @@ struct AgentCommand: ParsableCommand {
   }
 
   func run() {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     if machine, health { return DoctorMachineState.tell() }
     if machine { return MachineAgent.run(state: state) }
@@ -72,7 +72,7 @@ struct GuardCommand: ParsableCommand {
   var stateDir: String?
 
   func run() throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     guard let id = try id ?? ChangeGuard.openChange(state: state) else { return }
     try ChangeGuard.watch(over: id, state: state)

@@ -134,7 +134,7 @@ struct ApplyCommand: ChangingCommand {
   private func advice(
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ target: TargetFile
   ) -> [String] {
-    var words = CommandLine.arguments.dropFirst() + ["--merge"]
+    var words = Invocation.current.arguments + ["--merge"]
     let owning =
       "if a repository is the source of truth: add --owned"
     if !hasBase {

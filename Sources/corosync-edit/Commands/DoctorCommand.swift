@@ -1,7 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
-import Glibc
 
 struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
@@ -77,7 +76,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   func run() throws { try fix ? repair() : examine() }
 
   private func repair() throws {
-    guard geteuid() == 0 else {
+    guard Invocation.machine.isRoot else {
       throw CommandError(
         .files, "only root can repair a cluster", hints: ["sudo corosync-edit doctor --fix"])
     }

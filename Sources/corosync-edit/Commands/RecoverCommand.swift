@@ -36,10 +36,10 @@ struct RecoverCommand: CommandWithOutputOptions {
   }
 
   func run() throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit)
-    let hasJob = JobRunner.hasWork(
+    let hasJob = Invocation.machine.hasUnfinishedJob(
       path: files.file, state: files.stateDir.map { FilePath($0) }, direction)
     let runner = RecoveryRunner(direction, hasJob: hasJob, reachesOtherNodes: options.reach != nil)
     var reporter = RecoveryReporter(direction, options, files, console)

@@ -25,7 +25,7 @@ struct ReloadCommand: CommandWithOutputOptions {
   func validate() throws { try overridden.check() }
 
   func run() throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     let target = try TargetFile(files, console)
     let signals = StopSignals(
       target,

@@ -51,7 +51,7 @@ struct SetCommand: ChangingCommand {
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
     else { return }
     let unread = MisnamedKey.added(to: Configuration(document), since: live)
-    var words = Array(CommandLine.arguments.dropFirst())
+    var words = Invocation.current.arguments
     for key in unread {
       guard let operation = operations.first(where: { $0.path.names == key.names }),
         key.meant.count == 1, let meant = operation.path.replaced(by: key.meant[0], in: live)

@@ -61,7 +61,7 @@ struct SyncCommand: ChangingCommand {
     }
     guard isJoining, isForStart else { return }
     do {
-      try PacemakerFacts.putConfigurationAside()
+      try Invocation.machine.putPacemakerAside()
     } catch {
       throw CommandError(
         .files, "\(PacemakerFacts.folder) is still there; move it before corosync starts: \(error)")

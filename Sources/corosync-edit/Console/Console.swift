@@ -3,7 +3,6 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncStore
 import Glibc
-import SystemPackage
 
 /// Prints results and messages; the caller leaves out secrets.
 struct Console {
@@ -18,15 +17,18 @@ struct Console {
 
   var colorsOutput: Bool { color.colors(STDOUT_FILENO) }
 
-  var isInteractive: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1 }
+  var isInteractive: Bool {
+    Invocation.current.isTerminal(STDIN_FILENO) && Invocation.current.isTerminal(STDERR_FILENO)
+  }
 
   /// True if results go to a terminal; control characters in them must then be escaped.
-  var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
+  var isTerminal: Bool { Invocation.current.isTerminal(STDOUT_FILENO) }
 
   /// The width of the terminal in columns; nil if results go elsewhere.
   var columns: Int? { Self.size(of: STDOUT_FILENO)?.columns }
 
   private static func size(of file: Int32) -> (columns: Int, rows: Int)? {
+    guard Invocation.current.isTerminal(file) else { return nil }
     var size = winsize()
     guard ioctl(file, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else {
       return nil
@@ -64,7 +66,7 @@ struct Console {
   }
 
   func output(_ text: String) {
-    StandardOutput.write(bytes(of: text, for: STDOUT_FILENO))
+    Invocation.current.write(result: bytes(of: text, for: STDOUT_FILENO))
   }
 
   func output(_ lines: some Sequence<String>) {
@@ -73,7 +75,7 @@ struct Console {
 
   func output(colored lines: [ColoredLine]) {
     for line in lines {
-      StandardOutput.write(bytes(of: line.text, tint: line.color, for: STDOUT_FILENO))
+      Invocation.current.write(result: bytes(of: line.text, tint: line.color, for: STDOUT_FILENO))
     }
   }
 
@@ -81,10 +83,10 @@ struct Console {
 
   /// Prints a line with a value, without colors and line breaks, so that it can be copied.
   func output(value: String) {
-    StandardOutput.write(Array("\(printable(value))\n".utf8))
+    Invocation.current.write(result: Array("\(printable(value))\n".utf8))
   }
 
-  func output(bytes: [UInt8]) { StandardOutput.write(bytes) }
+  func output(bytes: [UInt8]) { Invocation.current.write(result: bytes) }
 
   /// Prints a result in the chosen format: the value as JSON, or the lines as text.
   func print<Value: Encodable>(
@@ -107,7 +109,7 @@ struct Console {
 
   /// Prints an error or a warning, even with `--quiet`.
   func complain(_ text: String) {
-    writeError(bytes(of: text, for: STDERR_FILENO))
+    Invocation.current.write(message: bytes(of: text, for: STDERR_FILENO))
   }
 
   func complain(_ lines: [String]) {
@@ -124,7 +126,7 @@ struct Console {
   /// Asks the user; returns the answer in lower case without extra blanks, or nil at the end of the
   /// input.
   func ask(_ question: String) -> String? {
-    writeError(Array("\(question) ".utf8))
+    Invocation.current.write(message: Array("\(question) ".utf8))
     guard let line = readLine() else { return nil }
     return line.split(separator: " ").joined(separator: " ").lowercased()
   }
@@ -141,12 +143,6 @@ struct Console {
     return wrapped(text, for: file).flatMap { line in
       Array((code.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
     }
-  }
-
-  private func writeError(_ bytes: [UInt8]) {
-    ProgressLine.end()
-    // If the reader is gone or the disk is full, there is no other place for a message.
-    _ = try? FileDescriptor.standardError.writeAll(bytes)
   }
 }
 
@@ -184,6 +180,6 @@ enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
 
   /// True if a file is a terminal that interprets escape sequences.
   static func canSteer(_ file: Int32) -> Bool {
-    isatty(file) == 1 && !["dumb", "", nil].contains(variable("TERM"))
+    Invocation.current.isTerminal(file) && !["dumb", "", nil].contains(variable("TERM"))
   }
 }

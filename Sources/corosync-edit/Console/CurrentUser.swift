@@ -30,7 +30,7 @@ enum CurrentUser {
 
   /// The command as it was typed, without the values of secret keys.
   static var command: String {
-    (["corosync-edit"] + Secrets.hidden(inCommand: Array(CommandLine.arguments.dropFirst())))
+    (["corosync-edit"] + Secrets.hidden(inCommand: Invocation.current.arguments))
       .map { $0.contains(" ") || $0.contains("'") ? ShellCommand(words: [$0]).description : $0 }
       .joined(separator: " ")
   }

@@ -5,9 +5,7 @@ import SystemPackage
 extension InputReader {
   /// The content of a configuration file, or of the standard input for `-`.
   static func read(_ path: String) throws -> [UInt8] {
-    // The user may type the input at the terminal, so the "working" notice must not appear.
-    if path == "-" { ProgressLine.end() }
-    return try content(of: path)
+    try Invocation.current.read(path)
   }
 
   /// The name of an input in messages.

@@ -174,7 +174,7 @@ struct SSHOptions: ParsableArguments {
   func validate() throws { ShellCommandPrefix.repeatInAdvice(try pairs()) }
 
   func reach(for console: Console) -> NodeReach {
-    var reach = NodeReach()
+    var reach = Invocation.machine.reach()
     reach.isInteractive = console.isInteractive
     reach.targets = (try? pairs()) ?? [:]
     return reach

@@ -43,6 +43,8 @@ extension SimulatedProgram: JobMachineEnvironment {
     (world.state.withLock { $0.site?.hostName(of: node) } ?? Site.name(of: node), process)
   }
 
+  var isRoot: Bool { true }
+
   func stateDirectory(at path: FilePath?) -> StateDirectory {
     StateDirectory(path: Node.state, user: 0, fileSystem: SimulatedFiles(program: self))
   }

@@ -6,16 +6,9 @@ import SystemPackage
 /// The parts of a machine that jobs use besides those of a change.
 ///
 /// ``RealMachineEnvironment`` is the real one; tests simulate others.
-protocol JobMachineEnvironment: MachineEnvironment {
+protocol JobMachineEnvironment: LocalFileEnvironment {
   /// The name of the machine, and the id of this process on it.
   var identity: (host: String, process: Int32) { get }
-
-  /// Returns the state directory at a path; nil is the default one.
-  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory
-
-  /// Finds a file, by default that of the running corosync, with the daemon that uses it.
-  func live(path: String?, state: FilePath?, command: String) throws(StoreError)
-    -> StoreAndDaemon
 
   /// The running corosync; nil if none runs, or if this program can't ask it.
   var daemon: (any ClusterRuntime)? { get }
@@ -65,16 +58,6 @@ protocol JobMachineEnvironment: MachineEnvironment {
 extension RealMachineEnvironment: JobMachineEnvironment {
   var resolver: Resolver? { .system }
   var identity: (host: String, process: Int32) { (hostName(), getpid()) }
-
-  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
-    try StateDirectory(ofThisUserAt: path)
-  }
-
-  func live(
-    path: String?, state: FilePath?, command: String
-  ) throws(StoreError) -> StoreAndDaemon {
-    try StoreAndDaemon(path: path, state: state, command: command)
-  }
 
   func hasChangedSinceDaemonStart(_ path: String) -> Bool {
     LocalDaemonProcess.find()?.startedWithFile(at: path) != true

@@ -42,8 +42,8 @@ public struct JobRunner: Sendable {
     observer: any EditObserver
   ) throws(StoreError) {
     let options = options.allowingForTimers(inFileAt: LocalDaemonProcess.find()?.configurationFile)
-    try self.init(
-      on: RealMachineEnvironment(), for: origin, path: path, state: state, options, observer)
+    let machine = options.reach?.machine as? any JobMachineEnvironment ?? RealMachineEnvironment()
+    try self.init(on: machine, for: origin, path: path, state: state, options, observer)
   }
 
   init(
@@ -135,12 +135,14 @@ public struct JobRunner: Sendable {
   }
 
   /// True if ``resume(_:)`` has something to do for a file; nil is that of the running corosync.
-  package static func hasWork(path: String?, state: FilePath?, _ direction: SeriesDirection) -> Bool
-  {
-    let live = try? StoreAndDaemon(path: path, state: state, command: "")
-    guard path == nil || live?.cluster != nil, let state = try? StateDirectory(ofThisUserAt: state)
+  static func hasWork(
+    path: String?, state: FilePath?, _ direction: SeriesDirection,
+    on machine: any LocalFileEnvironment = RealMachineEnvironment()
+  ) -> Bool {
+    let live = try? machine.live(path: path, state: state, command: "")
+    guard path == nil || live?.cluster != nil, let state = try? machine.stateDirectory(at: state)
     else { return false }
-    let folder = JobFolder(in: state, clock: SystemClock())
+    let folder = JobFolder(in: state, clock: machine.clock)
     // Without corosync, only an interrupted change of the file can be dealt with.
     if live?.cluster == nil, direction == .onward,
       (try? live?.store.openEntries().isEmpty) == false,

@@ -81,7 +81,9 @@ struct ManualNodeStepsPrinter {
           + "systemctl stop pacemaker && \(PacemakerFacts.commandToPutAside)")
     }
     if PacemakerFacts.mayBeRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
-    if target.cluster != nil, Workloads.here().hasSBD { steps.append(Workloads.sbdSetup) }
+    if target.cluster != nil, Invocation.machine.workloads().hasSBD {
+      steps.append(Workloads.sbdSetup)
+    }
     let services = PacemakerFacts.mayBeRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }

@@ -38,7 +38,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
   }
 
   func run() throws {
-    CommonSignalSetup.outliveTerminal()
+    Invocation.current.outliveTerminal()
     let target = try TargetFile(files, console)
     guard let cluster = target.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw CommandError(

@@ -1,0 +1,43 @@
+package import CorosyncConf
+package import CorosyncStore
+package import SystemPackage
+
+/// The machine on which a command runs, and from which it reaches the others.
+package struct LocalMachine: Sendable {
+  package static let real = LocalMachine(RealMachineEnvironment())
+
+  private let environment: any JobMachineEnvironment
+
+  init(_ environment: any JobMachineEnvironment) { self.environment = environment }
+
+  package var isRoot: Bool { environment.isRoot }
+  package var clock: any StoreClock { environment.clock }
+
+  /// The lookup of host names; nil if this program has none.
+  package var resolver: Resolver? { environment.resolver }
+
+  package func workloads() -> Workloads { environment.workloads() }
+
+  /// Returns new ssh settings, without open connections.
+  package func reach() -> NodeReach {
+    var reach = NodeReach()
+    reach.machine = environment
+    return reach
+  }
+
+  /// Finds a file, by default that of the running corosync, with the daemon that uses it.
+  package func live(path: String?, state: FilePath?, command: String) throws(StoreError)
+    -> StoreAndDaemon
+  {
+    try environment.live(path: path, state: state, command: command)
+  }
+
+  /// True if a job on a file has to be resumed; nil is the file of the running corosync.
+  package func hasUnfinishedJob(path: String?, state: FilePath?, _ direction: SeriesDirection)
+    -> Bool
+  {
+    JobRunner.hasWork(path: path, state: state, direction, on: environment)
+  }
+
+  package func putPacemakerAside() throws { _ = try environment.putPacemakerAside() }
+}

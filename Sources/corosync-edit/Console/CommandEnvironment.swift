@@ -1,0 +1,42 @@
+import CorosyncSafeEdit
+
+/// All that a command on a cluster uses of its process and its machine.
+///
+/// ``ProcessEnvironment`` is the real one; the simulation runs commands in others.
+protocol CommandEnvironment: Sendable {
+  /// The arguments, without the name of the program.
+  var arguments: [String] { get }
+  var machine: LocalMachine { get }
+
+  func isTerminal(_ file: Int32) -> Bool
+
+  /// Writes to the standard output.
+  func write(result bytes: [UInt8])
+
+  /// Writes to the standard error.
+  func write(message bytes: [UInt8])
+
+  /// Returns the content of a configuration file, or of the standard input for `-`.
+  func read(_ path: String) throws -> [UInt8]
+
+  /// Lets the program continue if its terminal is gone.
+  func outliveTerminal()
+
+  /// Delivers SIGINT and SIGTERM from now on; call this at most once.
+  func sendStopSignals(to handler: any StopSignalHandler)
+
+  /// Ends the program at once, whatever its other threads do.
+  func exit(with status: ExitStatus)
+}
+
+protocol StopSignalHandler: Sendable {
+  func handle(signal name: String)
+}
+
+/// The run of this program.
+enum Invocation {
+  /// ArgumentParser creates the commands, so they can't be given their environment.
+  @TaskLocal static var current: any CommandEnvironment = ProcessEnvironment()
+
+  static var machine: LocalMachine { current.machine }
+}
