@@ -125,7 +125,7 @@ let package = Package(
       name: "SimulationTests",
       dependencies: [
         "CFiber", "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
-        "MemoryFiles", "TestSupport",
+        "MemoryFiles", "TestSupport", "corosync-edit",
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["README.md"]),

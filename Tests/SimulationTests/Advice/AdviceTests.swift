@@ -1,0 +1,61 @@
+import TestSupport
+import Testing
+
+/// An operator who follows the printed advice; `README.md` says what must hold.
+@Suite(.slowInDebugBuild) struct AdviceTests {
+  private static let name = "advice"
+
+  /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
+  private static func trouble(_ seed: UInt64) -> any Trouble {
+    if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, .unfriendly) }
+    return InterruptedCommand(seed: seed)
+  }
+
+  @Test(arguments: SimulatedRuns.starts)
+  func everyPrintedCommandWorks(from start: UInt64) throws {
+    guard SimulatedRuns.includes(Self.name) else { return }
+    let results = KnownResults()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200)) {
+      try follow(seed, results)
+    }
+  }
+
+  private func follow(_ seed: UInt64, _ results: KnownResults) throws {
+    let trouble = Self.trouble(seed)
+    do {
+      let transcripts = try trouble.followAdvice(results: results)
+      if SimulatedRuns.chosen != nil {
+        print((["\(trouble)"] + transcripts.joined(separator: [""])).joined(separator: "\n"))
+      }
+    } catch let failure as AdviceFollower.Failure {
+      Issue.record(
+        """
+        \(failure.flaw.rawValue)
+          to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+        \(trouble)
+        \(failure.transcript.joined(separator: "\n"))
+        """)
+    }
+  }
+
+  @Test(
+    arguments: [
+      ("doctor --fix", "doctor --fix", nil),
+      ("doctor --fix", "doctor --repair", .refused),
+      ("doctor --fix", "set totem.token 9000", .refused),
+      ("doctor --fix", "recover", .circle),
+      ("error: ", "note: ", .unexplained),
+      (": corosync-edit doctor --fix", " on node3: systemctl stop corosync", .unannouncedLoss),
+    ] as [(String, String, AdviceFollower.Flaw?)])
+  func aBrokenHintIsNoticed(right: String, wrong: String, flaw: AdviceFollower.Flaw?) throws {
+    let cluster = try BrokenCluster.first(after: "daemonStopped 1") {
+      $0.machines.count == 3 && !$0.hasPacemaker && !$0.hasDevice
+    }
+    do {
+      try cluster.followAdvice { $0.replacing(right, with: wrong) }
+      #expect(flaw == nil)
+    } catch let failure as AdviceFollower.Failure {
+      #expect(failure.flaw == flaw, "\(failure.transcript.joined(separator: "\n"))")
+    }
+  }
+}

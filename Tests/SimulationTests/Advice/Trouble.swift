@@ -1,0 +1,54 @@
+import Synchronization
+import TestSupport
+
+/// A way in which a cluster comes to need advice.
+protocol Trouble: CustomStringConvertible {
+  var seed: UInt64 { get }
+  var machineCount: Int { get }
+
+  /// Causes the trouble; returns the first output that the user sees, or nil if there is no user.
+  func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply?
+}
+
+extension Trouble {
+  /// Follows every offered command; returns the transcripts, or throws ``AdviceFollower/Failure``.
+  @discardableResult
+  func followAdvice(
+    results: KnownResults = KnownResults(), garbledBy garble: @escaping (String) -> String = { $0 }
+  ) throws -> [[String]] {
+    var follower = AdviceFollower()
+    var transcripts: [[String]] = []
+    while follower.needsSession {
+      let world = World(
+        seed: seed, nodes: machineCount, content: [], tellsStory: false, results: results)
+      let simulation = AdviceSimulation(world: world, garble: garble)
+      let session = world.run("the simulation") { director in
+        defer { Simulation(world: world).end(director) }
+        return begin(in: simulation).map { first in
+          Result { try follower.runSession(after: first, on: simulation) }
+        }
+      }
+      guard let session else { break }
+      try session.get()
+      transcripts.append(follower.transcript)
+    }
+    return transcripts
+  }
+}
+
+extension BrokenCluster: Trouble {
+  var machineCount: Int { machines.count }
+
+  func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply? {
+    simulation.world.suffer(self, director: 0)
+    let desk = simulation.world.state.withLock { state -> Int? in
+      state.oversleep = .seconds(2)
+      state.isPunctual = true
+      let own = machines.indices.filter {
+        state.allegiance(of: $0) == .own && !machines[$0].isRemoved
+      }
+      return own.isEmpty ? nil : state.random.pick(own)
+    }
+    return desk.map { simulation.run(TypedCommand("corosync-edit doctor", on: Site.name(of: $0))) }
+  }
+}

@@ -1,0 +1,162 @@
+/// An operator who types what the program prints, and asks `doctor` if it prints no command.
+///
+/// If an output offers several commands, one session follows the first. Each of the others gets a
+/// session of its own, on a cluster that is set up again in the same way.
+public struct AdviceFollower {
+  /// What a command has printed and done.
+  public struct Reply: Sendable {
+    public let command: TypedCommand
+
+    /// The exit status; nil if the command was killed.
+    public let status: Int32?
+    public let output: String
+
+    /// The quorum, members and resources that were lost while it ran.
+    public var losses: [String] = []
+
+    /// True if something has failed or come back that the command could not know of.
+    public var isOutdated = false
+
+    public init(to command: TypedCommand, status: Int32?, output: String) {
+      self.command = command
+      self.status = status
+      self.output = output
+    }
+  }
+
+  /// The ways in which advice can be wrong.
+  public enum Flaw: String, Sendable {
+    case refused = "an advised command is refused"
+    case circle = "a state comes back after its advice was followed"
+    case unexplained = "a fault remains without a command or a cause"
+    case unannouncedLoss = "something is lost without a warning"
+    case repeatedError = "an error is printed twice"
+  }
+
+  /// A flaw, and the session that has ended with it.
+  public struct Failure: Error {
+    public let flaw: Flaw
+    public let transcript: [String]
+  }
+
+  private struct Attempt: Hashable {
+    let state: AnyHashable
+    let offer: PrintedAdvice.Offer
+  }
+
+  /// The number of offers after which a session counts as endless.
+  private static let patience = 16
+
+  /// The sessions to come, each as the positions of the offers with which it begins.
+  private var pending: [[Int]] = [[]]
+
+  /// The attempts that some session has made, or will make.
+  private var covered: Set<Attempt> = []
+
+  /// The commands and outputs of the latest session.
+  public private(set) var transcript: [String] = []
+
+  public init() {}
+
+  /// True if an offer has not been followed yet.
+  public var needsSession: Bool { !pending.isEmpty }
+
+  /// Follows advice from a first output on, until there is no more; throws ``Failure``.
+  public mutating func runSession(after first: Reply, on cluster: some AdvisedCluster) throws {
+    let beginning = pending.removeFirst()
+    let doctor = TypedCommand("corosync-edit doctor", on: first.command.node)
+    var choices: [Int] = []
+    var made: Set<Attempt> = []
+    var last = first
+    transcript = []
+    try read(first)
+    if first.command == doctor { made = [Attempt(state: try cluster.state(), offer: [doctor])] }
+
+    while choices.count < Self.patience {
+      if last.command == doctor { try requireCause(in: last, on: cluster) }
+      let attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
+      if attempts.isEmpty { return }
+      if attempts.contains(where: made.contains) { throw failure(.circle) }
+      let planned = beginning.dropFirst(choices.count).first
+      guard let choice = planned ?? choose(among: attempts, after: choices) else { return }
+      choices.append(choice)
+      if !last.isOutdated { made.insert(attempts[choice]) }
+      last = try follow(attempts[choice].offer, from: last, on: cluster)
+    }
+    throw failure(.circle)
+  }
+
+  /// Returns what can be tried now; nobody asks the same question twice in the same state.
+  private func attempts(
+    after reply: Reply, orElse doctor: TypedCommand, besides made: Set<Attempt>,
+    on cluster: some AdvisedCluster
+  ) throws -> [Attempt] {
+    let state = try cluster.state()
+    let printed = PrintedAdvice.offers(in: reply.output, of: reply.command)
+      .filter { $0.allSatisfy(cluster.canRun) }
+      .map { Attempt(state: state, offer: $0) }
+      .filter { !($0.offer.allSatisfy(\.isInquiry) && made.contains($0)) }
+    guard printed.isEmpty else { return printed }
+    let question = Attempt(state: state, offer: [doctor])
+    let hasOnlyAsked = made.allSatisfy { $0.state != state || $0.offer.allSatisfy(\.isInquiry) }
+    return made.contains(question) && (hasOnlyAsked || reply.command == doctor) ? [] : [question]
+  }
+
+  /// Returns the first attempt that is new, and plans a session for each other one.
+  private mutating func choose(among attempts: [Attempt], after choices: [Int]) -> Int? {
+    // A question may lead back to an attempt of this session, so it is asked in any case.
+    if attempts.count == 1, attempts[0].offer.allSatisfy(\.isInquiry) { return 0 }
+    let new = attempts.indices.filter { covered.insert(attempts[$0]).inserted }
+    pending += new.dropFirst().map { choices + [$0] }
+    return new.first
+  }
+
+  /// Runs commands as the shell would, and returns the reply to the last one that ran.
+  private mutating func follow(
+    _ offer: PrintedAdvice.Offer, from advice: Reply, on cluster: some AdvisedCluster
+  ) throws -> Reply {
+    var reply = advice
+    for command in offer {
+      let before = try cluster.state()
+      reply = try cluster.run(command)
+      try read(reply)
+      let isRefused = try reply.isRefusal && cluster.state() == before
+      if reply.status == 64 || isRefused && !advice.isOutdated { throw failure(.refused) }
+      if !reply.losses.isEmpty, !advice.warnsOfLoss, !reply.warnsOfLoss {
+        throw failure(.unannouncedLoss, reply.losses)
+      }
+      if reply.status != 0 { break }
+    }
+    return reply
+  }
+
+  private mutating func read(_ reply: Reply) throws {
+    let lines = reply.output.split(separator: "\n").map(String.init)
+    transcript += ["\(reply.command)"] + lines + [reply.status.map { "(exit \($0))" } ?? "(killed)"]
+    let errors = lines.filter { $0.hasPrefix("error: ") }
+    if Set(errors).count < errors.count { throw failure(.repeatedError) }
+  }
+
+  private func requireCause(in report: Reply, on cluster: some AdvisedCluster) throws {
+    let faults = try cluster.faults()
+    let namesCause = report.output.contains(/^(error|warning):/.anchorsMatchLineEndings())
+    guard faults.isEmpty || namesCause else { throw failure(.unexplained, faults) }
+  }
+
+  private func failure(_ flaw: Flaw, _ facts: [String] = []) -> Failure {
+    Failure(flaw: flaw, transcript: transcript + facts.map { "in fact: \($0)" })
+  }
+}
+
+extension AdviceFollower.Reply {
+  /// True for the exit codes of a command that has not begun its work.
+  fileprivate var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }
+
+  /// True if a risk or a stop of services is announced before the first step.
+  fileprivate var warnsOfLoss: Bool {
+    let announcement = output.prefix(
+      upTo: output.firstRange(of: "\nstep ")?.lowerBound ?? output.endIndex)
+    return announcement.contains(
+      /risk( of --force|:)|warning: .*(lose|loss|restarts|stop)| stop .*corosync/)
+  }
+}

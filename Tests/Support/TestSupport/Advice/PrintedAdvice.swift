@@ -1,0 +1,36 @@
+/// The commands in the output of the program, as a person reads them.
+public enum PrintedAdvice {
+  /// Commands that are pasted together, and were joined by `&&`.
+  public typealias Offer = [TypedCommand]
+
+  /// Returns all that can be typed now, in the order in which it was printed.
+  ///
+  /// Left out are commands with a placeholder, and those that have to wait for something else.
+  public static func offers(in output: String, of command: TypedCommand) -> [Offer] {
+    let lines = output.split(separator: "\n")
+    let found = lines.flatMap { offers(inLine: $0, on: command.node) }
+    var seen: Set<Offer> = []
+    return (found + repetition(of: command, after: output)).filter { seen.insert($0).inserted }
+  }
+
+  private static func offers(inLine line: Substring, on desk: String) -> [Offer] {
+    guard line.contains("corosync-edit ") || line.contains("systemctl ") else { return [] }
+    let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl) [^;,"(]*)/
+    return line.matches(of: pattern).compactMap { match in
+      let lead = line[..<match.line.startIndex]
+      let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))
+      if hasToWait || match.line.contains(/[A-Z]{4}/) { return nil }
+      let node = lead.firstMatch(of: /on (\w+): $/).map { String($0.1) } ?? desk
+      return match.line.split(separator: " && ").map { TypedCommand($0, on: node) }
+    }
+  }
+
+  /// Returns the same command with the options that its refusal asks for; empty if it asks for none.
+  private static func repetition(of command: TypedCommand, after output: String) -> [Offer] {
+    let pattern = /(?:to override:|add) (--force [a-z-]+|--in-steps|--restart|--if-needed)/
+    let options = Set(output.matches(of: pattern).map(\.1)).sorted()
+    var repeated = command
+    repeated.words += options.flatMap { $0.split(separator: " ") }.map(String.init)
+    return options.isEmpty ? [] : [[repeated]]
+  }
+}

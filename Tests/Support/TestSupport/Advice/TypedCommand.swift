@@ -1,0 +1,30 @@
+/// A command line, and the machine on which it is typed.
+public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
+  public var node: String
+
+  /// The program and its arguments.
+  public var words: [String]
+
+  /// Splits a line at its blanks; the names in test clusters need no quotes.
+  public init(_ line: some StringProtocol, on node: String) {
+    self.node = node
+    words = line.split(separator: " ").map { String($0) }
+  }
+
+  public var description: String { "\(node)# \(words.joined(separator: " "))" }
+
+  public var isOurs: Bool { words.first == "corosync-edit" }
+
+  /// True if the command only looks at the cluster.
+  public var isInquiry: Bool {
+    let inquiries: Set = ["doctor", "verify", "status", "history", "show", "lint", "explain"]
+    return !inquiries.isDisjoint(with: words.prefix(3)) && !words.contains("--fix")
+  }
+
+  /// The arguments of a user who agrees to the command's question, if it asks one.
+  public var agreeingArguments: [String] {
+    let neverAsk: Set = ["recover", "confirm", "rollback"]
+    let asks = !isInquiry && neverAsk.isDisjoint(with: words.prefix(2)) && !words.contains("--yes")
+    return words.dropFirst() + (asks ? ["--yes"] : [])
+  }
+}
