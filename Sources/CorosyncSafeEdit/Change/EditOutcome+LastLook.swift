@@ -53,7 +53,8 @@ extension EditOutcome {
     EditOutcome(
       result: result, edit: edit, entry: entry, version: version, nodes: nodes,
       lostNodes: lostNodes,
-      quorumChange: quorumChange, state: state, warnings: warnings)
+      quorumChange: quorumChange, state: state, warnings: warnings, detailedAccount: detailedAccount
+    )
   }
 }
 

@@ -58,6 +58,9 @@ public struct EditOutcome: Sendable {
 
   /// The problems that did not change the result, one clause each.
   public internal(set) var warnings: [String]
+
+  /// See ``failureAccount``; nil if the reasons of the result are all causes.
+  var detailedAccount: FailureAccount?
 }
 
 extension EditOutcome {

@@ -101,6 +101,7 @@ struct ChangeOutcomePrinter: Sendable {
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.note(outcome.edit.linesAboutReplacedEdits) }
     if isDryRun { console.output(text.difference + text.plan) }
+    console.complain(ending.failureLines)
     // After a loss of quorum, that it is back matters most.
     let startsWithSummary = outcome.quorumChange == .restored
     if startsWithSummary { console.output(ending.summary) }
@@ -115,21 +116,14 @@ struct ChangeOutcomePrinter: Sendable {
       outcome.edit.rebuildWarnings
       + (isDryRun ? [] : outcome.edit.warningsOfChecks + outcome.edit.delivery.warnings)
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
-    if let id = outcome.entry, outcome.result.exitStatus != .done {
-      console.note(
-        "to see the diff of the change: \(here: "corosync-edit history \(id.description)")"
-      )
-    }
     if !startsWithSummary { console.output(ending.summary) }
     if !options.restart { console.note(ending.restartAdvice) }
+    var advice: [String] = []
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
-      console.note(ending.advice(for: away, editor.reports(of: away)))
+      advice = ending.advice(for: away, editor.reports(of: away))
     }
-    if case .uncertain(let reasons) = outcome.result {
-      console.complain(reasons.map { "error: \($0)" })
-      console.complain(ending.adviceIfUncertain)
-    }
+    if advice.isEmpty { console.complain(ending.nextStep) } else { console.note(advice) }
   }
 }
 

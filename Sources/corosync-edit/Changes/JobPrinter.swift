@@ -57,6 +57,7 @@ struct JobPrinter {
 
   /// Prints a result for people; if the output is JSON, only its errors and advice.
   func showText(_ outcome: JobOutcome) {
+    console.complain(outcome.reasons.lines)
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
     var warnings: [String] = []
     for warning in outcome.warnings {
@@ -64,7 +65,6 @@ struct JobPrinter {
       if !warning.advice.isEmpty { warnings.append("  \(warning.advice)") }
     }
     console.note(warnings)
-    console.complain(outcome.reasons.lines)
     guard outcome.result == .uncertain else { return }
     if outcome.isRepair {
       return console.complain("to try again: \(here: "corosync-edit doctor --fix")")

@@ -33,6 +33,8 @@ struct OutcomeText {
         + "config_version \(version)"
     case .rolledBack:
       "rolled back: the previous configuration is restored, config_version \(version)"
+    case .uncertain where outcome.failureAccount?.nextStep == .continueMove:
+      "the move is not finished: \(path) has config_version \(version)"
     case .uncertain:
       "the outcome is uncertain: \(restoredQuorum)\(path) has config_version \(version)"
     }
@@ -43,16 +45,37 @@ struct OutcomeText {
     outcome.quorumChange == .restored ? "the cluster is quorate again; " : ""
   }
 
-  /// The commands to type after an uncertain outcome.
-  var adviceIfUncertain: [String] {
-    // Such a change is final, and leaves nothing to recover. The member lines name "doctor".
-    if outcome.quorumChange == .lostAfterwards { return [] }
-    // Without a journal entry there is nothing to recover either.
-    if outcome.entry == nil { return ["to find the cause: \(here: "corosync-edit doctor")"] }
-    return [
-      "to see every node: \(here: "corosync-edit status --all")",
-      "to try again: \(here: "corosync-edit recover")",
-    ]
+  /// The causes of an uncertain outcome that were not printed yet, and then the state of the nodes.
+  var failureLines: [String] {
+    guard let account = outcome.failureAccount else { return [] }
+    // An override belongs to the next step, and not to the command that has failed.
+    let causes = account.causes.flatMap { cause in
+      ["error: \(cause)"] + (cause.advice.isEmpty ? [] : [hintLine(cause.advice)])
+    }
+    return causes + account.state
+  }
+
+  /// The one command to type after a failure; empty if there is nothing to do.
+  var nextStep: [String] {
+    guard outcome.result.exitStatus != .done else { return [] }
+    let account = outcome.failureAccount
+    if let account, account.nextStep == .continueMove {
+      let needsWork = account.causes.contains { !$0.advice.isEmpty }
+      let lead = needsWork ? "when that is fixed, continue the move" : "to continue the move"
+      return ["\(lead): \(here: "corosync-edit recover")"]
+    }
+    if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }
+    return switch account?.nextStep {
+    case .doctor: ["to find the cause: \(here: "corosync-edit doctor")"]
+    case .recover, .continueMove: ["to try again: \(here: "corosync-edit recover")"]
+    case .verify: ["to check the result: \(here: "corosync-edit verify")"]
+    case nil: []
+    }
+  }
+
+  /// The command that examines the nodes that are offline or cut off; nil if there are none.
+  private var doctorForLostNodes: ShellCommand? {
+    outcome.state.flatMap(outcome.edit.live.doctorCommand(for:))
   }
 
   /// The command for a change that the cluster has loaded, and will use only after a restart.
@@ -109,7 +132,6 @@ struct OutcomeText {
   /// Without `evenIfHealthy`, nothing is listed if all nodes run the change.
   func memberLines(evenIfHealthy: Bool) -> [String] {
     guard let state = outcome.state else { return [] }
-    var advice: [String] = []
     switch outcome.result {
     case .unchanged, .dryRun, .written: return []
     // The summary names the nodes.
@@ -117,10 +139,7 @@ struct OutcomeText {
     case .verified where !evenIfHealthy && outcome.edit.candidate.nodes(awayFrom: state).isEmpty:
       return []
     case .verified: break
-    case .rolledBack, .uncertain:
-      advice =
-        outcome.edit.live.doctorCommand(for: state).map { ["hint: to find the cause: \($0)"] } ?? []
-      if isRestoredEverywhere, !evenIfHealthy { return advice }
+    case .rolledBack, .uncertain: if isRestoredEverywhere, !evenIfHealthy { return [] }
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
@@ -130,7 +149,7 @@ struct OutcomeText {
       let label = name ?? "nodeid \(member.id)"
       let membership = member.isJoined ? "online" : "offline"
       return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
-    } + advice
+    }
   }
 
   /// True if the rollback was verified on each node of the file.

@@ -117,13 +117,13 @@ struct RecoveryReporter: RecoveryCaller {
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
     try console.printIfJSON(json)
     guard case .single(let outcome) = move else { return }
+    let text = OutcomeText(outcome: outcome, path: target.path)
+    console.complain(text.failureLines)
     if console.format == .text {
       console.note(outcome.warnings.map { "warning: \($0)" })
-      console.output(OutcomeText(outcome: outcome, path: target.path).summary)
+      console.output(text.summary)
     }
-    if case .uncertain(let reasons) = outcome.result {
-      console.complain(reasons.map { "error: \($0)" })
-    }
+    console.complain(text.nextStep)
     try outcome.result.exitStatus.throwUnlessDone()
   }
 

@@ -18,8 +18,8 @@ extension JobReporter {
     }
     let outcome = try refusing(repair.run())
     try console.printIfJSON(outcome)
-    if console.format == .text { console.output(outcome.lines) }
     console.complain(outcome.reasons.lines)
+    if console.format == .text { console.output(outcome.lines) }
     try outcome.exitStatus.throwUnlessDone()
   }
 }

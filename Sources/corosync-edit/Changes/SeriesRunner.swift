@@ -13,6 +13,7 @@ struct SeriesRunner {
   func show(_ outcome: SeriesOutcome, network: IPNetwork? = nil) {
     let text = SeriesText(
       outcome: outcome, path: target.path, forced: editor.options.forced, network: network)
+    console.complain(text.failureLines)
     if console.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       console.output(text.result(withHealthyMembers: console.isVerbose))
@@ -24,12 +25,6 @@ struct SeriesRunner {
       warnings.removeAll(where: shown.contains)
     }
     console.note(warnings.map { "warning: \($0)" })
-    switch outcome.ending {
-    case .stopped(let error): console.complain(error.lines(for: target.path))
-    // The reasons were printed when the rollback began.
-    case .failed(let step) where step.result.exitStatus == .rolledBack: break
-    default: console.complain(outcome.reasons.map { "error: \($0)" })
-    }
     console.note(text.adviceForOfflineNodes(asking: editor.reports(of:)))
     console.complain(text.advice)
   }

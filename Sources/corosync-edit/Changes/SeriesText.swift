@@ -62,6 +62,16 @@ struct SeriesText {
     }
   }
 
+  /// The reasons for a failure, except those that were printed when a rollback began.
+  var failureLines: [String] {
+    switch outcome.ending {
+    case .stopped(let error): error.lines(for: path)
+    case .failed(let step) where step.result.exitStatus != .done:
+      OutcomeText(outcome: step, path: path).failureLines
+    default: outcome.reasons.map { "error: \($0)" }
+    }
+  }
+
   /// The summary and the states of the members, the more urgent first.
   func result(withHealthyMembers: Bool) -> [String] {
     let members = lastStep?.memberLines(evenIfHealthy: withHealthyMembers) ?? []
@@ -143,15 +153,21 @@ struct SeriesText {
   /// The message if the program ends before a step.
   static func finalLines(before step: SeriesStep, _ path: String) -> [String] {
     let position = step.isUndone ? step.number : step.number - 1
-    return ["stopped: \(positionText(position, of: step.count, path))"] + advice
+    let ways = step.isReversible ? advice : Array(advice.prefix(1))
+    return ["stopped: \(positionText(position, of: step.count, path))"] + ways
   }
 
   var advice: [String] {
+    // Steps can go on or back only if the last one has ended, and has lost no member.
+    if case .failed(let step) = outcome.ending,
+      outcome.wasDiscarded || step.failureAccount != nil || step.hasLostMembers
+    {
+      return OutcomeText(outcome: step, path: path).nextStep
+    }
     if outcome.wasDiscarded { return [] }
     return switch outcome.ending {
     case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
     case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
-    case .failed(let step) where step.quorumChange == .lostAfterwards: []
     case .failed(let step) where step.hasDeadLinks:
       Self.advice(overriding: forced, continuing: "to continue when all links are connected")
     case .paused, .failed: Self.advice(overriding: forced)
@@ -175,6 +191,11 @@ struct SeriesText {
 }
 
 extension EditOutcome {
+  fileprivate var hasLostMembers: Bool {
+    guard let before = edit.state, let state else { return false }
+    return !state.joinedIDs.isSuperset(of: before.joinedIDs)
+  }
+
   fileprivate var hasDeadLinks: Bool { state?.links.contains { !$0.isConnected } ?? false }
 }
 

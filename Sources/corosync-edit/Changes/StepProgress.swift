@@ -23,6 +23,7 @@ final class StepProgress: Sendable {
       state.heading = heading
       return state.skipped.lines(before: step.number, of: step.titles)
     }
+    if let reason = step.reasonsForRetry.first { console.note("trying again after: \(reason)") }
     // A rollback stays on the screen, because something has gone wrong.
     if step.isUndone { return console.note(heading) }
     if isTransient { return console.progress(heading) }

@@ -77,7 +77,11 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     }
     let reasons = refusals(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
-    guard reasons.isEmpty else { return outcome(.uncertain(reasons: reasons + files.lines), nil) }
+    guard reasons.isEmpty else {
+      let state = files.lines
+      return outcome(.uncertain(reasons: reasons + state), nil)
+        .explained(by: FailureAccount(reasons, state: state, nextStep: .verify))
+    }
     close()
     reach?.keep(group)
     return outcome(.verified, version)
@@ -232,7 +236,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     let ready = answers.filter(\.answer.isDone).map(\.node)
     if ready.isEmpty, broken.isEmpty, case let files = files, files.areAllReplaced {
       // A reload would load somebody else's file.
-      return outcome(.uncertain(reasons: reasons + files.lines), nil)
+      return unfinishedRollback(for: reasons, state: files.lines)
     }
     var unverified = loadAndVerifyRollback(version)
     if !unverified.isEmpty, ready.count > 1 {
@@ -246,8 +250,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
     guard living.isEmpty, !ready.isEmpty else {
-      let all = reasons + lines(for: living, in: edit.live) + files.lines
-      return outcome(.uncertain(reasons: all), nil, of: edit.live)
+      return unfinishedRollback(
+        for: reasons, failures: lines(for: living, in: edit.live), state: files.lines)
     }
     let named = Set(failures.compactMap(\.problem.path?.fault.link))
     warnings.removeAll { $0.problem.path?.fault.link.map(named.contains) == true }
@@ -293,7 +297,16 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     let state =
       "the nodes run the previous configuration again, as config_version \(version), but "
       + "\(failure); \(future)"
-    return outcome(.uncertain(reasons: reasons + [state]), nil, of: edit.live)
+    return unfinishedRollback(for: reasons, state: [state])
+  }
+
+  private func unfinishedRollback(for reasons: [String], failures: [String] = [], state: [String])
+    -> EditOutcome
+  {
+    let account = FailureAccount(
+      ofRollbackFor: reasons, failures: failures, state: state, nextStep: .verify)
+    return outcome(.uncertain(reasons: reasons + failures + state), nil, of: edit.live)
+      .explained(by: account)
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.

@@ -46,20 +46,18 @@ struct FilesAfterFailure {
   /// True if no node has a content of the change any more.
   var areAllReplaced: Bool { reports.allSatisfy(isReplaced) }
 
-  /// A line for each file and for each node that hangs, and then the advice.
+  /// A line for each file and for each node that hangs, and then what will happen.
   var lines: [String] {
     let answering = reports.filter { $0.view != nil && hangingProcess(of: $0) == nil }
     let files = answering.uniqued(on: \.view?.file).map { first in
       line(forFileOf: answering.filter { $0.view?.file == first.view?.file })
     }
-    return files + reports.compactMap(lineIfHanging) + [advice]
+    return files + reports.compactMap(lineIfHanging) + [prospect]
   }
 
-  private var advice: String {
-    let check = "to check the result: \(here: "corosync-edit verify")"
-    if reports.contains(where: isReplaced) { return "a replaced file is not rolled back; \(check)" }
-    return "unless a process hangs, the nodes complete or roll back the change within a minute; "
-      + check
+  private var prospect: String {
+    if reports.contains(where: isReplaced) { return "a replaced file is not rolled back" }
+    return "unless a process hangs, the nodes complete or roll back the change within a minute"
   }
 
   private func isReplaced(_ report: Report) -> Bool {

@@ -33,9 +33,11 @@ struct OneFileRollback: UsesEditContext {
       } else {
         .uncertain(reasons: load.reasons + result.reasons)
       }
-    return EditOutcome(
+    let outcome = EditOutcome(
       ending, edit, entry: held.entry.id, version: result.version, state: result.state,
       warnings: warnings)
+    return outcome.explained(
+      by: FailureAccount(ofRollbackFor: load.reasons, failures: result.reasons, nextStep: .recover))
   }
 
   private static let adviceForSeparateFiles =

@@ -93,7 +93,8 @@ struct SeriesDriver: UsesEditContext {
     case (.failed, .rolledBack) where forward.position == 0:
       return last.adding(records.close(loop.held))
     case (.failed, .rolledBack(let reasons)): return rollBack(forward, of: loop, edit, for: reasons)
-    case (.failed, _), (.completed, _): return whole(edit, last.result, ending: last, of: forward)
+    case (.failed, _), (.completed, _):
+      return whole(edit, last.result, ending: last, of: forward).explained(by: last.failureAccount)
     default: return rollBack(forward, of: loop, edit, for: [reason(for: forward.ending)])
     }
   }
@@ -108,10 +109,13 @@ struct SeriesDriver: UsesEditContext {
       return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
     }
     let progress = SafeEditError.unfinishedSeries(loop.held.series, back.position).seriesProgress
-    return EditOutcome(
+    // A step that was rolled back has reported its reasons.
+    let unreported = if case .failed = forward.ending { [String]() } else { reasons }
+    let outcome = EditOutcome(
       .uncertain(reasons: reasons + [progress]), edit, entry: forward.steps.first?.entry,
       version: (try? liveConfiguration())?.configVersion,
       state: try? clusterState())
+    return outcome.explained(by: FailureAccount(unreported, state: [progress], nextStep: .recover))
   }
 
   private func reason(for ending: SeriesOutcome.Ending) -> String {

@@ -29,7 +29,14 @@ public struct SeriesStep: Sendable, Hashable {
   /// The titles of all steps of the series, in their order.
   package let titles: [String]
 
-  init(number: Int, of titles: [String], isUndone: Bool = false) {
+  /// False if the series can only be finished.
+  package let isReversible: Bool
+
+  /// The reasons why an earlier attempt has failed; empty for the first one.
+  package internal(set) var reasonsForRetry: [Objection] = []
+
+  init(number: Int, of titles: [String], isUndone: Bool = false, isReversible: Bool = true) {
+    self.isReversible = isReversible
     self.number = number
     self.titles = titles
     self.isUndone = isUndone

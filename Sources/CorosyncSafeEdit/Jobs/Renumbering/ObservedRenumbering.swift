@@ -107,7 +107,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       return outcome(of: plan, after: try repair.run())
     }
     let titles = titles(around: outsiders)
-    var steps = titles.indices.map { SeriesStep(number: $0 + 1, of: titles) }[...]
+    var steps = titles.indices.map { SeriesStep(number: $0 + 1, of: titles, isReversible: false) }[
+      ...]
 
     observer.report(.step(steps.removeFirst()))
     let failures = try repair.stopDaemons()
@@ -216,12 +217,15 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     -> EditOutcome
   {
     var reasons = failures.map(\.descriptionWithAdvice)
+    var account = FailureAccount(causes: failures.uniqued(), nextStep: .doctor)
     if (try? jobFolder.record())?.repair?.move != nil {
+      account.nextStep = .continueMove
       reasons.append("the move is not finished; to continue it: \(here: "corosync-edit recover")")
     }
-    return EditOutcome(
+    let outcome = EditOutcome(
       .uncertain(reasons: reasons), plan.edit, version: version, nodes: nodes,
       state: try? cluster?.state(within: .seconds(5)), warnings: plan.edit.delivery.warnings)
+    return outcome.explained(by: account)
   }
 
   /// A warning if Proxmox VE still manages nodes at addresses that they have lost.

@@ -155,8 +155,9 @@ extension DoctorReport.Finding {
 extension Objection {
   /// Describes a cause that `doctor` has found; that is no check, so the objection has no id.
   init(_ finding: DoctorReport.Finding) {
-    self.init(
-      node: finding.node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
+    // The message of a problem of the network names its nodes.
+    let node = finding.concerned.isEmpty ? finding.node : nil
+    self.init(node: node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
   }
 }
 

@@ -98,8 +98,8 @@ package struct PreparedJob: PreparedWork {
     for _ in 1...Self.tries {
       do {
         try context.perform(.record(record, replaced: nil), on: context.machines)
-        try make(unseen, from: 0) { _ in }
-        try make(job.finalSteps, from: job.steps.count) { _ in }
+        try make(unseen, from: 0, after: failure) { _ in }
+        try make(job.finalSteps, from: job.steps.count, after: failure) { _ in }
         return closing(.done, warnings: job.finish(context))
       } catch {
         failure = error
@@ -210,14 +210,17 @@ package struct PreparedJob: PreparedWork {
 
   /// Makes the steps that are not done, and checks that all are done in the end.
   ///
-  /// `willRun` gets the number of steps that must be undone from then on.
+  /// `willRun` gets the number of steps that must be undone from then on. `failure` is that of the
+  /// previous attempt.
   private func make(
-    _ steps: [any JobStep], from offset: Int, willRun: (Int) -> Void
+    _ steps: [any JobStep], from offset: Int, after failure: StepFailure? = nil,
+    willRun: (Int) -> Void
   ) throws(StepFailure) {
+    var unannounced = failure
     for (index, step) in steps.enumerated() {
       if let reason = context.interruption { throw StepFailure(reason) }
       if try step.isDone(context) { continue }
-      announce(offset + index, isUndone: false)
+      announce(offset + index, isUndone: false, after: unannounced.take())
       willRun(index + 1)
       try step.run(context)
     }
@@ -250,8 +253,9 @@ package struct PreparedJob: PreparedWork {
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
   }
 
-  private func announce(_ index: Int, isUndone: Bool) {
-    let step = SeriesStep(number: index + 1, of: titles, isUndone: isUndone)
+  private func announce(_ index: Int, isUndone: Bool, after failure: StepFailure? = nil) {
+    var step = SeriesStep(number: index + 1, of: titles, isUndone: isUndone)
+    step.reasonsForRetry = failure?.reasons.uniqued() ?? []
     context.runner.observer.report(.step(step))
   }
 
