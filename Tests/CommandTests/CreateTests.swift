@@ -53,7 +53,7 @@ import Testing
   @Test func twoNodesOfProxmoxGetNoTwoNodeButAWarning() throws {
     let made = try create("--for", "proxmox")
     #expect(made.status == 0 && !made.output.contains("two_node"), "\(made)")
-    #expect(made.errors.contains("pvecm qdevice setup"), "\(made)")
+    #expect(made.errors.contains("corosync-edit qdevice setup"), "\(made)")
   }
 
   @Test func aDryRunWritesNeitherFileNorKey() throws {

@@ -43,10 +43,25 @@ struct ProxmoxMachineTests {
     let result = try machine.run("node add tres --addr 10.0.0.3 --yes\(file)")
     #expect(result.status == 1, "\(result)")
     #expect(
-      result.errors.hasSuffix("hint: run on tres: pvecm add 10.0.0.1 --link0 10.0.0.3\n"),
+      result.errors.hasSuffix(
+        "hint: run on tres: pvecm add MEMBER_MANAGEMENT_IP --link0 10.0.0.3\n"),
       "\(result)")
     #expect(try machine.text(of: Self.shared) == before)
     #expect(try machine.text(of: "/etc/corosync/corosync.conf") == CommandBench.content)
+  }
+
+  @Test(arguments: [
+    ("node replace dos", "run on uno: pvecm delnode dos\n"),
+    ("node replace dos", "run on dos: pvecm add MEMBER_MANAGEMENT_IP --link0 10.0.0.2\n"),
+    ("node replace uno", "run on dos: pvecm delnode uno\n"),
+    ("node replace 2 --addr 10.0.0.9", " --link0 10.0.0.9\n"),
+    ("node replace dos --addr 1=10.0.1.2", "the cluster has no link 1"),
+    ("node replace seis", "is not in the nodelist"),
+    ("node add dos --addr 10.0.0.9", "is already in the nodelist"),
+  ])
+  func pvecmIsAdvisedOnlyWithWhatItAccepts(command: String, text: String) throws {
+    let result = try ProxmoxMachine().run("\(command) --yes")
+    #expect(result.status == 1 && result.errors.contains(text), "\(result)")
   }
 
   /// pmxcfs takes the node's copy at its start if that has a higher version.

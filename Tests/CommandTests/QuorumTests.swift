@@ -494,7 +494,7 @@ import Testing
     #expect(result.status == 1, "\(result)")
     #expect(
       result.errors.contains(
-        "then on one: corosync-qdevice-net-certutil -Q -n heath q uno dos tres cuatro\n"
+        "run: corosync-edit qdevice setup q\n"
           + "  to override: --force device-certificate-outdated"), "\(result)")
   }
 

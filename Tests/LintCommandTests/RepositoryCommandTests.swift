@@ -130,7 +130,7 @@ struct RepositoryCommandTests {
   ]) func `two_node depends on the platform`(settings: String, option: String, isSet: Bool) throws {
     try bench.write(".corosync-edit", settings)
     let result = try run("node remove pve3 -y --state-dir state -f a/corosync.conf \(option)")
-    #expect(result.status == 0 && result.errors.contains("pvecm qdevice") != isSet, "\(result)")
+    #expect(result.status == 0 && result.errors.contains("add a QDevice") != isSet, "\(result)")
     #expect(try bench.text("a/corosync.conf").contains("two_node") == isSet)
   }
 

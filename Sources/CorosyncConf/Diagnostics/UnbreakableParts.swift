@@ -8,7 +8,8 @@ package struct UnbreakableParts {
     "apt", "chmod", "chown", "corosync-cfgtool", "corosync-cmapctl", "corosync-edit",
     "corosync-qdevice-net-certutil", "cp", "crm_attribute", "crm_mon", "crm_node", "crm_simulate",
     "df", "firewall-cmd", "ha-manager", "hostnamectl", "ip", "journalctl", "mkdir", "mv", "nft",
-    "pcs", "pvecm", "pvesr", "rm", "ss", "ssh-copy-id", "sudo", "systemctl", "touch", "ufw", "vi",
+    "pcs", "pvecm", "pvesm", "pvesr", "rm", "ss", "ssh-copy-id", "sudo", "systemctl", "touch",
+    "ufw", "vi",
   ]
 
   /// The programs whose names are also words of sentences; their commands follow a colon.

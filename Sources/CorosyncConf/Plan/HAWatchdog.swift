@@ -18,10 +18,6 @@ package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible 
 
   package static let proxmoxHA = HAWatchdog(.proxmoxHA, seconds: 60)
 
-  package static let wayToDisarmProxmoxHA =
-    "run \"ha-manager crm-command disarm-ha freeze\" first, and \"ha-manager crm-command arm-ha\" "
-    + "afterwards; on versions without these, stop pve-ha-lrm on all nodes, then pve-ha-crm"
-
   package init(_ owner: Owner, seconds: UInt32, secondsAfterRestart: UInt32? = nil) {
     self.owner = owner
     self.seconds = seconds

@@ -175,6 +175,9 @@ public struct HostFacts: Sendable, Hashable {
     /// The names under which the machine's Pacemaker knows nodes; nil if it does not run.
     package var namesInPacemaker: [NodeID: String]?
 
+    /// The fencing timeouts in the CIB, in seconds by their names; nil if no CIB was read.
+    package var timeoutsInPacemaker: [String: Int64]?
+
     /// The addresses that Pacemaker moves between the nodes.
     package var floatingAddresses: Set<IPAddress> = []
 

@@ -15,7 +15,7 @@ enum TwoNodeMissingRule: Rule {
     else { return [] }
     let remedy =
       if subject.options.profile == .proxmox {
-        "add a QDevice: pvecm qdevice setup ADDRESS"
+        "add a QDevice: corosync-edit qdevice setup HOST"
       } else {
         "add a quorum device, or set \"two_node: 1\" if fencing works"
       }

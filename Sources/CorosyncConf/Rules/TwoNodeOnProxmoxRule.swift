@@ -8,7 +8,7 @@ enum TwoNodeOnProxmoxRule: Rule {
       file.nodes.removeLast()
       file.quorum.append("two_node: 1")
     },
-    fix: "Remove the key, and add a third vote: pvecm qdevice setup ADDRESS.",
+    fix: "Remove the key, and add a third vote: corosync-edit qdevice setup HOST.",
     source: "votequorum(5); pmxcfs, which is writable wherever there is quorum")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -21,6 +21,6 @@ enum TwoNodeOnProxmoxRule: Rule {
     return oneFinding(
       at: place.range,
       "with two_node both nodes stay quorate if they lose contact, and Proxmox VE fences neither; "
-        + "remove it, and add a QDevice: pvecm qdevice setup ADDRESS")
+        + "remove it, and add a QDevice: corosync-edit qdevice setup HOST")
   }
 }

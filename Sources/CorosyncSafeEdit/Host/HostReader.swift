@@ -93,6 +93,7 @@ extension HostReader {
         let pacemaker = PacemakerFacts.read(in: files)
         let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
+        machine.timeoutsInPacemaker = pacemaker?.timeouts
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
         let sbd = SBDSettings(in: files)
         machine.watchdog = HAWatchdog(ha, sbd)

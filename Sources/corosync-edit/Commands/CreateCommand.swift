@@ -126,13 +126,7 @@ struct CreateCommand: CommandWithConsole {
 
   private func start(_ new: NewConfiguration) throws {
     if profile == .proxmox || LocalDaemonProcess.file().hasPrefix("/etc/pve/") {
-      throw CommandError(
-        .refused,
-        "on Proxmox VE, clusters are created with pvecm",
-        hints: [
-          "on the first node: \(command: "pvecm create \(name)")",
-          "then on each other node: pvecm add ADDRESS",
-        ])
+      throw ProxmoxNodeAdvice.refusalToCreate(new)
     }
     let options = EditOptions(
       reach: ssh.reach(for: console), forced: force, limit: timeouts.limit, isDryRun: dryRun)

@@ -23,21 +23,11 @@ struct DeviceCertificateOutdatedTests {
         "the quorum device will fail at its next start: its certificate is for the old cluster "
           + "name \"grove\""
       ])
-    #expect(
-      plain.map(\.advice) == [
-        "override this, then on every node: rm -r /etc/corosync/qdevice/net/nssdb; then on one: "
-          + "corosync-qdevice-net-certutil -Q -n heath q n1 n2"
-      ])
-    let proxmox = Self.hazards(Self.file("heath"), RuleOptions(profile: .proxmox))
-    #expect(
-      proxmox.map(\.advice) == [
-        "override this, then run: pvecm qdevice remove; pvecm qdevice setup q"
-      ])
   }
 
-  @Test func aNameWithABlankStaysOneWord() {
-    let advice = Self.hazards(Self.file("my cluster")).map(\.advice)
-    #expect(advice.first?.hasSuffix("-Q -n 'my cluster' q n1 n2") == true, "\(advice)")
+  @Test(arguments: [nil, Profile.proxmox]) func theAdviceIsOurOwnSetup(profile: Profile?) {
+    let advice = Self.hazards(Self.file("heath"), RuleOptions(profile: profile)).map(\.advice)
+    #expect(advice.first?.hasSuffix("new name, run: corosync-edit qdevice setup q") == true)
   }
 
   @Test func withoutACertificateNothingIsLost() {

@@ -6,7 +6,7 @@ struct TwoNodeMissingRuleTests {
   @Test(
     arguments: [
       (nil, "add a quorum device, or set \"two_node: 1\" if fencing works"),
-      (.proxmox, "add a QDevice: pvecm qdevice setup ADDRESS"),
+      (.proxmox, "add a QDevice: corosync-edit qdevice setup HOST"),
     ] as [(Profile?, String)])
   func theAdviceIsThatOfThePlatform(_ profile: Profile?, _ advice: String) {
     let nodes = (1...2).map { "node {\nname: n\($0)\nnodeid: \($0)\nring0_addr: 10.0.0.\($0)\n}\n" }

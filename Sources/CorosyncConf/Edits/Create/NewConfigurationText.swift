@@ -91,8 +91,7 @@ struct NewConfigurationText {
         "# A single node is always quorate. A second node needs two_node or a quorum device."
     case 2 where configuration.profile == .proxmox:
       comment =
-        "# Neither node is quorate on its own. Add a QDevice for a third vote: pvecm qdevice setup "
-        + "ADDRESS"
+        "# Neither node is quorate on its own. Add a QDevice: corosync-edit qdevice setup HOST"
     case 2:
       comment = """
         # With two_node, either node stays quorate alone, so fencing is required. It also

@@ -12,24 +12,14 @@ enum DeviceCertificateOutdatedHazard: HazardRule {
       subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice,
       !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
     else { return [] }
+    let host = device.net.host?.withoutSecret ?? "HOST"
     return [
       hazard(
         "the quorum device will fail at its next start: its certificate is for the old cluster "
           + "name \"\(redacted(former))\"",
-        advice: "override this, then \(renewal(for: name.withoutSecret, device, subject))",
+        advice: "override this, and once corosync runs with the new name, run: "
+          + "\(command: "corosync-edit qdevice setup \(host)")",
         at: name.range)
     ]
-  }
-
-  private static func renewal(
-    for name: String, _ device: QuorumDevice, _ subject: HazardSubject
-  ) -> String {
-    let host = device.net.host?.withoutSecret ?? "HOST"
-    if subject.options.profile == .proxmox {
-      return "run: \(command: "pvecm qdevice remove; pvecm qdevice setup \(host)")"
-    }
-    let nodes = subject.new.nodes.map(\.label)
-    return "on every node: rm -r /etc/corosync/qdevice/net/nssdb; then on one: "
-      + "\(command: "corosync-qdevice-net-certutil -Q -n \(name) \(host) \(nodes)")"
   }
 }

@@ -16,7 +16,7 @@ enum NodeRenamedHazard: HazardRule {
       else { return nil }
       let advice =
         if before[id] == nil {
-          "first remove that node from Pacemaker: \(command: "crm_node --remove \(former) --force")"
+          "first remove that node from Pacemaker: \(PacemakerCommand.forget(former))"
         } else {
           order
         }
@@ -29,7 +29,7 @@ enum NodeRenamedHazard: HazardRule {
 
   /// The order in which a node is renamed while all resources keep running.
   private static let order =
-    "(1) run here: crm_attribute -n maintenance-mode -v true (2) on all nodes: systemctl stop "
+    "(1) run here: \(PacemakerCommand.startMaintenance) (2) on all nodes: systemctl stop "
     + "pacemaker (3) repeat this change (4) on all nodes: systemctl start pacemaker (5) when no "
-    + "constraint uses the old name: crm_attribute -n maintenance-mode -D"
+    + "constraint uses the old name: \(PacemakerCommand.endMaintenance)"
 }

@@ -18,8 +18,8 @@ enum ProxmoxNodeInUseHazard: HazardRule {
         "replication job \(escaped(job)) uses node '\(escaped(name))', and can't be removed once "
           + "the node is gone",
         advice:
-          "first: \(command: "pvesr delete \(job)"); if the node is permanently offline, add "
-          + "--force 1")
+          "first: \(ProxmoxStorageCommand.deleteReplication(job)); if the node is permanently "
+          + "offline, add --force 1")
     }
   }
 

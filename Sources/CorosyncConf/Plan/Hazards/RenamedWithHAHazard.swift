@@ -15,7 +15,7 @@ enum RenamedWithHAHazard: HazardRule {
       return hazard(
         "node '\(redacted(former))' is renamed while HA is armed, so the HA manager may take it "
           + "for failed, and fence it",
-        advice: HAWatchdog.wayToDisarmProxmoxHA, at: node.name?.range)
+        advice: ProxmoxHACommand.wayToDisarm, at: node.name?.range)
     }
   }
 }

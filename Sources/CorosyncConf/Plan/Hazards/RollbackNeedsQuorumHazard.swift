@@ -12,7 +12,7 @@ enum RollbackNeedsQuorumHazard: HazardRule {
       hazard(
         "if this change splits the cluster, HA fences all nodes: without ssh to all members, a "
           + "rollback needs quorum",
-        advice: "make the change with ssh, or \(HAWatchdog.wayToDisarmProxmoxHA)")
+        advice: "make the change with ssh, or \(ProxmoxHACommand.wayToDisarm)")
     ]
   }
 }

@@ -10,7 +10,7 @@ enum RollbackTooSlowHazard: HazardRule {
       hazard(
         "if this change splits the cluster, HA may fence all nodes: with these timers, "
           + budget.comparison,
-        advice: HAWatchdog.wayToDisarmProxmoxHA)
+        advice: ProxmoxHACommand.wayToDisarm)
     ]
   }
 }

@@ -29,8 +29,13 @@ enum WatchdogTooShortHazard: HazardRule {
     guard let device = subject.new.quorum.device else { return nil }
     let timeout = device.effectiveSyncTimeout
     let allowed = TimeBudget.outageAllowed(by: watchdog)
-    guard .milliseconds(timeout) >= allowed,
-      timeout > subject.old.quorum.device?.effectiveSyncTimeout ?? 0
+    let isTooLong =
+      switch watchdog.owner {
+      case .proxmoxHA: Duration.milliseconds(timeout) >= allowed
+      // sbd compares whole seconds, and accepts equal ones.
+      case .sbd: Duration.seconds(timeout / 1000) > allowed
+      }
+    guard isTooLong, timeout > subject.old.quorum.device?.effectiveSyncTimeout ?? 0
     else { return nil }
     let problem = "the quorum device's sync_timeout of \(timeout) ms is too long for \(watchdog)"
     let range = device.syncTimeout?.range
@@ -42,24 +47,23 @@ enum WatchdogTooShortHazard: HazardRule {
     case .sbd:
       return hazard(
         "\(problem): sbd would reset all nodes",
-        advice: wayToRaise(watchdog, above: timeout / 1000, in: subject), at: range)
+        advice: wayToRaise(watchdog, toAtLeast: timeout / 1000, in: subject), at: range)
     }
   }
 
   /// Returns the steps that give the running sbd a longer timeout.
-  ///
-  /// Pacemaker exits if it starts with a `stonith-watchdog-timeout` below the timeout of sbd.
   private static func wayToRaise(
-    _ watchdog: HAWatchdog, above least: UInt32, in subject: HazardSubject
+    _ watchdog: HAWatchdog, toAtLeast least: UInt32, in subject: HazardSubject
   ) -> String {
-    let pending = watchdog.secondsAfterRestart.flatMap { $0 > least ? $0 : nil }
+    let pending = watchdog.secondsAfterRestart.flatMap { $0 >= least ? $0 : nil }
     let seconds = pending ?? least + 5
-    let property = "crm_attribute -n stonith-watchdog-timeout -v \(2 * UInt64(seconds))"
-    let restart = subject.old.commandToRestartUnderSBD
+    let properties = PacemakerCommand.raiseTimeouts(
+      forWatchdog: seconds, from: subject.host?.machine?.timeoutsInPacemaker)
+    let commands = ShellCommand(inOrder: properties + [subject.old.commandToRestartUnderSBD])
     if pending != nil {
-      return "sbd reads its settings only when it starts; first run: \(property) && \(restart)"
+      return "sbd reads its settings only when it starts; first run: \(commands)"
     }
     return "first set SBD_WATCHDOG_TIMEOUT=\(seconds) in /etc/default/sbd or /etc/sysconfig/sbd on "
-      + "all nodes, then run: \(property) && \(restart)"
+      + "all nodes, then run: \(commands)"
   }
 }

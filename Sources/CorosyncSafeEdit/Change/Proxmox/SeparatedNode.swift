@@ -7,7 +7,11 @@ package import CorosyncStore
 /// refuse it as an existing node.
 package struct SeparatedNode: Equatable, Sendable {
   private let name: String
-  private let linkOptions: [String]
+  private let addresses: [LinkNumber: String]
+  private let votes: UInt32?
+
+  /// The links that the cluster has now.
+  private let links: [LinkNumber]
 
   /// Returns nil if the change is no separation, or if the node is in the file again.
   package init?(by change: ChangesOfOneCommand, in store: ConfigurationStore) throws(StoreError) {
@@ -21,7 +25,13 @@ package struct SeparatedNode: Equatable, Sendable {
     let listed = Set((new.nodes + live.nodes).map(\.label))
     guard let node = old.nodes.first(where: { !listed.contains($0.label) }) else { return nil }
     name = node.label
-    linkOptions = node.addresses.flatMap { ["--link\($0.key)", $0.value.value] }
+    // On a link that has moved since, the node's old address would be on the wrong network.
+    addresses = node.addresses.mapValues(\.withoutSecret).filter { link, _ in
+      let before = Set(new.nodes.compactMap { $0.addresses[link]?.value })
+      return !before.isDisjoint(with: live.nodes.compactMap { $0.addresses[link]?.value })
+    }
+    votes = node.votes?.value
+    links = live.links
   }
 
   /// Returns the node that a later change has separated, and that the content from before `change`
@@ -46,7 +56,7 @@ package struct SeparatedNode: Equatable, Sendable {
   /// The way to bring the node back, one clause each.
   package var advice: [String] {
     let member = ProxmoxMembers.here()?.address(of: String(hostName().prefix { $0 != "." }))
-    let join: ShellCommand = "pvecm add \(member ?? "ADDRESS") \(linkOptions)"
+    let join = PvecmCommand.add(through: member, links: links, addresses: addresses, votes: votes)
     let node = escaped(name)
     return [
       "to bring it back, run on \(node): \(command: join)",

@@ -35,9 +35,10 @@ extension SurveyedMachine {
     case .foreign: sign = "it belongs to another cluster"
     }
     guard let node = file.flatMap(node) else {
+      let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
       let joining =
         if isProxmox {
-          "the machine must have no guests; then run there: pvecm add ADDRESS"
+          "the machine must have no guests; then run there: \(join)"
         } else {
           "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
         }
@@ -47,7 +48,7 @@ extension SurveyedMachine {
     }
     let name = node.nameOrID ?? node.label
     let removal: ShellCommand =
-      isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)"
+      isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
     var advice = "to leave it out, run on a member: \(command: removal)"
     if kinship == .foreign, !isProxmox {
       advice =

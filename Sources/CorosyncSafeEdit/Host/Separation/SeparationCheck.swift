@@ -55,7 +55,7 @@ extension SeparationFacts {
       var objection = Objection(
         forcedBy: SeparationCheck.haWatchdog, "its HA watchdog is open",
         advice: "it closes 10 minutes after the last HA guest has left, except on the HA master; "
-          + "to close it now, run on that node: systemctl stop pve-ha-lrm pve-ha-crm")
+          + "to close it now, run on that node: \(ProxmoxHACommand.stopServices)")
       objection.risk = "the watchdog resets the machine if it is still open when corosync stops"
       objections.append(objection)
     }
@@ -65,14 +65,14 @@ extension SeparationFacts {
   private var adviceForHAGuests: String {
     let former = Set(formerHAGuests ?? [])
     if let guest = haGuests.first(where: { !former.contains($0) }) {
-      return "first migrate them, or take each out of HA: \(command: "ha-manager remove \(guest)")"
+      return "first migrate them, or take each out of HA: \(ProxmoxHACommand.remove(guest))"
     }
     if isHADisarmed == true {
       return "they were taken out of HA, but a disarmed manager keeps them; run this, and wait "
-        + "30 s: ha-manager crm-command arm-ha"
+        + "30 s: \(ProxmoxHACommand.arm)"
     }
     return "they were taken out of HA, but only a running manager drops them; run this, and wait "
-      + "30 s: systemctl start pve-ha-crm"
+      + "30 s: \(ProxmoxHACommand.startManager)"
   }
 }
 

@@ -25,12 +25,7 @@ extension SeparationFacts.Storage {
 
   private func advice(leaving others: [String]) -> String {
     let staying = others.filter { nodes.isEmpty || nodes.contains($0) }
-    let change: ShellCommand =
-      if staying.isEmpty {
-        "pvesm set \(id) --disable 1"
-      } else {
-        "pvesm set \(id) --nodes \(staying.joined(separator: ","))"
-      }
+    let change = ProxmoxStorageCommand.restrict(id, to: staying)
     return switch content ?? .disks {
     case .disks: "once none of its guests has a volume there, run: \(command: change)"
     case .backups:
@@ -51,7 +46,7 @@ extension SeparationFacts.Storage {
 
   /// Returns the warning for a node that was separated in spite of the storage.
   func warning(on node: String) -> Objection {
-    let disable = "run on \(escaped(node)): \(command: "pvesm set \(id) --disable 1")"
+    let disable = "run on \(escaped(node)): \(ProxmoxStorageCommand.disable(id))"
     let advice =
       switch content ?? .disks {
       case .disks: "once none of its guests has a volume there, \(disable)"

@@ -22,6 +22,9 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The addresses that Pacemaker moves between the nodes.
   private var addresses: [String]?
 
+  /// The fencing timeouts that are set, in seconds by their names; nil if no CIB was read.
+  private(set) var timeouts: [String: Int64]?
+
   /// True unless Pacemaker is known to be stopped on this machine.
   package static var mayBeRunning: Bool { isRunning(in: WorkloadFileReader()) != false }
 
@@ -125,14 +128,25 @@ extension PacemakerFacts {
         if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
       case "nvpair" where isHead && element["name"] == "cluster-name":
         clusterName = element["value"]
+      case "crm_config", "crm_config/": timeouts = [:]
       // The agents IPaddr, IPaddr2 and IPv6addr.
       case "primitive": isAddress = element["type"]?.hasPrefix("IP") == true
       case "nvpair" where isAddress && ["ip", "ipv6addr"].contains(element["name"]):
         addresses.append(element["value"] ?? "")
+      case "nvpair" where isHead: readTimeout(element)
       default: break
       }
     }
     self.addresses = addresses
+  }
+
+  private mutating func readTimeout(_ property: PacemakerXMLElement) {
+    guard let name = property["name"], PacemakerCommand.timeoutProperties.contains(name),
+      let value = property["value"]
+    else { return }
+    // A value that can't be parsed counts as too short, so that the advice replaces it.
+    let seconds = Int64(SBDSettings.seconds(in: value) ?? 1)
+    timeouts?[name] = value.hasPrefix("-") ? -1 : seconds
   }
 
   /// The addresses that Pacemaker moves between the nodes.

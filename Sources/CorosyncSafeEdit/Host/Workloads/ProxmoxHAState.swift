@@ -8,10 +8,23 @@ struct ProxmoxHAState {
   /// The content of `manager_status`.
   private struct ManagerStatus: Decodable {
     struct DisarmState: Decodable { let state: String? }
-    struct Resource: Decodable { let node: String? }
+    struct Resource: Decodable {
+      let node: String?
+      let state: String?
+
+      /// The node to which the resource is migrating.
+      let target: String?
+    }
 
     let disarm: DisarmState?
     let serviceStatus: [String: Resource]?
+
+    /// The nodes with a resource for which the LRM must keep its watchdog open.
+    var busyNodes: Set<String> {
+      let resources = (serviceStatus ?? [:]).values
+      let active = resources.filter { !["stopped", "freeze", "error"].contains($0.state) }
+      return Set(active.compactMap(\.node) + active.compactMap(\.target))
+    }
   }
 
   /// The content of a node's `lrm_status`.
@@ -23,8 +36,10 @@ struct ProxmoxHAState {
     let timestamp: Double?
 
     /// An agent that was stopped, or whose node has died, leaves its last state behind.
-    func hasWatchdog(at now: UTCTime) -> Bool {
+    func hasWatchdog(at now: UTCTime, isBusy: Bool) -> Bool {
       if let timestamp, Double(now.secondsSince1970) - timestamp > 10 * 60 { return false }
+      // In maintenance mode, an agent closes its watchdog once the node is empty.
+      if state == "maintenance", !isBusy { return false }
       return ["active", "maintenance", "lost_agent_lock"].contains(state)
         && !["restart", "shutdown", "reboot"].contains(mode)
     }
@@ -57,8 +72,10 @@ struct ProxmoxHAState {
       isArmed = true
     } else if let manager, manager.disarm?.state != "disarmed" {
       let now = SystemClock().now()
+      let busyNodes = manager.busyNodes
       isArmed = Self.nodesOfCluster(in: files).contains { node in
-        read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)?.hasWatchdog(at: now) == true
+        let status = read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)
+        return status?.hasWatchdog(at: now, isBusy: busyNodes.contains(node)) == true
       }
     } else {
       isArmed = false

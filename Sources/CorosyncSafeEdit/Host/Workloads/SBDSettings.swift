@@ -54,7 +54,7 @@ struct SBDSettings {
   }
 
   /// Parses a duration as Pacemaker's library does for sbd, such as `30`, `30s` or `2min`.
-  private static func seconds(in text: String) -> UInt32? {
+  static func seconds(in text: String) -> UInt32? {
     guard let (_, digits, unit) = text.lowercased().prefixMatch(of: /\s*(\d+)\s*(\w*)/)?.output,
       let number = UInt32(digits).map(UInt64.init)
     else { return nil }

@@ -87,7 +87,7 @@ extension Workloads {
     case .proxmoxHA:
       object(
         .watchdogArmed, "HA is armed, and resets a node whose corosync is not back within a minute",
-        advice: HAWatchdog.wayToDisarmProxmoxHA)
+        advice: ProxmoxHACommand.wayToDisarm)
     case .sbd where costsQuorum:
       object(
         .watchdogArmed, "the other nodes would lose quorum, and diskless SBD would reset them",

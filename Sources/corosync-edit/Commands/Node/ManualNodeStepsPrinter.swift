@@ -128,8 +128,7 @@ struct ManualNodeStepsPrinter {
 
   /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
   func printAfterRemoving(_ label: String, hasFiles: Bool) {
-    // Pacemaker forgets a node by its name or its id.
-    let removal: ShellCommand = "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
+    let removal = PacemakerCommand.forget(String(label.trimmingPrefix("nodeid ")))
     let steps: [String]
     if target.store.isOfProxmox {
       steps = [

@@ -36,9 +36,11 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     let target = try TargetFile(files, console)
     let steps = ManualNodeStepsPrinter(target, isDryRun: job.dryRun)
     let name = steps.label(of: node)
-    if let proxmox = ProxmoxNodeAdvice(target) { throw proxmox.refusalToReplace(name) }
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
+    if let proxmox = ProxmoxNodeAdvice(target) {
+      throw proxmox.refusalToReplace(name, addresses: places)
+    }
     try JobReporter(job, target).perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
     steps.printAfterJoining(name)

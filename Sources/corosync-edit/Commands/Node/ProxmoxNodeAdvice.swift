@@ -5,6 +5,8 @@ import CorosyncStore
 /// The refusals and notes for changes of nodes on Proxmox VE, where a node is more than its lines
 /// in `corosync.conf`.
 struct ProxmoxNodeAdvice {
+  private let configuration: Configuration
+
   /// The nodes through which a new machine can join, in the order of the file.
   private let peers: [Node]
 
@@ -13,6 +15,7 @@ struct ProxmoxNodeAdvice {
     guard target.store.isOfProxmox, let configuration = try? target.configuration() else {
       return nil
     }
+    self.configuration = configuration
     // If the members are not known, every node counts as one.
     let joined = (try? target.clusterState())?.joinedIDs
     peers = configuration.nodes.filter { node in
@@ -20,31 +23,56 @@ struct ProxmoxNodeAdvice {
     }
   }
 
+  /// Returns the reason why no cluster is created, with the commands that do it.
+  static func refusalToCreate(_ cluster: NewConfiguration) -> CommandError {
+    var hints = PvecmCommand.create(cluster).enumerated().map { position, step in
+      "\(position == 0 ? "run" : "then run") on \(escaped(step.node)): \(step.command)"
+    }
+    if !PvecmCommand.accepts(clusterName: cluster.clusterName) {
+      hints.append(PvecmCommand.clusterNameRule)
+    }
+    return CommandError(.refused, "on Proxmox VE, clusters are created with pvecm", hints: hints)
+  }
+
   /// The reason why no node is added here, with the command for the new machine.
   ///
   /// `pvecm` refuses a machine that has guests, a key or a cluster of its own, unless it is forced.
   /// If the node were already in the file, `pvecm` would always have to be forced.
   func refusalToAdd(_ node: AddNode) -> CommandError {
-    var words = ["pvecm", "add", peers.first?.addressInAdvice ?? "NODE"]
-    if let id = node.id { words += ["--nodeid", "\(id)"] }
-    if let votes = node.votes { words += ["--votes", "\(votes)"] }
-    words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
-    return CommandError(
-      .refused,
-      "on Proxmox VE, nodes join with pvecm; nothing was written",
-      hints: ["run on \(escaped(node.name)): \(ShellCommand(words: words))"])
+    if configuration.nodes.contains(where: { $0.label == node.name }) {
+      return CommandError(.refused, "node '\(escaped(node.name))' is already in the nodelist")
+    }
+    return refusal(joining: node, after: nil)
   }
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
-  func refusalToReplace(_ label: String) -> CommandError {
-    let address = peers.first { $0.label != label }?.addressInAdvice ?? "NODE"
+  ///
+  /// `addresses` has those that differ from the old machine's.
+  func refusalToReplace(_ label: String, addresses: [LinkNumber: String]) -> CommandError {
+    guard let old = configuration.nodes.first(where: { $0.label == label }) else {
+      return CommandError(.refused, "node '\(redacted(label))' is not in the nodelist")
+    }
+    let all = old.addresses.mapValues(\.withoutSecret).merging(addresses) { _, given in given }
+    let member = peers.first { $0.label != label }?.label ?? "another node"
+    return refusal(
+      joining: AddNode(name: label, id: nil, addresses: all, votes: old.votes?.value),
+      after: "with the old machine powered off, run on \(escaped(member)): "
+        + "\(PvecmCommand.delnode(label))")
+  }
+
+  private func refusal(joining node: AddNode, after removal: String?) -> CommandError {
+    if let link = Set(node.addresses.keys).subtracting(configuration.links).min() {
+      return CommandError(.refused, "the cluster has no link \(link)")
+    }
+    let members = ProxmoxMembers.here()
+    let others = peers.map(\.label).filter { $0 != node.name }
+    let command = PvecmCommand.add(
+      through: others.compactMap { members?.address(of: $0) }.first, links: configuration.links,
+      addresses: node.addresses, id: node.id, votes: node.votes)
+    let join = "run on \(escaped(node.name)): \(command)"
     return CommandError(
-      .refused,
-      "on Proxmox VE, nodes join with pvecm; nothing was written",
-      hints: [
-        "run here: \(command: "pvecm delnode \(label)")",
-        "then on the new machine: \(command: "pvecm add \(address)")",
-      ])
+      .refused, "on Proxmox VE, nodes join with pvecm; nothing was written",
+      hints: removal.map { [$0, "then \(join)"] } ?? [join])
   }
 
   /// Notes for the user before nodes are removed.
@@ -52,7 +80,7 @@ struct ProxmoxNodeAdvice {
     labels.map { label in
       let name = escaped(label)
       return
-        "note: Proxmox's own command for this is \"\(command: "pvecm delnode \(label)")\"; the guests "
+        "note: Proxmox's own command for this is \"\(PvecmCommand.delnode(label))\"; the guests "
         + "of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
     }
   }
