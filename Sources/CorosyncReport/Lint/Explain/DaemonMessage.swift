@@ -3,7 +3,7 @@ public import CorosyncConf
 /// A message of corosync or a related program, with its real meaning.
 ///
 /// Source: the function that prints it, in corosync's `exec`, libknet, corosync-qdevice,
-/// corosync-qnetd, pmxcfs, pvecm, systemd, the kernel, libqb, a watchdog or Pacemaker.
+/// corosync-qnetd, pmxcfs, pvecm, systemd, the kernel, libqb, a watchdog, Pacemaker, pcs or DLM.
 public struct DaemonMessage: Sendable, Hashable {
   /// The severity of a message, the highest one first.
   public enum Severity: String, Sendable, Hashable, CaseIterable {
@@ -90,7 +90,7 @@ enum KnownLogMessages {
   static let messages = causes.enumerated().flatMap { number, cause in cause.messages(number) }
 
   private static var causes: [Cause] {
-    let text = [configuration, running, links, device, proxmox, joining, machine]
+    let text = [configuration, running, links, device, proxmox, joining, machine, workloads, tools]
     var causes: [Cause] = []
     var programs: [String] = []
     var field = ""

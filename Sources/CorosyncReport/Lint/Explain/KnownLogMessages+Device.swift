@@ -116,8 +116,7 @@ extension KnownLogMessages {
       error: this node and corosync-qnetd don't trust each other: a certificate is missing, expired
         or issued for another cluster name, or only one side requires TLS
       do: check the clocks of both machines. Then regenerate the certificates while all nodes are
-        up: on Proxmox VE with "pvecm qdevice remove" and "pvecm qdevice setup HOST", elsewhere with
-        corosync-qdevice-net-certutil
+        up: corosync-edit qdevice setup HOST
     Received init reply message with error code | Received server error
     Duplicate node id may be result of | Configured tie-breaker differs in cluster
     Configured algorithm differs in cluster | Algorithm returned error
@@ -160,6 +159,11 @@ extension KnownLogMessages {
       error: the heuristics worker of corosync-qdevice exited or did not respond
       do: "systemctl restart corosync-qdevice"; if it recurs, remove the heuristics section
     == corosync-qnetd
+    Can't open NSS DB directory (13)
+      error: corosync-qnetd may not read its certificates, usually because root has created them
+        anew, and does not start
+      do: "systemctl show -p User corosync-qnetd" names its user. For coroqnetd, run "chown -R
+        coroqnetd: /etc/corosync/qnetd", then "systemctl restart corosync-qnetd"
     NSS error | NSS warning | Can't open NSS DB directory
       error: corosync-qnetd finds no certificates that it can read, and does not start
       do: check whether /etc/corosync/qnetd/nssdb has cert9.db and belongs to the user that runs
@@ -173,9 +177,8 @@ extension KnownLogMessages {
     Client doesn't sent valid certificate | Client doesn't sent certificate with valid CN
     TLS is required but doesn't started yet | Can't start TLS
       error: a node connected without a certificate for its cluster name
-      do: while all nodes are up, regenerate the certificates: on Proxmox VE with "pvecm qdevice
-        remove" and "pvecm qdevice setup HOST", elsewhere with corosync-qdevice-net-certutil. This
-        is also needed after changing totem.cluster_name
+      do: while all nodes are up, regenerate the certificates with "corosync-edit qdevice setup
+        HOST". This is also needed after changing totem.cluster_name
     * node id which is duplicate of other node in cluster
       error: corosync-qnetd already has a client with this nodeid and cluster name, either from
         another cluster or from a stale connection

@@ -25,9 +25,23 @@ extension KnownLogMessages {
         minute this is normal
       do: if it persists, run "corosync-edit doctor" on this machine: usually a firewall blocks UDP
         ports 5405 to 5412, or a link has a wrong address
-    500 Can't connect to
+    8006 (hostname verification failed)
+      error: the member's certificate is not issued for the name or address that was given
+      do: join with the name in its certificate, or add --fingerprint with the value from "pvenode
+        cert info" on the member
+    TFA-enabled login currently works only with a TTY
+      error: root on the member has two-factor authentication, which a join from the web interface
+        can't answer
+      do: run "pvecm add" in a terminal, with the management address of a member and a --linkN for
+        every link
+    No cluster network links passed explicitly
+      warning: the node joins with its management address, which is wrong if corosync has a network
+        of its own
+      do: compare its address with those of the other nodes in "corosync-edit link list"
+    500 Can't connect to | 500 Can't connect to *:8006
       error: the given member does not respond on port 8006, the port of its API and web interface
-      do: check the address, and on the member check "systemctl status pveproxy" and its firewall
+      do: use the member's management address, because its firewall may close the others; on the
+        member, check "systemctl status pveproxy"
     no links given but multiple links found on other nodes
     cluster has * links, but only 1 given
     corosync: link * exists in cluster config but wasn't specified for new node
@@ -65,7 +79,8 @@ extension KnownLogMessages {
     QDevice already configured | Qdevice already configured, must be removed before
     QDevice certificate store already initialised, set force to delete
       error: the cluster has a quorum device, or leftovers of an earlier one
-      do: "pvecm qdevice remove" first; if it finds none, add --force to "pvecm qdevice setup"
+      do: run "corosync-edit qdevice setup HOST", which repairs or replaces the device and keeps its
+        settings
     No QDevice configured
       warning: the cluster has no quorum device, so none can be removed
       do: nothing
@@ -81,7 +96,8 @@ extension KnownLogMessages {
       do: run "cd", then the command again
     Corosync config '*' does not exist - is this node part of a cluster
       error: this machine is not part of a cluster
-      do: "pvecm create NAME" creates one, "pvecm add ADDRESS" joins one
+      do: "pvecm create NAME" creates one. "pvecm add" joins one, with the management address of a
+        member and a --linkN for every link
     Authorization key must be generated as root | key file '*' already exists
     no authentication key available
       error: the authkey could not be generated, or is missing

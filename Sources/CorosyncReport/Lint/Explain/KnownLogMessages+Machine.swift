@@ -1,6 +1,5 @@
 extension KnownLogMessages {
-  /// The messages of systemd, the kernel, libqb, the watchdogs and Pacemaker around a failure of
-  /// corosync.
+  /// The messages of systemd, the kernel and libqb around a failure of corosync.
   static let machine = #"""
     == systemd
     corosync.service: Main process exited, code=killed | corosync.service: Main process exited, code=dumped
@@ -51,6 +50,10 @@ extension KnownLogMessages {
       error: corosync-qdevice has exited or did not start, and the quorum device has no vote here
       do: pass its preceding lines to "corosync-edit explain", or run "corosync-edit doctor" on this
         machine
+    corosync-qnetd.service: Failed with result | corosync-qnetd.service: Main process exited
+    Failed to start Corosync Qdevice Network daemon | Failed to start corosync-qnetd.service
+      error: corosync-qnetd has exited or did not start, so no cluster gets its vote
+      do: "journalctl -b -u corosync-qnetd | corosync-edit explain -" shows why
     ==
     Job for corosync.service failed because
       error: corosync did not start, and systemctl does not know why
@@ -113,55 +116,5 @@ extension KnownLogMessages {
       warning: packets come from that node, but it does not respond to this one. That is normal
         while it joins, and otherwise means that only one direction works
       do: if it persists, run "corosync-edit doctor"
-    == watchdog-mux
-    exit watchdog-mux with active connections | client did not stop watchdog
-    disable watchdog updates
-      critical: the HA services no longer feed the watchdog, and it resets this node within seconds
-      do: when it is back, run "corosync-edit doctor --since 1h"
-    == pve-ha-lrm pve-ha-crm
-    lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
-      critical: the HA services can't write to /etc/pve, usually for lack of quorum; the node is
-        reset if that lasts for a minute
-      do: run "corosync-edit doctor"
-    node '*': state changed from 'unknown' => 'fence' | fencing: acknowledged
-      error: that node was offline for so long that it is considered fenced, and its guests are
-        started elsewhere
-      do: "corosync-edit doctor --since 1h" shows why it was lost
-    loop take too long
-      warning: the HA services had to wait for /etc/pve or for a disk
-      do: check corosync's lines of that time
-    == sbd
-    Rebooting system | * is outdated (age: | Quorum lost | Connection to corosync terminated
-      critical: sbd does not find this node healthy, and has the watchdog reset it if that lasts
-      do: when it is back, run "corosync-edit doctor --since 1h"
-    ==
-    Corosync quorum is not configured | Could not connect to the Quorum API
-      critical: corosync runs without a quorum provider, and Pacemaker does not start
-      do: run "corosync-edit set quorum.provider corosync_votequorum", then restart corosync on all
-        nodes
-    Connection to the CPG API failed | Could not connect to the Cluster Process Group API
-    Could not connect to Corosync | Lost connection to cluster layer | Lost connection to Corosync
-    Connection to cluster failed | Connection to the Quorum API failed | Corosync connection lost
-    Could not connect to Cluster Configuration Database API
-      error: Pacemaker can't reach corosync, which has exited or never started; Pacemaker exits too,
-        and the other nodes may fence this one
-      do: "corosync-edit doctor" on this machine shows why corosync is not running
-    Peer * was terminated ( | Cluster node * will be fenced | Scheduling Node * for STONITH
-    Scheduling node * for fencing | Requesting fencing ( | We were allegedly just fenced
-      error: Pacemaker is fencing a node (reset or power off), usually because corosync has lost it
-      do: "corosync-edit doctor --since 1h" shows why it was lost
-    Peer * was not terminated ( | No fence device | Cannot fence unclean node
-      critical: a lost node could not be fenced, so its resources are not recovered until fencing
-        succeeds
-      do: check the fence device with "stonith_admin --history '*'"
-    == pacemakerd pacemaker-controld pacemaker-based pacemaker-attrd pacemaker-fenced pacemaker-schedulerd crmd pengine
-    Node * state is now lost | Our DC node (*) left the cluster | Node * is unclean
-    Our peer on the DC (*) is dead
-      warning: corosync has told Pacemaker that a node left
-      do: if nobody stopped it, "corosync-edit doctor --since 1h" shows why
-    Quorum lost | Fencing and resource management disabled due to lack of quorum
-      error: the partition has lost quorum, and Pacemaker stops its resources or applies
-        no-quorum-policy
-      do: run "corosync-edit doctor"
     """#
 }

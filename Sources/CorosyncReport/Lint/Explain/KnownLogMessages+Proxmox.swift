@@ -97,7 +97,7 @@ extension KnownLogMessages {
       do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
         another directory and keep it, and start pve-cluster, which resynchronizes from the other
         nodes. On a standalone node, ask Proxmox for help first
-    Unable to resolve node name | Unable to read local node name
+    Unable to resolve node name | Unable to read local node name | Unable to get local IP address
       critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
         mounted
       do: map the name from "uname -n" to its real address in /etc/hosts, not to 127.0.1.1, then run
@@ -150,6 +150,7 @@ extension KnownLogMessages {
     Cannot initialize CMAP service | Cannot initialise CFG service
     Cannot initialize QUORUM service | Cannot initialise QUORUM service
     Cannot initialize VOTEQUORUM service | Could not initialize corosync configuration API
+    Cannot initialise VOTEQUORUM service | Could not initialize corosync cmap API
       error: corosync is not running on this machine, or this user may not connect to it
       do: "systemctl status corosync" shows whether it is running and why it exited; run the command
         as root

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 extension KnownLogMessages {
   /// The messages of corosync when it starts, reloads and runs.
   static let running = #"""
@@ -107,7 +109,8 @@ extension KnownLogMessages {
         directory, 17 and 18 the lock, 20 a service such as quorum, 21 the ring ID file
       do: pass the preceding error to "corosync-edit explain"
     Received config version (*) is different than my config version (*)! Exiting
-      critical: this node started with a different config_version from the cluster, and exits
+      critical: this node started with a different config_version from the cluster, and exits.
+        \#(ConfigVersionExit.risk)
       do: run "corosync-edit doctor --fix", which gives the node the cluster's file and starts it
     new config has different address for link * (addr changed from * to *)
     New config has different knet transport for link

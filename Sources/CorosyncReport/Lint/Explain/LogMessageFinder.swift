@@ -44,7 +44,7 @@ struct LogMessageFinder: Sendable {
   /// If the line doesn't show which program printed it, short texts that any program could print
   /// are ignored.
   func message(inLog line: LogLine) -> DaemonMessage? {
-    let least = line.program == nil ? 24 : 0
+    let least = line.programs.isEmpty ? 24 : 0
     let best = matches(in: line).filter { $0.weight >= least || isDistinctive(known[$0.index]) }
       .max { $0.weight < $1.weight }
     return best.map { known[$0.index] }
@@ -75,16 +75,23 @@ struct LogMessageFinder: Sendable {
 
   /// Texts that programs add to messages of many causes; they count only if no other message
   /// matches.
-  private static let generalTexts = ["Disconnecting from server", "internal error"]
+  private static let generalTexts = [
+    "Disconnecting from server", "internal error", "CS_ERR_INVALID_PARAM",
+  ]
 
   /// True for short texts of status tools that no unrelated program prints.
   private func isDistinctive(_ message: DaemonMessage) -> Bool {
-    ["595", "UNCLEAN", "A,NV,"].contains { message.pattern.contains($0) }
+    Self.distinctiveTexts.contains { message.pattern.contains($0) }
   }
 
+  private static let distinctiveTexts = [
+    "595", "UNCLEAN", "A,NV,", "Quorate", "OFFLINE", "FAULTY", ": disconnected", "kill node",
+    "to pcs",
+  ]
+
   private func isPrinted(_ message: DaemonMessage, by line: LogLine) -> Bool {
-    guard let program = line.program, !message.programs.isEmpty else { return true }
-    return message.programs.contains(program)
+    if line.programs.isEmpty || message.programs.isEmpty { return true }
+    return line.programs.contains(where: message.programs.contains)
   }
 
   /// Returns true if a message may begin behind this byte, such as the end of a tag, a colon or a

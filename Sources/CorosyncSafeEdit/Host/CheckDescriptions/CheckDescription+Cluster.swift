@@ -14,7 +14,7 @@ extension CheckDescription {
       """
       Every node that remains in the nodelist must be a member. If a node rejoins with an old \
       file, its corosync exits on seeing the new version. Copy the new file to that node before \
-      corosync starts there.
+      corosync starts there. \(ConfigVersionExit.risk).
       """),
     CheckDescription(
       "version",

@@ -1,0 +1,124 @@
+import CorosyncConf
+
+/// A line of a log, split into the parts that identify its message.
+///
+/// The line may come from syslog or the journal (`Nov 21 04:05:06 uno corosync[12]:   [KNET  ]
+/// ...`), from the file of corosync or Pacemaker, or from a terminal, or may be a message alone.
+struct LogLine {
+  /// The highest number of bytes that are read from a line; corosync's messages have up to 511.
+  static let limit = 1024
+
+  /// The time as written; nil if the line does not begin with one.
+  let time: ArraySlice<UInt8>?
+
+  /// The programs that may have printed the line; empty if the line doesn't show it.
+  let programs: [String]
+
+  /// The text after time, host and program.
+  let message: ArraySlice<UInt8>
+
+  /// Splits the bytes of a line, given without its newline.
+  init(_ line: [UInt8]) {
+    let bytes = line.first?.isBlank == true ? Array(line.drop(while: \.isBlank)) : line
+    let length = Self.timeLength(bytes)
+    time = length > 0 ? bytes[..<length] : nil
+    var rest = bytes[length...].drop(while: \.isBlank)
+    if length > 0, let own = Self.inDeviceFormat(rest) ?? Self.inPacemakerFormat(rest) {
+      (programs, message) = own
+      return
+    }
+    // A host name may follow the time.
+    if length > 0, rest.first != UInt8(ascii: "["), Self.programName(rest, needsNumber: true) == nil
+    {
+      let behindHost = rest.drop { !$0.isBlank }.drop(while: \.isBlank)
+      if Self.programName(behindHost, needsNumber: false) != nil { rest = behindHost }
+    }
+    if let name = Self.programName(rest, needsNumber: length == 0) {
+      programs = [String(decoding: name, as: UTF8.self)]
+      message = rest.drop { !$0.isBlank }.drop(while: \.isBlank)
+    } else if let (name, tag) = Self.taggedProgram(rest) {
+      programs = [name]
+      message = rest[tag...]
+    } else {
+      programs = []
+      message = rest
+    }
+  }
+
+  private typealias Split = (programs: [String], message: ArraySlice<UInt8>)
+
+  private static let paddedLevels = ["crit    ", "error   ", "warning ", "notice  ", "info    "]
+
+  /// Splits `error   MESSAGE`, as the daemons of the quorum device print it in the foreground.
+  private static func inDeviceFormat(_ bytes: ArraySlice<UInt8>) -> Split? {
+    guard let level = paddedLevels.first(where: { bytes.starts(with: $0.utf8) }),
+      taggedProgram(bytes) == nil
+    else { return nil }
+    return (["corosync-qdevice", "corosync-qnetd"], bytes.dropFirst(level.utf8.count))
+  }
+
+  /// Splits `uno pacemakerd [12] MESSAGE`, or the older `[12] uno crmd: MESSAGE`.
+  private static func inPacemakerFormat(_ bytes: ArraySlice<UInt8>) -> Split? {
+    func isProcessID(_ word: ArraySlice<UInt8>) -> Bool {
+      word.first == UInt8(ascii: "[") && word.dropFirst().drop(while: \.isDigit).equals("]")
+    }
+    let words = bytes.split(maxSplits: 3, whereSeparator: \.isBlank)
+    guard words.count == 4 else { return nil }
+    let name: ArraySlice<UInt8>
+    if words[1].starts(with: "pacemaker".utf8), isProcessID(words[2]) {
+      name = words[1]
+    } else if isProcessID(words[0]), words[2].last == .colon {
+      name = words[2].dropLast()
+    } else {
+      return nil
+    }
+    return ([String(decoding: name, as: UTF8.self)], words[3].drop(while: \.isBlank))
+  }
+
+  /// Returns the length of `Nov 21 04:05:06`, `2026-11-21T04:05:06+01:00` or `2026-11-21 04:05:06`;
+  /// 0 if the line begins with no time.
+  private static func timeLength(_ bytes: [UInt8]) -> Int {
+    func hasTime(at place: Int) -> Bool {
+      bytes.count >= place + 8 && bytes[place].isDigit && bytes[place + 2] == .colon
+        && bytes[place + 5] == .colon
+    }
+    guard let first = bytes.first else { return 0 }
+    let start = first.isLetter ? 7 : 11
+    guard first.isAlphanumeric, hasTime(at: start) else { return 0 }
+    return bytes[start...].firstIndex(where: \.isBlank) ?? bytes.count
+  }
+
+  /// Returns the name in `corosync[12]:` or `kernel:`; nil for other words.
+  private static func programName(
+    _ bytes: ArraySlice<UInt8>, needsNumber: Bool
+  ) -> ArraySlice<UInt8>? {
+    let word = bytes.prefix { !$0.isBlank }
+    guard word.last == .colon else { return nil }
+    let name = word.dropLast().prefix { $0 != UInt8(ascii: "[") }
+    let hasNumber = name.endIndex < word.endIndex - 1
+    return name.isEmpty || (needsNumber && !hasNumber) ? nil : name
+  }
+
+  /// The tags of corosync that are known without the blanks that fill them up.
+  private static let corosyncTags = [
+    "MAIN", "TOTEM", "KNET", "QUORUM", "VOTEQ", "QB", "CFG", "CMAP", "CPG", "SERV", "WD",
+  ]
+
+  /// Returns the program that a tag in the line belongs to, and the position of the tag.
+  ///
+  /// `[KNET  ]` is a tag of corosync, and `[dcdb] crit:` one of pmxcfs.
+  private static func taggedProgram(_ bytes: ArraySlice<UInt8>) -> (name: String, tag: Int)? {
+    let opening = bytes.indices.dropLast().first {
+      bytes[$0] == UInt8(ascii: "[") && bytes[$0 + 1].isLetter
+    }
+    guard let opening else { return nil }
+    let rest = bytes[(opening + 1)...].drop(while: \.isLetter)
+    let name = bytes[(opening + 1)..<rest.startIndex]
+    if rest.drop(while: \.isBlank).first == UInt8(ascii: "]"),
+      rest.first?.isBlank == true || corosyncTags.contains(where: name.equals)
+    {
+      return ("corosync", opening)
+    }
+    return rest.has("] crit:") || rest.has("] notice:") ? ("pmxcfs", opening) : nil
+  }
+}
