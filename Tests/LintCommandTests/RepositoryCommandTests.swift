@@ -135,6 +135,16 @@ struct RepositoryCommandTests {
   }
 
   @Test(arguments: [
+    ("add pve4 --addr 10.0.0.4", "pvecm add MEMBER_MANAGEMENT_IP --nodeid 4 --link0 10.0.0.4"),
+    ("add pve4 --addr 10.0.0.4 --dry-run", "--nodeid 4 --link0 10.0.0.4"),
+    ("remove pve3", "/etc/pve/nodes/pve3"), ("rename pve3 pve9", "/etc/pve/nodes/pve9"),
+  ]) func `the remaining steps are those of Proxmox VE`(line: String, step: String) throws {
+    let result = try run("node \(line) -y --state-dir state -f a/corosync.conf")
+    #expect(result.status == 0 && result.errors.contains(step), "\(result)")
+    #expect(!result.errors.contains(/systemctl (en|dis)able/), "\(result)")
+  }
+
+  @Test(arguments: [
     ("link add --addr pve1=10.1.0.1", "such as --addr pve2=ADDRESS"),
     ("link add 0 --network 10.0.0.0/24", "add --if-needed"),
     ("node add pve4 --addr 1=10.1.0.4", "add --addr 0=ADDRESS"),

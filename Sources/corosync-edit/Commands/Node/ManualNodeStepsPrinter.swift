@@ -9,6 +9,9 @@ struct ManualNodeStepsPrinter {
   private let target: TargetFile
   private var console: Console { target.console }
 
+  /// True also for a file that is kept away from its Proxmox VE cluster.
+  private var isForProxmox: Bool { target.store.isOfProxmox || target.profile == .proxmox }
+
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private var occasion: String?
 
@@ -60,6 +63,10 @@ struct ManualNodeStepsPrinter {
     let firewall =
       "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) "
       + "between all nodes in any firewall"
+    if isForProxmox {
+      let installation = "install Proxmox VE with this host name, and create no guests"
+      return print([installation, firewall, joinWithPvecm(node)], at: " on \(escaped(node.name))")
+    }
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
     var missing = hasFile ? [] : [escaped(target.path)]
     if !getsKey, let key = configuration.keyPath, !hasKey(machine, at: key) {
@@ -86,6 +93,17 @@ struct ManualNodeStepsPrinter {
     }
     let services = PacemakerFacts.mayBeRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
+  }
+
+  /// Returns the step after which the cluster has the same entry for the node as the file.
+  private func joinWithPvecm(_ node: AddNode) -> String {
+    var file = configuration
+    // After a dry run, the file does not have the node yet.
+    if let added = try? node.apply(to: file.document) { file = Configuration(added) }
+    let join = PvecmCommand.add(
+      through: nil, links: file.links, addresses: node.addresses,
+      id: try? file.nodeID(of: node.name), votes: node.votes)
+    return "join before you deploy this file, because pvecm adds the node itself: \(join)"
   }
 
   /// The first step on the machine; nil if the machine was asked and already has the right host
@@ -130,7 +148,7 @@ struct ManualNodeStepsPrinter {
   func printAfterRemoving(_ label: String, hasFiles: Bool) {
     let removal = PacemakerCommand.forget(String(label.trimmingPrefix("nodeid ")))
     let steps: [String]
-    if target.store.isOfProxmox {
+    if isForProxmox {
       steps = [
         "never power it on in this network with its old configuration: reinstall it, or to make it "
           + "stand alone, run there: "
@@ -173,7 +191,7 @@ struct ManualNodeStepsPrinter {
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
     let old = escaped(old)
     let name = escaped(name)
-    if target.store.isOfProxmox {
+    if isForProxmox {
       steps.append("move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)")
     } else if PacemakerFacts.here() != nil {
       steps.append(
