@@ -245,7 +245,7 @@ extension Simulation {
         let live = try program.live(command: "corosync-edit sync", needsCluster: true)
         var options = EditOptions()
         options.unifiesFiles = true
-        options.clusterLog = program.clusterLog
+        options.nodeSetup.clusterLog = program.clusterLog
         let editor = live.editor(options, observer: SilentObserver())
         try editor.leaveToOthers()
         _ = try editor.apply(EditRequest(.copy(bytes), command: "sync", user: 0))

@@ -10,7 +10,7 @@ extension NodeAgent {
     guard let snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it received an unexpected request")
     }
-    let editor = editor(proof: .seconds(staging.proofSeconds))
+    let editor = editor(timeLimit: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
     let loadable = old.replacingHostNames(with: staging.pinnedNames ?? [:])
@@ -33,7 +33,8 @@ extension NodeAgent {
     // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
-    let loader = editor.context.loader(PerChangeOptions(sent: staging.forced), cluster: cluster)
+    let loader = editor.context.with(PerChangeOptions(sent: staging.forced)).loader(
+      cluster: cluster)
     staged = RecordedChange(
       held: held, loader: loader, options: editor.options, watcher: watcher, old: old, new: new,
       rollback: rollback, before: before, starter: NodeID(rawValue: staging.starter),

@@ -179,10 +179,10 @@ package final class NodeAgent {
       try store.replaceEdit(
         Array(edit), with: Array(bytes), under: lock, allowingHardLinks: allowsHardLinks)
     case .verify:
-      guard let proof = try editor().runningProof() else {
+      guard let running = try editor().runningProof() else {
         throw NodeRefusal("corosync is not running there")
       }
-      var sight = NodeSight(proof)
+      var sight = NodeSight(running)
       sight.pmxcfsFault = editor().ownPmxcfsFault()
       return .sight(sight)
     case .machine(.look(_, _, onlyTurn: true), _):
@@ -230,12 +230,12 @@ package final class NodeAgent {
     return staged
   }
 
-  func editor(forcing forced: [String] = [], proof: Duration = LocalDaemonProcess.askLimit)
+  func editor(forcing forced: [String] = [], timeLimit: Duration = LocalDaemonProcess.askLimit)
     -> SafeEditor
   {
     var options = EditOptions()
     options.forced = Set(forced)
-    options.proofLimit = proof
+    options.proofLimit = timeLimit
     return live.editor(options)
   }
 }
@@ -249,7 +249,7 @@ extension NodeAgent {
     if let open, !isDryRun {
       try watch(over: open.id)
     } else if !isDryRun {
-      try ChangeRecovery(context: editor.context, mode: editor.mode)
+      try ChangeRecovery(context: editor.context)
         .finishOpenChanges()
     }
     let snapshot = try store.read()
@@ -315,7 +315,7 @@ extension NodeAgent {
       edit = try prepare()
     }
     if edit.objections.preflight.contains(where: { $0.check == .links }) {
-      ChangePreparation(context: editor.context, mode: editor.mode).waitForLinks()
+      ChangePreparation(context: editor.context).waitForLinks()
       edit = try prepare()
     }
     return .objections(
@@ -350,7 +350,7 @@ extension NodeAgent {
       return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
-    return IntermediateFileCheck(check: editor.context.contentCheck(editor.mode))
+    return IntermediateFileCheck(check: editor.context.contentCheck)
       .objections(to: steps, of: edit, daemonObjection: daemonObjection)
   }
 }

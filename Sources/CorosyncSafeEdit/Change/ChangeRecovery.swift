@@ -5,9 +5,8 @@ import SystemPackage
 /// Completes or undoes the changes that dead programs left unfinished.
 struct ChangeRecovery: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
-  private var rollback: OneFileRollback { OneFileRollback(context: context, mode: mode) }
+  private var rollback: OneFileRollback { OneFileRollback(context: context) }
 
   /// Completes or undoes all unfinished changes, newest first.
   func run(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
@@ -16,7 +15,7 @@ struct ChangeRecovery: UsesEditContext {
       results.append(try recover(entry, isKeeping: isKeeping))
     }
     // Another member may still wait for offline nodes, although this one has closed the change.
-    if results.isEmpty, mode.forced.contains(Preflight.Check.members.rawValue) {
+    if results.isEmpty, perChange.forced.contains(Preflight.Check.members.rawValue) {
       _ = try recoverOnAllNodes()
     }
     for id in try rethrowing(discardPartialEntries()) { observer.report(.discarded(id)) }
@@ -48,7 +47,7 @@ struct ChangeRecovery: UsesEditContext {
       observer.report(.recovering(entry))
       // An unfinished change is loaded even if the next one will not be.
       let context = context.loaded(by: context.daemon)
-      let recovery = try ChangeRecovery(context: context, mode: mode).recover(entry)
+      let recovery = try ChangeRecovery(context: context).recover(entry)
       if recovery.result == .inProgress { throw .busy(entry) }
       guard recovery.result.isFinal else { throw .unfinished(entry, recovery) }
     }
@@ -144,7 +143,7 @@ struct ChangeRecovery: UsesEditContext {
 
   /// Gives a node whose corosync is stopped the rollback content, if the other nodes have it.
   private func followRollback(_ held: HeldEntry) throws(SafeEditError) -> Recovery.Result {
-    guard let machine = options.machine else { return .waitingForOthers }
+    guard let machine = localNode.setup.machine else { return .waitingForOthers }
     guard try rethrowing(store.liveContent(of: held.entry)).content != nil else {
       return .waitingForOthers
     }
@@ -220,7 +219,7 @@ extension ChangeRecovery {
       // Links that are down now may be down because of the change. For a rollback that is no reason
       // to fail.
       before: unverified.isRollback ? before : before?.with(links: []))
-    let loader = context.loader(mode, cluster: cluster)
+    let loader = context.loader(cluster: cluster)
     let load = loader.loadAndVerify(
       contents.new, over: contents.old, before: contents.before?.withoutJoinCounts,
       recordingIn: held, &warnings)
@@ -269,7 +268,7 @@ extension ChangeRecovery {
   ) throws(SafeEditError) -> Recovery.Result {
     guard let cluster else { return .waiting(.old, unseenVersion: held.entry.unseenVersion) }
     let new = try rethrowing(store.journal.newBytes(of: held.entry.id))
-    let load = context.loader(mode, cluster: cluster).loadAndVerify(
+    let load = context.loader(cluster: cluster).loadAndVerify(
       configuration(snapshot.bytes), over: configuration(new),
       before: try expectedState(held.entry)?.withoutJoinCounts)
     warnings += load.warnings
@@ -284,7 +283,7 @@ extension ChangeRecovery {
   /// If the user has overridden the check of the members, it is the state as it is.
   private func expectedState(_ entry: JournalEntry) throws(SafeEditError) -> ClusterState? {
     let state = try clusterState()
-    let isForced = mode.forced.contains(Preflight.Check.members.rawValue)
+    let isForced = perChange.forced.contains(Preflight.Check.members.rawValue)
     return isForced ? state : state?.expecting(entry.change.members ?? [])
   }
 }

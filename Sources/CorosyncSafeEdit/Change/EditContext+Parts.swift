@@ -6,12 +6,17 @@ extension EditContext {
   var members: OtherMemberReader {
     OtherMemberReader(
       localNode: localNode, reach: options.reach,
-      changesOwnFiles: !store.backend.distributes || options.changesOwnCopies,
-      lacksProgram: options.lacksProgram)
+      changesOwnFiles: !store.backend.distributes || localNode.setup.changesOwnCopies,
+      lacksProgram: localNode.setup.lacksProgram)
+  }
+
+  var planOptions: ChangePlan.Options {
+    ChangePlan.Options(
+      perChange: perChange, reachesOthers: options.reach != nil, leavesOthers: options.leavesOthers)
   }
 
   var keyFiles: KeyFileComparer {
-    KeyFileComparer(localNode: localNode, reader: options.copyReader)
+    KeyFileComparer(localNode: localNode, reader: localNode.setup.copyReader)
   }
 
   var decisionSender: ConfirmOrRejectSender {
@@ -22,7 +27,7 @@ extension EditContext {
     OpenChangeWait(
       localNode: localNode, members: members, observer: observer,
       limit: options.lockLimit + options.proofLimit,
-      excusesOfflineNodes: options.forced.contains(Preflight.Check.members.rawValue),
+      excusesOfflineNodes: perChange.forcedByCaller.contains(Preflight.Check.members.rawValue),
       acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
       isDryRun: options.isDryRun)
   }
@@ -40,12 +45,12 @@ extension EditContext {
   var otherNodesPreflight: OtherNodesPreflight {
     OtherNodesPreflight(
       localNode: localNode, copies: copies(), keys: keyFiles, hazardRules: options.hazardRules,
-      forced: options.forced, leavesOthers: options.leavesOthers)
+      forced: perChange.forcedByCaller, leavesOthers: options.leavesOthers)
   }
 
-  func memberHostCheck(_ mode: PerChangeOptions) -> MemberHostCheck {
-    var check = MemberHostCheck(hazardRules: options.hazardRules, forced: mode.forced)
-    if let reach = options.reach, let reports = options.copyReader.reports {
+  var memberHostCheck: MemberHostCheck {
+    var check = MemberHostCheck(hazardRules: options.hazardRules, forced: perChange.forced)
+    if let reach = options.reach, let reports = localNode.setup.copyReader.reports {
       check.reports = { reports($0, reach) }
     }
     return check
@@ -53,30 +58,31 @@ extension EditContext {
 
   func copies(highestOfOthers: UInt64 = 0) -> ProxmoxFileCopies {
     ProxmoxFileCopies(
-      localNode: localNode, reach: options.reach, reader: options.copyReader, rules: options.rules,
+      localNode: localNode, reach: options.reach, reader: localNode.setup.copyReader,
+      rules: options.rules,
       highestOfOthers: highestOfOthers)
   }
 
-  func proxmoxFileChoice(_ mode: PerChangeOptions) -> ProxmoxFileChoice {
+  var proxmoxFileChoice: ProxmoxFileChoice {
     ProxmoxFileChoice(
-      localNode: localNode, members: members, wait: openChangeWait, forced: mode.forced)
+      localNode: localNode, members: members, wait: openChangeWait, forced: perChange.forced)
   }
 
-  func contentCheck(_ mode: PerChangeOptions) -> RuleAndHazardCheck {
+  var contentCheck: RuleAndHazardCheck {
     RuleAndHazardCheck(
       localNode: localNode, copies: copies(), members: members, rules: options.rules,
-      hazardRules: options.hazardRules, mode: mode)
+      hazardRules: options.hazardRules, perChange: perChange)
   }
 
-  func loader(_ mode: PerChangeOptions, cluster: any ClusterRuntime) -> ContentLoader {
+  func loader(cluster: any ClusterRuntime) -> ContentLoader {
     ContentLoader(
       localNode: localNode, copies: copies(), observer: observer,
-      timeToSpread: options.timeToSpread, mode: mode, cluster: cluster)
+      timeToSpread: localNode.setup.timeToSpread, perChange: perChange, cluster: cluster)
   }
 
   func changeGuard(of held: HeldEntry, cluster: any ClusterRuntime) -> ChangeGuard {
     ChangeGuard(
-      localNode: localNode, members: members, machine: options.machine,
+      localNode: localNode, members: members, machine: localNode.setup.machine,
       lockLimit: options.lockLimit, held: held, cluster: cluster)
   }
 

@@ -9,31 +9,55 @@ import SystemPackage
 final class EditContext: ReadsLocalNode, Sendable {
   let localNode: LocalNode
   let options: EditOptions
+  let perChange: PerChangeOptions
   let observer: any EditObserver
 
   init(
-    store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
-    options: EditOptions, observer: any EditObserver, runningFile: [UInt8]? = nil
+    _ localNode: LocalNode, _ options: EditOptions, _ perChange: PerChangeOptions,
+    _ observer: any EditObserver
   ) {
-    localNode = LocalNode(
-      store: store, daemon: daemon, cluster: cluster, options: options, runningFile: runningFile)
+    self.localNode = localNode
     self.options = options
+    self.perChange = perChange
     self.observer = observer
   }
 
   /// The running daemon that uses the file; nil if there is none.
   var daemon: (any ClusterRuntime)? { localNode.daemon }
 
-  /// Returns this context with other options, or with another observer.
-  func with(options: EditOptions? = nil, observer: (any EditObserver)? = nil) -> EditContext {
-    EditContext(
-      store: store, daemon: daemon, cluster: cluster, options: options ?? self.options,
-      observer: observer ?? self.observer, runningFile: localNode.runningFile)
+  /// Returns the context of another change, whose ``perChange`` begins anew from the options.
+  func forNewChange(as role: ChangeRole, options: EditOptions? = nil) -> EditContext {
+    let options = options ?? self.options
+    return with(options: options).with(PerChangeOptions(options, role: role))
   }
+
+  /// Returns this context with other options, or with another observer; ``perChange`` stays.
+  func with(options: EditOptions? = nil, observer: (any EditObserver)? = nil) -> EditContext {
+    let options = options ?? self.options
+    let node = LocalNode(
+      store: store, daemon: daemon, cluster: cluster, options: options,
+      runningFile: localNode.runningFile)
+    return EditContext(node, options, perChange, observer ?? self.observer)
+  }
+
+  func with(_ perChange: PerChangeOptions) -> EditContext {
+    EditContext(localNode, options, perChange, observer)
+  }
+
+  /// Returns this context with some of ``perChange`` changed.
+  func adjusting(_ adjust: (inout PerChangeOptions) -> Void) -> EditContext {
+    var perChange = perChange
+    adjust(&perChange)
+    return with(perChange)
+  }
+
+  /// Returns this context with more checks that don't apply.
+  func waiving(_ checks: Set<String>) -> EditContext { adjusting { $0.waived.formUnion(checks) } }
 
   /// Returns this context with another daemon that loads new contents; nil for none.
   func loaded(by cluster: (any ClusterRuntime)?) -> EditContext {
-    Self(store: store, daemon: daemon, cluster: cluster, options: options, observer: observer)
+    let node = LocalNode(store: store, daemon: daemon, cluster: cluster, options: options)
+    return EditContext(node, options, perChange, observer)
   }
 
   /// Returns a context that plans and checks as if all members had the running file on disk.
@@ -42,9 +66,10 @@ final class EditContext: ReadsLocalNode, Sendable {
   func planning(from running: Configuration) -> EditContext {
     var options = options
     options.unifiesFiles = false
-    return EditContext(
-      store: store, daemon: daemon, cluster: cluster, options: options, observer: observer,
+    let node = LocalNode(
+      store: store, daemon: daemon, cluster: cluster, options: options,
       runningFile: running.document.bytes)
+    return EditContext(node, options, perChange, observer)
   }
 }
 
@@ -56,6 +81,8 @@ protocol UsesEditContext: ReadsLocalNode {
 extension UsesEditContext {
   var localNode: LocalNode { context.localNode }
   var options: EditOptions { context.options }
+  var perChange: PerChangeOptions { context.perChange }
+  var role: ChangeRole { perChange.role }
   var observer: any EditObserver { context.observer }
 
   var jobFolder: JobFolder { JobFolder(in: store.journal.directory, clock: clock) }
@@ -64,11 +91,11 @@ extension UsesEditContext {
   func refuseDuringJob() throws(SafeEditError) {
     guard context.daemon != nil else { return }
     let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
-    guard let record, record.id != options.job else { return }
+    guard let record, record.id != role.job else { return }
     if let repair = record.repair {
       // Only a move is left for `recover`; any other interrupted repair is simply run again.
       let isUnfinished = jobFolder.hasRunner || repair.move != nil
-      if options.isPartOfRepair || !isUnfinished { return }
+      if role.isPartOfRepair || !isUnfinished { return }
     }
     throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
   }
@@ -77,7 +104,7 @@ extension UsesEditContext {
   ///
   /// A change would reach only this node, and the others would stop at their next start.
   func requireAskableDaemon() throws(SafeEditError) {
-    guard let reason = options.unaskedDaemon else { return }
+    guard let reason = localNode.setup.unaskedDaemon else { return }
     throw .impossible(
       "corosync is running with this file, but can't be queried: \(reason)",
       instead:

@@ -114,25 +114,3 @@ public struct SilentObserver: EditObserver {
   /// Ignores the event.
   public func report(_ event: EditEvent) {}
 }
-
-/// The observer of changes that follow from one that the user has confirmed.
-///
-/// Nobody is asked about them, and they can't be interrupted.
-struct AutoConfirmingObserver: EditObserver {
-  let base: any EditObserver
-
-  /// True if the user sees them as a part of that change, without an id of their own.
-  var isPartOfChange = false
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { false }
-  func goOn(with step: SeriesStep) -> Bool { !isPartOfChange }
-  func willWrite() { base.willWrite() }
-
-  func report(_ event: EditEvent) {
-    switch event {
-    case .written where isPartOfChange: break
-    default: base.report(event)
-    }
-  }
-}

@@ -15,12 +15,6 @@ public struct EditOptions: Sendable {
   /// True to run all checks, on all nodes, and write nothing.
   public var isDryRun = false
 
-  /// True if a dry run only makes the new content, and checks it on this node.
-  package var isPreview = false
-
-  /// False if the contents of a job add and remove ``ShortTimers`` themselves.
-  var managesShortTimers = true
-
   /// The timeout for acquiring a lock, and for another process to finish its change.
   public var lockLimit: Duration = .seconds(30)
 
@@ -29,17 +23,12 @@ public struct EditOptions: Sendable {
   /// If you don't set it, it is 30 seconds, or as long as a rollback can take with the timers of the
   /// cluster if that is longer.
   public var proofLimit: Duration {
-    get { chosenProofLimit ?? defaultProofLimit }
-    set { chosenProofLimit = newValue }
+    get { chosenVerificationLimit ?? defaultVerificationLimit }
+    set { chosenVerificationLimit = newValue }
   }
 
-  private var chosenProofLimit: Duration?
-  private var defaultProofLimit = Duration.seconds(30)
-
-  /// The time that nodes with a shared file have to load it before they are asked again.
-  ///
-  /// The file system may deliver the file to a node only after the first reload.
-  package var timeToSpread: Duration = .seconds(5)
+  private var chosenVerificationLimit: Duration?
+  private var defaultVerificationLimit = Duration.seconds(30)
 
   /// The number of changes that the journal keeps with their contents.
   public var historyLength = 100
@@ -56,9 +45,6 @@ public struct EditOptions: Sendable {
   /// The release that was set; nil if none was.
   private(set) var chosenRelease: Release?
 
-  /// The tool or platform that a file other than the live one is for.
-  package var profile: Profile?
-
   /// The rules that the new content must follow.
   public var rules: RuleSet = .standard
 
@@ -73,19 +59,6 @@ public struct EditOptions: Sendable {
   /// ``SafeEditor/live(path:command:options:observer:)`` sets this unless ``leavesOthers`` is true.
   public var reach: NodeReach?
 
-  /// The machine that tests new networks if no agents do; nil to test none.
-  var machine: (any MachineEnvironment)?
-
-  /// The reader of the copies that other nodes have of a shared file.
-  var copyReader = ProxmoxCopyReader.ssh
-
-  /// True if changes on Proxmox VE are made in the nodes' local copies first: see
-  /// ``ProxmoxFileChoice``.
-  package var changesOwnCopies = true
-
-  /// The log for changes of a shared file.
-  package var clusterLog = ProxmoxClusterLogWriter.perl
-
   /// True if the other nodes have their own files, which stay as they are.
   public var leavesOthers = false
 
@@ -99,20 +72,10 @@ public struct EditOptions: Sendable {
   /// The rules for hazards, which check the effect on a running cluster.
   public var hazardRules: HazardRuleSet = .standard
 
-  /// The id of the job to which the changes belong; nil for none.
-  var job: String?
-
-  /// True if the change belongs to a repair, whose record holds other changes back.
-  var isPartOfRepair = false
-
-  /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
-  var unaskedDaemon: String?
-
-  /// True if corosync is stopped on this machine, and will read the file when it starts.
-  var isFileOfStoppedDaemon = false
-
-  /// True if `corosync-edit`, which changes the files of all nodes, is not installed.
-  var lacksProgram = false
+  /// The setup of the editor's ``LocalNode``.
+  ///
+  /// It travels with the options so that ``SafeEditor/options`` can be handed to a second editor.
+  package var nodeSetup = NodeSetup()
 
   /// Creates the default options, which override no checks.
   public init() {}
@@ -121,15 +84,15 @@ public struct EditOptions: Sendable {
   init(reachingFrom machine: any MachineEnvironment) {
     reach = NodeReach()
     reach?.machine = machine
-    copyReader = machine.copyReader
-    clusterLog = machine.clusterLog
+    nodeSetup.copyReader = machine.copyReader
+    nodeSetup.clusterLog = machine.clusterLog
   }
 
   /// Returns these options with a default ``proofLimit`` that covers the outage of a budget.
   func allowing(_ budget: TimeBudget) -> EditOptions {
     var options = self
     let outage = min(budget.outageWithCommand, .seconds(3600))
-    options.defaultProofLimit = max(defaultProofLimit, outage)
+    options.defaultVerificationLimit = max(defaultVerificationLimit, outage)
     return options
   }
 

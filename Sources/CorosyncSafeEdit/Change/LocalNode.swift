@@ -14,9 +14,7 @@ final class LocalNode: Sendable {
   /// The daemon that loads new contents; nil if there is none, or if they are not loaded.
   let cluster: (any ClusterRuntime)?
   let release: Release
-
-  /// See ``EditOptions/profile``.
-  let profile: Profile?
+  let setup: NodeSetup
 
   /// The reader of what the daemon reads along with its file; nil to check none of that.
   let host: HostReader?
@@ -29,14 +27,14 @@ final class LocalNode: Sendable {
 
   init(
     store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
-    options: EditOptions, runningFile: [UInt8]?
+    options: EditOptions, runningFile: [UInt8]? = nil
   ) {
     self.runningFile = runningFile
     self.store = store
     self.daemon = daemon
     self.cluster = cluster
     release = options.release
-    profile = options.profile
+    setup = options.nodeSetup
     host = options.host
     timeLimit = options.proofLimit
   }
@@ -59,7 +57,7 @@ extension ReadsLocalNode {
         Document(ofClusterNode: bytes, release: localNode.release)
       }
     document.isOfProxmox = store.isOfProxmox
-    document.profile = localNode.profile
+    document.profile = localNode.setup.profile
     return document
   }
 

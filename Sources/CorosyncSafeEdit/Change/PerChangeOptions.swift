@@ -1,21 +1,25 @@
 import CorosyncConf
-import CorosyncStore
 
 /// The circumstances of one change, which can differ between the changes of one command.
 ///
-/// A mode begins with the user's options. The parts of a change read the mode instead of these.
+/// They begin as the caller's ``EditOptions``. From then on, the parts of a change read `forced` and
+/// `confirmWithin` only here, in ``EditContext/perChange``.
 struct PerChangeOptions: Sendable {
-  /// The checks that are overridden: by the user, or because they don't apply to this change.
-  var forced: Set<String>
+  var role = ChangeRole.command
+
+  /// The checks that the caller has overridden.
+  ///
+  /// Read this where overriding also permits an action, such as giving up an edit or an offline node.
+  let forcedByCaller: Set<String>
+
+  /// The checks that don't apply to this change.
+  var waived: Set<String> = []
+
+  /// The checks that don't refuse this change, for either reason.
+  var forced: Set<String> { forcedByCaller.union(waived) }
 
   /// The seconds in which the user must confirm this change; nil for no confirmation.
   var confirmWithin: Int?
-
-  /// The series of which the change is a step; nil for a single change.
-  var series: ChangeSeries?
-
-  /// The place of the change in that series.
-  var step: Change.Step?
 
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
@@ -35,34 +39,27 @@ struct PerChangeOptions: Sendable {
 
   /// True if the user has agreed that the change may cost the quorum.
   var acceptsLossOfQuorum: Bool { forced.contains(RuleID.quorumLost.rawValue) }
-
-  /// Returns this mode with more checks overridden.
-  func forcing(_ names: Set<String>) -> PerChangeOptions {
-    var mode = self
-    mode.forced.formUnion(names)
-    return mode
-  }
 }
 
 extension PerChangeOptions {
   /// The name for ``acceptsDeadLinks`` in the protocol between the nodes.
   private static let deadLinks = "dead-links"
 
-  init(_ options: EditOptions) {
-    self.init(forced: options.forced, confirmWithin: options.confirmWithin)
+  init(_ options: EditOptions, role: ChangeRole = .command) {
+    self.init(role: role, forcedByCaller: options.forced, confirmWithin: options.confirmWithin)
     acceptsDifferentFiles = options.unifiesFiles
     // A node may have a file that its daemon has not loaded yet. Such a file is replaced too.
-    if acceptsDifferentFiles { forced.insert(Preflight.Check.version.rawValue) }
+    if acceptsDifferentFiles { waived.insert(Preflight.Check.version.rawValue) }
   }
 
-  /// Creates the mode that another node has sent as ``namesForNodes``.
+  /// Creates the options that another node has sent as ``namesForNodes``.
   init(sent names: [String]) {
     self.init(
-      forced: Set(names).subtracting([Self.deadLinks]),
+      forcedByCaller: Set(names).subtracting([Self.deadLinks]),
       acceptsDeadLinks: names.contains(Self.deadLinks))
   }
 
-  /// The mode as ``ChangeSentToNodes`` sends it.
+  /// These options as ``ChangeSentToNodes`` sends them.
   var namesForNodes: [String] {
     forced.subtracting([Self.deadLinks]).union(acceptsDeadLinks ? [Self.deadLinks] : []).sorted()
   }

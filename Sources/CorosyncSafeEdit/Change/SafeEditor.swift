@@ -9,9 +9,6 @@ public import CorosyncStore
 public struct SafeEditor: Sendable, UsesEditContext {
   let context: EditContext
 
-  /// The mode of a change that the user asks for.
-  var mode: PerChangeOptions { PerChangeOptions(options) }
-
   /// The file, with its lock and journal.
   public var store: ConfigurationStore { context.store }
 
@@ -35,12 +32,18 @@ public struct SafeEditor: Sendable, UsesEditContext {
   ) {
     var store = store
     store.whenLocked = { observer.report(.waitingForLock($0)) }
-    context = EditContext(
-      store: store, daemon: cluster, cluster: options.isLoaded ? cluster : nil, options: options,
-      observer: observer)
+    let node = LocalNode(
+      store: store, daemon: cluster, cluster: options.isLoaded ? cluster : nil, options: options)
+    context = EditContext(node, options, PerChangeOptions(options), observer)
   }
 
   init(_ context: EditContext) { self.context = context }
+
+  /// Returns an editor whose changes have another role.
+  func acting(as role: ChangeRole) -> SafeEditor { SafeEditor(context.forNewChange(as: role)) }
+
+  /// This editor for dry runs that only make the new content, and check it on this node.
+  package var previewing: SafeEditor { acting(as: .preview) }
 }
 
 // MARK: Changes
@@ -60,7 +63,7 @@ extension SafeEditor {
   public func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
-    try ChangePreparation(context: context, mode: mode).prepare(request, above: usedVersion)
+    try ChangePreparation(context: context).prepare(request, above: usedVersion)
   }
 
   /// Makes all members load their current files, and waits until the cluster runs them.
@@ -74,7 +77,7 @@ extension SafeEditor {
   ///   would load different files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     context.awaitOwnPmxcfs()
-    return try ReloadWithoutChange(context: context, mode: mode).run()
+    return try ReloadWithoutChange(context: context).run()
   }
 }
 
@@ -95,7 +98,7 @@ extension SafeEditor {
   /// it is.
   public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
     context.awaitOwnPmxcfs()
-    return try ChangeRecovery(context: context, mode: mode).run(isKeeping: isKeeping)
+    return try ChangeRecovery(context: context).run(isKeeping: isKeeping)
   }
 
   /// Closes this node's records of unfinished changes of all nodes, before it gets another node's
@@ -103,7 +106,7 @@ extension SafeEditor {
   ///
   /// Throws ``SafeEditError/store(_:)``.
   public func leaveToOthers() throws(SafeEditError) {
-    try ChangeRecovery(context: context, mode: mode).leaveToOthers()
+    try ChangeRecovery(context: context).leaveToOthers()
   }
 
   /// Returns the unfinished series of this file; usually there is at most one.
@@ -130,7 +133,7 @@ extension SafeEditor {
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
     context.awaitOwnPmxcfs()
-    return try SeriesDriver(context: context, mode: mode).resume(series, direction)
+    return try SeriesDriver(context: context).resume(series, direction)
   }
 
   /// Throws if a series of changes is unfinished.

@@ -10,7 +10,6 @@ struct SingleChange: UsesEditContext {
   static let tries = 20
 
   private(set) var context: EditContext
-  private(set) var mode: PerChangeOptions
 
   /// The reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   private var obstacle: Objection?
@@ -19,59 +18,58 @@ struct SingleChange: UsesEditContext {
   private var newer = OtherNodesPreflight.NewerCopies()
 
   /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
-  static func obstacle(in context: EditContext, _ mode: PerChangeOptions) throws(SafeEditError)
-    -> ProxmoxFileChoice.Obstacle?
+  static func obstacle(in context: EditContext) throws(SafeEditError) -> ProxmoxFileChoice.Obstacle?
   {
-    guard context.store.backend.distributes, !context.options.isPreview else { return nil }
-    return try context.proxmoxFileChoice(mode).obstacle()
+    guard context.store.backend.distributes, !context.perChange.role.isPreview else { return nil }
+    return try context.proxmoxFileChoice.obstacle()
   }
 
   /// Finds out through which files a content reaches the nodes of Proxmox VE.
-  init(context: EditContext, mode: PerChangeOptions) throws(SafeEditError) {
-    try self.init(context: context, mode: mode, obstacle: Self.obstacle(in: context, mode))
+  init(context: EditContext) throws(SafeEditError) {
+    try self.init(context: context, obstacle: Self.obstacle(in: context))
   }
 
-  init(context: EditContext, mode: PerChangeOptions, obstacle: ProxmoxFileChoice.Obstacle?)
-    throws(SafeEditError)
-  {
+  init(context: EditContext, obstacle: ProxmoxFileChoice.Obstacle?) throws(SafeEditError) {
     self.context = context
-    self.mode = mode
     self.obstacle = obstacle?.reason
     guard store.backend.distributes else { return }
     if let obstacle {
       try acceptSharedFile(because: obstacle.reason)
       var options = options
-      options.changesOwnCopies = false
+      options.nodeSetup.changesOwnCopies = false
       self.context = context.with(options: options)
     }
-    guard !options.changesOwnCopies || options.isPreview else { return }
+    guard !localNode.setup.changesOwnCopies || role.isPreview else { return }
     newer = try self.context.otherNodesPreflight.newerCopies()
-    self.mode.highestCopyVersion = newer.copies.map(\.version).max() ?? 0
+    let highest = newer.copies.map(\.version).max() ?? 0
+    self.context = self.context.adjusting { $0.highestCopyVersion = highest }
   }
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
   private func acceptSharedFile(because obstacle: Objection) throws(SafeEditError) {
     // A job overrides checks because it changes all nodes at the same time.
-    guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
+    guard perChange.confirmWithin == nil, role.job == nil, !perChange.needsOwnCopies else {
       throw .impossible(
         "the nodes could not roll this change back automatically: \(obstacle)",
         instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
     }
     // The copies also differ from the shared file during a step of somebody's series.
-    if mode.series == nil, !mode.acceptsDifferentFiles {
+    if role.series == nil, !perChange.acceptsDifferentFiles {
       try context.seriesRecords.refuseDuringSeries()
     }
   }
 
-  /// Makes a change about which nobody is asked, because it is a part of a larger one.
+  /// Makes a step of a series.
+  ///
+  /// It has the checks of ``AttemptLoop``, but no plan, which could start a series of its own.
   func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     var warnings: [String] = []
     for attempt in 1...Self.tries {
+      let preflight = WritePreflight(waitingFor: context)
       var edit = try prepare(request)
       if edit.isUnchanged { return EditOutcome(.unchanged, edit, state: edit.state) }
       guard edit.objections.isEmpty else { throw .refused(edit) }
-      try Self.refuseToCutOff(edit, options)
-      let files = try reachFiles(for: edit, request, isRepeated: attempt > 1)
+      let files = try reachFiles(for: edit, request, after: preflight, isRepeated: attempt > 1)
       switch try files.compare(with: edit) {
       case .asExpected: break
       case .different(let files): throw .differentFiles(files)
@@ -80,8 +78,7 @@ struct SingleChange: UsesEditContext {
         guard revised.objections.isEmpty else { throw .refused(revised) }
         edit = revised
       }
-      edit.delivery = delivery(of: edit)
-      warnings += try files.check(edit)
+      warnings += try check(&edit, on: files)
       if let reason = observer.interruption { throw .interrupted(reason) }
       if let outcome = try write(edit, to: files, request) {
         return finish(outcome.adding(warnings))
@@ -95,31 +92,32 @@ struct SingleChange: UsesEditContext {
 
   /// Makes the new content, and checks it on this node.
   func prepare(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
-    try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
+    try ChangePreparation(context: context).prepareAfterOpenChanges(request)
   }
 
-  func delivery(of edit: PreparedEdit) -> Delivery {
+  /// Sets the delivery of a change, and lets its nodes check it; returns their warnings.
+  func check(_ edit: inout PreparedEdit, on files: any FilesToChange) throws(SafeEditError)
+    -> [String]
+  {
+    edit.delivery = delivery(of: edit)
+    return try files.check(edit)
+  }
+
+  private func delivery(of edit: PreparedEdit) -> Delivery {
     if let obstacle { return .sharedFileOnly(because: obstacle) }
     return context.members.nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
   }
 
-  /// Throws if only this node would make a change that all nodes must make at the same time.
-  static func refuseToCutOff(_ edit: PreparedEdit, _ options: EditOptions) throws(SafeEditError) {
-    if options.leavesOthers, edit.changesEncryptionOfMembers {
-      throw .impossible(
-        "encryption can't be changed on one node alone: it would be cut off from the others",
-        instead: "change it on all nodes at once, without --here")
-    }
-  }
-
   /// Connects to the nodes whose files a change replaces; `isRepeated` is false in the first attempt.
   func reachFiles(
-    for edit: PreparedEdit, _ request: EditRequest, isRepeated: Bool
+    for edit: PreparedEdit, _ request: EditRequest, after preflight: WritePreflight,
+    isRepeated: Bool
   ) throws(SafeEditError) -> any FilesToChange {
+    try preflight.check(edit)
     let budget = TimeBudget(from: edit.live, to: edit.candidate)
     let context = context.with(options: options.allowing(budget))
-    if let files = try FilesOfAllNodes(for: edit, request, context, mode) { return files }
-    guard mode.confirmWithin == nil else {
+    if let files = try FilesOfAllNodes(for: edit, request, context) { return files }
+    guard perChange.confirmWithin == nil else {
       throw .impossible(
         "--confirm-within requires a change on several nodes over ssh",
         instead:
@@ -127,7 +125,7 @@ struct SingleChange: UsesEditContext {
           + "another network first"
       )
     }
-    return OneFile(context: context, mode: mode, request: request, isRepeated: isRepeated)
+    return OneFile(context: context, request: request, isRepeated: isRepeated)
   }
 
   /// Brings a checked content into effect, or rolls it back.
@@ -150,10 +148,10 @@ struct SingleChange: UsesEditContext {
     outcome = outcome.withVersionOfFile(self)
     if change.writeFailures.isEmpty { outcome = outcome.warningOfCompression }
     // A series takes this look after its last step.
-    if outcome.result == .verified, mode.step == nil, !mode.acceptsLossOfQuorum {
+    if outcome.result == .verified, role.step == nil, !perChange.acceptsLossOfQuorum {
       outcome = outcome.afterLossOfQuorum(in: outcome.state) ?? outcome
     }
-    if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
+    if store.backend.distributes { localNode.setup.clusterLog.add(outcome, of: request) }
     return outcome
   }
 

@@ -111,9 +111,9 @@ package struct StoreAndDaemon: Sendable {
   ) -> SafeEditor {
     var options = allowingForTimers(options)
     options.release = options.chosenRelease ?? release()
-    options.isFileOfStoppedDaemon = isFileOfStoppedDaemon
-    options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
-    options.machine = machine
+    options.nodeSetup.isFileOfStoppedDaemon = isFileOfStoppedDaemon
+    options.nodeSetup.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
+    options.nodeSetup.machine = machine
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
     }
@@ -143,10 +143,10 @@ extension SafeEditor {
   ) throws(StoreError) -> SafeEditor {
     let live = try StoreAndDaemon(path: path, command: command)
     var options = options
-    options.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
+    options.nodeSetup.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
     // A shared file reaches all nodes without the program, but then they have no guards.
-    options.changesOwnCopies = !options.lacksProgram
-    let needsNoProgram = options.lacksProgram && live.store.backend.distributes
+    options.nodeSetup.changesOwnCopies = !options.nodeSetup.lacksProgram
+    let needsNoProgram = options.nodeSetup.lacksProgram && live.store.backend.distributes
     if options.reach == nil, !options.leavesOthers, !NodeReach.isSwitchedOff, !needsNoProgram {
       options.reach = NodeReach()
     }

@@ -59,6 +59,7 @@ extension SafeEditor {
 
   private func observed(by observer: any EditObserver) -> SafeEditor {
     SafeEditor(store: store, cluster: context.daemon, options: options, observer: observer)
+      .acting(as: role)
   }
 }
 

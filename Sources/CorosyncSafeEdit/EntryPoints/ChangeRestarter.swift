@@ -9,7 +9,7 @@ struct ChangeRestarter {
   /// Throws if the options keep the change from being final on all nodes.
   init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
     var options = context.options
-    guard options.isLoaded, !options.leavesOthers, options.confirmWithin == nil else {
+    guard options.isLoaded, !options.leavesOthers, context.perChange.confirmWithin == nil else {
       throw .impossible(
         "a restart requires a change that all nodes load without waiting for confirmation",
         instead: "make the change first, and restart when it is final")

@@ -23,9 +23,9 @@ final class CommandTurn {
 
   /// Waits for the turn; returns nil if the editor changes no cluster.
   init?(for editor: SafeEditor) throws(SafeEditError) {
-    let options = editor.options
-    guard let reach = options.reach, !options.lacksProgram,
-      editor.cluster != nil || options.isFileOfStoppedDaemon
+    let setup = editor.localNode.setup
+    guard let reach = editor.options.reach, !setup.lacksProgram,
+      editor.cluster != nil || setup.isFileOfStoppedDaemon
     else { return nil }
     state = editor.store.journal.directory
     reach.logins.recallOnce(from: editor.store)

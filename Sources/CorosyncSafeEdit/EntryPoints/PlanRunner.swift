@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Takes a change from the request to its outcome: observe, plan, check, ask, run.
+/// Runs the change of a command: the ``AttemptLoop``, with the question to the user and a restart.
 struct PlanRunner: UsesEditContext {
   let context: EditContext
   private let request: EditRequest
@@ -9,6 +9,12 @@ struct PlanRunner: UsesEditContext {
 
   /// Nil unless a restart is allowed.
   private let restarter: ChangeRestarter?
+
+  /// The job of the current plan, if the check of its restart has prepared that already.
+  private var checkedRestart: PreparedJob?
+
+  /// The plan to which the user has agreed in an earlier attempt.
+  private var confirmed: ChangePlan?
 
   init(_ request: EditRequest, allowing methods: ChangeMethods, _ context: EditContext)
     throws(SafeEditError)
@@ -22,43 +28,9 @@ struct PlanRunner: UsesEditContext {
   /// Makes the change on the machines of a renumbering; if there is none, on the members.
   func run(_ renumbering: ObservedRenumbering? = nil) throws(SafeEditError) -> ChangeOutcome {
     if renumbering == nil, let outcome = try continueUnfinishedWork() { return outcome }
-    var attempt = ChangeAttempt(announcesNodes: true)
-    var confirmed: ChangePlan?
-    for _ in 1...SingleChange.tries {
-      // 1. Observe.
-      var nodes: any ObservedNodes =
-        if let renumbering { renumbering } else {
-          try ObservedMembers(for: request, allowing: methods, attempt, context)
-        }
-
-      // 2. Plan. Most refusals happen here, before any other node is asked.
-      let draft = try ChangePlan(for: nodes.situation, allowing: methods, options)
-
-      // 3. Let every node check its part.
-      guard var plan = try nodes.check(draft) else {
-        attempt.scope = .allMembers
-        continue
-      }
-      let restart: PreparedJob?
-      do {
-        restart = try restarter?.check(&plan)
-      } catch {
-        return ChangeOutcome(restart: .refused(error))
-      }
-      if options.isDryRun || !plan.changesFile {
-        return finish(plan, after: try plan.preview(of: request, in: context), with: restart)
-      }
-
-      // 4. Ask.
-      guard isCovered(plan, by: confirmed) || ask(plan) else { return try declined(plan) }
-      confirmed = plan
-      if let reason = observer.interruption { throw .interrupted(reason) }
-
-      // 5. Run, unless another program was faster.
-      if let file = try nodes.run(plan) { return finish(plan, after: file, with: restart) }
-      attempt.startOver(after: nodes.situation)
-    }
-    throw .outrun(tries: SingleChange.tries)
+    let loop = AttemptLoop(
+      context: context, request: request, methods: methods, renumbering: renumbering)
+    return try loop.run(from: ChangeAttempt(announcesNodes: true), under: self)
   }
 
   /// Continues the series or the job of an earlier run of the same request; nil if there is none.
@@ -85,16 +57,41 @@ struct PlanRunner: UsesEditContext {
     return try rethrowing(request.bytes(over: live, store.journal))
       .flatMap { ClusterJob.restart(of: record, with: configuration($0)) }
   }
+}
+
+extension PlanRunner: PlanSupervisor {
+  mutating func check(_ plan: inout ChangePlan) -> ChangeOutcome? {
+    do {
+      checkedRestart = try restarter?.check(&plan)
+      return nil
+    } catch {
+      return ChangeOutcome(restart: .refused(error))
+    }
+  }
+
+  mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> ChangeOutcome? {
+    if isConfirmedAlready(plan) || userConfirms(plan) {
+      confirmed = plan
+      return nil
+    }
+    guard plan.phases.contains(.stopAll) else { throw .declined(plan.edit) }
+    return ChangeOutcome(restart: .declined)
+  }
+
+  func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
+    guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
+    return restarter.run(plan, after: file, checkedJob: checkedRestart)
+  }
 
   /// Operations mean the same for any content, so one answer is enough for them.
-  private func isCovered(_ plan: ChangePlan, by confirmed: ChangePlan?) -> Bool {
+  private func isConfirmedAlready(_ plan: ChangePlan) -> Bool {
     guard let confirmed, case .operations = request.content else { return false }
     return plan.nodes == confirmed.nodes && plan.edit.replacedEdits.isEmpty
       && plan.edit.restartNotes == confirmed.edit.restartNotes
       && plan.edit.delivery == confirmed.edit.delivery
   }
 
-  private func ask(_ plan: ChangePlan) -> Bool {
+  private func userConfirms(_ plan: ChangePlan) -> Bool {
     let edit = plan.edit
     if plan.phases.contains(.stopAll) {
       return observer.confirmRestart(
@@ -104,17 +101,5 @@ struct PlanRunner: UsesEditContext {
       return observer.confirm(PreparedMigration(edit: edit, migration: migration))
     }
     return plan.nodes.isEmpty ? observer.confirm(edit) : observer.confirm(edit, on: plan.nodes)
-  }
-
-  private func declined(_ plan: ChangePlan) throws(SafeEditError) -> ChangeOutcome {
-    guard plan.phases.contains(.stopAll) else { throw .declined(plan.edit) }
-    return ChangeOutcome(restart: .declined)
-  }
-
-  private func finish(_ plan: ChangePlan, after file: FileOutcome, with restart: PreparedJob?)
-    -> ChangeOutcome
-  {
-    guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
-    return restarter.run(plan, after: file, checkedJob: restart)
   }
 }

@@ -62,14 +62,14 @@ extension SafeEditor {
     let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
       .read()
     // Without a daemon, nothing would load the steps.
-    let canTakeSteps = renumbering != nil || cluster != nil && !options.isPreview
+    let canTakeSteps = renumbering != nil || cluster != nil && !role.isPreview
     let methods = canTakeSteps ? methods : methods.subtracting(.steps)
     return try PlanRunner(request, allowing: methods, context).run(renumbering)
   }
 
   /// Returns an editor with this node's daemon, if another command was just restarting that.
   private func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
-    guard options.isFileOfStoppedDaemon else { return self }
+    guard localNode.setup.isFileOfStoppedDaemon else { return self }
     let journal = store.journal
     let live = try rethrowing(
       StoreAndDaemon(path: nil, state: journal.directory.path, command: journal.process.command))

@@ -12,7 +12,9 @@ extension SafeEditor {
     guard let (record, move) = recordOfMove else { return nil }
     var options = options
     options.forced.formUnion(record.forced)
-    let context = context.with(options: options, observer: ConfirmedObserver(base: observer))
+    // The user has agreed to the move in the command that was interrupted.
+    let confirmed = ConfirmedObserver(base: observer) { observer.goOn(with: $0) }
+    let context = context.forNewChange(as: .command, options: options).with(observer: confirmed)
     let request = EditRequest(
       .candidate(Array(move.wanted), base: nil), command: record.command, user: geteuid())
     // Without a member, the user has agreed to a restart of all nodes.
@@ -32,17 +34,4 @@ extension SafeEditor {
     else { return nil }
     return (record, move)
   }
-}
-
-/// The observer of a change to which the user has agreed in an earlier command.
-private struct ConfirmedObserver: EditObserver {
-  let base: any EditObserver
-
-  var interruption: String? { base.interruption }
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
-  func goOn(with step: SeriesStep) -> Bool { base.goOn(with: step) }
-  func willWrite() { base.willWrite() }
-  func report(_ event: EditEvent) { base.report(event) }
 }

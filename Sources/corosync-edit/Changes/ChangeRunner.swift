@@ -50,13 +50,17 @@ struct ChangeRunner {
   }
 
   /// The editor of the file; it does not use the daemon if `--no-reload` is given.
-  var editor: SafeEditor { target.editor(editOptions) }
+  var editor: SafeEditor { previewingForOutput(target.editor(editOptions)) }
+
+  /// With `--output` the new content goes to another file, so no other node has to check it.
+  private func previewingForOutput(_ editor: SafeEditor) -> SafeEditor {
+    options.output == nil ? editor : editor.previewing
+  }
 
   private var editOptions: EditOptions {
     var editOptions = EditOptions(
       reach: reach, forced: options.overridden.force,
       limit: options.timeouts.limit, isDryRun: options.dryRun || options.output != nil)
-    editOptions.isPreview = options.output != nil
     editOptions.isLoaded = !options.noReload
     editOptions.confirmWithin = options.confirmWithin
     editOptions.leavesOthers = options.nodes.here
@@ -94,7 +98,7 @@ struct ChangeRunner {
     reporter.beforehand = beforehand
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
     reporter.showFileOutcome = printer.showText
-    let editor = target.editor(editOptions, observer: reporter)
+    let editor = previewingForOutput(target.editor(editOptions, observer: reporter))
     let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)

@@ -25,7 +25,7 @@ struct JobReporter {
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
-      observer: JobProgress(base: reporter))
+      observer: ConfirmedObserver(reportingTo: reporter))
   }
 
   /// Sets up the runner of a job that changes the running cluster of the target file.
@@ -102,19 +102,6 @@ extension JobOutcome {
     case .uncertain: .uncertain
     }
   }
-}
-
-/// Shows the progress of a job; from its first step on, a signal never ends the program at once.
-private struct JobProgress: EditObserver {
-  let base: ChangeReporter
-
-  var interruption: String? { base.interruption }
-
-  func willWrite() { base.willWrite() }
-  func report(_ event: EditEvent) { base.report(event) }
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
-  func goOn(with step: SeriesStep) -> Bool { true }
 }
 
 /// One JSON object with the fields of several; of equal fields the last one counts.

@@ -108,7 +108,7 @@ final class TargetFile: Sendable {
   func editor(_ options: EditOptions, observer: ChangeReporter) -> SafeEditor {
     var options = options
     options.release = release
-    options.profile = profile
+    options.nodeSetup.profile = profile
     return live.editor(options, observer: observer)
   }
 

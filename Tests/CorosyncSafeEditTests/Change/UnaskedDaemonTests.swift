@@ -7,7 +7,7 @@ struct UnaskedDaemonTests {
   @Test(arguments: [(false, true), (true, true), (false, false), (true, false)])
   func theFileIsWrittenOnlyForThisNodeAndWithoutAReload(isHere: Bool, isLoaded: Bool) throws {
     var bench = try TwinBench()
-    bench.options.unaskedDaemon = "it has no libraries"
+    bench.options.nodeSetup.unaskedDaemon = "it has no libraries"
     (bench.options.leavesOthers, bench.options.isLoaded) = (isHere, isLoaded)
     let outcome = try? bench.setToken(withCluster: false)
     let isAskedFor = isHere && !isLoaded

@@ -19,7 +19,7 @@ struct LibraryTests {
   @Test func `without the program, a change of all nodes is refused`() throws {
     var bench = try TwinBench()
     bench.options.reach = TwinMachine.reach
-    bench.options.lacksProgram = true
+    bench.options.nodeSetup.lacksProgram = true
     #expect { try bench.setToken() } throws: { "\($0)".contains("to be installed here") }
     #expect(try bench.text() == TwinBench.old)
   }
@@ -43,11 +43,11 @@ struct LibraryTests {
   @Test func `dead links travel between nodes, but are no check that a user can force`() {
     var options = EditOptions()
     options.forced = ["links", "dead-links"]
-    var mode = PerChangeOptions(options)
-    #expect(!mode.acceptsDeadLinks && mode.namesForNodes == ["links"])
-    mode.acceptsDeadLinks = true
-    #expect(mode.namesForNodes == ["dead-links", "links"])
-    let received = PerChangeOptions(sent: mode.namesForNodes)
+    var perChange = PerChangeOptions(options)
+    #expect(!perChange.acceptsDeadLinks && perChange.namesForNodes == ["links"])
+    perChange.acceptsDeadLinks = true
+    #expect(perChange.namesForNodes == ["dead-links", "links"])
+    let received = PerChangeOptions(sent: perChange.namesForNodes)
     #expect(received.acceptsDeadLinks && received.forced == ["links"])
   }
 }

@@ -34,8 +34,8 @@ struct PlanRunnerTests {
   @Test mutating func aPreviewRefusesToEncryptOneNodeDifferently() throws {
     bench.options.leavesOthers = true
     bench.options.isDryRun = true
-    bench.options.isPreview = true
-    let error = #expect(throws: SafeEditError.self) { try bench.run(.operations([cipher])) }
+    let editor = try bench.editor().previewing
+    let error = #expect(throws: SafeEditError.self) { try editor.apply(cipher) }
     #expect(error?.description.contains("one node alone") == true)
   }
 

@@ -28,7 +28,8 @@ struct NextStartTests {
 
   @Test func `a new knet_mtu must fit the narrowest path`() throws {
     let edit = try prepare("totem.knet_mtu", "9000")
-    let check = try #require(KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forced: [])))
+    let check = try #require(
+      KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forcedByCaller: [])))
     try #require(check.paths.count == 6)
     #expect(try check.judge(check.paths.map { ($0, .fits) }) == [])
     let error = #expect(throws: SafeEditError.self) {

@@ -71,9 +71,9 @@ struct TwinBench {
     if let pmxcfs {
       options.reach = TwinMachine.reach
       // The simulation has the agents and guards that change the own copies.
-      options.changesOwnCopies = false
-      options.copyReader = pmxcfs.reader
-      options.clusterLog = pmxcfs.log
+      options.nodeSetup.changesOwnCopies = false
+      options.nodeSetup.copyReader = pmxcfs.reader
+      options.nodeSetup.clusterLog = pmxcfs.log
     }
     options.lockLimit = .seconds(5)
     options.proofLimit = .seconds(5)

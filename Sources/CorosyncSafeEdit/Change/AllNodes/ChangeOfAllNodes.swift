@@ -16,7 +16,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   let localNode: LocalNode
   private let reach: NodeReach?
   private let observer: any EditObserver
-  private let mode: PerChangeOptions
+  private let perChange: PerChangeOptions
   private let group: [NodeConnection]
   private let edit: PreparedEdit
 
@@ -42,13 +42,14 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// Tells all nodes to write the new content of a change that they have recorded.
   init(
     writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
-    _ mode: PerChangeOptions, _ localNode: LocalNode, reach: NodeReach?, observer: any EditObserver
+    _ perChange: PerChangeOptions, _ localNode: LocalNode, reach: NodeReach?,
+    observer: any EditObserver
   ) {
     self.id = id
     self.edit = edit
     self.version = version
     self.group = group
-    self.mode = mode
+    self.perChange = perChange
     self.localNode = localNode
     self.reach = reach
     self.observer = observer
@@ -70,7 +71,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     sharedFile.unlock()
     let losses = lossesSinceVerification()
     guard losses.isEmpty else { return rollBack(for: losses) }
-    if let seconds = mode.confirmWithin {
+    if let seconds = perChange.confirmWithin {
       let reasons = refusals(of: .awaitWord(seconds: seconds))
       guard reasons.isEmpty else { return rollBack(for: reasons) }
       return outcome(.unconfirmed(seconds: seconds), version)
@@ -136,7 +137,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// Returns one line for each cause of problems with a content.
   private func lines(for reports: [ReportedProblem], in content: Configuration) -> [String] {
     if reports.isEmpty { return [] }
-    let steps = mode.series?.plan.contents.map(configuration) ?? []
+    let steps = perChange.role.series?.plan.contents.map(configuration) ?? []
     return ProblemSummary(
       nodes: group.map(\.node), configuration: content, linkNames: LinkNames(in: steps)
     ).lines(for: reports)

@@ -7,7 +7,6 @@ import FoundationEssentials
 /// On Proxmox VE these are the nodes' local copies.
 final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   let context: EditContext
-  private let mode: PerChangeOptions
   private let request: EditRequest
   private let group: [NodeConnection]
 
@@ -22,8 +21,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
 
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
-    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
-    _ mode: PerChangeOptions
+    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext
   ) throws(SafeEditError) {
     let members = context.members
     let nodes = members.nodes(changedBy: draft)
@@ -33,12 +31,11 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
     if let reason = context.observer.interruption { throw .interrupted(reason) }
     self.context = context
-    self.mode = mode
     self.request = request
     self.group = group
   }
 
-  private var preparation: ChangePreparation { ChangePreparation(context: context, mode: mode) }
+  private var preparation: ChangePreparation { ChangePreparation(context: context) }
   private var wait: OpenChangeWait { context.openChangeWait }
 
   var nodes: [String] { group.map(\.label) }
@@ -47,11 +44,11 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     var wait = wait
     wait.acceptsDifferentFiles = true
     let views = try wait.states(of: group)
-    if !mode.acceptsDifferentFiles {
+    if !perChange.acceptsDifferentFiles {
       let different = wait.differentFiles(in: Array(zip(group, views)))
       guard different.isEmpty else { return .different(different) }
       try context.seriesRecords
-        .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
+        .refuseDuringOtherSeries(than: role.series, on: Array(zip(group, views)))
     }
     self.views = views
     contents = Set(views.map(\.file))
@@ -92,9 +89,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     try ProxmoxMemberCheck(members: ofProxmox.map { node, view in (node.label, view.file) })
       .refuse(edit, of: store)
     // Every node would repeat these objections.
-    try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: false)
+    try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
-    let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
+    let forced = perChange.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
       .union([RuleID.rollbackNeedsQuorum.rawValue])
     let candidate = CandidateForNode(
       bytes: Data(edit.bytes), forced: forced.sorted(),
@@ -115,8 +112,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
-    var warnings = try NewNetworkCheck(of: edit, options, mode)?.run(on: group) ?? []
-    warnings += try KnetMTUCheck(of: edit, options, mode)?.run(on: group) ?? []
+    var warnings = try NewNetworkCheck(of: edit, options, perChange)?.run(on: group) ?? []
+    warnings += try KnetMTUCheck(of: edit, options, perChange)?.run(on: group) ?? []
     return warnings
   }
 
@@ -136,10 +133,10 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       if let reason = observer.interruption { throw .interrupted(reason) }
     }
     observer.willWrite()
-    isStaged = try stage(edit, as: id, wayBackVersion: version + 1)
+    isStaged = try stage(edit, as: id, rollbackVersion: version + 1)
     guard isStaged else { return nil }
     return ChangeOfAllNodes(
-      writing: id, edit, version: version, on: group, mode, localNode, reach: options.reach,
+      writing: id, edit, version: version, on: group, perChange, localNode, reach: options.reach,
       observer: observer)
   }
 
@@ -153,18 +150,18 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   ///
   /// The node with the lowest id comes first, so one of two simultaneous changes gets all nodes.
   private func stage(
-    _ edit: PreparedEdit, as id: EntryID, wayBackVersion: UInt64
+    _ edit: PreparedEdit, as id: EntryID, rollbackVersion: UInt64
   ) throws(SafeEditError) -> Bool {
     let limit = ChangeOfAllNodes.stepLimit
     let pinned = namesPinned(from: edit.live, to: edit.candidate, edit.state)
     let staging = ChangeSentToNodes(
-      entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
+      entry: id.description, bytes: Data(edit.bytes), wayBackVersion: rollbackVersion,
       command: request.command, user: request.user, login: request.login,
-      forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
+      forced: perChange.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: mode.confirmWithin != nil,
-      series: store.backend.distributes ? nil : mode.series.map { SeriesRecordMessage($0) },
-      job: options.job, step: mode.step, pinnedNames: pinned.isEmpty ? nil : pinned)
+      needsWord: perChange.confirmWithin != nil,
+      series: store.backend.distributes ? nil : role.series.map { SeriesRecordMessage($0) },
+      job: role.job, step: role.step, pinnedNames: pinned.isEmpty ? nil : pinned)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {

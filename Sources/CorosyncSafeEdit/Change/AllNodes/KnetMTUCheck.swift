@@ -24,9 +24,9 @@ struct KnetMTUCheck {
   private let configuration: Configuration
 
   /// Returns nil if neither the size nor the paths are new, or if the user overrides the check.
-  init?(of edit: PreparedEdit, _ options: EditOptions, _ mode: PerChangeOptions) {
+  init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
     // A series was checked as a whole.
-    guard mode.step == nil, !mode.forced.contains(Self.name), let state = edit.state,
+    guard perChange.role.step == nil, !perChange.forced.contains(Self.name), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
     func paths(besidesRunning isOnlyNew: Bool) -> [NewPath] {
@@ -37,8 +37,9 @@ struct KnetMTUCheck {
     let former = edit.live.knetMTU ?? 0
     self.paths = paths(besidesRunning: size == former)
     if self.paths.isEmpty { return nil }
-    let needsProof = size > Self.standardSize && !mode.forced.contains(Self.unmeasuredName)
-    unproven = needsProof ? Set(paths(besidesRunning: size <= former)) : []
+    let needsMeasurement =
+      size > Self.standardSize && !perChange.forced.contains(Self.unmeasuredName)
+    unproven = needsMeasurement ? Set(paths(besidesRunning: size <= former)) : []
     self.size = size
     configuration = edit.candidate
   }

@@ -6,9 +6,9 @@ struct NewNetworkCheck {
   private let configuration: Configuration
 
   /// Returns nil if the change has no new addresses of members, or if the user overrides the check.
-  init?(of edit: PreparedEdit, _ options: EditOptions, _ mode: PerChangeOptions) {
+  init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
     // A series was checked as a whole, and its rollback must not depend on the network.
-    guard mode.step == nil, !mode.forced.contains(Preflight.Check.links.rawValue),
+    guard perChange.role.step == nil, !perChange.forced.contains(Preflight.Check.links.rawValue),
       let state = edit.state
     else { return nil }
     paths = NewPath.all(

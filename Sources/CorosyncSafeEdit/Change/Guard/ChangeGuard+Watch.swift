@@ -26,7 +26,7 @@ extension ChangeGuard {
     guard let cluster = live.cluster else { return }
     #endif
     var options = live.allowingForTimers(EditOptions(reachingFrom: live.machine))
-    options.machine = live.machine
+    options.nodeSetup.machine = live.machine
     let context = SafeEditor(
       store: live.store, cluster: cluster, options: options, observer: SilentObserver()
     ).context

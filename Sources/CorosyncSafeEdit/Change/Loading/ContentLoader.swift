@@ -8,9 +8,9 @@ struct ContentLoader: ReadsLocalNode {
   let copies: ProxmoxFileCopies
   let observer: any EditObserver
 
-  /// See ``EditOptions/timeToSpread``.
+  /// See ``NodeSetup/timeToSpread``.
   let timeToSpread: Duration
-  var mode: PerChangeOptions
+  var perChange: PerChangeOptions
   let cluster: any ClusterRuntime
 
   /// The reason why the members did not load the file.
@@ -190,7 +190,7 @@ struct ContentLoader: ReadsLocalNode {
     }
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
     let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
-    let acceptsFaults = mode.forced.contains(NewLinkTrial.checkName)
+    let acceptsFaults = perChange.forced.contains(NewLinkTrial.checkName)
     var problems = failures.map {
       LoadProblem($0, in: configuration, explanation: trial?.explanation(of: $0) ?? "")
     }
@@ -214,14 +214,14 @@ struct ContentLoader: ReadsLocalNode {
   /// This loader for a rollback, which restores the file but can't repair a dead network.
   var acceptingDeadLinks: ContentLoader {
     var loader = self
-    loader.mode.acceptsDeadLinks = true
+    loader.perChange.acceptsDeadLinks = true
     return loader
   }
 
   /// This loader for a reload or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
     var loader = self
-    loader.mode.forced.insert(NewLinkTrial.checkName)
+    loader.perChange.waived.insert(NewLinkTrial.checkName)
     return loader
   }
 
@@ -229,17 +229,17 @@ struct ContentLoader: ReadsLocalNode {
   private func trial(of configuration: Configuration, before: ClusterState?, now: ClusterState?)
     -> NewLinkTrial?
   {
-    if mode.acceptsDeadLinks { return nil }
+    if perChange.acceptsDeadLinks { return nil }
     return .init(
       of: configuration, on: cluster, before: before, now: now, isProxmox: store.isOfProxmox)
   }
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {
-    failure.isDeadLink && mode.acceptsDeadLinks
+    failure.isDeadLink && perChange.acceptsDeadLinks
   }
 
   /// True if the user has overridden a failure.
   private func isForced(_ failure: Verification.Failure) -> Bool {
-    failure == .notQuorate && mode.acceptsLossOfQuorum
+    failure == .notQuorate && perChange.acceptsLossOfQuorum
   }
 }

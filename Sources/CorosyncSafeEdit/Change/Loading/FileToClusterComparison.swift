@@ -10,13 +10,13 @@ struct FileToClusterComparison: ReadsLocalNode {
 
   /// Compares, after a shared file has had time to reach the nodes; nil without a daemon.
   func compare() throws(SafeEditError) -> RunningProof? {
-    var proof = try compareNow()
+    var comparison = try compareNow()
     for _ in 1...5 {
-      guard proof?.differences.isEmpty == false, try isUnderWay() else { break }
+      guard comparison?.differences.isEmpty == false, try isUnderWay() else { break }
       cluster?.rest(for: .seconds(1))
-      proof = try compareNow()
+      comparison = try compareNow()
     }
-    return proof
+    return comparison
   }
 
   /// Waits until the cluster runs the content that the guards restored, with all links that still
@@ -24,12 +24,12 @@ struct FileToClusterComparison: ReadsLocalNode {
   func waitForRest() {
     let start = clock.uptime()
     while clock.uptime() - start < localNode.timeLimit {
-      if let proof = try? compare() {
-        if proof.messages.isEmpty { return }
-        let failures = proof.verification.failures
-        let isWhole = proof.away.isEmpty && proof.copyFault == nil
+      if let comparison = try? compare() {
+        if comparison.messages.isEmpty { return }
+        let failures = comparison.verification.failures
+        let isWhole = comparison.away.isEmpty && comparison.copyFault == nil
         if isWhole, failures.allSatisfy(\.isDeadLink),
-          clock.uptime() - start > proof.configuration.timeToConnect
+          clock.uptime() - start > comparison.configuration.timeToConnect
         {
           return
         }
@@ -79,18 +79,18 @@ struct FileToClusterComparison: ReadsLocalNode {
 
   /// Returns the problems of the other members' copies of a shared file, and of their key files.
   func copyFaults(
-    in proof: RunningProof
+    in comparison: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
     guard store.backend.distributes, let reach = copies.reach else { return ([], []) }
-    let others = proof.state.joinedIDs.subtracting([proof.state.localNode])
-    let (faults, missing) = copies.faultsOfOthers(besides: proof.configuration, of: others)
+    let others = comparison.state.joinedIDs.subtracting([comparison.state.localNode])
+    let (faults, missing) = copies.faultsOfOthers(besides: comparison.configuration, of: others)
     // Problems that this node has too were already reported for it.
-    let messages = faults.filter { $0.copy == nil || $0.copy != proof.copy }.map(\.message)
-    let reached = proof.configuration.nodes(in: others).filter { node in
+    let messages = faults.filter { $0.copy == nil || $0.copy != comparison.copy }.map(\.message)
+    let reached = comparison.configuration.nodes(in: others).filter { node in
       !missing.contains { $0.label == node.label }
     }
     let keys = self.keys.compare(
-      of: reached, for: proof.configuration, by: reach)
+      of: reached, for: comparison.configuration, by: reach)
     let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparer.otherKey)" }
     return (messages + otherKeys, missing + keys.missing)
   }

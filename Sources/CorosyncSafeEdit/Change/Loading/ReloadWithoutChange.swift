@@ -19,12 +19,11 @@ public struct ReloadOutcome: Sendable {
 /// Makes all members load files that no change of this program has written.
 struct ReloadWithoutChange: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
-    let result = context.loader(mode, cluster: cluster)
+    let result = context.loader(cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
@@ -46,17 +45,18 @@ struct ReloadWithoutChange: UsesEditContext {
     }
     let loaded = try running(besides: configuration)
     // The map alone does not show keys that the file has lost, or that a refused reload has deleted.
-    let found = try? RunningFileFinder(context: context, mode: mode).find(asksAll: false)
+    let found = try? RunningFileFinder(context: context).find(asksAll: false)
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
-    var edit = context.contentCheck(mode).check(
+    var edit = context.contentCheck.check(
       configuration, over: loaded, snapshot, before, addedLine: nil, running: found?.configuration,
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     let situation = Situation(request: request, edit: edit, work: .reload)
-    _ = try ChangePlan(for: situation, allowing: [], options)
-    edit.warningsOfChecks = try context.memberHostCheck(mode).check(edit)
-    if let machine = options.machine, let check = KnetMTUCheck(of: edit, options, mode) {
+    _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
+    edit.warningsOfChecks = try context.memberHostCheck.check(edit)
+    if let machine = localNode.setup.machine, let check = KnetMTUCheck(of: edit, options, perChange)
+    {
       edit.warningsOfChecks += try check.run(from: before.localNode, on: machine)
     }
     return edit

@@ -54,10 +54,10 @@ public struct RunningProof: Sendable {
 }
 
 extension NodeSight {
-  init(_ proof: RunningProof) {
+  init(_ running: RunningProof) {
     self.init(
-      version: proof.state.loadedVersion, isQuorate: proof.state.quorum?.isQuorate,
-      members: proof.state.joined.map(\.id.rawValue), messages: proof.messages,
-      needsRestart: proof.needsRestart)
+      version: running.state.loadedVersion, isQuorate: running.state.quorum?.isQuorate,
+      members: running.state.joined.map(\.id.rawValue), messages: running.messages,
+      needsRestart: running.needsRestart)
   }
 }

@@ -4,7 +4,6 @@ import CorosyncStore
 /// A change that has replaced ``OneFile``.
 struct ChangeOfOneFile: WrittenChange, UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
   let edit: PreparedEdit
   let held: HeldEntry
   var warnings: [String]
@@ -17,7 +16,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     guard let cluster else { return [] }
     load =
       observer.interruption.map { ContentLoadResult(reasons: [$0]) }
-      ?? context.loader(mode, cluster: cluster).loadAndVerify(
+      ?? context.loader(cluster: cluster).loadAndVerify(
         edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
         &warnings)
     return load.reasons
@@ -65,7 +64,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     defer { held.release() }
     var load = load
     load.reasons = reasons
-    return OneFileRollback(context: context, mode: mode)
+    return OneFileRollback(context: context)
       .run(held, edit, on: cluster, after: load, warnings)
   }
 }

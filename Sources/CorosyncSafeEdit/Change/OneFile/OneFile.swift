@@ -12,7 +12,6 @@ struct OneFile: FilesToChange, UsesEditContext {
     + "run \"corosync-edit recover\""
 
   let context: EditContext
-  let mode: PerChangeOptions
   let request: EditRequest
 
   /// True if an earlier attempt has checked the change on the other nodes.
@@ -27,23 +26,24 @@ struct OneFile: FilesToChange, UsesEditContext {
       draft.candidate.configVersion ?? 0 <= used
     else { return .asExpected }
     return .revised(
-      try ChangePreparation(context: context, mode: mode).prepare(request, above: used))
+      try ChangePreparation(context: context).prepare(request, above: used))
   }
 
   func announce(_ edit: PreparedEdit) {}
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: true)
+    try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: true)
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
     var warnings = try context.otherNodesPreflight.check(edit)
-    warnings += try context.memberHostCheck(mode).check(edit)
-    if let node = edit.state?.localNode, let machine = options.machine {
-      warnings += try NewNetworkCheck(of: edit, options, mode)?.run(from: node, on: machine) ?? []
-      warnings += try KnetMTUCheck(of: edit, options, mode)?.run(from: node, on: machine) ?? []
+    warnings += try context.memberHostCheck.check(edit)
+    if let node = edit.state?.localNode, let machine = localNode.setup.machine {
+      warnings +=
+        try NewNetworkCheck(of: edit, options, perChange)?.run(from: node, on: machine) ?? []
+      warnings += try KnetMTUCheck(of: edit, options, perChange)?.run(from: node, on: machine) ?? []
     }
     if case .copy = request.content { return warnings }
-    guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
+    guard localNode.setup.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
       return warnings
     }
     return try warnings + StoppedNodeCheck(reach: reach).check(edit)
@@ -55,7 +55,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       command: request.command, oldVersion: edit.live.versionText,
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
       members: edit.state?.joined.map(\.id.rawValue).sorted()
-    ).inJob(options.job, step: mode.step)
+    ).inJob(role.job, step: role.step)
     do throws(StoreError) {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
@@ -64,9 +64,9 @@ struct OneFile: FilesToChange, UsesEditContext {
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
-        allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: !isGood)
+        allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: !isGood)
       return ChangeOfOneFile(
-        context: context, mode: mode, edit: edit, held: written.entry,
+        context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
@@ -87,7 +87,7 @@ struct OneFile: FilesToChange, UsesEditContext {
   /// a step.
   private func isKnownToWork(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
     guard store.backend.distributes else { return true }
-    if try rethrowing(store.hasChange(ofJob: options.job)) { return false }
+    if try rethrowing(store.hasChange(ofJob: role.job)) { return false }
     let version = edit.live.configVersion
     guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
       return false

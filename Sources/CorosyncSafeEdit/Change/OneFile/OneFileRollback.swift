@@ -5,10 +5,9 @@ import CorosyncStore
 /// Restores the old content of ``OneFile``, and makes the cluster run it.
 struct OneFileRollback: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
   private var copies: ProxmoxFileCopies {
-    context.copies(highestOfOthers: mode.highestCopyVersion)
+    context.copies(highestOfOthers: perChange.highestCopyVersion)
   }
 
   /// Restores the old content after a change that failed.
@@ -213,7 +212,7 @@ struct OneFileRollback: UsesEditContext {
     case .atStart:
       return Outcome(reasons: [Self.waitsForStart], version: version, undo: undo)
     case .now(let cluster):
-      let load = context.loader(mode, cluster: cluster).acceptingDeadLinks.loadAndVerify(
+      let load = context.loader(cluster: cluster).acceptingDeadLinks.loadAndVerify(
         content, over: contents.new, before: contents.before?.withoutJoinCounts,
         isJustWritten: true,
         recordingIn: undo, &warnings)
@@ -238,7 +237,7 @@ struct OneFileRollback: UsesEditContext {
     ).inJob(entry.change.job)
     return try store.write(
       content.document.bytes, over: snapshot, as: change, under: lock,
-      allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: true)
+      allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: true)
   }
 }
 

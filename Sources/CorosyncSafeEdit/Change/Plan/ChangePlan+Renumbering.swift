@@ -7,14 +7,16 @@ extension ChangePlan {
   /// Without one, no reload reaches the nodes, so all of them restart.
   static func finishing(
     _ renumbering: Situation.Renumbering, _ situation: Situation, _ methods: ChangeMethods,
-    _ options: EditOptions
+    _ options: Options
   ) throws(SafeEditError) -> ChangePlan {
-    guard options.confirmWithin == nil else {
+    guard options.perChange.confirmWithin == nil else {
       throw .impossible(
         "the old network is gone, so this change can't be rolled back",
         instead: "make it without --confirm-within")
     }
-    if !renumbering.rivals.isEmpty, !options.forced.contains(Preflight.Check.quorum.rawValue) {
+    if !renumbering.rivals.isEmpty,
+      !options.perChange.forcedByCaller.contains(Preflight.Check.quorum.rawValue)
+    {
       throw .objected([objectionToRestartingRivals(in: renumbering)])
     }
     var edit = situation.edit

@@ -84,8 +84,17 @@ struct ChangePlan {
 // MARK: The choice
 
 extension ChangePlan {
+  /// The options on which the choice depends.
+  struct Options {
+    let perChange: PerChangeOptions
+
+    /// True if the other nodes may be reached with ssh.
+    let reachesOthers: Bool
+    let leavesOthers: Bool
+  }
+
   /// Chooses the phases, without reading or asking anything; throws if the change is refused.
-  init(for situation: Situation, allowing methods: ChangeMethods, _ options: EditOptions)
+  init(for situation: Situation, allowing methods: ChangeMethods, _ options: Options)
     throws(SafeEditError)
   {
     self = try Self.choose(situation, methods, options)
@@ -98,13 +107,15 @@ extension ChangePlan {
       }
       throw .refused(refused)
     }
-    if situation.work == .write { try SingleChange.refuseToCutOff(edit, options) }
+    if situation.work == .write {
+      try WritePreflight.refuseToCutOff(edit, leavingOthers: options.leavesOthers)
+    }
   }
 
   private var isAccepted: Bool { !changesFile || edit.objections.isEmpty }
 
   private static func choose(
-    _ situation: Situation, _ methods: ChangeMethods, _ options: EditOptions
+    _ situation: Situation, _ methods: ChangeMethods, _ options: Options
   ) throws(SafeEditError) -> ChangePlan {
     if let renumbering = situation.renumbering {
       return try finishing(renumbering, situation, methods, options)
@@ -130,22 +141,23 @@ extension ChangePlan {
   }
 
   /// Returns the methods that the user could allow, the preferred one first.
-  private static func methodsToOffer(in situation: Situation, _ options: EditOptions)
+  private static func methodsToOffer(in situation: Situation, _ options: Options)
     -> [ChangeMethods]
   {
     if let renumbering = situation.renumbering {
       return renumbering.members.isEmpty ? [.restart] : [.steps, .restart]
     }
     let edit = situation.edit
-    guard edit.state != nil, !options.isPreview else { return [] }
+    guard edit.state != nil, !options.perChange.role.isPreview else { return [] }
     // `/etc/pve` can't be written while all nodes are stopped.
     let canStopAll =
-      options.reach != nil && options.confirmWithin == nil && edit.live.document.isOfProxmox != true
+      options.reachesOthers && options.perChange.confirmWithin == nil
+      && edit.live.document.isOfProxmox != true
     return canStopAll ? [.steps, .restart] : [.steps]
   }
 
   private static func writing(
-    _ situation: Situation, _ methods: ChangeMethods, _ options: EditOptions
+    _ situation: Situation, _ methods: ChangeMethods, _ options: Options
   ) throws(SafeEditError) -> ChangePlan {
     var edit = situation.edit
     if methods.contains(.restart), edit.plan.needsFullStop {
@@ -188,9 +200,11 @@ extension ChangePlan {
     return try? edit.plan.migration?.get()
   }
 
-  private static func needsShortTimers(_ edit: PreparedEdit, _ options: EditOptions) -> Bool {
-    guard options.managesShortTimers, edit.changesEncryptionOfMembers else { return false }
-    return ShortTimers(from: edit.live, to: edit.candidate, confirmWithin: options.confirmWithin)
-      != nil
+  private static func needsShortTimers(_ edit: PreparedEdit, _ options: Options) -> Bool {
+    guard options.perChange.role.managesShortTimers, edit.changesEncryptionOfMembers else {
+      return false
+    }
+    let seconds = options.perChange.confirmWithin
+    return ShortTimers(from: edit.live, to: edit.candidate, confirmWithin: seconds) != nil
   }
 }

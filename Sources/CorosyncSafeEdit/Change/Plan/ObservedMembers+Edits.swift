@@ -10,7 +10,7 @@ extension ObservedMembers {
     try files?.waitForOtherChange()
     let edit = plan.edit
     let replacer = UnloadedEditReplacer(
-      context: context, mode: change.mode, running: transition.running,
+      context: context, running: transition.running,
       completedFile: transition.completion?.file,
       includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded })
     switch try replacer.run() {
@@ -35,13 +35,12 @@ extension ObservedMembers {
 
   /// Makes the confirmed change, now that the files are what the cluster runs.
   private func write(_ edit: PreparedEdit, over file: Configuration) -> FileOutcome {
-    var mode = change.mode
     // Nobody is asked again, so the change must be as safe as the user was told.
-    mode.needsOwnCopies = edit.delivery.promisesRollback
+    let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
     let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
     do {
       return try UnattendedChange(context: context, methods: methods.subtracting(.restart))
-        .write(request, mode: mode, scope: .file)
+        .write(request, scope: .file)
     } catch {
       // The files no longer have the edit, so "nothing was written" would be wrong.
       let state = try? clusterState()

@@ -8,26 +8,25 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   let change: SingleChange
   private(set) var situation: Situation
   private var attempt: ChangeAttempt
-
-  /// True if `/etc/pve` stays read-only on this node although corosync has quorum.
-  private let isPmxcfsStuck: Bool
+  private let preflight: WritePreflight
 
   /// The files that the plan replaces; nil before the check, and if it replaces none.
   private(set) var files: (any FilesToChange)?
 
-  /// Reads the situation; `mode` is nil for that of the user's options.
+  /// Reads the situation.
   init(
     for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
-    _ context: EditContext, mode: PerChangeOptions? = nil
+    _ context: EditContext
   ) throws(SafeEditError) {
-    isPmxcfsStuck = !context.awaitOwnPmxcfs()
-    let mode = (mode ?? PerChangeOptions(context.options)).forcing(request.waivedChecks)
-    let reader = SituationReader(context: context, request: request, methods: methods, mode: mode)
-    self.context = context
+    preflight = WritePreflight(waitingFor: context)
+    let reader = SituationReader(
+      context: context.waiving(request.waivedChecks), request: request, methods: methods)
     self.methods = methods
     self.attempt = attempt
     self.attempt.scope = reader.scope(for: attempt.scope)
     (situation, change) = try reader.read(self.attempt.scope)
+    // The context of `change` may plan from the running file, and then must not be used to write.
+    self.context = context.with(change.perChange)
   }
 
   // MARK: Checking
@@ -35,17 +34,14 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
     var plan = draft
     plan.warnings += change.warningsOfCopies
-    if options.isPreview || !plan.changesFile || plan.phases.contains(.stopAll) { return plan }
+    if role.isPreview || !plan.changesFile || plan.phases.contains(.stopAll) { return plan }
     if plan.phases.contains(.reload) {
       if options.isDryRun { plan.warnings += try reloader.check()?.warningsOfChecks ?? [] }
       return plan
     }
 
-    // The write would fail too, but the store can't tell this fault from a loss of quorum.
-    if isPmxcfsStuck { throw .objected([.pmxcfsNotJoined]) }
-
     let files = try change.reachFiles(
-      for: plan.edit, situation.request, isRepeated: attempt.isRepeated)
+      for: plan.edit, situation.request, after: preflight, isRepeated: attempt.isRepeated)
     self.files = files
     if situation.transition == nil {
       guard try refine(&plan, with: files) else { return nil }
@@ -53,9 +49,9 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       if attempt.announces { files.announce(plan.edit) }
     }
     plan.nodes = files.nodes
-    plan.edit.delivery = change.delivery(of: plan.edit)
-    plan.edit.warningsOfChecks = try files.check(plan.edit)
-    plan.warnings += plan.edit.warningsOfChecks
+    let warnings = try change.check(&plan.edit, on: files)
+    plan.edit.warningsOfChecks = warnings
+    plan.warnings += warnings
     return plan
   }
 
@@ -72,7 +68,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       situation.edit = edit
       situation.work = .nothing
     }
-    plan = try ChangePlan(for: situation, allowing: methods, options)
+    plan = try ChangePlan(for: situation, allowing: methods, context.planOptions)
     plan.warnings += change.warningsOfCopies
     return true
   }
@@ -98,7 +94,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     // This also leaves the connections to the nodes for the first step.
     try files.waitForOtherChange()
     do {
-      let outcome = try SeriesDriver(context: context, mode: change.mode)
+      let outcome = try SeriesDriver(context: context)
         .run(plan.edit, kind, situation.request)
       switch outcome.adding(plan.warnings) {
       case .single(let whole): return .single(change.finish(whole))
@@ -117,7 +113,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   }
 
   private var reloader: ReloadWithoutChange {
-    ReloadWithoutChange(context: context, mode: change.mode)
+    ReloadWithoutChange(context: context)
   }
 
   /// Makes the cluster load a change that the file already has.

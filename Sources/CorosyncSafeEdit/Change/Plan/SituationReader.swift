@@ -11,20 +11,20 @@ struct SituationReader: UsesEditContext {
   let context: EditContext
   let request: EditRequest
   let methods: ChangeMethods
-  let mode: PerChangeOptions
 
-  private var finder: RunningFileFinder { RunningFileFinder(context: context, mode: mode) }
+  private var finder: RunningFileFinder { RunningFileFinder(context: context) }
 
   /// Returns the scope in which to read, given the one that an attempt asks for.
-  ///
-  /// Previews, steps of jobs, copies, and changes in which the user chooses the version start from the
-  /// file as it is.
   func scope(for wanted: ChangeAttempt.Scope) -> ChangeAttempt.Scope {
-    if case .copy = request.content { return .file }
-    guard wanted != .file, cluster != nil, store.objection == nil, !options.isPreview,
-      options.job == nil, !request.setsVersion
-    else { return .file }
-    return mode.acceptsDifferentFiles ? .allMembers : wanted
+    let canChangeCluster = cluster != nil && store.objection == nil
+    guard wanted != .file, canChangeCluster, !takesFileAsItIs else { return .file }
+    return perChange.acceptsDifferentFiles ? .allMembers : wanted
+  }
+
+  /// True for copies, previews, steps of jobs, and changes in which the user chooses the version.
+  private var takesFileAsItIs: Bool {
+    if case .copy = request.content { return true }
+    return role.isPreview || role.job != nil || request.setsVersion
   }
 
   /// Throws if the new content can't be made, or if an edit by hand is in its way.
@@ -32,10 +32,10 @@ struct SituationReader: UsesEditContext {
     if scope != .file, let running = try finder.find(asksAll: scope == .allMembers) {
       return try read(from: running)
     }
-    let obstacle = try SingleChange.obstacle(in: context, mode)
+    let obstacle = try SingleChange.obstacle(in: context)
     if scope == .thisNode, obstacle?.isDifferentCopy == true { return try read(.allMembers) }
 
-    let change = try SingleChange(context: context, mode: mode, obstacle: obstacle)
+    let change = try SingleChange(context: context, obstacle: obstacle)
     let situation = Result { () throws(SafeEditError) in try readFile(for: change) }
     if scope == .thisNode, suggestsOtherFile(situation) { return try read(.allMembers) }
     return (try situation.get(), change)
@@ -67,7 +67,7 @@ extension SituationReader {
     if let request = removingLeftoverTimers(from: situation.edit.live) {
       situation = Situation(request: request, edit: try change.prepare(request))
     }
-    situation.filesMayDiffer = mode.acceptsDifferentFiles
+    situation.filesMayDiffer = perChange.acceptsDifferentFiles
     let othersMayLackFile = situation.filesMayDiffer && !store.backend.distributes
     if situation.edit.isUnchanged, !othersMayLackFile {
       let version = situation.edit.live.version
@@ -80,7 +80,7 @@ extension SituationReader {
   /// Returns a request that also removes the short timers which the same change has left; nil if
   /// it has left none.
   private func removingLeftoverTimers(from live: Configuration) -> EditRequest? {
-    guard cluster != nil, options.managesShortTimers, options.confirmWithin == nil,
+    guard cluster != nil, role.managesShortTimers, perChange.confirmWithin == nil,
       case .operations(let operations) = request.content,
       let interrupted = InterruptedEncryptionChange(leaving: live, in: store),
       let wanted = try? interrupted.before.document.applying(operations)
@@ -99,8 +99,8 @@ extension SituationReader {
   private func read(from running: RunningFile) throws(SafeEditError) -> Reading {
     let transition = try Transition(
       from: running, by: request, store.journal,
-      forcesVersion: options.forced.contains(Preflight.Check.version.rawValue),
-      replacesAll: mode.acceptsDifferentFiles)
+      forcesVersion: perChange.forcedByCaller.contains(Preflight.Check.version.rawValue),
+      replacesAll: perChange.acceptsDifferentFiles)
     let planning = preparation(for: transition)
     let situation: Situation
     if transition.asksForNothing, !transition.obstacles.isEmpty {
@@ -110,23 +110,24 @@ extension SituationReader {
     } else {
       situation = try self.situation(of: transition)
     }
-    return (situation, try SingleChange(context: planning.context, mode: planning.mode))
+    return (situation, try SingleChange(context: planning.context))
   }
 
   private func preparation(for transition: Transition) -> ChangePreparation {
     let planning = context.planning(from: transition.base)
-    var mode = PerChangeOptions(planning.options).forcing(transition.request.waivedChecks)
-    mode.usedVersion = transition.usedVersion
+    var perChange = PerChangeOptions(planning.options, role: role)
+    perChange.waived.formUnion(transition.request.waivedChecks)
+    perChange.usedVersion = transition.usedVersion
     // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
     if transition.completion?.isWholeChange == true {
-      mode.forced.insert(Preflight.Check.members.rawValue)
+      perChange.waived.insert(Preflight.Check.members.rawValue)
     }
-    return ChangePreparation(context: planning, mode: mode)
+    return ChangePreparation(context: planning.with(perChange))
   }
 
   private func situation(of transition: Transition) throws(SafeEditError) -> Situation {
     let preparation = preparation(for: transition)
-    let completion = try transition.completion?.check(in: context, preparation.mode)
+    let completion = try transition.completion?.check(in: context.with(preparation.perChange))
     var edit: PreparedEdit
     do {
       edit = try preparation.prepareAfterOpenChanges(transition.request)
@@ -152,7 +153,7 @@ extension SituationReader {
       let forced = try? Transition(
         from: running, by: request, store.journal, forcesVersion: true, replacesAll: false),
       forced.obstacles.isEmpty, let situation = try? situation(of: forced),
-      (try? ChangePlan(for: situation, allowing: methods, options)) != nil
+      (try? ChangePlan(for: situation, allowing: methods, context.planOptions)) != nil
     else { return nil }
     return forced.replaced.first(where: \.isOwn)?.isDiscarded == true ? .discards : .applies
   }

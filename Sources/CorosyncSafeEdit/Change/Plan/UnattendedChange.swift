@@ -16,44 +16,38 @@ struct UnattendedChange: UsesEditContext {
   ///
   /// Throws if other work is unfinished.
   func continueSeries(of request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
-    let mode = PerChangeOptions(options).forcing(request.waivedChecks)
-    if options.isPreview { return nil }
+    let context = context.waiving(request.waivedChecks)
+    if role.isPreview { return nil }
     // A node that missed steps gets its file from the others, even if they have not finished.
-    if mode.acceptsDifferentFiles, !methods.contains(.steps) { return nil }
+    if perChange.acceptsDifferentFiles, !methods.contains(.steps) { return nil }
     try refuseDuringJob()
     let records = context.seriesRecords
     guard methods.contains(.steps) else {
       try records.refuseDuringSeries()
       return nil
     }
-    if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
+    if !options.isDryRun { try ChangeRecovery(context: context).finishOpenChanges() }
     guard let series = try records.open().first else { return nil }
     guard try records.series(series, leadsToResultOf: request) else {
       throw try records.refusal(for: series)
     }
-    return try SeriesDriver(context: context, mode: mode).resumeOrPreview(series)
+    return try SeriesDriver(context: context).resumeOrPreview(series)
   }
 
   /// Plans, checks and makes a change, whatever else is unfinished.
-  func write(
-    _ request: EditRequest, mode: PerChangeOptions? = nil, scope: ChangeAttempt.Scope = .thisNode
-  ) throws(SafeEditError) -> FileOutcome {
-    var attempt = ChangeAttempt(scope: scope)
-    for _ in 1...SingleChange.tries {
-      var members = try ObservedMembers(
-        for: request, allowing: methods, attempt, context, mode: mode)
-      let draft = try ChangePlan(for: members.situation, allowing: methods, options)
-      guard let plan = try members.check(draft) else {
-        attempt.scope = .allMembers
-        continue
-      }
-      if options.isDryRun || !plan.changesFile { return try plan.preview(of: request, in: context) }
-      if let reason = observer.interruption { throw .interrupted(reason) }
-      if let outcome = try members.run(plan) { return outcome }
-      attempt.startOver(after: members.situation)
-    }
-    throw .outrun(tries: SingleChange.tries)
+  func write(_ request: EditRequest, scope: ChangeAttempt.Scope = .thisNode) throws(SafeEditError)
+    -> FileOutcome
+  {
+    try AttemptLoop(context: context, request: request, methods: methods)
+      .run(from: ChangeAttempt(scope: scope), under: self)
   }
+}
+
+/// Nobody is asked, and nothing follows the change of the file.
+extension UnattendedChange: PlanSupervisor {
+  func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
+  func ask(about plan: ChangePlan) -> FileOutcome? { nil }
+  func finish(_ plan: ChangePlan, after file: FileOutcome) -> FileOutcome { file }
 }
 
 extension SafeEditor {

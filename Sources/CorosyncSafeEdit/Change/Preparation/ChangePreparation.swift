@@ -5,10 +5,9 @@ import CorosyncStore
 /// Makes the new content of a change from the current file, and finds the objections to it.
 struct ChangePreparation: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
   private var copies: ProxmoxFileCopies {
-    context.copies(highestOfOthers: mode.highestCopyVersion)
+    context.copies(highestOfOthers: perChange.highestCopyVersion)
   }
 
   /// Makes the new content, with a `config_version` above `usedVersion`, and checks it.
@@ -23,8 +22,8 @@ struct ChangePreparation: UsesEditContext {
     case .candidate(let bytes, _):
       if let objection = document(bytes).objection(to: .install) { throw .edit(objection) }
     case .copy, .restore:
-      if mode.forced.isSuperset(of: request.waivedChecks) { break }
-      return try ChangePreparation(context: context, mode: mode.forcing(request.waivedChecks))
+      if perChange.forced.isSuperset(of: request.waivedChecks) { break }
+      return try ChangePreparation(context: context.waiving(request.waivedChecks))
         .prepare(request, above: usedVersion)
     }
     let state = try clusterState()
@@ -43,7 +42,7 @@ struct ChangePreparation: UsesEditContext {
     }
     let isLonger = candidate.document.lines.count > raw.lines.count
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
-    var contentCheck = context.contentCheck(mode)
+    var contentCheck = context.contentCheck
     contentCheck.disputedNodes = request.disputedNodes
     // A request that sets the version starts from the file, which may have an unloaded edit.
     let mayRunOtherFile = state?.loadedVersion != live.configVersion || request.setsVersion
@@ -62,7 +61,7 @@ struct ChangePreparation: UsesEditContext {
     // contains.
     let running = try running(besides: live)
     let takesOtherVersion =
-      request.setsVersion || mode.forced.contains("version") || running.runsLike(candidate)
+      request.setsVersion || perChange.forced.contains("version") || running.runsLike(candidate)
     return contentCheck.check(
       candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
       accepting: takesOtherVersion ? [.version] : [])
@@ -73,7 +72,7 @@ struct ChangePreparation: UsesEditContext {
   /// The file and the cluster can't be read at the same moment, so another program's change can
   /// look like a problem of the cluster. Objections are therefore checked twice.
   func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
-    if !options.isPreview {
+    if !role.isPreview {
       if let objection = store.objection { throw .store(objection) }
       if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
     }
@@ -90,7 +89,7 @@ struct ChangePreparation: UsesEditContext {
 
   private func finishOpenChanges() throws(SafeEditError) {
     if options.isDryRun || plansFromRunningFile { return }
-    try ChangeRecovery(context: context, mode: mode).finishOpenChanges()
+    try ChangeRecovery(context: context).finishOpenChanges()
   }
 
   /// Gives links time to connect again, which can take a moment after another change.
@@ -142,7 +141,7 @@ struct ChangePreparation: UsesEditContext {
       guard own.index.pair(.configVersion) != nil else { return candidate }
       return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
     }
-    if !mode.forced.contains("base") {
+    if !perChange.forced.contains("base") {
       try OutdatedBaseCheck(localNode: localNode).refuse(candidate, base: base, live, snapshot)
     }
     return candidate
@@ -156,7 +155,8 @@ struct ChangePreparation: UsesEditContext {
   ) throws(SafeEditError) -> Document {
     if case .copy = request.content { return document }
     let own = Configuration(document).configVersion
-    let inUse = try copies.versionsInUse(by: [live], in: state) + [usedVersion, mode.usedVersion]
+    let inUse =
+      try copies.versionsInUse(by: [live], in: state) + [usedVersion, perChange.usedVersion]
     let highest = inUse.max() ?? 0
     if let own, own > highest || request.setsVersion {
       guard own <= max(highest, UInt64(Int64.max)) else {

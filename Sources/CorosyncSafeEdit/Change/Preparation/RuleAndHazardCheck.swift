@@ -10,7 +10,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   let members: OtherMemberReader
   let rules: RuleSet
   let hazardRules: HazardRuleSet
-  let mode: PerChangeOptions
+  let perChange: PerChangeOptions
 
   /// False to leave out what depends on the files, names and addresses of this machine.
   var asksMachine = true
@@ -51,13 +51,13 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
     // A series was checked as a whole, and each of its steps must remain possible to undo.
     let unreadable =
-      isWritten && mode.series == nil ? unreadableForProxmox(new, old, over: live) : []
+      isWritten && perChange.role.series == nil ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
       findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
       hazards: plan.hazards.filter { isRefused($0, state) && (cluster != nil || $0.concernsStart) },
       preflight: preflight.filter {
         !accepting.contains($0.check)
-          && !($0.isForcible && mode.forced.contains($0.check.rawValue))
+          && !($0.isForcible && perChange.forced.contains($0.check.rawValue))
       })
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
@@ -124,7 +124,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private var host: HostReader? { asksMachine && cluster != nil ? localNode.host : nil }
 
   private var ruleOptions: RuleOptions {
-    RuleOptions(profile: store.isOfProxmox ? .proxmox : localNode.profile, resolver: host?.resolver)
+    RuleOptions(
+      profile: store.isOfProxmox ? .proxmox : localNode.setup.profile, resolver: host?.resolver)
   }
 
   /// Returns a configuration in which the names of users and groups are looked up.
@@ -137,7 +138,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
 
   private func isRefused(_ finding: Diagnostic) -> Bool {
     finding.severity == .error
-      && (Objections.isNeverForced(finding) || !mode.forced.contains(finding.rule.rawValue))
+      && (Objections.isNeverForced(finding) || !perChange.forced.contains(finding.rule.rawValue))
   }
 
   /// True if the daemons can't load the candidate because of an error that the current file has
@@ -145,7 +146,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private func isUnloadable(_ finding: Diagnostic) -> Bool {
     guard cluster != nil, finding.severity == .error else { return false }
     if Objections.isNeverForced(finding) { return true }
-    return rules.stage(of: finding.rule) == .reload && !mode.forced.contains(finding.rule.rawValue)
+    return rules.stage(of: finding.rule) == .reload
+      && !perChange.forced.contains(finding.rule.rawValue)
   }
 
   /// True if a hazard is an objection; the user can't override those that a reload refuses.
@@ -156,7 +158,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     case .refusedByReload: true
     case .accepted where hazard.remedy == .simultaneousReload && members.changesAllNodes(state):
       false
-    case .accepted: !mode.forced.contains(hazard.id.rawValue)
+    case .accepted: !perChange.forced.contains(hazard.id.rawValue)
     case .notice: false
     }
   }

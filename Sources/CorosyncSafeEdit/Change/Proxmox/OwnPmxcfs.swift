@@ -18,7 +18,9 @@ extension EditContext {
   /// Returns false if the file stays read-only although corosync has quorum.
   @discardableResult
   func awaitOwnPmxcfs() -> Bool {
-    guard store.isOfProxmox, cluster != nil, let machine = options.machine else { return true }
+    guard store.isOfProxmox, cluster != nil, let machine = localNode.setup.machine else {
+      return true
+    }
     return machine.awaitPmxcfs()
   }
 }

@@ -4,7 +4,6 @@ import CorosyncStore
 /// Begins and resumes changes that take steps, and decides what happens if a step fails.
 struct SeriesDriver: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
   private var records: SeriesRecordKeeper { context.seriesRecords }
 
@@ -12,19 +11,18 @@ struct SeriesDriver: UsesEditContext {
   func run(_ edit: PreparedEdit, _ kind: ChangePlan.SeriesKind, _ request: EditRequest)
     throws(SafeEditError) -> FileOutcome
   {
-    var mode = mode
     // Nobody is asked about the steps, so they must be as safe as the user was told.
-    mode.needsOwnCopies = edit.delivery.promisesRollback
+    let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
     func begin() throws(SafeEditError) -> SeriesStepLoop {
       let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
-      return SeriesStepLoop(context: context, mode: mode, held: held)
+      return SeriesStepLoop(context: context, held: held)
     }
     switch kind {
     case .links: return .series(runOrPause(try begin()))
     case .votes: return .single(try runOrRollBack(begin(), edit))
     case .encryption:
       // Its journal entries are record enough. That of a series would block other changes.
-      let writer = SeriesStepWriter(context: context, mode: mode)
+      let writer = SeriesStepWriter(context: context)
       return .single(try writer.write(edit.bytes, over: edit.snapshot.bytes, by: request))
     }
   }
@@ -49,10 +47,10 @@ struct SeriesDriver: UsesEditContext {
     }
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     guard cluster != nil else { throw .seriesNeedsCluster(series) }
-    var mode = mode
     // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
-    mode.needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-    let loop = SeriesStepLoop(context: context, mode: mode, held: held)
+    let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
+    let context = context.adjusting { $0.needsOwnCopies = needsOwnCopies }
+    let loop = SeriesStepLoop(context: context, held: held)
     let outcome = loop.run(from: position, direction)
     return outcome.isFirstStepRolledBack ? discarding(outcome, held) : outcome
   }
@@ -102,8 +100,9 @@ struct SeriesDriver: UsesEditContext {
   private func rollBack(
     _ forward: SeriesOutcome, of loop: SeriesStepLoop, _ edit: PreparedEdit, for reasons: [String]
   ) -> EditOutcome {
-    let undoing = context.with(observer: AutoConfirmingObserver(base: observer))
-    let back = SeriesStepLoop(context: undoing, mode: loop.mode, held: loop.held)
+    let undoing = loop.context.with(
+      observer: ConfirmedObserver(base: observer, isInterruptible: false))
+    let back = SeriesStepLoop(context: undoing, held: loop.held)
       .run(from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {
       return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
@@ -133,7 +132,7 @@ struct SeriesDriver: UsesEditContext {
   ) -> EditOutcome {
     var edit = edit
     if case .completed = series.ending {
-      edit = context.contentCheck(mode).check(
+      edit = context.contentCheck.check(
         edit, endingWith: last.edit.candidate)
     }
     return EditOutcome(

@@ -4,7 +4,6 @@ import CorosyncStore
 /// Makes the steps of a series one after the other, or undoes them.
 struct SeriesStepLoop: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
   let held: HeldSeries
 
   private static let rollbackIsCancelled =
@@ -24,7 +23,7 @@ struct SeriesStepLoop: UsesEditContext {
     var position = start
     var outcomes: [EditOutcome] = []
     func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
-      let isTimed = direction == .onward && waitsForConfirmation && mode.confirmWithin != nil
+      let isTimed = direction == .onward && waitsForConfirmation && perChange.confirmWithin != nil
       let isCancelled = isTimed && position > 0 && ending.leavesNothingToGuards
       return SeriesOutcome(
         plan, at: position, ending, of: localNode, steps: outcomes,
@@ -74,7 +73,7 @@ struct SeriesStepLoop: UsesEditContext {
 
   /// Returns the outcome of the last step if the cluster has lost quorum since; otherwise nil.
   private func lossOfQuorum(after step: EditOutcome) -> EditOutcome? {
-    if mode.acceptsLossOfQuorum { return nil }
+    if perChange.acceptsLossOfQuorum { return nil }
     return step.afterLossOfQuorum(in: try? cluster?.state(within: .seconds(5)))
   }
 
@@ -94,25 +93,27 @@ struct SeriesStepLoop: UsesEditContext {
       let first = configuration(new)
       content = first.pinning(try outdatedNames(in: first)).document.bytes
     }
-    return try SeriesStepWriter(context: context, mode: mode(of: step)).write(
-      content, over: live, by: origin)
+    return try SeriesStepWriter(context: context.with(perChangeOptions(of: step)))
+      .write(content, over: live, by: origin)
   }
 
-  private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
-    var mode = mode
-    mode.series = held.series
-    mode.step = Change.Step(
+  private func perChangeOptions(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
+    let place = Change.Step(
       purpose: held.series.plan.purpose, number: step.number, count: step.count,
       isUndone: step.isUndone)
+    var perChange = perChange
+    perChange.role = .seriesStep(held.series, place, whole: role)
     // The user confirms the series as a whole, and so only its last step.
-    if step.isUndone || step.number < step.count { mode.confirmWithin = nil }
+    if step.isUndone || step.number < step.count { perChange.confirmWithin = nil }
     if step.isUndone {
-      mode.forced.formUnion(EditOptions.checksWaivedForRollback)
+      perChange.waived.formUnion(EditOptions.checksWaivedForRollback)
       // A link that no longer works must not prevent the others from being restored.
-      mode.acceptsDeadLinks = true
+      perChange.acceptsDeadLinks = true
     }
-    if try lacksOnlyNodesThatComeOrGo() { mode.forced.insert(Preflight.Check.members.rawValue) }
-    return mode
+    if try lacksOnlyNodesThatComeOrGo() {
+      perChange.waived.insert(Preflight.Check.members.rawValue)
+    }
+    return perChange
   }
 
   /// True if the series adds or removes nodes, and all other nodes are members.
@@ -152,8 +153,8 @@ struct SeriesStepLoop: UsesEditContext {
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
   private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
     context.clusterComparison.waitForRest()
-    let mode = mode.forcing(held.series.plan.checksWaivedIfUnconfirmed)
-    var outcome = Self(context: context, mode: mode, held: held).run(from: position, .back)
+    let context = context.waiving(held.series.plan.checksWaivedIfUnconfirmed)
+    var outcome = Self(context: context, held: held).run(from: position, .back)
     switch outcome.ending {
     case .completed: outcome.ending = .unconfirmed
     case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)

@@ -6,17 +6,16 @@ import CorosyncStore
 /// If the encryption differs, the content is written with ``ShortTimers``, and then without them.
 struct SeriesStepWriter: UsesEditContext {
   let context: EditContext
-  let mode: PerChangeOptions
 
   /// Replaces `base`, which the file must still have; `origin` has the command and the user.
   func write(_ content: [UInt8], over base: [UInt8], by origin: EditRequest) throws(SafeEditError)
     -> EditOutcome
   {
-    let change = try SingleChange(context: context, mode: mode)
+    let change = try SingleChange(context: context)
     let new = configuration(content)
-    guard options.managesShortTimers,
+    guard role.managesShortTimers,
       let timers = ShortTimers(
-        from: configuration(base), to: new, confirmWithin: mode.confirmWithin),
+        from: configuration(base), to: new, confirmWithin: perChange.confirmWithin),
       let state = try clusterState(), state.joined.count > 1
     else {
       return try change.run(origin.with(.candidate(content, base: base)))
@@ -44,10 +43,10 @@ struct SeriesStepWriter: UsesEditContext {
       live = try liveConfiguration()
       let operations = timers.ending(in: live)
       if operations.isEmpty { return first }
-      let context = context.with(
-        observer: AutoConfirmingObserver(base: observer, isPartOfChange: true))
-      let mode = mode.forcing(ShortTimers.checksWaivedAtEnd)
-      let last = try SingleChange(context: context, mode: mode).run(
+      // The user sees this as a part of the first change, without an id of its own.
+      let observer = ConfirmedObserver(base: observer, isInterruptible: false, hiding: [.written])
+      let context = context.with(observer: observer).waiving(ShortTimers.checksWaivedAtEnd)
+      let last = try SingleChange(context: context).run(
         origin.with(.operations(operations)))
       if last.result == .unchanged { return first }
       if last.quorumChange == .lostAfterwards { return last }
@@ -56,7 +55,7 @@ struct SeriesStepWriter: UsesEditContext {
       }
       var edit = first.edit
       if first.result == .verified {
-        edit = context.contentCheck(mode).check(
+        edit = context.contentCheck.check(
           edit, endingWith: last.edit.candidate)
       }
       return EditOutcome(

@@ -35,19 +35,19 @@ struct Completion {
   /// Returns the warning that describes the step; throws if it has hazards that are not accepted.
   ///
   /// The rules and the state of the cluster are checked with the rest of the change.
-  func check(in context: EditContext, _ mode: PerChangeOptions) throws(SafeEditError) -> String {
-    guard context.options.confirmWithin == nil else {
+  func check(in context: EditContext) throws(SafeEditError) -> String {
+    guard context.perChange.confirmWithin == nil else {
       throw .impossible(
         "--confirm-within could not roll this change back: \(reconstruction.problem)",
         instead: "leave the option out")
     }
     let before = worstCase
     let planning = context.planning(from: before)
-    var step = planning.contentCheck(mode).check(
+    var step = planning.contentCheck.check(
       file, over: before, try planning.readFile(), try planning.clusterState(), addedLine: nil)
     step.objections = Objections(findings: [], hazards: step.objections.hazards, preflight: [])
     guard step.objections.isEmpty else { throw .refused(step) }
-    try SingleChange.refuseToCutOff(step, context.options)
+    try WritePreflight.refuseToCutOff(step, leavingOthers: context.options.leavesOthers)
 
     let effects =
       differences + PlanText(step.plan, from: before, to: file, width: .max).votes

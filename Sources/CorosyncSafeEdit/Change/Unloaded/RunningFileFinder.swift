@@ -9,7 +9,6 @@ struct RunningFileFinder: UsesEditContext {
   private static let changeLimit = 12
 
   let context: EditContext
-  let mode: PerChangeOptions
 
   /// The file that this node changes, with its daemon.
   private struct Here {
@@ -40,7 +39,7 @@ struct RunningFileFinder: UsesEditContext {
       return nil
     }
     // The change of another program looks like an edit until it is finished.
-    if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
+    if !options.isDryRun { try ChangeRecovery(context: context).finishOpenChanges() }
     waitForSharedFile(after: first)
 
     var previous: (files: MemberFiles, members: [ClusterState.Member])?
@@ -91,7 +90,7 @@ struct RunningFileFinder: UsesEditContext {
     let contents = contents(of: files.members ?? [here.daemon], files.candidates)
     guard !contents.all.isEmpty else {
       let isOnlyFile = here.runsFile && files.contents.count == 1
-      if isOnlyFile || mode.forced.contains(Preflight.Check.version.rawValue) { return nil }
+      if isOnlyFile || perChange.forced.contains(Preflight.Check.version.rawValue) { return nil }
       throw .objected([Self.lossOfRunningFile(here)])
     }
     let running = RunningFile(files, contents, isVerified: isVerified)
@@ -144,7 +143,7 @@ extension RunningFileFinder {
     let isAhead = here.state.joined.contains { $0.configVersion ?? 0 < here.file.version }
     // A damaged map shows that the daemons have already refused the file.
     guard isAhead, !here.keys.isDamaged, here.file.isUsable else { return }
-    ChangePreparation(context: context, mode: mode).waitForOtherNode(here.file)
+    ChangePreparation(context: context).waitForOtherNode(here.file)
   }
 
   /// The last changes; a journal that can't be read is only one place less to look in.

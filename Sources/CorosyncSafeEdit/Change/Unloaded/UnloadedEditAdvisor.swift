@@ -69,21 +69,18 @@ struct UnloadedEditAdvisor: UsesEditContext {
     var options = options
     options.forced = []
     options.confirmWithin = nil
-    options.isPreview = false
-    let context = context.with(options: options)
+    let context = context.forNewChange(as: .command, options: options)
     let completion = try Completion(of: running, by: edit.file)
-    _ = try completion?.check(in: context, PerChangeOptions(options))
+    _ = try completion?.check(in: context)
     let base = completion?.file ?? running.configuration
-    let planning = context.planning(from: base)
+    let planning = context.planning(from: base).forNewChange(as: .command)
     let request = EditRequest(
       .candidate(edit.bytes, base: base.document.bytes), command: "", user: 0)
-    let prepared = try ChangePreparation(
-      context: planning, mode: PerChangeOptions(planning.options)
-    )
-    .prepare(request, above: running.highestVersionOfEdits)
+    let prepared = try ChangePreparation(context: planning)
+      .prepare(request, above: running.highestVersionOfEdits)
     do {
       let situation = Situation(request: request, edit: prepared)
-      _ = try ChangePlan(for: situation, allowing: [], options)
+      _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
       return []
     } catch {
       guard case .refused(let refused) = error, let method = refused.missingMethod else {
@@ -157,7 +154,7 @@ extension SafeEditor {
     var options = options
     options.isDryRun = true
     return RunningFileFinder(
-      context: context.with(options: options, observer: SilentObserver()), mode: mode)
+      context: context.with(options: options, observer: SilentObserver()))
   }
 
   private func hasUnfinishedWork() throws(SafeEditError) -> Bool {
@@ -172,8 +169,8 @@ extension SafeEditor {
 
   /// Throws if this node's file has an edit that a job would load along with its own change.
   func refuseUnloadedEdit() throws(SafeEditError) {
-    guard !options.forced.contains(Preflight.Check.version.rawValue),
-      let running = try RunningFileFinder(context: context, mode: mode).find(asksAll: false),
+    guard !perChange.forcedByCaller.contains(Preflight.Check.version.rawValue),
+      let running = try RunningFileFinder(context: context).find(asksAll: false),
       let edit = running.ownEdit
     else { return }
     let advised = UnloadedEditAdvisor(context: context, running: running).advised(edit)

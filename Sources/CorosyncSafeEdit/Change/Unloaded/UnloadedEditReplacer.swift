@@ -21,7 +21,6 @@ struct UnloadedEditReplacer: UsesEditContext {
   }
 
   let context: EditContext
-  let mode: PerChangeOptions
   let running: RunningFile
 
   /// The file of the ``Completion``, which takes the place of an incomplete running file.
@@ -32,7 +31,7 @@ struct UnloadedEditReplacer: UsesEditContext {
 
   /// Saves the edits, replaces them, and has the cluster load and verify the file.
   func run() throws(SafeEditError) -> Result {
-    let finder = RunningFileFinder(context: context, mode: mode)
+    let finder = RunningFileFinder(context: context)
     guard let cluster, try finder.find(asksAll: true)?.isSame(as: running) == true else {
       return .outdated
     }
@@ -56,9 +55,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     // With `--here`, the other nodes may already have their next file, which a reload would load.
     if options.leavesOthers, shared == nil { return .replaced(file, state) }
     // The reload also restores the keys that a refused one has deleted.
-    var mode = mode
-    mode.acceptsDeadLinks = true
-    let load = context.loader(mode, cluster: cluster).loadAndVerify(
+    let load = context.loader(cluster: cluster).acceptingDeadLinks.loadAndVerify(
       file, over: file, before: state, isJustWritten: file.version != running.configuration.version)
     guard load.reasons.isEmpty else { return .failed(load.reasons) }
     guard completedFile == nil || hasReachedAllMembers(finder) else {
@@ -149,5 +146,5 @@ struct UnloadedEditReplacer: UsesEditContext {
     try shared.replace(snapshot, with: bytes, as: .ofReplacedEdit, keepingBackup: true)
   }
 
-  private var allowsHardLinks: Bool { mode.forced.contains("hard-links") }
+  private var allowsHardLinks: Bool { perChange.forced.contains("hard-links") }
 }

@@ -67,7 +67,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
   private func refuseDeadPaths(in file: Configuration) throws(SafeEditError) {
     guard let renumbering = situation.renumbering,
-      !options.forced.contains(Preflight.Check.links.rawValue)
+      !perChange.forcedByCaller.contains(Preflight.Check.links.rawValue)
     else { return }
     let check = RenumberedPathCheck(file: file, renumbering: renumbering, survey: survey)
     let objections = check.objections(surveyor)
@@ -121,7 +121,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       }
       try begin(steps.removeLast())
       var runner = runner
-      runner.observer = PartObserver(base: observer)
+      runner.observer = ConfirmedObserver(forPartOfMove: observer)
       let rejoin = try PreparedRepair(runner, goal(for: configuration(Array(progress.file))))
       return outcome(of: plan, after: try rejoin.run())
     } catch {
@@ -151,7 +151,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   private func askMember(to task: MemberChange.Task) -> MemberChange.Progress {
     let request = situation.request
     // Until the last step, an offline node may be listed with an address that another one has taken.
-    let forced = options.forced.subtracting([Preflight.Check.quorum.rawValue])
+    let forced = perChange.forcedByCaller.subtracting([Preflight.Check.quorum.rawValue])
       .union([Preflight.Check.members.rawValue, "duplicate-address"])
     let disputed = situation.renumbering?.disputedNodes.map(\.rawValue).sorted() ?? []
     let change = MemberChange(

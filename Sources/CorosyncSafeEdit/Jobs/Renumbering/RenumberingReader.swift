@@ -74,13 +74,15 @@ struct RenumberingReader: UsesEditContext {
   private func hasLostAllLinks(in live: Configuration, _ state: ClusterState) -> Bool {
     let viewpoint = NodeLocation.Viewpoint(
       node: state.localNode, inUse: state.addressesInUse(for: live, by: cluster), resolver: nil,
-      interfaces: options.machine?.addresses)
+      interfaces: localNode.setup.machine?.addresses)
     let own = live.locations(seenFrom: [viewpoint]).filter { $0.node == state.localNode }
     return !own.isEmpty && own.allSatisfy { $0.lostAddress != nil }
   }
 
   private var mayRestartNodes: Bool {
-    guard options.isLoaded, !options.isPreview, options.unaskedDaemon == nil else { return false }
+    guard options.isLoaded, !role.isPreview, localNode.setup.unaskedDaemon == nil else {
+      return false
+    }
     // Without a method, this only finds the one to offer for a file that the user has edited.
     return methods.isEmpty ? cluster != nil && request.isCompleteFile : isOfDaemon
   }
@@ -166,7 +168,7 @@ struct RenumberingReader: UsesEditContext {
     }
     // An ordinary change can be rolled back, and on Proxmox VE it needs no ssh.
     if let kept, survey[here].map(kept.contains) == true {
-      let isTimed = options.confirmWithin != nil
+      let isTimed = perChange.confirmWithin != nil
       if kept.ids.isSuperset(of: base.nodeIDs), isTimed || !objections.isEmpty { return nil }
       if leavesNodesOut, kept.ids.count > 1, isTimed || !nodes.unusable.isEmpty { return nil }
     }
@@ -178,7 +180,9 @@ struct RenumberingReader: UsesEditContext {
     throw .objected(objections)
   }
 
-  private var leavesNodesOut: Bool { options.forced.contains(Preflight.Check.members.rawValue) }
+  private var leavesNodesOut: Bool {
+    perChange.forcedByCaller.contains(Preflight.Check.members.rawValue)
+  }
 
   /// True if nodes have to restart with the file, although no machine is seen to lack an address.
   private func isCutOff(
@@ -187,7 +191,8 @@ struct RenumberingReader: UsesEditContext {
     guard nodes.objections(to: file).isEmpty else { return false }
     if nodes.areAllApart {
       // A single node with quorum, or one whose user does without it, can make the change itself.
-      let needsOthers = kept == nil && !options.forced.contains(Preflight.Check.quorum.rawValue)
+      let needsOthers =
+        kept == nil && !perChange.forcedByCaller.contains(Preflight.Check.quorum.rawValue)
       if nodes.absent.isEmpty || needsOthers { return true }
     }
     // The host names have their new addresses, and no daemon is left that uses the old ones.
@@ -281,8 +286,7 @@ struct RenumberingReader: UsesEditContext {
     options.hazardRules = options.hazardRules.without([.addressNotHere])
     var snapshot = try rethrowing(store.read())
     if kept != nil { snapshot = snapshot.with(bytes: base.document.bytes) }
-    let check = context.with(options: options).loaded(by: nil).contentCheck(
-      PerChangeOptions(options))
+    let check = context.with(options: options).loaded(by: nil).contentCheck
     return check.check(
       candidate, over: configuration(snapshot.bytes), snapshot, kept?.machines.first?.clusterState,
       addedLine: nil, running: kept == nil ? nil : configuration(running.document.bytes),

@@ -7,28 +7,29 @@ extension SafeEditor {
   func perform(_ change: MemberChange) -> MemberChange.Progress {
     var options = options
     options.forced = change.forced
-    options.isPartOfRepair = true
     options.isDryRun = false
     var request = EditRequest(
       .candidate(Array(change.content), base: Array(change.base)), command: change.command,
       user: change.user, login: change.login)
     request.disputedNodes = Set((change.disputedNodes ?? []).map { NodeID(rawValue: $0) })
 
-    var observer = PartObserver(base: observer)
+    var observer = ConfirmedObserver(forPartOfMove: observer)
     do throws(SafeEditError) {
       // Without a daemon, the change would reach only this node's file.
       guard cluster != nil else {
         throw .impossible("corosync is not running", instead: "run the command again")
       }
-      if change.task == .settleAndCheck { try SafeEditor(context.with(options: options)).settle() }
+      if change.task == .settleAndCheck {
+        try SafeEditor(self.context.forNewChange(as: .repairStep, options: options)).settle()
+      }
       // The same text is a change if a host name in it has moved.
       let hasMovedName = try !self.context.outdatedNames(in: liveConfiguration()).isEmpty
       request.versionRole = hasMovedName ? .content : .age
       switch change.task {
       case .dryRun, .settleAndCheck: options.isDryRun = true
-      case .step(let number): observer.lastStep = number
+      case .step(let number): observer.allowsStep = { $0.number <= number }
       }
-      let context = context.with(options: options, observer: observer)
+      let context = context.forNewChange(as: .repairStep, options: options).with(observer: observer)
       var progress = MemberChange.Progress(
         try UnattendedChange(context: context, methods: .steps).run(request))
       progress.file = Data(try rethrowing(store.read()).bytes)
@@ -45,7 +46,7 @@ extension SafeEditor {
         (try? store.journal.isHeldByLivingProcess(series)) == true ? nil : true
       }
     }
-    try ChangeRecovery(context: context, mode: mode).finishOpenChanges()
+    try ChangeRecovery(context: context).finishOpenChanges()
     var wait = context.openChangeWait
     wait.acceptsDifferentFiles = true
     try wait.runOnAllMembers()
@@ -79,25 +80,11 @@ extension MemberChange.Progress {
   }
 }
 
-/// The observer of a part of a change, whose steps the caller announces itself.
-struct PartObserver: EditObserver {
-  let base: any EditObserver
-
-  /// The number of the step after which a series pauses.
-  var lastStep = Int.max
-
-  var interruption: String? { base.interruption }
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
-  func goOn(with step: SeriesStep) -> Bool { step.number <= lastStep }
-  func willWrite() { base.willWrite() }
-
-  func report(_ event: EditEvent) {
-    switch event {
-    // The caller prints the reasons of a failure, also if another node has made the step.
-    case .step, .rollingBack: break
-    default: base.report(event)
-    }
+extension ConfirmedObserver {
+  /// Creates the observer of a part of a move.
+  ///
+  /// The caller announces the steps, and prints the reasons of a failure, even on another node.
+  init(forPartOfMove base: any EditObserver) {
+    self.init(base: base, hiding: [.step, .rollingBack])
   }
 }

@@ -157,8 +157,8 @@ private struct RestartPlanner {
       .filter { $0.report.isOfProxmox == true }
     try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
       .refuse(edit, of: editor.store)
-    let networkCheck = NewNetworkCheck(of: edit, editor.options, editor.mode)
-    let mtuCheck = KnetMTUCheck(of: edit, editor.options, editor.mode)
+    let networkCheck = NewNetworkCheck(of: edit, editor.options, editor.perChange)
+    let mtuCheck = KnetMTUCheck(of: edit, editor.options, editor.perChange)
     guard networkCheck != nil || mtuCheck != nil,
       let (group, missing) = try editor.context.members.connect(in: state)
     else { return [] }

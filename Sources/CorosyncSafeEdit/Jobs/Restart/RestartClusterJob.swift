@@ -217,7 +217,7 @@ extension RestartClusterJob {
     let editor = try context.editor { options in
       // On Proxmox VE, copies that differ are brought in line through the shared file.
       options.unifiesFiles = true
-      options.changesOwnCopies = false
+      options.nodeSetup.changesOwnCopies = false
       options.forced.insert("base")
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))

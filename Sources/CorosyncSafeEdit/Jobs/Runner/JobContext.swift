@@ -84,18 +84,23 @@ final class JobContext {
   /// Returns an editor for changes that belong to the job, about which nobody is asked.
   ///
   /// Throws if no corosync runs here, because the editor would change only this node's file then.
-  func editor(_ adjust: (inout EditOptions) -> Void = { _ in }) throws(StepFailure) -> SafeEditor {
+  func editor(managesShortTimers: Bool = true, _ adjust: (inout EditOptions) -> Void = { _ in })
+    throws(StepFailure) -> SafeEditor
+  {
     var options = runner.options
-    options.job = run?.job
     options.isDryRun = false
     options.confirmWithin = nil
     options.forced.formUnion(forced)
     if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
     adjust(&options)
-    let observer = JobStepChangeObserver(base: runner.observer, isInterruptible: isInterruptible)
+    let observer = ConfirmedObserver(
+      base: runner.observer, isInterruptible: isInterruptible,
+      // These speak of the change as if it were all that the program does.
+      hiding: [.willWrite, .reached, .recovering, .startingOver, .rollingBack])
     let live = try refusing(rethrowing(runner.live()))
     guard live.cluster != nil else { throw Self.noCluster }
     return live.editor(options, observer: observer)
+      .acting(as: .jobStep(id: run?.job, managesShortTimers: managesShortTimers))
   }
 
   static let noCluster = StepFailure(
@@ -123,9 +128,8 @@ final class JobContext {
   ) throws(StepFailure) -> EditOutcome {
     let editor = try editor { options in
       options.isDryRun = true
-      options.isPreview = true
       adjust(&options)
-    }
+    }.previewing
     try refusing(editor.refuseUnloadedEdit())
     return try refusing(editor.applyUnattended(runner.request(.operations(operations))))
   }
@@ -312,25 +316,5 @@ extension Array {
     let (values, failures) = valuesAndErrors()
     guard failures.isEmpty else { throw StepFailure(failures) }
     return values
-  }
-}
-
-/// The observer of a change that is a step of a job, which the user has confirmed as a whole.
-private struct JobStepChangeObserver: EditObserver {
-  let base: any EditObserver
-  let isInterruptible: Bool
-
-  var interruption: String? { isInterruptible ? base.interruption : nil }
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
-  func goOn(with step: SeriesStep) -> Bool { true }
-
-  func report(_ event: EditEvent) {
-    switch event {
-    // These speak of the change as if it were all that the program does.
-    case .reached, .recovering, .startingOver, .rollingBack: break
-    default: base.report(event)
-    }
   }
 }

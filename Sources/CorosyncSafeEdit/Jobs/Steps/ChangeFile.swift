@@ -34,11 +34,10 @@ struct ChangeFile: JobStep {
       let (live, state) = try context.cluster()
       guard let (operation, isLast) = next(after: live, through: contents) else { break }
       let waits = isGuarded && isLast && !isUndo && state.joined.count > 1
-      let editor = try context.editor { options in
+      // The contents on the way forward have the short timers that a new encryption needs.
+      let editor = try context.editor(managesShortTimers: isUndo) { options in
         options.forced.formUnion(forced)
         options.confirmWithin = waits ? Self.patience(context) : nil
-        // The contents on the way forward have the short timers that a new encryption needs.
-        options.managesShortTimers = isUndo
       }
       let request = context.runner.request(.operations([operation]))
       try context.note(try refusing(editor.applyUnattended(request)))

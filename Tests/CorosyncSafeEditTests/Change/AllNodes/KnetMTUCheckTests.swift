@@ -17,7 +17,8 @@ struct KnetMTUCheckTests {
     }
     let edit = try bench.editor().prepare(
       EditRequest(.operations(operations), command: "", user: 0))
-    return try #require(KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forced: forced)))
+    return try #require(
+      KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forcedByCaller: forced)))
   }
 
   private func judgeSilence(_ check: KnetMTUCheck) throws -> [String] {

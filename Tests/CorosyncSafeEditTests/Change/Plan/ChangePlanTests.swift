@@ -82,13 +82,14 @@ struct ChangePlanTests {
     situation.renumbering = row.members.map {
       Situation.Renumbering(nodes: ["uno", "dos", "tres"], members: $0, rivals: row.rivals)
     }
-    var options = bench.options
-    options.reach = TwinMachine.reach
+    let options = ChangePlan.Options(
+      perChange: PerChangeOptions(bench.options), reachesOthers: true,
+      leavesOthers: bench.options.leavesOthers)
     #expect(Self.text(ofPlanFor: situation, row.methods, options) == row.plan)
   }
 
   private static func text(
-    ofPlanFor situation: Situation, _ methods: ChangeMethods, _ options: EditOptions
+    ofPlanFor situation: Situation, _ methods: ChangeMethods, _ options: ChangePlan.Options
   ) -> String {
     do {
       return try ChangePlan(for: situation, allowing: methods, options).phases.map(text)

@@ -136,7 +136,7 @@ import Testing
 
   @Test func aNodeThatGetsTheFileLateIsAskedAgain() throws {
     var bench = try TwinBench(onPmxcfs: true)
-    bench.options.timeToSpread = .zero
+    bench.options.nodeSetup.timeToSpread = .zero
     let pmxcfs = try pmxcfs(bench)
     pmxcfs.change { $0.late = [2] }
     bench.cluster.whenReloaded { _ in pmxcfs.change { $0.others[2] = $0.seen } }
@@ -259,7 +259,7 @@ import Testing
 
   @Test func aNodeWhoseCopyCannotBeReadIsNamed() throws {
     var bench = try TwinBench(onPmxcfs: true)
-    bench.options.copyReader = ProxmoxCopyReader { _, nodes, _ in
+    bench.options.nodeSetup.copyReader = ProxmoxCopyReader { _, nodes, _ in
       nodes.map { .failure(UnreachableNode(label: $0.label, reason: "no route", advice: nil)) }
     }
     #expect(
@@ -272,7 +272,7 @@ import Testing
   /// The reload would succeed, and the new link would never connect.
   @Test func anAddressThatAnotherNodeDoesNotHaveIsFoundBeforeTheChange() throws {
     var bench = try TwinBench(onPmxcfs: true)
-    bench.options.copyReader.reports = { nodes, _ in
+    bench.options.nodeSetup.copyReader.reports = { nodes, _ in
       nodes.map { node in
         let isComplete = node.name?.value == "dos"
         return .success(Self.machine(isComplete ? ["10.0.0.2", "10.0.1.2"] : ["10.0.0.3"]))
@@ -300,7 +300,7 @@ import Testing
     var bench = try TwinBench(
       TwinBench.old.replacing("sha256", with: "sha256\n  keyfile: \(path)"), onPmxcfs: true)
     func giveTres(_ theirs: String) {
-      bench.options.copyReader.reports = { nodes, _ in
+      bench.options.nodeSetup.copyReader.reports = { nodes, _ in
         nodes.map { node in
           let bytes = Array((node.name?.value == "tres" ? theirs : key).utf8)
           return .success(Self.machine([], key: KeyFileReport(path, bytes: bytes)))

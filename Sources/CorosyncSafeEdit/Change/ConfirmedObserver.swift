@@ -1,0 +1,39 @@
+/// The observer of work to which the user has agreed already: it says yes, and passes events on.
+package struct ConfirmedObserver: EditObserver {
+  /// The notifications that can be kept from the base observer.
+  enum Notification {
+    case willWrite, reached, recovering, startingOver, written, step, rollingBack
+  }
+
+  let base: any EditObserver
+  var isInterruptible = true
+  var hiding: Set<Notification> = []
+
+  /// Returns false to pause a series before a step.
+  var allowsStep: @Sendable (SeriesStep) -> Bool = { _ in true }
+
+  package var interruption: String? { isInterruptible ? base.interruption : nil }
+
+  package func confirm(_ edit: PreparedEdit) -> Bool { true }
+  package func confirm(_ migration: PreparedMigration) -> Bool { true }
+  package func goOn(with step: SeriesStep) -> Bool { allowsStep(step) }
+  package func willWrite() { if !hiding.contains(.willWrite) { base.willWrite() } }
+  package func report(_ event: EditEvent) { if !hides(event) { base.report(event) } }
+
+  private func hides(_ event: EditEvent) -> Bool {
+    switch event {
+    case .reached: hiding.contains(.reached)
+    case .recovering: hiding.contains(.recovering)
+    case .startingOver: hiding.contains(.startingOver)
+    case .written: hiding.contains(.written)
+    case .step: hiding.contains(.step)
+    case .rollingBack: hiding.contains(.rollingBack)
+    default: false
+    }
+  }
+}
+
+extension ConfirmedObserver {
+  /// Creates an observer that passes on all events and interruptions.
+  package init(reportingTo base: any EditObserver) { self.init(base: base) }
+}

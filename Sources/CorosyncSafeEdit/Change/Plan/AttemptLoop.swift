@@ -1,0 +1,62 @@
+/// Takes a change from the request to its outcome: observe, plan, check, ask, run.
+///
+/// Commands and the steps of jobs share this loop, and differ only in their ``PlanSupervisor``. The
+/// step of a series is planned already, and goes straight to ``SingleChange/run(_:)``.
+struct AttemptLoop: UsesEditContext {
+  let context: EditContext
+  let request: EditRequest
+  let methods: ChangeMethods
+
+  /// The machines of a renumbering; nil to observe the members in each attempt.
+  var renumbering: (any ObservedNodes)?
+
+  func run<Supervisor: PlanSupervisor>(from first: ChangeAttempt, under supervisor: Supervisor)
+    throws(SafeEditError) -> Supervisor.Outcome
+  {
+    var attempt = first
+    var supervisor = supervisor
+    for _ in 1...SingleChange.tries {
+      // 1. Observe.
+      var nodes: any ObservedNodes =
+        if let renumbering { renumbering } else {
+          try ObservedMembers(for: request, allowing: methods, attempt, context)
+        }
+
+      // 2. Plan. Most refusals happen here, before any other node is asked.
+      let draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
+
+      // 3. Let every node check its part.
+      guard var plan = try nodes.check(draft) else {
+        attempt.scope = .allMembers
+        continue
+      }
+      if let refused = supervisor.check(&plan) { return refused }
+      if options.isDryRun || !plan.changesFile {
+        return supervisor.finish(plan, after: try plan.preview(of: request, in: context))
+      }
+
+      // 4. Ask.
+      if let declined = try supervisor.ask(about: plan) { return declined }
+      if let reason = observer.interruption { throw .interrupted(reason) }
+
+      // 5. Run, unless another program was faster.
+      if let file = try nodes.run(plan) { return supervisor.finish(plan, after: file) }
+      attempt.startOver(after: nodes.situation)
+    }
+    throw .outrun(tries: SingleChange.tries)
+  }
+}
+
+/// The caller of an ``AttemptLoop``, which adds the question and the phases after the file.
+protocol PlanSupervisor {
+  associatedtype Outcome
+
+  /// Checks the phases that ``finish(_:after:)`` runs; returns an outcome if they are refused.
+  mutating func check(_ plan: inout ChangePlan) -> Outcome?
+
+  /// Returns nil if the plan may run; otherwise returns an outcome, or throws.
+  mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> Outcome?
+
+  /// Runs the remaining phases, if there are any, and returns the outcome of the whole plan.
+  func finish(_ plan: ChangePlan, after file: FileOutcome) -> Outcome
+}
