@@ -83,7 +83,9 @@ struct Operator: Sendable {
   }
 
   private func follow(_ refusal: Refusal, at desk: Int) {
-    let named = refusal.text.firstMatch(of: /node(?<id>\d): .*run there/).flatMap { Int($0.id) }
+    let named = refusal.text.firstMatch(of: /node(?<id>\d): .*run (?:there|on)/).flatMap {
+      Int($0.id)
+    }
     if refusal.text.contains("corosync-edit quorum expected") { lowerExpectedVotes(at: desk) }
     if refusal.text.contains("corosync-edit recover --force members") {
       _ = run(.recover(.onward), forcing: ["members"], at: desk)

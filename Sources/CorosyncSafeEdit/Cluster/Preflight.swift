@@ -62,7 +62,7 @@ public enum Preflight {
     let replaced = links(in: configuration.pinning(outdated), replacedBy: candidate)
     return [
       quorum(configuration, state, host, isNeeded: needsQuorum),
-      members(configuration, state, staying),
+      members(configuration, state, staying, isOfProxmox: needsQuorum),
       version(configuration, state),
       links(configuration, state, staying, besides: replaced),
     ].compactMap(\.self)
@@ -90,7 +90,8 @@ public enum Preflight {
   }
 
   private static func members(
-    _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node]
+    _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node],
+    isOfProxmox: Bool
   ) -> Finding? {
     let away = configuration.nodes(in: Set(staying.keys).subtracting(state.joinedIDs))
     if away.isEmpty { return nil }
@@ -99,7 +100,7 @@ public enum Preflight {
       message: "\(list(away.map { escaped($0.label) })) \(away.count > 1 ? "are" : "is") offline",
       risk:
         "corosync exits on a node that rejoins with the old file, so copy the new file there "
-        + "before you start it",
+        + "before you start it" + (isOfProxmox ? ". \(ConfigVersionExit.risk)" : ""),
       advice: "to find the cause: \(away.doctorCommand)")
   }
 

@@ -6,6 +6,7 @@ import FoundationEssentials
 /// So no check compares these with other machines, or advises anything for the sake of a wrong file.
 struct MachineCheckInput {
   let state: MachineState
+  let place: CommandPlace
   let others: [SurveyedMachine]
 
   /// The file that the cluster should run; nil if none was chosen.
@@ -46,6 +47,7 @@ struct MachineCheckInput {
     state = machine.state
     others = (survey.machines + survey.partlyRead).filter { $0.label != machine.label }
     self.isHere = isHere
+    place = machine.place
     let isPlanned = survey[machine.label] != nil
     let target = isPlanned ? plan.target : nil
     self.target = target

@@ -30,7 +30,7 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
   /// Returns the objection to other changes; `machine` has the record, and is nil for this one.
   func objection(on machine: CommandPlace?) -> Objection {
     func way(_ verb: String, _ command: ShellCommand) -> String {
-      machine.map { "\(verb) it on \(escaped($0.name)): \($0.line(command))" }
+      machine.map { "to \(verb) it, \($0.advice(toRun: command))" }
         ?? "\(verb) it: \(here: command)"
     }
     var ways = way("finish", "corosync-edit recover")

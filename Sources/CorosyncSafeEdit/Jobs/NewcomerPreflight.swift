@@ -132,8 +132,8 @@ package struct NewcomerPreflight {
     }
     let removal = other.map { other in
       let name = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
-      return "; then on \(escaped(other.label)): "
-        + "\(command: "corosync-edit node remove \(name) --with-files")"
+      let place = CommandPlace(name: other.label, shell: nil)
+      return "; then " + place.advice(toRun: "corosync-edit node remove \(name) --with-files")
     }
     add(
       Self.otherCluster, "it runs \(report.clusterText)",

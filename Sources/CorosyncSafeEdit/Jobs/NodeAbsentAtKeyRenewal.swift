@@ -74,9 +74,11 @@ struct NodeAbsentAtKeyRenewal {
         advice: "once ssh can reach that node, run: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let verb = check.isRepairable ? "run" : "run there"
+    let line = ShellCommand(inOrder: check.commands)
+    let advice =
+      check.isRepairable ? "run: \(line)" : CommandPlace.advice(toType: line, on: node.label)
     return Objection(
       node: node.label, message: "it is offline: \(check.problems.joined(separator: "; "))",
-      advice: check.commands.isEmpty ? "" : "\(verb): \(ShellCommand(inOrder: check.commands))")
+      advice: check.commands.isEmpty ? "" : advice)
   }
 }

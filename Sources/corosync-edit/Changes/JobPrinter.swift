@@ -75,7 +75,7 @@ struct JobPrinter {
     for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
       let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
       console.complain(
-        outcome.place.map { "to \(way), on \(escaped($0.name)): \($0.line(command))" }
+        outcome.place.map { "to \(way), \($0.advice(toRun: command))" }
           ?? "to \(way): \(here: command)")
     }
   }

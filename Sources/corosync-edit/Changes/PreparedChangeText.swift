@@ -146,7 +146,10 @@ extension SafeEditError {
     switch self {
     case .unfinishedSeries: SeriesText.advice
     case .seriesElsewhere(_, let node):
-      ["to finish or undo it, on \(escaped(node)): corosync-edit recover"]
+      [
+        "to finish or undo it, "
+          + CommandPlace(name: node, shell: nil).advice(toRun: "corosync-edit recover")
+      ]
     case .unfinished(_, let recovery): recovery.result.advice
     case .store(.otherHardLinks): ["  to override: --force hard-links"]
     case .edit(.conflicts(let conflicts)):

@@ -123,6 +123,14 @@ struct DiagnosisTests {
       $0.states[2]?.packetFilter = PacketFilterEvidence(
         rules: "ip saddr 10.0.0.3 drop\nudp dport 5405 accept", lookingFor: ["10.0.0.3", "5405"])
     },
+    Case("10.0.0.3: check \"iptables-save\" there") {
+      $0.drop(from: 3, to: 2)
+      $0.states[2]?.packetFilter = PacketFilterEvidence(
+        outputs: [
+          "nft list ruleset": "tcp dport 23 drop", "iptables-save": "-s 10.0.0.3/32 -j DROP",
+        ],
+        lookingFor: ["10.0.0.3"])
+    },
     Case("link 0 of tres loses packets: 10% of the pings") {
       $0.pathsOfTres {
         $0.echo = ICMPPingStatistics(sent: 240, answered: 216, gaps: 20, latency: 0.2)

@@ -169,7 +169,7 @@ enum MessagesPage {
 
       **To diagnose or repair a cluster, start with [Troubleshooting and recovery](recovery.md).**
 
-      This page explains the log messages of corosync, knet, the quorum device and Proxmox VE. Search this
+      This page explains the log messages of corosync, knet, the quorum device, Proxmox VE, Pacemaker, sbd and DLM. Search this
       page for a few words of the message; `*` marks a variable part. Or have the program read the log:
 
       ```sh cluster

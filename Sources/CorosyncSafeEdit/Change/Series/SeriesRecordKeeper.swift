@@ -108,8 +108,8 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     return SeriesOutcome(
       held.series.plan, at: position, ending, of: localNode,
       warnings: unreached.map {
-        "\($0) may still have a record of the steps; if so, run there: "
-          + CommandPlace(name: $0, shell: nil).line("corosync-edit recover --keep")
+        "\($0) may still have a record of the steps; if so, "
+          + CommandPlace(name: $0, shell: nil).advice(toRun: "corosync-edit recover --keep")
       })
   }
 
@@ -149,8 +149,9 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     }
     for (node, view) in nodes {
       guard let open = view.series, open.id != own?.id.description else { continue }
-      let recover = node.shell.line("corosync-edit recover")
-      let advice = open.isHeld ? "it is in progress there" : "to finish it, run there: \(recover)"
+      let recover = CommandPlace(name: node.label, shell: node.shell).advice(
+        toRun: "corosync-edit recover")
+      let advice = open.isHeld ? "it is in progress there" : "to finish it, \(recover)"
       throw .nodeRefused(
         node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
     }

@@ -66,7 +66,7 @@ enum DeviceCheck: MachineCheck {
         "the quorum device is not voting for this node"
           + (logged.map { ": \(escaped($0.line))" } ?? ""),
         advice: logged?.advice
-          ?? "for details, run on that node: corosync-edit qdevice show")
+          ?? "for details, " + machine.place.advice(toRun: "corosync-edit qdevice show"))
     default: return silence(of: host, at: device.net.effectivePort, machine)
     }
   }

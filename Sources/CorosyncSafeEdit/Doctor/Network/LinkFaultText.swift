@@ -143,7 +143,7 @@ struct LinkFaultText {
         if sample.echo?.refusal == .firewall || node.packetFilter.named.contains(address) {
           return
             "the firewall of \(node.name) drops packets to or from \(escaped(address)): check "
-            + "\"nft list ruleset\" there"
+            + "\(PacketFilterEvidence.commandsToShowRules(of: [node.packetFilter])) there"
         }
       }
     }
@@ -168,14 +168,15 @@ struct LinkFaultText {
     let walled =
       naming.isEmpty ? candidates.filter { $0.firewall != nil || $0.packetFilter.drops } : naming
     let numbers = list(ports.map { "\($0)" })
+    let listing = PacketFilterEvidence.commandsToShowRules(of: walled.map(\.packetFilter))
     let single = walled.count == 1 ? walled.first : nil
     let advice =
       if !walled.isEmpty {
-        "open it in the firewall of \(list(walled.map(\.name))); \"nft list ruleset\" shows its rules"
+        "open it in the firewall of \(list(walled.map(\.name))); see its rules with \(listing)"
       } else if candidates.allSatisfy({ $0.watch != nil }) {
         "no matching firewall rule was found on the nodes: look for a filter between them"
       } else {
-        "open it in the firewalls; \"nft list ruleset\" shows their rules"
+        "open it in the firewalls; see their rules with \(listing)"
       }
     let portsAre = ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are"
     var place: String?

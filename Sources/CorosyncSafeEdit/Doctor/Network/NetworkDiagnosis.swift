@@ -127,7 +127,9 @@ struct NetworkDiagnosis {
     let advice =
       switch refusal {
       case .noRoute: "it has no route to them: check \"ip addr\" and \"ip route\""
-      case .firewall: "its firewall drops the packets: \"nft list ruleset\" shows the rules"
+      case .firewall:
+        "its firewall drops the packets: see the rules with "
+          + PacketFilterEvidence.commandsToShowRules(of: [own.packetFilter])
       case nil where own.packetFilter.drops:
         "unless they are all powered off, check its NIC, cable, switch port and VLAN, and its "
           + "firewall"

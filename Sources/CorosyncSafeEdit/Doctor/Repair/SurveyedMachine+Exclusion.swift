@@ -7,8 +7,8 @@ extension SurveyedMachine {
   /// Returns nil if the machine belongs to the cluster.
   func exclusion(from target: RepairTarget, _ key: KeyChoice?) -> Cause? {
     let file = target.file
-    if let cause = separation(from: file) { return cause }
-    guard let node = node(in: file) else { return absence(from: file) }
+    if let cause = separation(from: target) { return cause }
+    guard let node = node(in: file) else { return absence(from: target) }
     let hasKey = key != nil && self.key(for: file)?.checksum == key?.checksum
     guard kinship == .blank, !hasKey, node.name != nil, !state.hasName(of: node) else { return nil }
     return Cause(
@@ -17,8 +17,9 @@ extension SurveyedMachine {
       advice: "if \"\(escaped(state.hostName))\" is this node, correct its host name")
   }
 
-  /// Returns the cause if the machine has left the cluster; `file` is nil if none was chosen.
-  func separation(from file: Configuration?) -> Cause? {
+  /// Returns the cause if the machine has left the cluster; `target` is nil if none was chosen.
+  func separation(from target: RepairTarget?) -> Cause? {
+    let file = target?.file
     let isProxmox = facts.proxmox != nil
     let sign: String
     switch kinship {
@@ -34,7 +35,7 @@ extension SurveyedMachine {
       sign = "it is configured as a cluster of its own"
     case .foreign: sign = "it belongs to another cluster"
     }
-    guard let node = file.flatMap(node) else {
+    guard let target, let node = node(in: target.file) else {
       let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
       let joining =
         if isProxmox {
@@ -49,7 +50,7 @@ extension SurveyedMachine {
     let name = node.nameOrID ?? node.label
     let removal: ShellCommand =
       isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
-    var advice = "to leave it out, run on a member: \(command: removal)"
+    var advice = "to leave it out, \(target.member.advice(toRun: removal))"
     if kinship == .foreign, !isProxmox {
       advice =
         "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
@@ -64,14 +65,14 @@ extension SurveyedMachine {
 
   /// Returns the reason why a file has no node for the machine; nil if its own file has none either,
   /// which the checks of the machine explain.
-  private func absence(from file: Configuration) -> Cause? {
+  private func absence(from target: RepairTarget) -> Cause? {
     guard let own = configurations.first else {
       return Cause(
         kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
         advice: "if it is a node, restore its host name and address")
     }
     guard let node = node(in: own) else { return nil }
-    if own.version > file.version {
+    if own.version > target.file.version {
       return Cause(
         kind: .nodeUnknown,
         message: "it is a node only in an edit that the members have not loaded",
@@ -81,8 +82,15 @@ extension SurveyedMachine {
     return Cause(
       kind: .nodeRemoved,
       message: "node \"\(escaped(node.label))\" is no longer in the nodelist, and is left alone",
-      advice: "to add it again, run on a member: "
-        + "\(command: "corosync-edit node add \(node.label) \(options) --start")",
+      advice: "to add it again, "
+        + target.member.advice(toRun: "corosync-edit node add \(node.label) \(options) --start"),
       isNote: true)
+  }
+}
+
+extension RepairTarget {
+  /// A node on which the nodelist can be changed.
+  fileprivate var member: CommandPlace {
+    working?.machines.first?.place ?? CommandPlace(name: "a member", shell: nil)
   }
 }

@@ -102,6 +102,9 @@ struct SurveyedMachine {
   /// Returns the node that its corosync would be with a file; nil if it would find none.
   func node(in file: Configuration) -> Node? { state.facts(names: facts.names).node(in: file) }
 
+  /// The machine as a place to run commands.
+  var place: CommandPlace { CommandPlace(name: label, shell: state.shell) }
+
   /// Returns the links on which the machine has the address that a file gives its node.
   func links(in file: Configuration) -> Set<LinkNumber> {
     links(in: file, among: state.ipAddresses)

@@ -219,7 +219,7 @@ extension CheckDescription {
       The totem or quorum device timeouts are so long that the SBD or Proxmox VE watchdog would \
       reset healthy nodes. With Proxmox VE HA armed, the token timeout in effect must stay below \
       20.4 seconds, and the quorum device's sync_timeout below 45 seconds. With diskless SBD, \
-      sync_timeout must stay below the timeout of the running sbd. If the settings of SBD have \
+      sync_timeout must not exceed the timeout of the running sbd. If the settings of SBD have \
       changed since sbd started, at most 5 seconds count until it is restarted.
       """),
   ]

@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 
 /// The signs that the rules of nftables or iptables on a machine drop packets of the cluster.
@@ -11,15 +12,41 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   /// True if a rule limits the rate of pings, so that lost pings say nothing about the network.
   var limitsPings = false
 
+  /// The commands whose output has the suspect rules; nil from earlier releases.
+  var listings: [String]?
+
+  /// The commands that list rules; nft does not show those of iptables-legacy, as of pve-firewall.
+  private static let tools = [
+    ("nft", ["list", "ruleset"]), ("iptables-save", []), ("ip6tables-save", []),
+  ]
+
   /// Reads the rules of this machine; `words` are the ports and addresses of the cluster.
   static func here(lookingFor words: Set<String>) -> PacketFilterEvidence {
-    let tools = [("nft", ["list", "ruleset"]), ("iptables-save", []), ("ip6tables-save", [])]
-    let rules = tools.compactMap { ExternalProgram($0, $1, limit: 2).successfulRun()?.text }
-    return PacketFilterEvidence(rules: rules.joined(separator: "\n"), lookingFor: words)
+    var outputs: [String: String] = [:]
+    for (program, arguments) in tools {
+      let command = ShellCommand(words: [program] + arguments).description
+      outputs[command] = ExternalProgram(program, arguments, limit: 2).successfulRun()?.text
+    }
+    return PacketFilterEvidence(outputs: outputs, lookingFor: words)
+  }
+
+  /// Returns the commands that show the suspect rules of machines, quoted for a message.
+  static func commandsToShowRules(of filters: [PacketFilterEvidence]) -> String {
+    let known = filters.flatMap { $0.listings ?? [] }.uniqued()
+    let commands = known.isEmpty ? ["nft list ruleset", "iptables-save"] : known
+    return list(commands.map { "\"\(escaped($0))\"" })
   }
 }
 
 extension PacketFilterEvidence {
+  /// Reads the rules that commands have printed, given by command.
+  init(outputs: [String: String], lookingFor wanted: Set<String>) {
+    self.init(rules: outputs.values.joined(separator: "\n"), lookingFor: wanted)
+    let dropping = outputs.mapValues { Self(rules: $0, lookingFor: wanted) }.filter(\.value.drops)
+    let naming = dropping.filter { !$0.value.named.isEmpty }
+    listings = (naming.isEmpty ? dropping : naming).keys.sorted()
+  }
+
   init(rules: String, lookingFor wanted: Set<String>) {
     for line in rules.split(separator: "\n") {
       let words = Set(line.lowercased().split { " \t,;/{}".contains($0) }.map(String.init))

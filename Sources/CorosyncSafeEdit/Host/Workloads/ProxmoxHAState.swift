@@ -22,7 +22,9 @@ struct ProxmoxHAState {
     /// The nodes with a resource for which the LRM must keep its watchdog open.
     var busyNodes: Set<String> {
       let resources = (serviceStatus ?? [:]).values
-      let active = resources.filter { !["stopped", "freeze", "error"].contains($0.state) }
+      let active = resources.filter {
+        !["stopped", "freeze", "error", "request_start"].contains($0.state)
+      }
       return Set(active.compactMap(\.node) + active.compactMap(\.target))
     }
   }

@@ -34,7 +34,7 @@ package struct StaleReferenceFinder {
       tasks.append("then restart pmxcfs there: \(command: "systemctl restart pve-cluster")")
     }
     if words(in: Self.pcsHosts).contains(where: isOld) {
-      tasks.append("authenticate the new name with pcsd: \(command: "pcs host auth \(name)")")
+      tasks.append("authenticate the new name with pcsd: \(PcsCommand.authenticate(name))")
     }
     return tasks + unreadableFiles
   }
@@ -64,9 +64,9 @@ package struct StaleReferenceFinder {
       tasks.append(
         "then restart pmxcfs on \(list(managed)): \(command: "systemctl restart pve-cluster")")
     }
-    let hosts = found(in: Self.pcsHosts).flatMap { [$0.node, "addr=\($0.to)"] }
+    let hosts = found(in: Self.pcsHosts).map { (name: $0.node, address: "\($0.to)") }
     if !hosts.isEmpty {
-      tasks.append("give pcsd the new addresses: \(command: "pcs host auth \(hosts)")")
+      tasks.append("give pcsd the new addresses: \(PcsCommand.authenticate(hosts))")
     }
     return tasks + unreadableFiles
   }

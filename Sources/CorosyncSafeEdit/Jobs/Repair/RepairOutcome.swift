@@ -189,7 +189,7 @@ extension JobOutcome {
       warnings: repair.savedEdits.map { edit in
         Objection(
           node: edit.node, message: "an edit that the cluster had not loaded is saved",
-          advice: "to apply it, run there: \(edit.command)")
+          advice: "to apply it, run on \(escaped(edit.node)): \(edit.command)")
       },
       file: LocalDaemonProcess.defaultFile, isPastReturn: true, place: nil, change: nil,
       refusal: nil, isRepair: true)

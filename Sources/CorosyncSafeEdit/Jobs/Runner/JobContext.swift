@@ -218,6 +218,12 @@ final class JobContext {
   /// Returns a machine of the job as a place to run commands.
   func place(_ name: String) -> CommandPlace { CommandPlace(name: name, shell: shells[name]) }
 
+  /// Returns a node outside the job as such a place; asking it also gives it a copy of the program.
+  func place(asking node: Node) -> CommandPlace {
+    let answer = runner.reach.reports(of: [runner.reach.destination(of: node)]).first
+    return CommandPlace(name: node.label, shell: try? answer?.get().shell)
+  }
+
   /// Makes these the machines of the job, and connects to them; throws if one can't be reached.
   func reach(_ machines: [Participant]) throws(StepFailure) {
     self.machines = machines

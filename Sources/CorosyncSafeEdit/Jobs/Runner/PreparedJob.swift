@@ -157,7 +157,7 @@ package struct PreparedJob: PreparedWork {
         direction == .back ? "corosync-edit recover --back" : "corosync-edit recover"
       throw StepFailure(
         "only a member can finish or roll back \"\(escaped(record.command))\"",
-        advice: "run on \(escaped(member.name)): \(context.place(member.name).line(command))")
+        advice: context.place(member.name).advice(toRun: command))
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
     // A machine that was installed anew, or another one, has not been checked.
@@ -290,7 +290,7 @@ package struct PreparedJob: PreparedWork {
     let left = open.map {
       Objection(
         node: $0.node, message: "it still has the record of the job: \($0.message)",
-        advice: "run there: \(context.place($0.node).line("corosync-edit recover"))")
+        advice: context.place($0.node).advice(toRun: "corosync-edit recover"))
     }
     let ofPmxcfs = result == .closed ? [] : context.awaitPmxcfs()
     return outcome(result, for: failure, warnings: warnings + left + ofPmxcfs)

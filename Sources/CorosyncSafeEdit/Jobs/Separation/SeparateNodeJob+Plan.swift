@@ -71,7 +71,7 @@ extension SeparateNodeJob {
     let (live, state) = try context.settledCluster()
     let id = try refusing(rethrowing(live.nodeID(of: label), as: SafeEditError.edit))
     let name = live.node(id)?.label ?? label
-    try requireRemovable(id, name, live, state)
+    try requireRemovable(id, name, live, state, context)
     let withMoreVotes = try fileWithMoreVotes(without: id, live, state)
     if withMoreVotes == nil { try LeavePreflight.requireQuorum(without: [id], live, state) }
     let change = try context.dryRun([RemoveNode(id)]) {
@@ -101,14 +101,16 @@ extension SeparateNodeJob {
   }
 
   private static func requireRemovable(
-    _ id: NodeID, _ name: String, _ live: Configuration, _ state: ClusterState
+    _ id: NodeID, _ name: String, _ live: Configuration, _ state: ClusterState,
+    _ context: JobContext
   ) throws(StepFailure) {
     guard id != state.localNode else { throw otherHostName(than: name) }
     guard state.joinedIDs.contains(id) else {
+      let place = live.node(id).map(context.place(asking:)) ?? context.place(name)
       throw StepFailure(
         "\(escaped(name)) is not a member, so it is separated in two steps",
-        advice: "run here: \(here: "corosync-edit node remove \(name)"); then on "
-          + "\(escaped(name)): \(command: Cause.separation(of: name))")
+        advice: "run here: \(here: "corosync-edit node remove \(name)"); then "
+          + place.advice(toRun: Cause.separation(of: name)))
     }
     guard live.quorum.device == nil else {
       throw StepFailure(

@@ -92,7 +92,7 @@ struct SeparationPreflight {
     throw StepFailure(
       "\(escaped(ownName)) is this node, and is still a member along with \(escaped(peer.label))",
       advice: report.cluster?.isQuorate == true
-        ? "run on \(escaped(peer.label)): \(command: separation)"
+        ? context.place(asking: peer).advice(toRun: separation)
         : "get quorum back and run this on another node, or stop corosync here first")
   }
 
@@ -115,7 +115,7 @@ struct SeparationPreflight {
         other.isOfSameCluster(as: file)
       else { return nil }
       message = "it still has \(escaped(name)) in its nodelist"
-      advice = "first run there: \(state.line(removal))"
+      advice = "first " + CommandPlace(name: peer.label, shell: state.shell).advice(toRun: removal)
     }
     var objection = Objection(forcedBy: SeparationCheck.stillCounted, message, advice: advice)
     objection.risk = "both sides can be quorate, and its HA manager may start this node's guests"

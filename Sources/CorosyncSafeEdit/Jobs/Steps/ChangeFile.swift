@@ -87,8 +87,8 @@ struct ChangeFile: JobStep {
       reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
       reached.report.systemctl(.start),
     ]
-    return
-      "it has an older file; run there: \(ShellCommand(inOrder: commands.map(reached.report.line)))"
+    return "it has an older file; "
+      + context.place(machine.name).advice(toRun: ShellCommand(inOrder: commands))
   }
 
   /// Returns the change that leads to the next content; nil if the file has the last one.

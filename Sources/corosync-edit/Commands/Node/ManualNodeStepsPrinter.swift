@@ -136,9 +136,9 @@ struct ManualNodeStepsPrinter {
   func printAfterJoining(_ name: String) {
     let runsPcsd = (try? SystemService("pcsd").state())?.isRunning ?? false
     let device = configuration.quorum.device?.net.host.map {
-      "set up the quorum device for it, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
+      "set up the quorum device for it, on this node: \(here: "corosync-edit qdevice setup \($0.value)")"
     }
-    let pcs = "authenticate it to pcsd, on this node: \(command: "pcs host auth \(name)")"
+    let pcs = "authenticate it to pcsd, on this node: \(PcsCommand.authenticate(name))"
     print([device, runsPcsd ? pcs : nil].compactMap(\.self), at: " for \(escaped(name))")
   }
 
@@ -151,8 +151,9 @@ struct ManualNodeStepsPrinter {
     if isForProxmox {
       steps = [
         "never power it on in this network with its old configuration: reinstall it, or to make it "
-          + "stand alone, run there: "
-          + "\(command: "corosync-edit node remove \(label) --stop --with-files")",
+          + "stand alone, "
+          + CommandPlace(name: label, shell: nil).advice(
+            toRun: "corosync-edit node remove \(label) --stop --with-files"),
         "after migrating its guests: remove /etc/pve/nodes/\(escaped(label))",
       ]
     } else {

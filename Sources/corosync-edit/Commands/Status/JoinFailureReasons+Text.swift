@@ -9,7 +9,7 @@ extension JoinFailureReasons {
 
   /// The commands that help, one line for each way; `node` is nil for this machine.
   func steps(on node: String?) -> [String] {
-    let place = isRepairable ? "to repair" : node.map { "on \(escaped($0))" } ?? "here"
+    let place = isRepairable ? "to repair" : node.map { "run on \(escaped($0))" } ?? "here"
     var lines: [String] = []
     if !commands.isEmpty { lines.append("  \(place): \(ShellCommand(inOrder: commands))") }
     if node == nil { lines.append(Self.moreChecks()) }

@@ -94,6 +94,38 @@ struct WorkloadTests {
     #expect(try isArmed(by: "uno", age: 0))
   }
 
+  @Test(arguments: [
+    (#""node":"uno","state":"started""#, false), (#""node":"tres","state":"freeze""#, false),
+    (#""node":"tres","state":"stopped""#, false), (#""node":"tres","state":"started""#, true),
+    (#""node":"uno","state":"migrate","target":"tres""#, true),
+  ])
+  func aNodeInMaintenanceArmsHAOnlyWithAnActiveResource(resource: String, isArmed: Bool) throws {
+    let files = try machine(with: [
+      "/etc/pve/ha/manager_status": #"{"service_status":{"vm:100":{\#(resource)}}}"#,
+      "/etc/pve/nodes/tres/lrm_status": #"{"state":"maintenance","mode":"maintenance"}"#,
+    ])
+    #expect(ProxmoxHAState(in: files).isArmed == isArmed)
+    #expect(files.failures.isEmpty)
+  }
+
+  @Test func theAdviceForSBDSetsThePropertiesOfTheCIB() throws {
+    let xml = """
+      <crm_config>
+        <nvpair id="a" name="fencing-watchdog-timeout" value="10s"/>
+        <nvpair id="b" name="stonith-timeout" value="2min"/>
+      </crm_config>
+      """
+    let found = try hazards(nodes: 4, ["quorum.device.model=net"]) { machine in
+      Self.sbd(&machine)
+      machine.timeoutsInPacemaker =
+        PacemakerFacts(isRunning: true, configuration: Array(xml.utf8)).timeouts
+    }
+    let advice = try #require(found.first { $0.id == .watchdogTooShort }).advice
+    #expect(
+      advice.contains("run: crm_attribute -n fencing-watchdog-timeout -v 70 && corosync-edit"))
+    #expect(PacemakerFacts(isRunning: true, configuration: []).timeouts == nil)
+  }
+
   @Test func pacemakerReportsItsControllerAndItsUncleanNodes() {
     let xml = """
       <current_dc present="true" name="uno" id="1"/>
@@ -206,6 +238,8 @@ struct WorkloadTests {
     #expect(try ids([], "totem.token=40000", sbd) == [])
     #expect(try ids([], "quorum.device.model=net", sbd) == ["watchdog-too-short"])
     #expect(try ids([], "quorum.device.model=net", .proxmoxHA) == [])
+    #expect(try ids([], "quorum.device.model=net", HAWatchdog(.sbd, seconds: 30)) == [])
+    #expect(try ids([], "quorum.device.model=net", HAWatchdog(.sbd, seconds: 29)) != [])
   }
 
   @Test func aDeviceNeedsARestartOfSBDWithALongerTimeout() throws {
