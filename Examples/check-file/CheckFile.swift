@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 
 /// Prints the findings of the rules in each configuration; exits with status 1 if one is an error.
 @main
@@ -17,10 +16,7 @@ struct CheckFile: ParsableCommand {
     }
     var hasErrors = false
     for file in files {
-      guard let bytes = FileManager.default.contents(atPath: file) else {
-        throw ValidationError("cannot read \"\(file)\"")
-      }
-      let document = Document(Array(bytes), release: release)
+      let document = try Document(contentsOfFile: file, release: release)
       for finding in RuleSet.standard.check(Configuration(document)) {
         hasErrors = hasErrors || finding.severity == .error
         show(finding, in: document, file)

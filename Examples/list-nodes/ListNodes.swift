@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 
 /// Prints the nodes of a configuration, with their votes and the address and port of each link.
 @main
@@ -8,10 +7,7 @@ struct ListNodes: ParsableCommand {
   @Argument var file: String
 
   func run() throws {
-    guard let bytes = FileManager.default.contents(atPath: file) else {
-      throw ValidationError("cannot read \"\(file)\"")
-    }
-    let configuration = Configuration(Document(Array(bytes)))
+    let configuration = try Configuration(Document(contentsOfFile: file))
     for node in configuration.nodes {
       let id = node.id.map { $0.value.description } ?? "none"
       let votes = node.votes?.value ?? 1

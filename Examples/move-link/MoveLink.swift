@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 
 /// Prints the steps that move a link of a running cluster to another network, and their effect.
 ///
@@ -12,13 +11,10 @@ struct MoveLink: ParsableCommand {
   @Argument var network: String
 
   func run() throws {
-    guard let bytes = FileManager.default.contents(atPath: file) else {
-      throw ValidationError("cannot read \"\(file)\"")
-    }
     guard let network = IPNetwork(network) else {
       throw ValidationError("\"\(network)\" is not a network such as 10.20.20.0/24")
     }
-    let old = Configuration(Document(Array(bytes)))
+    let old = try Configuration(Document(contentsOfFile: file))
     let addresses = try LinkAddresses(network: network, hostPartLink: link).addresses(in: old)
     let moved = try ReaddressLink(link, addresses: addresses).apply(to: old.document)
     let new = Configuration(moved)

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 
 /// Prints the token timeout that a node with this configuration uses.
 @main
@@ -8,10 +7,7 @@ struct ReadToken: ParsableCommand {
   @Argument var file: String
 
   func run() throws {
-    guard let bytes = FileManager.default.contents(atPath: file) else {
-      throw ValidationError("cannot read \"\(file)\"")
-    }
-    let timers = Configuration(Document(Array(bytes))).timers
+    let timers = try Configuration(Document(contentsOfFile: file)).timers
     print("\(timers.token), of which \(timers.tokenSurcharge) from token_coefficient")
   }
 }

@@ -10,7 +10,8 @@ struct SetToken: ParsableCommand {
   func run() throws {
     let editor = try SafeEditor.live(command: "set-token")
     let outcome = try editor.apply(SetKey("totem.token", to: "\(milliseconds)"), allowing: .steps)
-    print(outcome.isSuccess ? "the token is set" : "the change failed")
+    print(outcome.isSuccess ? "the token is set" : outcome.description)
+    if outcome.needsRecovery { print("to finish or roll back the change: corosync-edit recover") }
     if !outcome.isSuccess { throw ExitCode.failure }
   }
 }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 import SystemPackage
 
 /// Prints a configuration with a new value for one key and a raised version; all other bytes stay.
@@ -14,10 +13,7 @@ struct SetValue: ParsableCommand {
   @Argument var value: String
 
   func run() throws {
-    guard let bytes = FileManager.default.contents(atPath: file) else {
-      throw ValidationError("cannot read \"\(file)\"")
-    }
-    var document = Document(Array(bytes))
+    var document = try Document(contentsOfFile: file)
     try document.change(SetKey(ConfigurationPath(parsing: path), to: value))
     try FileDescriptor.standardOutput.writeAll(document.bytes)
   }

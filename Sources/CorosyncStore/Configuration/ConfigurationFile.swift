@@ -1,9 +1,10 @@
+import CorosyncConf
 public import SystemPackage
 
 /// An existing configuration file.
 public struct ConfigurationFile: Sendable {
   /// The maximum size of a file: 16 MiB.
-  public static let sizeLimit = 16 << 20
+  public static let sizeLimit: Int = Document.fileSizeLimit
 
   /// The path as the caller has given it.
   public let path: FilePath

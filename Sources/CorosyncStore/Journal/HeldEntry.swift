@@ -116,15 +116,15 @@ extension Journal {
       case .back: "back"
       case .wait(let seconds): clock.now().adding(seconds: seconds).description
       }
-    let target = path(of: id).appending(JournalEntryFileNames.word)
-    let temporary = path(of: id).appending("\(JournalEntryFileNames.word).new")
+    let target = path(of: id).appending(JournalEntryFileNames.decision)
+    let temporary = path(of: id).appending("\(JournalEntryFileNames.decision).new")
     try calling(fileSystem.writeFile(temporary, Array("\(text)\n".utf8), for: .rewriting))
     try calling(fileSystem.rename(temporary, to: target))
   }
 
   /// The last decision about an entry; nil if there is none.
   public func decision(for id: EntryID) -> UserDecision? {
-    let path = path(of: id).appending(JournalEntryFileNames.word)
+    let path = path(of: id).appending(JournalEntryFileNames.decision)
     guard let bytes = try? fileSystem.content(of: path, limit: 100) else { return nil }
     let text = String(decoding: bytes.dropLast(), as: UTF8.self)
     switch text {
@@ -138,7 +138,7 @@ extension Journal {
 
   /// Removes the decision about an entry, after it was carried out.
   public func forgetDecision(for id: EntryID) {
-    try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileNames.word))
+    try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileNames.decision))
   }
 
   /// The former name of ``decision(for:)``.

@@ -137,7 +137,7 @@ enum JournalEntryFileNames {
   static let entry = "entry"
 
   /// The file with the user's decision about a change that waits for confirmation.
-  static let word = "word"
+  static let decision = "word"
 
   /// An empty file that marks a change of all nodes as closed while some of them were offline.
   static let offlineNodes = "offline-nodes"

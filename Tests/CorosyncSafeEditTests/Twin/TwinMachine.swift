@@ -50,7 +50,10 @@ struct TwinMachine: MachineEnvironment {
 
   func certifiedAddresses(of node: String) -> [IPAddress] { certified }
 
-  func awaitPmxcfs() -> Bool { true }
+  /// Returns false if `/etc/pve` stays read-only.
+  var hasPmxcfsJoined: @Sendable () -> Bool = { true }
+
+  func awaitPmxcfs() -> Bool { hasPmxcfsJoined() }
 
   func startAgent(
     of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand

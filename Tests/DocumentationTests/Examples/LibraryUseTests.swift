@@ -114,7 +114,8 @@ struct LibraryUseTests {
   private func changeCluster() throws {
     let editor = try SafeEditor.live(command: "my-tool")
     let outcome = try editor.apply(SetKey("totem.token", to: "5000"), allowing: .steps)
-    print(outcome.isSuccess ? "the token is set" : "the change failed")
+    print(outcome.isSuccess ? "the token is set" : outcome.description)
+    if outcome.needsRecovery { print("to finish or roll back the change: corosync-edit recover") }
   }
 
   /// Compiled but never called, because it changes the cluster of this machine.
