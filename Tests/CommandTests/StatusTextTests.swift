@@ -96,6 +96,15 @@ import Testing
     #expect(Self.cluster(votes: votes, online: [1, 3, 4, 5], needed: 3).toleratedFailures == 1)
   }
 
+  @Test(arguments: [false, true])
+  func `forcing past an offline node can hang pmxcfs`(isOfProxmox: Bool) throws {
+    let cluster = Self.cluster(online: [1, 2])
+    let findings = Preflight.findings(
+      live: cluster.configuration, candidate: cluster.configuration,
+      in: try #require(cluster.state), needsQuorum: isOfProxmox)
+    #expect(findings.first { $0.check == .members }?.risk.contains("3.1.10-pve3") == isOfProxmox)
+  }
+
   @Test func `wait_for_all is named if it withholds quorum`() throws {
     let cluster = Self.cluster(votes: [1, 1], online: [1], needed: 1, isQuorate: false)
     #expect(cluster.verdict.text.hasSuffix("waiting for all nodes (wait_for_all)"))

@@ -20,6 +20,7 @@ struct EverydayMessageTests {
   @Test(arguments: [
     ("pmxcfs[41]: [main] crit: Unable to get local IP address", "does not resolve"),
     ("Could not kill node (error = CS_ERR_NOT_EXIST)", "already offline"),
+    ("touch: cannot touch '/etc/pve/a': Permission denied", "without quorum"),
     ("Could not kill node (error = 12)", "not a member"),
     ("  * Current DC: uno (version 2.1.5) - partition WITHOUT quorum", "not quorate"),
     ("Quorum:           2 Activity blocked", "not quorate"),

@@ -135,7 +135,11 @@ extension KnownLogMessages {
         there, or corosync-qnetd of another version
       do: check host and port of the quorum.device.net section, and install the same version on both
         sides
-    Failed to initialize the cmap API | Failed to initialize the votequorum API
+    Failed to initialize the cmap API
+      error: corosync is not running on this node, or this user may not connect to it;
+        corosync-cmapctl fails, and corosync-qdevice exits
+      do: run "corosync-edit doctor" as root on this node
+    Failed to initialize the votequorum API
     Can't dispatch cmap messages | Can't dispatch votequorum messages | Can't * cmap
     Can't * votequorum | Can't iterate quorum.device.heuristics.exec_ keys
     Can't initialize * tracking | Can't delete * tracking | Unable to retrieve this node nodeid

@@ -157,6 +157,9 @@ extension KnownLogMessages {
       critical: this node has no quorum, so /etc/pve is read-only
       do: "corosync-edit status" shows which nodes are offline; bring them back online, or repair
         the network
+    * '/etc/pve/* Permission denied
+      error: /etc/pve is read-only on a node without quorum, even for root
+      do: as root, run "corosync-edit doctor"
     permission denied - invalid PVE ticket (401)
       error: the two nodes have different keys (a node without quorum or with an old corosync.conf
         still has the old ones), or their clocks differ
@@ -196,6 +199,7 @@ extension KnownLogMessages {
       do: run the command on the server that "host" in quorum.device.net names; there "systemctl
         status corosync-qnetd" shows more
     Could not connect to controller: Connection refused | Could not connect to the CIB
+    Could not connect to launcher | Could not connect to pacemakerd
     crm_mon: Error: cluster is not available on this node | cluster is not available on this node
       error: Pacemaker is not running on this machine, or stopped because corosync has no quorum
         provider

@@ -8,6 +8,7 @@ extension KnownLogMessages {
       do: when it is back, run "corosync-edit doctor --since 1h"
     == pve-ha-lrm pve-ha-crm
     lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
+    unable to write lrm status file
       critical: the HA services can't write to /etc/pve, usually for lack of quorum; the node is
         reset if that lasts for a minute
       do: run "corosync-edit doctor"
@@ -61,6 +62,7 @@ extension KnownLogMessages {
       warning: corosync has told Pacemaker that a node left
       do: if nobody stopped it, "corosync-edit doctor --since 1h" shows why
     Quorum lost | Fencing and resource management disabled due to lack of quorum
+    * due to no quorum (blocked) | Updating quorum status to false
       error: the partition has lost quorum, and Pacemaker stops its resources or applies
         no-quorum-policy
       do: run "corosync-edit doctor"
