@@ -86,6 +86,17 @@ struct SeparationTests {
       "rm -r /var/lib/corosync-edit/replaced; corosync-edit doctor", on: "tres", status: 1)
   }
 
+  @Test(.verySlow) func theHintForAPeerWithoutThePackageCanBePasted() throws {
+    let lab = try cluster(of: 3)
+    defer { lab.takeDown() }
+    let folder = try lab.labFolder
+    try lab.require("mv \(folder)/bin/corosync-edit \(folder)/")
+    let refusal = try lab.require("\(folder)/\(Self.separation(of: "tres"))", on: "tres", status: 1)
+    let hint = try #require(
+      refusal.firstMatch(of: /run on (?<node>\w+): (?<line>\/.*)/), "\(refusal)")
+    try lab.require("\(hint.line) --dry-run", on: String(hint.node))
+  }
+
   /// Starts a cluster of one, whose host name then changes from uno to atlas.
   private func renamedNode() throws -> LabCluster {
     let file = try LabCluster.configuration(["--nodes", "1"]).replacing("10.10.0.1", with: "uno")

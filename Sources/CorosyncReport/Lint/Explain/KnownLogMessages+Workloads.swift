@@ -9,8 +9,8 @@ extension KnownLogMessages {
     == pve-ha-lrm pve-ha-crm
     lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
     unable to write lrm status file
-      critical: the HA services can't write to /etc/pve, usually for lack of quorum; the node is
-        reset if that lasts for a minute
+      critical: the HA services can't write to /etc/pve, usually for lack of quorum; a node with
+        HA resources is reset if that lasts for a minute
       do: run "corosync-edit doctor"
     node '*': state changed from 'unknown' => 'fence' | fencing: acknowledged
       error: that node was offline for so long that it is considered fenced, and its guests are
