@@ -90,8 +90,8 @@ struct ExamplesTests {
   @Test(arguments: ["read-token", "check-file", "list-nodes"])
   func `a file that is not there is named`(_ program: String) throws {
     let run = try run(program, "/nonexistent/corosync.conf")
-    #expect(run.errors.contains("cannot read \"/nonexistent/corosync.conf\""))
-    #expect(run.status == 64)
+    #expect(run.errors.contains("cannot read \"/nonexistent/corosync.conf\": No such file"))
+    #expect(run.status == 1)
   }
 
   @Test(.enabled(if: ParserJudge.isAvailable, "\(ParserJudge.reason)"))
