@@ -24,13 +24,17 @@ import FoundationEssentials
 extension Diagnosis {
   /// Diagnoses the cluster of the first machine; each daemon runs its file, with the version that it
   /// reports.
-  init(of states: [MachineState], here: String, unreachable: [UnreachableNode] = []) {
+  init(
+    of states: [MachineState], here: String, unreachable: [UnreachableNode] = [],
+    from choice: String? = nil
+  ) {
     var machines = states.map(SurveyedMachine.init(runningItsFile:))
     let reference = machines[0].configurations.first.map { (machines[0], $0) }
     for index in machines.indices {
       machines[index].kinship = machines[index].kinship(to: reference)
     }
-    self.init(Survey(machines: machines, unreachable: unreachable), here: here)
+    self.init(
+      Survey(machines: machines, unreachable: unreachable), RepairGoal(choice: choice), here: here)
   }
 }
 

@@ -7,7 +7,7 @@ enum QuorumCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let daemon = machine.diagnostics?.daemon else { return .skipped }
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
-    if quorum.isQuorate { return .sound }
+    if quorum.isQuorate { return staleMembership(machine).map { .found([$0]) } ?? .sound }
     // Nodes that answer may have quorum themselves, and can be brought back.
     let reunion =
       machine.isAnsweredByAbsentNode
@@ -53,6 +53,17 @@ enum QuorumCheck: MachineCheck {
       cause.risks = objections.map { "risk of --force \($0.id): \($0.message)" }
     }
     return .found([cause])
+  }
+
+  /// Returns the cause if corosync counts the votes of nodes that have dropped it.
+  private static func staleMembership(_ machine: MachineCheckInput) -> Cause? {
+    let former = machine.target?.working?.members(thatDropped: machine.state) ?? []
+    guard !former.isEmpty else { return nil }
+    let message =
+      "\(machine.own) corosync still counts \(list(former.map { escaped($0.label) })), which "
+      + "\(former.count == 1 ? "has" : "have") dropped it, so the quorum that it reports is stale"
+    if machine.steps.startsCorosync { return .repairable(.membersDiffer, message) }
+    return Cause(kind: .membersDiffer, message: message)
   }
 
   private static func objectionsToLowerVotes(_ machine: MachineCheckInput) -> [Objection] {

@@ -37,6 +37,7 @@ struct DaemonPlanner {
     }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
+    if isStuckBehindNetworkFault(machine) { return .cutOff }
     if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
     if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }
     guard machine.runs(file), !machine.isQuorate else { return .restart() }
@@ -130,6 +131,14 @@ struct DaemonPlanner {
     guard target.working == nil else { return false }
     let quorate = survey.machines.filter { $0.isQuorate && $0.node(in: file) != nil }
     return quorate.contains { $0.links(in: file).isEmpty || !goal.startsCold && isCutOff($0) }
+  }
+
+  /// True if the members have dropped a machine that they can't reach, and it has not noticed.
+  ///
+  /// Its own daemon reports working paths then, so only the members' measurements count.
+  private func isStuckBehindNetworkFault(_ machine: SurveyedMachine) -> Bool {
+    let members = target.working?.members(thatDropped: machine.state) ?? []
+    return members.contains { $0.isCutOff(from: machine, with: file) }
   }
 
   private func isCutOff(_ machine: SurveyedMachine) -> Bool {

@@ -16,7 +16,9 @@ struct RepairedFaults {
     if machine.runsExample, !steps.isEmpty {
       return [.repairable(.exampleRuns, "corosync runs the package's example configuration")]
     }
-    if machine.isQuorate, !isMember, target.working != nil, action == .restart {
+    if machine.isQuorate, !isMember, target.working?.hasDropped(machine) == false,
+      action == .restart
+    {
       return [.repairable(.fileDiffers, "split brain: it is quorate in a partition of its own")]
     }
     let ofFiles = [fileFault, keyFault].compactMap(\.self)

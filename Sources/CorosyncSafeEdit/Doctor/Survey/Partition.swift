@@ -12,6 +12,22 @@ struct Partition {
     machines.contains { $0.label == machine.label }
   }
 
+  /// Returns the members that have dropped a machine, although its corosync still counts them.
+  ///
+  /// With udpu, a daemon that can't even reach itself never forms a new membership.
+  func members(thatDropped outsider: MachineState) -> [SurveyedMachine] {
+    guard let cluster = outsider.cluster, !ids.contains(NodeID(rawValue: cluster.node)) else {
+      return []
+    }
+    return machines.filter { member in
+      member.state.nodeID.map { cluster.members.contains($0.rawValue) } ?? false
+    }
+  }
+
+  func hasDropped(_ machine: SurveyedMachine) -> Bool {
+    !members(thatDropped: machine.state).isEmpty
+  }
+
   /// The names of the members that the survey has not reached.
   var unreachedMembers: [String] {
     let reached = Set(machines.compactMap(\.state.nodeID))
@@ -48,16 +64,30 @@ extension Survey {
     machines.contains { $0.isQuorate && $0.runs(file) }
   }
 
-  /// The partitions that have quorum, without nodes that another of them has removed since.
+  /// The partitions that have quorum, without those that another of them shows to be out of date.
   var quoratePartitions: [Partition] {
     let partitions = machines.filter(\.isQuorate).uniqued(on: \.memberIDs).map(partition(of:))
     return partitions.filter { partition in
-      !partitions.contains { other in
-        guard other.version > partition.version,
-          let file = other.machines.first?.running?.configuration
-        else { return false }
-        return partition.machines.allSatisfy { $0.node(in: file) == nil }
-      }
+      !partitions.contains { partition.wasRemoved(by: $0) || partition.countsOnVotes(of: $0) }
     }
+  }
+}
+
+extension Partition {
+  /// True if another partition runs a newer file, which has none of these nodes.
+  fileprivate func wasRemoved(by other: Partition) -> Bool {
+    guard other.version > version, let file = other.machines.first?.running?.configuration else {
+      return false
+    }
+    return machines.allSatisfy { $0.node(in: file) == nil }
+  }
+
+  /// True if these daemons are stuck in a membership with nodes that have formed another partition.
+  fileprivate func countsOnVotes(of other: Partition) -> Bool {
+    guard machines.allSatisfy(other.hasDropped), let file = machines.first?.running?.configuration
+    else { return false }
+    // Several nodes that have enough votes of their own may only be slow to notice the split.
+    let rest = ids.subtracting(other.ids)
+    return rest.count == 1 || !QuorumSettings(file).canBeQuorate(rest, withDevice: true)
   }
 }
