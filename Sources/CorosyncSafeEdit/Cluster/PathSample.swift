@@ -61,6 +61,9 @@ extension PathSample {
   /// True if the other machine answers packets that are not corosync's.
   var isAnswered: Bool { answersTCP || (echo?.answered ?? 0) > 0 }
 
+  /// True if a device has the other address; firewalls that drop pings and ssh let ARP through.
+  var answersARP: Bool { !remoteDevices.isEmpty }
+
   /// True if neither corosync nor this program gets an answer.
   var isSilent: Bool { !works && !isAnswered }
 

@@ -24,6 +24,7 @@ extension Diagnosis {
     let isExplainedByEdit = explainEdits(in: &findings)
     let repair = checkedRepair
     findings = findings.map { completing($0, with: repair) }
+    findings += network.notes.filter { !$0.concerned.isDisjoint(with: shown) }
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(

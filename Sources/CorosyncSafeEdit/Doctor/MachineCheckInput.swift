@@ -9,6 +9,9 @@ struct MachineCheckInput {
   let place: CommandPlace
   let others: [SurveyedMachine]
 
+  /// The nodes that ssh has failed to reach.
+  let unreachable: [UnreachableNode]
+
   /// The file that the cluster should run; nil if none was chosen.
   let target: RepairTarget?
 
@@ -46,6 +49,7 @@ struct MachineCheckInput {
   init(_ machine: SurveyedMachine, in survey: Survey, _ plan: RepairPlan, isHere: Bool) {
     state = machine.state
     others = (survey.machines + survey.partlyRead).filter { $0.label != machine.label }
+    unreachable = survey.unreachable
     self.isHere = isHere
     place = machine.place
     let isPlanned = survey[machine.label] != nil

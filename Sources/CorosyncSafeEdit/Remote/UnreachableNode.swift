@@ -103,6 +103,13 @@ extension UnreachableNode {
   }
 }
 
+extension [UnreachableNode] {
+  /// The options that give each of the nodes another ssh address, with a placeholder.
+  var optionsForOtherAddresses: ShellCommand {
+    ShellCommand(words: flatMap { ["--ssh", "\($0.label)=HOST"] })
+  }
+}
+
 extension Objection {
   /// Creates the finding that a machine can't be reached, although the change needs it.
   package init(unreachable machine: UnreachableNode) {

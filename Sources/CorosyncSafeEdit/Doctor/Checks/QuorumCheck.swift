@@ -8,17 +8,19 @@ enum QuorumCheck: MachineCheck {
     guard let daemon = machine.diagnostics?.daemon else { return .skipped }
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
     if quorum.isQuorate { return staleMembership(machine).map { .found([$0]) } ?? .sound }
-    // Nodes that answer may have quorum themselves, and can be brought back.
-    let reunion =
-      machine.isAnsweredByAbsentNode
-      ? "the other nodes are reachable, so get them to rejoin instead of forcing quorum" : nil
+    let reunion = adviceAgainstForcing(machine)
+    let unasked = machine.unreachableAbsentNodes
+    let search =
+      unasked.isEmpty
+      ? ""
+      : "if the other nodes may be up, first add \(unasked.optionsForOtherAddresses); otherwise "
     let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return .problem(
         .waitsForAll,
         "not quorate until all nodes have joined (wait_for_all)\(ending)",
         advice: reunion
-          ?? "start the other nodes, or if they are powered off: "
+          ?? "\(search)start the other nodes, or if they are powered off: "
           + "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
       )
     }
@@ -48,11 +50,23 @@ enum QuorumCheck: MachineCheck {
       let objections = objectionsToLowerVotes(machine)
       let command = rescue.command.appending(objections.flatMap { ["--force", $0.id] })
       cause.advice =
-        "bring the other nodes back online, or if they are permanently lost: "
+        "\(search)bring the other nodes back online, or if they are permanently lost: "
         + "\(preparation)\(command)"
       cause.risks = objections.map { "risk of --force \($0.id): \($0.message)" }
     }
     return .found([cause])
+  }
+
+  /// Returns the advice if an absent node shows signs of life, and so may have quorum itself.
+  private static func adviceAgainstForcing(_ machine: MachineCheckInput) -> String? {
+    if machine.isAnsweredByAbsentNode {
+      return "the other nodes are reachable, so get them to rejoin instead of forcing quorum"
+    }
+    let answersARP = machine.pathsToAbsentNodes.contains(where: \.answersARP)
+    guard answersARP || machine.unreachableAbsentNodes.contains(where: \.showsLife) else {
+      return nil
+    }
+    return "another node is up and may be quorate, so run doctor there instead of forcing quorum"
   }
 
   /// Returns the cause if corosync counts the votes of nodes that have dropped it.
@@ -93,6 +107,18 @@ enum QuorumCheck: MachineCheck {
 }
 
 extension MachineCheckInput {
+  fileprivate var pathsToAbsentNodes: [PathSample] {
+    guard let members = state.cluster?.members else { return [] }
+    return diagnostics?.watch?.paths.filter { !members.contains($0.peer) } ?? []
+  }
+
+  fileprivate var unreachableAbsentNodes: [UnreachableNode] {
+    guard let members = state.cluster?.members, let configuration else { return [] }
+    let absent = configuration.nodeIDs.subtracting(members.map { NodeID(rawValue: $0) })
+    let labels = Set(configuration.nodes(in: absent).map(\.label))
+    return unreachable.filter { labels.contains($0.label) }
+  }
+
   /// True if the machine of a node that is not a member has answered, or is heard on a link.
   fileprivate var isAnsweredByAbsentNode: Bool {
     guard let members = state.cluster?.members else { return false }
@@ -100,7 +126,6 @@ extension MachineCheckInput {
       guard let cluster = other.state.cluster else { return true }
       return !members.contains(cluster.node)
     }
-    let pathsToAbsentNodes = diagnostics?.watch?.paths.filter { !members.contains($0.peer) } ?? []
     return hasReportOfAbsentNode || pathsToAbsentNodes.contains { $0.isHeard || $0.isAnswered }
   }
 }

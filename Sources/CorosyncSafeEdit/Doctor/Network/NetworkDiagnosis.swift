@@ -12,11 +12,15 @@ struct NetworkDiagnosis {
   /// explains.
   private(set) var silentNodes: Set<UInt32> = []
 
+  /// The observations that may explain a finding, but prove nothing.
+  private(set) var notes: [DoctorReport.Finding] = []
+
   private var picture: NetworkMeasurements
 
   init(_ whole: NetworkMeasurements) {
     picture = whole
     explain { Self.takenAddress(of: $0, in: whole) }
+    notes = picture.nodes.compactMap { Self.noteOnSeveralAnswers(for: $0, in: whole) }
     explain { Self.pauses(of: $0) }
     explain { Self.outdatedAddress(on: $0, in: whole) }
     findSilence(in: whole)
@@ -43,10 +47,12 @@ struct NetworkDiagnosis {
   /// Returns the cause if another device has an address of a node.
   private static func takenAddress(of node: Node, in picture: NetworkMeasurements) -> Cause? {
     let own = Set(node.interfaces.compactMap(\.hardwareAddress))
-    // A machine with two NICs in one network answers with both, so a working path proves nothing.
-    let seenByOthers = picture.paths.filter { $0.peer == node.id && !$0.works }
-      .filter { $0.remoteDevices.count > 1 && own.isEmpty }
-      .map { (path: $0, address: $0.remoteAddress, devices: $0.remoteDevices) }
+    // A machine with two NICs in one network answers with both. So a second answer for a node whose
+    // NICs are unknown is a proof only if it comes from another node.
+    let known = Set(picture.nodes.flatMap(\.interfaces).compactMap(\.hardwareAddress))
+    let seenByOthers = picture.pathsWithSeveralAnswers(to: node).map {
+      (path: $0, address: $0.remoteAddress, devices: $0.remoteDevices.intersection(known))
+    }
     let seenByItself = (node.watch?.paths ?? []).map {
       (path: $0, address: $0.localAddress, devices: $0.localDevices.subtracting(own))
     }
@@ -73,6 +79,19 @@ struct NetworkDiagnosis {
       message: "two devices have \(escaped(address ?? "")), the address of "
         + "\(owner) on link \(path.link): \(evidence)",
       advice: "assign a different address to the other device")
+  }
+
+  private static func noteOnSeveralAnswers(for node: Node, in picture: NetworkMeasurements)
+    -> DoctorReport.Finding?
+  {
+    guard let path = picture.pathsWithSeveralAnswers(to: node).first else { return nil }
+    let hardware = list(path.remoteDevices.sorted().map { escaped($0) })
+    let cause = Cause(
+      kind: .addressTaken,
+      message: "\(hardware) answer ARP for \(escaped(path.remoteAddress ?? "")); that is normal "
+        + "if they are all NICs of \(node.name)",
+      isNote: true)
+    return DoctorReport.Finding(node: node.label, cause: cause, concerned: [node.label])
   }
 
   /// Returns the cause if a node's corosync has just stood still, or does so again and again.
@@ -123,22 +142,7 @@ struct NetworkDiagnosis {
       silentNodes = Set(silent.map(\.id))
       return
     }
-    let refusal = whole.paths.compactMap(\.echo?.refusal).first
-    let advice =
-      switch refusal {
-      case .noRoute: "it has no route to them: check \"ip addr\" and \"ip route\""
-      case .firewall:
-        "its firewall drops the packets: see the rules with "
-          + PacketFilterEvidence.commandsToShowRules(of: [own.packetFilter])
-      case nil where own.packetFilter.drops:
-        "unless they are all powered off, check its NIC, cable, switch port and VLAN, and its "
-          + "firewall"
-      case nil: "unless they are all powered off, check its NIC, cable, switch port and VLAN"
-      }
-    let cause = Cause(
-      kind: .networkCut,
-      message: "this machine reaches no other node, neither \(list(silent.map(\.name), "nor"))",
-      advice: advice)
+    let cause = IsolationText(own: own, others: silent).cause
     findings.append(.init(node: nil, cause: cause, concerned: Set(whole.nodes.map(\.label))))
   }
 

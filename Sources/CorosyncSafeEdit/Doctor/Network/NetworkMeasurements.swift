@@ -22,6 +22,9 @@ struct NetworkMeasurements {
     /// True if it could not be asked, and may be the sender of packets that can't be decrypted.
     var mayHaveOtherKey = false
 
+    /// The reason why it could not be asked; nil if it has answered, or if ssh was not tried.
+    var sshFailure: UnreachableNode?
+
     /// The name for messages.
     var name: String { escaped(label) }
   }
@@ -82,6 +85,12 @@ struct NetworkMeasurements {
           back: views[second][nodes[first].id])
       }
     }.filter { !$0.samples.isEmpty }
+  }
+
+  /// Returns the dead paths to a node with unknown NICs on which several devices answer ARP.
+  func pathsWithSeveralAnswers(to node: Node) -> [PathSample] {
+    guard node.interfaces.allSatisfy({ $0.hardwareAddress == nil }) else { return [] }
+    return paths.filter { $0.peer == node.id && !$0.works && $0.remoteDevices.count > 1 }
   }
 
   /// True if a node could not be asked, and no other node hears its corosync.

@@ -36,7 +36,8 @@ extension Survey {
     let unmeasured = unseenNodes(of: file).compactMap { node in
       node.id.map { id in
         NetworkMeasurements.Node(
-          id: id.value.rawValue, label: node.label, mayHaveOtherKey: failsToDecrypt(node))
+          id: id.value.rawValue, label: node.label, mayHaveOtherKey: failsToDecrypt(node),
+          sshFailure: unreachable.first { $0.label == node.label })
       }
     }
     var network = NetworkMeasurements(nodes: (measured + unmeasured).sorted { $0.id < $1.id })

@@ -161,8 +161,7 @@ final class Surveyor {
     for path in contacts.first?.machine?.diagnostics?.watch?.paths ?? [] where path.isSilent {
       guard let address = path.remote, addresses.contains(address) else { continue }
       unknown.removeAll { $0 == address }
-      // A firewall that drops pings and ssh still lets ARP through.
-      if !path.remoteDevices.isEmpty { answeringARP.insert(address) }
+      if path.answersARP { answeringARP.insert(address) }
     }
     return answeringARP.union(reach.machine.answering(unknown))
   }
