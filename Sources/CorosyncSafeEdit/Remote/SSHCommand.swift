@@ -58,9 +58,17 @@ package enum SSHCommand {
     let path = "/etc/pve/nodes/\(node)/ssh_known_hosts"
     guard SSHTarget(node)?.host == node, isReadable(path) else { return [] }
     return [
-      "-o", "HostKeyAlias=\(node)", "-o", "UserKnownHostsFile=\(path)", "-o",
+      "-o", "HostKeyAlias=\(node)", "-o", hostKeyFileOption + path, "-o",
       "GlobalKnownHostsFile=none",
     ]
+  }
+
+  private static let hostKeyFileOption = "UserKnownHostsFile="
+
+  /// Returns the only file in which ssh looks for the key with the options of ``hostKeys(of:)``.
+  static func hostKeyFile(in options: [String]) -> String? {
+    let option = options.first { $0.hasPrefix(hostKeyFileOption) }
+    return option.map { String($0.dropFirst(hostKeyFileOption.count)) }
   }
 
   private static func isReadable(_ path: String) -> Bool {

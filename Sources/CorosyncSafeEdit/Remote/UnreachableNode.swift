@@ -48,7 +48,10 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   public var description: String { "\(escaped(label)) \(problem): \(escaped(reasonWithAdvice))" }
 
   /// The reason with the command that may help, for messages that have one line.
-  var reasonWithAdvice: String { fullReason + (advice.map { "; first try: \($0)" } ?? "") }
+  var reasonWithAdvice: String {
+    if let remedy { return "\(fullReason); \(remedy)" }
+    return fullReason + (advice.map { "; first try: \($0)" } ?? "")
+  }
 
   /// The thing that the user can do, as one clause.
   package var solution: String {
@@ -74,8 +77,17 @@ extension UnreachableNode {
       let option = "\(label)=USER@\(target)"
       reason = String(reason.dropLast(reason.hasSuffix(".") ? 1 : 0))
       reason += "; to log in as another user, add \(command: "--ssh \(option)")"
-    case (.hostKey, let target?), (.stranger, let target?):
-      if failure.kind == .hostKey { advice = target.line("true") }
+    case (.hostKey, let target?):
+      if let file = SSHCommand.hostKeyFile(in: destination.options) {
+        reason = "its host key is not the one that Proxmox VE has stored"
+        remedy =
+          "if \(escaped(label)) has a new host key, renew \(escaped(file)); run there, while it "
+          + "has quorum: \(command: PvecmCommand.updatecerts)"
+      } else {
+        advice = target.line("true")
+      }
+      if target.host != label { reason = "at \(target) \(reason)" }
+    case (.stranger, let target?):
       if target.host != label { reason = "at \(target) \(reason)" }
     case (.machine, _) where failure.isOfSudo:
       reason += "; a user other than root needs passwordless sudo there"
