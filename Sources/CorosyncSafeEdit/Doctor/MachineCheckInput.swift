@@ -12,6 +12,9 @@ struct MachineCheckInput {
   /// The nodes that ssh has failed to reach.
   let unreachable: [UnreachableNode]
 
+  /// The failures of corosync-qnetd, by the names of its hosts.
+  let qnetdFailures: [String: Cause]
+
   /// The file that the cluster should run; nil if none was chosen.
   let target: RepairTarget?
 
@@ -50,6 +53,7 @@ struct MachineCheckInput {
     state = machine.state
     others = (survey.machines + survey.partlyRead).filter { $0.label != machine.label }
     unreachable = survey.unreachable
+    qnetdFailures = survey.qnetdFailures
     self.isHere = isHere
     place = machine.place
     let isPlanned = survey[machine.label] != nil

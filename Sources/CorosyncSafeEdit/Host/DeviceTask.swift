@@ -11,7 +11,8 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case checkNode(server: String, port: UInt16)
   /// On the host: print `missing COMMAND`, `uncertified` or `stopped`, if that is so.
   ///
-  /// A host that has only the tool for certificates, as with a container, prints `unseen`.
+  /// A host that has only the tool for certificates, as with a container, prints `unseen`. After
+  /// `stopped` come the lines of a ``QnetdFailure``.
   case checkHost
   /// On the host: print the certificate that signs all others.
   case readAuthority
@@ -89,7 +90,9 @@ enum DeviceTask: Codable, Hashable, Sendable {
       command -v corosync-qnetd-certutil >/dev/null || { missing corosync-qnetd; exit 0; }
       [ -s \(Self.authority) ] || echo uncertified
       command -v corosync-qnetd-tool >/dev/null || { echo unseen; exit 0; }
-      corosync-qnetd-tool -s >/dev/null 2>&1 || echo stopped
+      corosync-qnetd-tool -s >/dev/null 2>&1 && exit 0
+      echo stopped
+      \(QnetdFailure.script)
       """
     case .readAuthority: "sed -n \"/BEGIN/,\\$p\" \(Self.authority)"
     case .readCertificates(let cluster):

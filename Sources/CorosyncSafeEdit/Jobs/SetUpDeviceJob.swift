@@ -193,14 +193,22 @@ extension SetUpDeviceJob {
     // Without certificates, nothing is done on the host.
     if cluster != nil || !isAnswering {
       let server = try reachHost(context)
-      var findings = lines(try server.output(of: .checkHost))
+      let output = try server.output(of: .checkHost)
+      var findings = lines(output)
       if isAnswering, findings.contains("stopped") || findings.contains("unseen") {
         findings.removeAll { $0 == "stopped" }
         notes.append(
           "note: corosync-qnetd can't be queried on \(redacted(host)), as in a container; only its "
             + "port was checked")
       }
-      found += objections(host, findings, server.line)
+      // Missing certificates explain a failed start, and have their own advice.
+      if findings.first == "stopped", let failure = QnetdFailure(in: output) {
+        found.append(
+          Objection(node: host, message: failure.message, advice: failure.advice(line: server.line))
+        )
+      } else {
+        found += objections(host, findings, server.line)
+      }
     }
     guard found.isEmpty else { throw StepFailure(found) }
     guard closed.isEmpty else {

@@ -56,6 +56,9 @@ protocol MachineEnvironment: Sendable {
     of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
   ) throws -> PipedProcess
 
+  /// Reaches the host of corosync-qnetd.
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
+
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
 
@@ -128,6 +131,10 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func certifiedAddresses(of node: String) -> [IPAddress] {
     ProxmoxNodeCertificate(of: node)?.addresses ?? []
+  }
+
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
+    try ShellOnlyDeviceHost(name, by: reach)
   }
 
   func awaitPmxcfs() -> Bool {

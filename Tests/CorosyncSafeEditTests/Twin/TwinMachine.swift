@@ -53,6 +53,10 @@ struct TwinMachine: MachineEnvironment {
   /// Returns false if `/etc/pve` stays read-only.
   var hasPmxcfsJoined: @Sendable () -> Bool = { true }
 
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
+    throw UnreachableNode(label: name, reason: "no such host", advice: nil)
+  }
+
   func awaitPmxcfs() -> Bool { hasPmxcfsJoined() }
 
   func startAgent(

@@ -47,6 +47,7 @@ enum DeviceCheck: MachineCheck {
     let host = device.net.host?.value ?? ""
     switch diagnostics.deviceHost {
     case .refused:
+      if let failure = machine.qnetdFailures[host] { return .found([failure]) }
       return .problem(
         .deviceHostAway, "corosync-qnetd is not running on \(redacted(host))",
         commands: [diagnostics.manager.start("corosync-qnetd")], place: host)

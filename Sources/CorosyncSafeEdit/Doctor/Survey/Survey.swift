@@ -18,6 +18,9 @@ struct Survey {
   /// Those addresses of the missing nodes at which something answers.
   var answeringAddresses: Set<IPAddress> = []
 
+  /// The failures of corosync-qnetd, by the names of its hosts; empty unless the survey has measured.
+  var qnetdFailures: [String: Cause] = [:]
+
   subscript(label: String) -> SurveyedMachine? { machines.first { $0.label == label } }
 
   /// The machines that neither have left the cluster nor belong to another one.

@@ -54,6 +54,7 @@ final class Surveyor {
   private var tried: [String: Set<SSHTarget>] = [:]
   private var failures: [String: UnreachableNode] = [:]
   private var answeringAddresses: Set<IPAddress> = []
+  private var qnetdFailures: [String: Cause] = [:]
   private var request = RepairFacts.Request(keyPaths: [Configuration.usualKeyPath])
 
   /// The logins on machines that seem to be down, which time out while the others measure.
@@ -128,7 +129,7 @@ final class Surveyor {
       unreachable: failures.values.filter { !found.contains($0.label) }
         .sorted { $0.label < $1.label },
       partlyRead: sorted.filter { $0.failure != nil }.compactMap(\.machine),
-      answeringAddresses: answeringAddresses)
+      answeringAddresses: answeringAddresses, qnetdFailures: qnetdFailures)
   }
 
   /// Returns the state at this moment, with new diagnostics.
@@ -151,6 +152,8 @@ final class Surveyor {
     answeringAddresses = answering(
       missing.flatMap(\.addresses.texts).compactMap(names.address).uniqued())
     survey.answeringAddresses = answeringAddresses
+    if scope.asksOthers { qnetdFailures = reach.qnetdFailures(seenBy: survey.machines) }
+    survey.qnetdFailures = qnetdFailures
     return survey
   }
 

@@ -47,9 +47,6 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
   func separationFacts() -> SeparationFacts
   func perform(_ task: PmxcfsTask) throws
 
-  /// Reaches the host of corosync-qnetd.
-  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
-
   /// Moves Pacemaker's configuration away; returns the folder that has it, nil if there was none.
   func putPacemakerAside() throws -> String?
   func restorePacemaker(from folder: String) throws
@@ -95,10 +92,6 @@ extension RealMachineEnvironment: JobMachineEnvironment {
 
   func separationFacts() -> SeparationFacts { .here() }
   func perform(_ task: PmxcfsTask) throws { try task.perform() }
-
-  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
-    try ShellOnlyDeviceHost(name, by: reach)
-  }
 
   func putPacemakerAside() throws -> String? { try PacemakerFacts.putConfigurationAside() }
 

@@ -1,0 +1,41 @@
+import TestSupport
+import Testing
+
+extension DeviceTests {
+  /// The advice of `doctor` after one of the device's daemons has died.
+  @Suite(.lab("--ssh", "--qnetd", "--nodes", "2"), .serialized) struct DeviceAdviceTests {
+    private static let setup = "corosync-edit qdevice setup qnetd --yes"
+
+    let lab: LabCluster
+
+    init() throws {
+      lab = try LabCluster.ofSuite
+      try lab.install()
+      try lab.require(Self.setup)
+    }
+
+    /// Waits until `doctor` prints some words, and returns its output.
+    private func doctor(saying words: String) throws -> String {
+      var output = ""
+      _ = try poll(within: .seconds(60)) { () -> Bool? in
+        output = try lab.edit("doctor").output
+        return output.contains(words) ? true : nil
+      }
+      try #require(output.contains(words), "\(output)")
+      return output
+    }
+
+    @Test func aQnetdThatCannotReadItsCertificatesIsNotJustStartedAgain() throws {
+      try lab.stopDaemon("qnetd")
+      try lab.require(
+        #"mkdir -p /run/units; printf 'Result=exit-code\nUser=nobody\n' >/run/units/corosync-qnetd"#,
+        on: "qnetd")
+      let cause = "nobody can't read /etc/corosync/qnetd/nssdb, which belongs to root:root"
+      let output = try doctor(saying: cause)
+      try lab.require(Self.setup, status: 1, prints: cause)
+      let command = try #require(output.firstMatch(of: /run on qnetd: (.*)/)).1
+      try lab.require(String(command), on: "qnetd")
+      _ = try doctor(saying: "no problems found")
+    }
+  }
+}
