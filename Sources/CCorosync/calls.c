@@ -61,4 +61,5 @@ CALL1(votequorum_finalize, votequorum_handle_t)
 CALL2(votequorum_fd_get, votequorum_handle_t, int *)
 CALL3(votequorum_getinfo, votequorum_handle_t, unsigned int, struct votequorum_info *)
 CALL2(votequorum_setexpected, votequorum_handle_t, unsigned int)
+CALL2(votequorum_qdevice_unregister, votequorum_handle_t, const char *)
 #endif

@@ -173,6 +173,21 @@ public final class CorosyncDaemon: Sendable {
     }
   }
 
+  /// Unregisters the quorum device on this node, as corosync-qdevice does when it exits.
+  ///
+  /// Returns false if none is registered. Source: votequorum_qdevice_unregister(3).
+  package func unregisterDevice(named name: String, within limit: Duration) throws(RuntimeError)
+    -> Bool
+  {
+    try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
+      try session.withVotequorum(policy) { (handle) throws(RuntimeError) in
+        try policy.run(CallSite(.votequorumUnregisterDevice), tolerating: .notExist) {
+          votequorum_qdevice_unregister(handle, name)
+        }
+      }
+    }
+  }
+
   private func withMap<Value: Sendable>(
     _ map: CmapMap, within limit: Duration,
     _ body: @escaping @Sendable (inout CmapHandle, DaemonCallPolicy) throws(RuntimeError) -> Value

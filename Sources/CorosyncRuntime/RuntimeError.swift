@@ -172,6 +172,8 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   case votequorumInfo = "votequorum_getinfo"
   /// Changes the expected votes on all nodes.
   case votequorumSetExpected = "votequorum_setexpected"
+  /// Ends the registration of the quorum device on this node.
+  case votequorumUnregisterDevice = "votequorum_qdevice_unregister"
 
   /// True if the call only opens a connection.
   public var opensConnection: Bool {
@@ -184,7 +186,8 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   /// True if the call changes something in the daemon, or on all nodes in the case of a reload.
   public var changesDaemon: Bool {
     switch self {
-    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected: true
+    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected, .votequorumUnregisterDevice:
+      true
     default: false
     }
   }

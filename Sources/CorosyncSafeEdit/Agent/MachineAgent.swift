@@ -90,6 +90,8 @@ package struct MachineAgent {
       try folder.clear()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
+    case .unregisterDevice:
+      return .output(try JSONEncoder().encode(LeftoverDevice.unregister(from: machine.daemon)))
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
     case .repair(let task):
       return .output(try MachineRepairer(machine: machine, state: state).perform(task))

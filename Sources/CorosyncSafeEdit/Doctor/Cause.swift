@@ -97,6 +97,7 @@ package struct Cause: Sendable, Hashable {
     case runningFileLost = "running-file-lost"
     case versionNotLoaded = "version-not-loaded"
     case restartNeeded = "restart-needed"
+    case deviceLeftOver = "device-left-over"
     case pacemakerInMaintenance = "pacemaker-in-maintenance"
     case keyExposed = "key-exposed"
     case clockWrong = "clock-wrong"
@@ -128,7 +129,7 @@ package struct Cause: Sendable, Hashable {
       [
         .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate,
         .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
-        .pacemakerInMaintenance, .knetMTUTooHigh,
+        .pacemakerInMaintenance, .knetMTUTooHigh, .deviceLeftOver,
       ].contains(self)
     }
 

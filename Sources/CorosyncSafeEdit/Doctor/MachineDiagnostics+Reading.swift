@@ -261,7 +261,8 @@ extension MachineDiagnostics.QuorumOfDaemon {
           expected: status.highestExpectedVotes, needed: status.quorum,
           waitsForAll: status.flags.contains(.waitForAll) && !status.isQuorate
             && status.totalVotes >= status.quorum,
-          device: ClusterState.DeviceVote(status.flags).rawValue)
+          device: ClusterState.DeviceVote(status.flags).rawValue,
+          hasIdleDevice: LeftoverDevice.isRegistered(in: status))
       })
     #else
     return nil

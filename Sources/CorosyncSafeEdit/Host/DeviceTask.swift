@@ -34,7 +34,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case restore
   /// Remove the certificates from before ``begin(authority:)``.
   case keep
-  /// Remove all certificates.
+  /// Remove all certificates, and the failed state of the unit.
   case remove
   /// Print the reason why the device does not vote; nothing if it does.
   case readVote
@@ -147,7 +147,12 @@ enum DeviceTask: Codable, Hashable, Sendable {
       if [ -e "$d.before" ]; then mv "$d.before" "$d"; else tidy; fi
       """
     case .keep: "rm -rf \"$d.before\" \"$d/unproved\""
-    case .remove: "rm -rf \"$d\" \"$d.before\" || exit 1; tidy"
+    case .remove:
+      """
+      rm -rf "$d" "$d.before" || exit 1
+      systemctl reset-failed corosync-qdevice >/dev/null 2>&1
+      tidy
+      """
     case .readStatus: "corosync-qdevice-tool -s -v 2>/dev/null || :"
     case .readVote:
       // "A" tells that the device of a node reports, and "V" that it votes.

@@ -18,6 +18,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
 
     /// The vote of the quorum device for this node; nil if there is no device.
     let device: String?
+
+    /// True if corosync-qdevice is registered on this node, and gives no vote; nil means false.
+    var hasIdleDevice: Bool?
   }
 
   /// A folder to which corosync can't write.

@@ -19,6 +19,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   case repair(RepairTask)
   case separation(SeparationTask)
 
+  /// Unregister a ``LeftoverDevice``; return false, as JSON, if there is none.
+  case unregisterDevice
+
   /// Store the state of Pacemaker until the record is closed.
   case putPacemakerSnapshot(PacemakerSnapshot)
   /// Return the stored ``PacemakerSnapshot``, or null, as JSON.

@@ -37,5 +37,16 @@ extension DeviceTests {
       try lab.require(String(command), on: "qnetd")
       _ = try doctor(saying: "no problems found")
     }
+
+    @Test(arguments: ["", "--with-service"])
+    func aDeviceThatDiedIsUnregisteredOnAnotherNode(option: String) throws {
+      try lab.device("stop", "uno")
+      try lab.device("kill", "dos")
+      try lab.require("corosync-edit qdevice remove --yes")
+      try lab.require("until corosync-quorumtool -s | grep -q NA,NV; do sleep 1; done", on: "dos")
+      _ = try doctor(saying: "dos: a quorum device is still registered")
+      try lab.require("corosync-edit qdevice remove --yes \(option)", prints: "unregistered: dos")
+      try lab.require("! corosync-quorumtool -s | grep Qdevice", on: "dos")
+    }
   }
 }

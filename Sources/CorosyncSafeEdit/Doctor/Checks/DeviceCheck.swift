@@ -7,6 +7,7 @@ enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
+    if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics,
       let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync
     else { return .skipped }
@@ -70,6 +71,18 @@ enum DeviceCheck: MachineCheck {
           ?? "for details, " + machine.place.advice(toRun: "corosync-edit qdevice show"))
     default: return silence(of: host, at: device.net.effectivePort, machine)
     }
+  }
+
+  private static func leftover(on machine: MachineCheckInput) -> Cause? {
+    let runsItsFile = !machine.hasOtherFile && !machine.hasOtherVersion && !machine.isChoiceOpen
+    guard runsItsFile, let file = machine.configuration, file.quorum.device == nil,
+      machine.diagnostics?.daemon?.quorum?.hasIdleDevice == true, !machine.steps.startsCorosync
+    else { return nil }
+    return Cause(
+      kind: .deviceLeftOver,
+      message:
+        "a quorum device is still registered, although corosync.conf has none; it gives no vote",
+      commands: [LeftoverDevice.removal], isNote: true)
   }
 
   private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)

@@ -1,8 +1,10 @@
 import CorosyncConf
+import CorosyncRuntime
 
 /// The corosync-qdevice services of all nodes, which are stopped when the device is removed.
 package struct DeviceServiceStopper {
   private let machines: [ReachedMachine]
+  private let editor: SafeEditor
 
   /// The nodes that can't be reached, whose services keep running.
   package let unreachable: [UnreachableNode]
@@ -11,6 +13,7 @@ package struct DeviceServiceStopper {
   package init(_ editor: SafeEditor, by reach: NodeReach) throws(SafeEditError) {
     let found = try editor.machines(
       of: editor.liveConfiguration().nodes, from: editor.clusterState()?.localNode, by: reach)
+    self.editor = editor
     machines = found.machines
     unreachable = found.missing
   }
@@ -20,5 +23,27 @@ package struct DeviceServiceStopper {
     let failures = machines.removeDevice()
     let failed = Set(failures.map(\.node))
     return (machines.map(\.label).filter { !failed.contains($0) }, failures)
+  }
+
+  /// Unregisters the device where corosync-qdevice has died without doing so.
+  package func unregister() -> (cleared: [String], failures: [Objection]) {
+    guard editor.mayHaveLeftoverDevice else { return ([], []) }
+    let answers = machines.values(Bool.self, of: .unregisterDevice, in: nil)
+    var cleared: [String] = []
+    for case (let machine, .success(true)) in zip(machines, answers) {
+      cleared.append(machine.label)
+    }
+    return (cleared, answers.failures())
+  }
+}
+
+extension SafeEditor {
+  /// False if the running corosync shows that no member has a registered corosync-qdevice.
+  package var mayHaveLeftoverDevice: Bool {
+    do {
+      return try cluster?.runningQuorum().map(LeftoverDevice.mayExist(in:)) ?? false
+    } catch {
+      return true
+    }
   }
 }

@@ -176,6 +176,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
+    if !withService, try isOnlyRegistered(target) { return try unregister(target) }
     if ifNeeded.isGiven, !withService, operation.isMade(in: try target.configuration().index) {
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
     }
@@ -199,6 +200,22 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
   }
 
+  /// True if the file has no device, but the cluster may still have a registered one.
+  private func isOnlyRegistered(_ target: TargetFile) throws -> Bool {
+    guard change.reachesCluster(of: target), change.nodes.reach(for: console) != nil else {
+      return false
+    }
+    return try target.configuration().quorum.device == nil && target.editor().mayHaveLeftoverDevice
+  }
+
+  private func unregister(_ target: TargetFile) throws {
+    try ChangeRunner(target, change).run(.operations([]))
+    if change.dryRun {
+      return console.note("the device would be unregistered where corosync-qdevice has died")
+    }
+    try unregister(with: reachServices(target), after: [])
+  }
+
   private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
     guard target.cluster != nil, let reach = change.nodes.reach(for: console) else {
       throw CommandError(
@@ -216,6 +233,16 @@ struct DeviceRemoveCommand: ChangingCommand {
         "corosync-qdevice stopped, and its certificates removed: "
           + list(stopped.map { escaped($0) }))
     }
+    try unregister(with: services, after: failures)
+  }
+
+  /// Throws an exit code if this step or an earlier one has failed on a node.
+  private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws {
+    let (cleared, later) = services.unregister()
+    if !cleared.isEmpty {
+      console.note("leftover device unregistered: \(list(cleared.map { escaped($0) }))")
+    }
+    let failures = (earlier + later).uniqued()
     if failures.isEmpty, services.unreachable.isEmpty { return }
     console.complain(failures.map { "error: \($0)" })
     console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)

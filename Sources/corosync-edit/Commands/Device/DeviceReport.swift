@@ -100,6 +100,12 @@ extension DeviceReport {
     }
     return settings + (running.map(lines) ?? ["running:    unknown: \(reason ?? "no cluster")"])
       + (tool.map(lines) ?? toolReason.map { ["qnetd:      unknown: \($0)"] } ?? [])
+      + adviceOnLeftover
+  }
+
+  private var adviceOnLeftover: [String] {
+    guard device == nil, let running, LeftoverDevice.isRegistered(in: running) else { return [] }
+    return ["to clear the registration: \(here: LeftoverDevice.removal)"]
   }
 
   private func lines(_ status: QuorumStatus) -> [String] {

@@ -25,4 +25,13 @@ struct LateFaultCheckTests {
       isMounted: true, localProcess: nil, file: machine.report.file, nodeName: name)
     #expect(causes(machine).contains(.pmxcfsNameOutdated) == isFault)
   }
+
+  @Test(arguments: [true, false])
+  func `a registered device that the file lacks is noted`(isRegistered: Bool) {
+    var machine = DoctorTests.state(3)
+    var quorum = machine.daemon?.quorum
+    quorum?.hasIdleDevice = isRegistered
+    machine.daemon = .init(quorum: quorum)
+    #expect(causes(machine).contains(.deviceLeftOver) == isRegistered)
+  }
 }
