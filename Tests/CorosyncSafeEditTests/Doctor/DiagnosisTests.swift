@@ -297,4 +297,20 @@ struct DiagnosisTests {
     let scopes = LinkFaultScope.explaining([[1, 3], [1, 4], [2, 3], [2, 4]], among: all)
     #expect(scopes == [.between([1, 2], [3, 4])])
   }
+
+  @Test(arguments: [true, false])
+  func `a failed move is recovered only once its route exists`(hasRoute: Bool) throws {
+    let file = Data(TwinBench.old.utf8)
+    let record = JobRecord(
+      run: JobRecord.Run(job: "1", node: "uno", process: 1), kind: JobRecord.repairKind,
+      details: RepairRecord(move: .init(former: file, wanted: file)).encoded, subject: "",
+      command: "corosync-edit link move 0", machines: [], forced: [])
+    var answers = Answers()
+    answers.states[1]?.report.jobFolder =
+      .known(.init(record: record, hasRunner: false, hasReplacedFiles: false))
+    answers.path(1, 3) { $0.echo?.refusal = hasRoute ? nil : .noRoute }
+    let first = try #require(answers.report.causes.first)
+    #expect(first.commands == (hasRoute ? ["corosync-edit recover"] : []))
+    #expect(first.problem.hasPrefix("uno has no route to 10.0.0.3") == !hasRoute)
+  }
 }

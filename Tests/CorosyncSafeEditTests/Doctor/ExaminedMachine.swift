@@ -41,7 +41,9 @@ extension Diagnosis {
 extension SurveyedMachine {
   fileprivate init(runningItsFile state: MachineState) {
     var state = state
-    state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
+    if state.jobFolder == .notAsked {
+      state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
+    }
     state.services = .known(
       Dictionary(keepingFirst: SystemService.stack.map { ($0.name, SystemService.State()) }))
     let diagnostics = state.diagnostics.value

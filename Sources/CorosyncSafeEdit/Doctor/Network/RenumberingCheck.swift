@@ -36,16 +36,26 @@ struct RenumberingCheck {
     let isRunning = survey.machines.contains(where: \.state.hasRunner)
     let file = Configuration(Document(Array(recorded.wanted)))
     let later = moves(in: file, nil).filter { $0.addresses != nil && !$0.followsNames }
-    let problems =
-      ["\(UnfinishedJob(record, isRunning: isRunning))"] + missingRoutes(in: file)
-      + later.map(\.problem)
+    let problems = ["\(UnfinishedJob(record, isRunning: isRunning))"] + later.map(\.problem)
+    let routes = missingRoutes(in: file)
+    let message = (routes + problems).joined(separator: "; ")
+    if isRunning {
+      return Cause(
+        kind: .changeUnfinished, message: message, advice: "try again when it has finished")
+    }
     let options = recorded.absent == nil ? [] : Self.withoutAbsentNodes
     let commands = ["corosync-edit recover"] + later.map { $0.command.appending(options) }
-    return Cause(
-      kind: .changeUnfinished, message: problems.joined(separator: "; "),
-      commands: isRunning ? [] : commands.map { ShellCommandPrefix.here.line($0) },
-      advice: "try again when it has finished",
-      place: holders.count < survey.machines.count ? holders.first?.label : nil)
+    let holder = holders.count < survey.machines.count ? holders.first : nil
+    let lines = commands.map { (holder?.state.shell ?? .here).line($0) }
+    guard routes.isEmpty else {
+      // Until then, `recover` would fail just as the move did.
+      let place = holder.map { " on \(escaped($0.label))" } ?? ""
+      return Cause(
+        kind: .networkCut, message: message,
+        advice: "first add the missing routes (see \"ip route\"); once they exist, run\(place): "
+          + "\(ShellCommand(inOrder: lines))")
+    }
+    return Cause(kind: .changeUnfinished, message: message, commands: lines, place: holder?.label)
   }
 
   private func cause(
