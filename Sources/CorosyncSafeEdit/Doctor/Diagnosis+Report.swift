@@ -98,7 +98,8 @@ extension Diagnosis {
     let logs = machines.keyed(by: \.label).compactMapValues(\.diagnostics?.eventLog)
     return PastIncidentsReport(
       since: start, incidents: incidents.filter { $0.end >= start.seconds },
-      gaps: labels.compactMap { logs[$0].gap(on: $0) })
+      gaps: labels.compactMap { logs[$0].gap(on: $0) },
+      hasLog: logs.values.contains(where: \.hasCorosync))
   }
 
   /// Returns the subjects that were looked at on all these machines, and have no problem.

@@ -313,4 +313,19 @@ struct DiagnosisTests {
     #expect(first.commands == (hasRoute ? ["corosync-edit recover"] : []))
     #expect(first.problem.hasPrefix("uno has no route to 10.0.0.3") == !hasRoute)
   }
+
+  @Test(arguments: [true, false]) func `only a log shows that nothing happened`(hasLog: Bool) {
+    var machine = DoctorTests.state(1)
+    machine.eventLog.hasCorosync = hasLog
+    let report = Diagnosis(of: [machine.state], here: "uno").report(since: .init(seconds: 0))
+    #expect(report.history?.lines.first?.contains("no incidents") == hasLog)
+  }
+
+  @Test(arguments: ["10.0.0.1", "10.9.0.1", "unknown.example"])
+  func `the addresses pass only if the node has that of its file`(address: String) {
+    var answers = Answers()
+    let file = TwinBench.old.replacing("10.0.0.1", with: address)
+    answers.states[1] = DoctorTests.state(1, file: Data(file.utf8))
+    #expect(answers.report.soundSubjects.contains("addresses") == (address == "10.0.0.1"))
+  }
 }

@@ -52,7 +52,18 @@ enum AddressCheck: MachineCheck {
         kind: .interfaceDown, message: "\(name) is down",
         commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
     }
-    return .found(causes)
+    return causes.isEmpty && !hasAllAddresses(machine) ? .skipped : .found(causes)
+  }
+
+  /// True if the machine has the addresses of its node, in the chosen file and in its own.
+  private static func hasAllAddresses(_ machine: MachineCheckInput) -> Bool {
+    let inOwnFile = machine.state.configuration.flatMap { file in
+      machine.facts.node(in: file) ?? file.node(machine.node?.id?.value)
+    }
+    let written = [machine.node, inOwnFile].compactMap(\.self).flatMap(\.addresses.texts)
+    return written.allSatisfy { text in
+      machine.address(text).map(machine.state.ipAddresses.contains) ?? false
+    }
   }
 
   /// Returns the cause, without a solution, if no working interface has the address of a link.

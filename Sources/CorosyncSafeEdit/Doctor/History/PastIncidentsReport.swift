@@ -14,6 +14,9 @@ package struct PastIncidentsReport: Sendable, Encodable {
   /// The logs that could not be read in full, one clause each.
   let gaps: [String]
 
+  /// False if corosync's log was read on no machine.
+  var hasLog = true
+
   /// Each incident with its results; those with the same origin are told once.
   package var lines: [String] {
     let kinds = Dictionary(grouping: incidents, by: \.kind).values.sorted {
@@ -32,7 +35,9 @@ package struct PastIncidentsReport: Sendable, Encodable {
         lines.append("  this happened \(same.count) times, last at \(last)")
       }
     }
-    if lines.isEmpty {
+    if lines.isEmpty, !hasLog {
+      lines.append("no log of corosync was read, so incidents since \(since) are unknown")
+    } else if lines.isEmpty {
       let logs = gaps.isEmpty ? "the logs" : "the logs that were read"
       lines.append("\(logs) show no incidents since \(since)")
     }
