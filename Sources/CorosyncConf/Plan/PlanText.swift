@@ -216,6 +216,10 @@ extension PlanText {
     guard !plan.quorum.isEmpty else { return [] }
     var (before, after) = plan.quorum.lines
     if let votes = plan.memberVotes {
+      let added = new.nodeIDs.subtracting(old.nodeIDs).count
+      if added > 0, plan.quorum.after.isVoting, plan.quorum.after.survivesSomeNode {
+        after += " once the new \(added == 1 ? "node has" : "nodes have") joined"
+      }
       before += " (\(counted(votes.before, "vote")) online)"
       after += " (\(counted(votes.after, "vote")) online)"
     }

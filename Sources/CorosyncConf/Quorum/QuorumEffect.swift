@@ -1,6 +1,6 @@
 /// The effect of a changed configuration on quorum.
 public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
-  /// The quorum of a cluster in which all nodes run.
+  /// The quorum of a cluster in which all nodes run, except those that a plan knows to be offline.
   public struct State: Sendable, Hashable {
     /// True if votequorum runs; without it every partition acts as if it were quorate.
     public let isVoting: Bool
@@ -49,13 +49,14 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     self.init(from: QuorumSettings(old), to: QuorumSettings(new))
   }
 
-  /// Computes the effect on a running cluster, in which a device that gives no votes doesn't count.
+  /// Computes the effect on a running cluster, in which offline nodes and a dead device don't count.
   init(from old: Configuration, to new: Configuration, seen state: ClusterState?) {
     let isDead = old.quorum.device != nil && state?.isDeviceDead == true
     let isSameDevice = old.quorum.device?.net.host?.value == new.quorum.device?.net.host?.value
     self.init(
       from: QuorumSettings(old), to: QuorumSettings(new),
-      isDeviceDead: (before: isDead, after: isDead && isSameDevice))
+      isDeviceDead: (before: isDead, after: isDead && isSameDevice),
+      offline: state.map { old.nodeIDs.subtracting($0.joinedIDs) } ?? [])
   }
 
   /// The most nodes that are simulated one by one.
@@ -63,16 +64,20 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
 
   /// Computes the effect of changed settings on quorum.
   public init(from old: QuorumSettings, to new: QuorumSettings) {
-    self.init(from: old, to: new, isDeviceDead: (before: false, after: false))
+    self.init(from: old, to: new, isDeviceDead: (before: false, after: false), offline: [])
   }
 
   private init(
-    from old: QuorumSettings, to new: QuorumSettings, isDeviceDead: (before: Bool, after: Bool)
+    from old: QuorumSettings, to new: QuorumSettings, isDeviceDead: (before: Bool, after: Bool),
+    offline: Set<NodeID>
   ) {
     let isFollowed = max(old.members.count, new.members.count) <= Self.nodeLimit
-    before = State(old, isFollowed: isFollowed, isDeviceDead: isDeviceDead.before)
+    before = State(old, isFollowed: isFollowed, isDeviceDead: isDeviceDead.before, offline: offline)
     let isSame = old == new && isDeviceDead.before == isDeviceDead.after
-    after = isSame ? before : State(new, isFollowed: isFollowed, isDeviceDead: isDeviceDead.after)
+    after =
+      isSame
+      ? before
+      : State(new, isFollowed: isFollowed, isDeviceDead: isDeviceDead.after, offline: offline)
     guard isFollowed, old != new else {
       isQuorateAfterReload = isFollowed ? before.survivedFailures != nil : nil
       warning = nil
@@ -112,7 +117,10 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
 
 extension QuorumEffect.State: CustomStringConvertible {
   /// Computes the state of a cluster, or only its votes if `isFollowed` is false.
-  init(_ settings: QuorumSettings, isFollowed: Bool, isDeviceDead: Bool = false) {
+  init(
+    _ settings: QuorumSettings, isFollowed: Bool, isDeviceDead: Bool = false,
+    offline: Set<NodeID> = []
+  ) {
     let count = settings.count
     isVoting = settings.isVoting
     nodes = settings.members.count
@@ -125,11 +133,19 @@ extension QuorumEffect.State: CustomStringConvertible {
       isExact = false
       return
     }
-    var surveyor = QuorumSurveyor(settings)
+    var cluster = QuorumCluster.running(settings)
+    let canBeQuorate = cluster.hasQuorum
+    let online = settings.ids.subtracting(offline)
+    if online != settings.ids { cluster.form([online], device: isDeviceDead ? [] : nil) }
+    var surveyor = QuorumSurveyor(cluster, roles: settings.roles(among: online))
     surveyor.isDeviceDead = isDeviceDead
-    survivedFailures = isVoting ? surveyor.survivedAtOnce() : max(nodes - 1, 0)
+    if isVoting {
+      survivedFailures = canBeQuorate ? surveyor.survivedAtOnce() ?? 0 : nil
+    } else {
+      survivedFailures = max(nodes - 1, 0)
+    }
     isExact = surveyor.isComplete
-    survivesSomeNode = isVoting ? survivedFailures != nil && surveyor.survivesSomeNode() : nodes > 1
+    survivesSomeNode = isVoting ? cluster.hasQuorum && surveyor.survivesSomeNode() : nodes > 1
   }
 
   /// The state in words: `2 of 3 votes needed, 1 node can fail`.

@@ -60,6 +60,22 @@ struct PlanTextTests {
       ])
   }
 
+  private func votes(from old: UInt32, to new: UInt32, online: Set<UInt32>) -> [String] {
+    let (old, new) = (quorumFile(old).configuration, quorumFile(new).configuration)
+    let plan = Plan(from: old, to: new, cluster: SeenCluster(joined: online).state)
+    return PlanText(plan, from: old, to: new, width: 200).votes
+  }
+
+  @Test func onlyNodesThatAreOnlineCanFail() {
+    #expect(
+      votes(from: 4, to: 3, online: [1, 2, 3]) == [
+        "quorum before: 3 of 4 votes needed, no node can fail (3 votes online)",
+        "quorum after:  2 of 3 votes needed, 1 node can fail (3 votes online)",
+      ])
+    #expect(votes(from: 4, to: 3, online: [1]).allSatisfy { $0.contains("no node can fail") })
+    #expect(votes(from: 3, to: 4, online: [1, 2, 3])[1].contains("once the new node has joined"))
+  }
+
   @Test func aLinkIsShownWithItsAddresses() {
     let text = text { file in
       file.nodes = file.nodes.enumerated().map { "\($1)\nring1_addr: 10.1.0.\($0 + 1)" }
