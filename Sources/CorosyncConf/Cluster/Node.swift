@@ -54,6 +54,18 @@ public final class Node: Sendable {
     return "number \(position + 1)"
   }
 
+  /// The escaped ``label``, in quotes if it is a name.
+  package var quotedLabel: String { name == nil ? label : "'\(escaped(label))'" }
+
+  /// The node as the subject of a message: `node uno`, or without a name `node 1`.
+  package var mention: String {
+    if name == nil, let id { return "node \(id.value)" }
+    return "node \(escaped(label))"
+  }
+
+  /// The ``mention`` with the name in quotes, as findings have it.
+  package var quotedMention: String { name == nil ? mention : "node \(quotedLabel)" }
+
   init(position: Int, _ keys: ArraySlice<Projection.Entry>, derivation: NodeIDDerivation?) {
     var id: Sourced<NodeID>?
     var name: Sourced<String>?

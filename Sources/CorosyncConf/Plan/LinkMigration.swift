@@ -99,7 +99,7 @@ extension LinkMigration {
   }
 
   private static func names(of nodes: [Node]) -> String {
-    nodes.map { "node \(escaped($0.label))" }.joined(separator: ", ")
+    nodes.map(\.mention).joined(separator: ", ")
   }
 
   /// Adds the steps that create the temporary links and the new links, if there are any.

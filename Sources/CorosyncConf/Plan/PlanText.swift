@@ -118,7 +118,7 @@ extension PlanText {
     case .nodeRemoved(let node): return "\(name(of: node)) removed"
     case .nodeRenumbered(let former, let node):
       let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "unset" }
-      return "node '\(escaped(node.label))': nodeid \(ids[0]) -> \(ids[1])"
+      return "\(node.quotedMention): nodeid \(ids[0]) -> \(ids[1])"
     case .linkAdded(let link, let nodes):
       let places = nodes.compactMap { node in
         node.addresses[link].map { "\(escaped(node.label)) \(redacted($0.value))" }
@@ -133,7 +133,7 @@ extension PlanText {
 
   private func name(of node: Node) -> String {
     let id = node.name == nil ? nil : node.id
-    return "node '\(escaped(node.label))'" + (id.map { " (nodeid \($0.value))" } ?? "")
+    return node.quotedMention + (id.map { " (nodeid \($0.value))" } ?? "")
   }
 
   private func addresses(of node: Node) -> String {

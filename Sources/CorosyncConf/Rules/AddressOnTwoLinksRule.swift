@@ -18,8 +18,8 @@ enum AddressOnTwoLinksRule: Rule {
       let clash = isSamePort ? ", and port \(port) can't be bound twice" : ""
       return finding(
         at: repeated.address.range,
-        "address \"\(redacted(repeated.address.value))\" is on two links of node "
-          + "'\(escaped(repeated.otherNode.label))', so the second link adds no redundancy\(clash)",
+        "address \"\(redacted(repeated.address.value))\" is on two links of "
+          + "\(repeated.otherNode.quotedMention), so the second link adds no redundancy\(clash)",
         notes: [repeated.note])
     }
   }

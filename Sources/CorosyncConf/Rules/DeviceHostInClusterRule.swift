@@ -23,7 +23,7 @@ enum DeviceHostInClusterRule: Rule {
       guard let place = places.min(by: { $0.lowerBound < $1.lowerBound }) else { continue }
       return oneFinding(
         at: host.range,
-        "\"\(redacted(host.value))\" is node '\(escaped(node.label))' of this cluster; "
+        "\"\(redacted(host.value))\" is \(node.quotedMention) of this cluster; "
           + "corosync-qnetd must run outside the cluster",
         notes: [Diagnostic.Note(at: place, "the node")])
     }

@@ -30,7 +30,7 @@ enum DeviceIncompleteRule: Rule {
       + unknown.map {
         finding(
           at: subject.place(of: $0),
-          "with a quorum device, node '\(escaped($0.label))' needs a nodeid or a \"ring0_addr\"")
+          "with a quorum device, \($0.quotedMention) needs a nodeid or a \"ring0_addr\"")
       }
   }
 }

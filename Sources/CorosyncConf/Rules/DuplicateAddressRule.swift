@@ -13,8 +13,8 @@ enum DuplicateAddressRule: Rule {
     subject.repeatedAddresses.between.map { repeated in
       finding(
         at: repeated.address.range,
-        "address \"\(redacted(repeated.address.value))\" is already used by node "
-          + "'\(escaped(repeated.otherNode.label))'; use this node's own address",
+        "address \"\(redacted(repeated.address.value))\" is already used by "
+          + "\(repeated.otherNode.quotedMention); use this node's own address",
         notes: [repeated.note])
     }
   }

@@ -22,7 +22,7 @@ enum LinkAddressMissingRule: Rule {
       return subject.nodes.filter { $0.address(on: link) == nil }.map { node in
         finding(
           at: subject.place(of: node),
-          "node '\(escaped(node.label))' has no address for link \(link); "
+          "\(node.quotedMention) has no address for link \(link); "
             + "add \"ring\(link)_addr\", or remove the link from all nodes",
           notes: [Diagnostic.Note(at: present.range, "another node has one for link \(link)")])
       }

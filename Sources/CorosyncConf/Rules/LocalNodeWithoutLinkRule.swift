@@ -22,7 +22,7 @@ enum LocalNodeWithoutLinkRule: Rule {
       else { return nil }
       return finding(
         at: subject.place(of: node),
-        "node '\(escaped(node.label))' has no address for link \(link) and never joins the others; "
+        "\(node.quotedMention) has no address for link \(link) and never joins the others; "
           + "add \"ring\(link)_addr\"",
         notes: [Diagnostic.Note(at: other.range, "another node has one")])
     }

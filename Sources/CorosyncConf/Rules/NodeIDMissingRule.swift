@@ -46,11 +46,11 @@ enum NodeIDMissingRule: Rule {
     let key = "nodelist.node.\(node.position).nodeid"
     if refused.contains(key) { return nil }
     let advice = "give it one from 1 to 65535 that has never been used"
-    let name = escaped(node.label)
     if let zero = CmapKey(key).flatMap({ subject.number($0) }) {
-      return finding(at: zero.range, "nodeid 0 of node '\(name)' is treated as unset; \(advice)")
+      return finding(
+        at: zero.range, "nodeid 0 of \(node.quotedMention) is treated as unset; \(advice)")
     }
-    return finding(at: subject.place(of: node), "node '\(name)' has no nodeid; \(advice)")
+    return finding(at: subject.place(of: node), "\(node.quotedMention) has no nodeid; \(advice)")
   }
 
   private static func checksAll(_ subject: RuleSubject) -> Bool {

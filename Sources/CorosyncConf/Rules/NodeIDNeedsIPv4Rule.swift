@@ -20,7 +20,7 @@ enum NodeIDNeedsIPv4Rule: Rule {
       guard node.id == nil, isWithoutNumber(node, subject) else { return nil }
       return finding(
         at: node.addresses[.lowest]?.range ?? subject.place(of: node),
-        "node '\(escaped(node.label))' has no nodeid, and no IPv4 address to derive one from; add "
+        "\(node.quotedMention) has no nodeid, and no IPv4 address to derive one from; add "
           + "one")
     }
   }

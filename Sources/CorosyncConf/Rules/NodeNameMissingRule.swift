@@ -27,7 +27,7 @@ enum NodeNameMissingRule: Rule {
       guard node.name == nil else { return nil }
       return finding(
         at: subject.place(of: node),
-        "node '\(escaped(node.label))' has no name, which is required with multiple links; set "
+        "\(node.quotedMention) has no name, which is required with multiple links; set "
           + "\"name\" to its host name"
       )
     }

@@ -18,7 +18,7 @@ enum NodeUnfindableRule: Rule {
     return nodes.map { node in
       finding(
         at: subject.place(of: node),
-        "node '\(escaped(node.label))' has neither a name nor \"ring0_addr\", so its corosync "
+        "\(node.quotedMention) has neither a name nor \"ring0_addr\", so its corosync "
           + "can't identify the local node; set \"name\" to its host name")
     }
   }

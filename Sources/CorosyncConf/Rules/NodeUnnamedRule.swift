@@ -19,7 +19,7 @@ enum NodeUnnamedRule: Rule {
     return unnamed.filter { !$0.isUnfindable }.map { node in
       finding(
         at: node.name?.range ?? subject.place(of: node),
-        "node '\(escaped(node.label))' has no name; set \"name\" to its host name")
+        "\(node.quotedMention) has no name; set \"name\" to its host name")
     }
   }
 }

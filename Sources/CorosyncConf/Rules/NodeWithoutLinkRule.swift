@@ -42,7 +42,7 @@ enum NodeWithoutLinkRule: Rule {
     let other = subject.links.addresses(on: link).first
     return finding(
       at: subject.place(of: node),
-      "node '\(escaped(node.label))' has no address for link \(link) and can't start; "
+      "\(node.quotedMention) has no address for link \(link) and can't start; "
         + "add \"ring\(link)_addr\"",
       notes: other.map { [Diagnostic.Note(at: $0.range, "another node has one")] } ?? [])
   }

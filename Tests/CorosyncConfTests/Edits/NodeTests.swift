@@ -238,7 +238,7 @@ struct RemoveNodeTests {
     RefusalCase(
       "a list that would be ignored", remove(1),
       "nodelist {\n node {\n nodeid: 1\n name: a\n }\n node {\n nodeid: 2\n ring1_addr: b\n }\n}\n",
-      "node nodeid 2 would be listed first"),
+      "node 2 would be listed first"),
   ]
 
   @Test(arguments: refusals) func refuses(_ sample: RefusalCase) throws {

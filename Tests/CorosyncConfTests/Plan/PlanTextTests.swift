@@ -76,6 +76,11 @@ struct PlanTextTests {
     #expect(votes(from: 3, to: 4, online: [1, 2, 3])[1].contains("once the new node has joined"))
   }
 
+  @Test func aNodeWithoutANameIsCalledByItsID() {
+    let text = text { $0.nodes.append("nodeid: 4\nring0_addr: 10.0.0.4") }
+    #expect(text.changes.first == "node 4 added: 10.0.0.4 (applies on reload)")
+  }
+
   @Test func aLinkIsShownWithItsAddresses() {
     let text = text { file in
       file.nodes = file.nodes.enumerated().map { "\($1)\nring1_addr: 10.1.0.\($0 + 1)" }

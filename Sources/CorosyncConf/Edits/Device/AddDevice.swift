@@ -245,7 +245,7 @@ private struct DeviceRequirementsCheck {
       let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
       if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
         throw .refused(
-          "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",
+          "host \"\(redacted(host))\" is \(node.quotedMention) of this cluster",
           instead: "corosync-qnetd must run outside the cluster")
       }
     }

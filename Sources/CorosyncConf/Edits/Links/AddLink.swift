@@ -70,7 +70,7 @@ public struct AddLink: EditOperation {
       let free = LinkNumber.all.first { !present.contains($0) }
       let advice = free.map { "link \($0) is free" } ?? "remove a link first"
       throw .refused(
-        "link \(link) is in use: node \(node.label) has \(redacted(node.addresses[link]?.value ?? ""))",
+        "link \(link) is in use: \(node.mention) has \(redacted(node.addresses[link]?.value ?? ""))",
         instead: EditAdvice.moveLink(link).following(advice))
     }
     guard !present.isEmpty || link != .lowest else { return }
@@ -96,7 +96,7 @@ public struct AddLink: EditOperation {
     for (row, node) in nodes.nodes.enumerated() {
       guard let id = node.id?.value, let address = addresses[id] else {
         throw .refused(
-          "node \(node.label) would have no address on link \(link)",
+          "\(node.mention) would have no address on link \(link)",
           advising: .giveMissingAddress(node: node.label))
       }
       table.set(address, row: row, link: link)
@@ -132,7 +132,7 @@ public struct AddLink: EditOperation {
     let document = nodes.document
     guard let neighbour = lower ?? higher else {
       guard let section = nodes.sections(of: node).last else {
-        throw .refused("node \(node.label) has no section", instead: "add one first")
+        throw .refused("\(node.mention) has no section", instead: "add one first")
       }
       return try nodes.index.inserting(link.addressKey, address, inSection: section)
     }
@@ -189,7 +189,7 @@ public struct ReaddressLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else { continue }
       guard let old = node.addresses[link] else {
         throw .refused(
-          "node \(node.label) has no address on link \(link)",
+          "\(node.mention) has no address on link \(link)",
           instead: "add the link first (the file has \(nodes.configuration.links.phrase))")
       }
       if old.value == address { continue }

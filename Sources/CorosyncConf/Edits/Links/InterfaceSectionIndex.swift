@@ -182,7 +182,7 @@ public struct RemoveLink: EditOperation {
     }
     if let lonely = nodes.nodes.first(where: { $0.addresses.keys.allSatisfy { $0 == link } }) {
       throw .refused(
-        "node \(lonely.label) has no other link",
+        "\(lonely.mention) has no other link",
         instead: "give it an address on link \(present.first { $0 != link } ?? .lowest) first")
     }
     if link == .lowest {

@@ -72,7 +72,7 @@ public struct LinkAddresses: Sendable, Hashable {
       else { continue }
       if let kind = network.specialKind(of: new) {
         throw .refused(
-          "keeping the host part of \(old) would give node \(node.label) \(new), \(kind) address",
+          "keeping the host part of \(old) would give \(node.mention) \(new), \(kind) address",
           advising: .giveAddress(node: node.label))
       }
       addresses[id] = "\(new)"
@@ -102,10 +102,10 @@ public struct LinkAddresses: Sendable, Hashable {
     var first: IPAddress?
     for node in rest {
       guard let text = node.addresses[link]?.value else {
-        return "node \(node.label) has no address on link \(link)"
+        return "\(node.mention) has no address on link \(link)"
       }
       guard let address = IPAddress(text), address.family == network.address.family else {
-        return "\"\(redacted(text))\" of node \(node.label) on link \(link) is not an "
+        return "\"\(redacted(text))\" of \(node.mention) on link \(link) is not an "
           + "\(network.address.family.rawValue) address"
       }
       let common = IPNetwork(
@@ -137,7 +137,7 @@ public struct LinkAddresses: Sendable, Hashable {
 /// The addresses of all nodes after a change, and the checks that they have to pass.
 struct EditedAddressesCheck {
   struct Row {
-    let label: String
+    let mention: String
     var addresses: [LinkNumber: String]
   }
 
@@ -164,13 +164,13 @@ struct EditedAddressesCheck {
     self.allowsSharedAddresses = allowsSharedAddresses
     self.allowsHostNames = allowsHostNames
     rows = configuration.nodes.map { node in
-      Row(label: node.label, addresses: node.addresses.mapValues(\.value))
+      Row(mention: node.mention, addresses: node.addresses.mapValues(\.value))
     }
     ipVersion = configuration.totem.ipVersion?.value
   }
 
-  mutating func addRow(_ label: String) -> Int {
-    rows.append(Row(label: label, addresses: [:]))
+  mutating func addRow(_ name: String) -> Int {
+    rows.append(Row(mention: "node \(name)", addresses: [:]))
     return rows.count - 1
   }
 
@@ -204,7 +204,7 @@ struct EditedAddressesCheck {
   private func identity(_ cell: CellPosition) -> IPOrHostName { IPOrHostName(text(cell)).identity }
 
   private func subject(_ cell: CellPosition) -> String {
-    "\"\(text(cell))\" for node \(rows[cell.row].label) on link \(cell.link)"
+    "\"\(text(cell))\" for \(rows[cell.row].mention) on link \(cell.link)"
   }
 
   private func unreachable(_ cell: CellPosition, _ kind: String) -> EditError {
@@ -256,15 +256,15 @@ struct EditedAddressesCheck {
 
   private func checkFamilies(_ link: LinkNumber) throws(EditError) {
     let known = rows.compactMap { row in
-      IPAddress(row.addresses[link] ?? "").map { (label: row.label, family: $0.family) }
+      IPAddress(row.addresses[link] ?? "").map { (mention: row.mention, family: $0.family) }
     }
     guard let first = known.first, let other = known.first(where: { $0.family != first.family })
     else {
       return
     }
     throw .refused(
-      "on link \(link) node \(first.label) would have an \(first.family.rawValue) address and node "
-        + "\(other.label) an \(other.family.rawValue) one, which corosync refuses",
+      "on link \(link) \(first.mention) would have an \(first.family.rawValue) address and "
+        + "\(other.mention) an \(other.family.rawValue) one, which corosync refuses",
       instead: "use one address family per link")
   }
 
@@ -306,7 +306,7 @@ struct EditedAddressesCheck {
     if cell.row != other.row {
       if allowsAddressesOfOthers, cell.link != other.link { return }
       throw .refused(
-        "\(subject(cell)) is the address of node \(rows[other.row].label) on link \(other.link)",
+        "\(subject(cell)) is the address of \(rows[other.row].mention) on link \(other.link)",
         instead: "give every node a unique address")
     }
     if !allowsSharedAddresses {

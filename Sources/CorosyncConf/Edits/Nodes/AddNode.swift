@@ -90,7 +90,7 @@ public struct AddNode: EditOperation {
     if let other = nodes.configuration.node(id) {
       let next = try nextID(in: nodes.configuration)
       throw .refused(
-        "node \(other.label) already has nodeid \(id)", instead: "use a free one, such as \(next)")
+        "\(other.mention) already has nodeid \(id)", instead: "use a free one, such as \(next)")
     }
     return id
   }

@@ -31,7 +31,7 @@ struct EditableNodes {
     for node in nodes {
       for section in sections(of: node) where !seen.insert(section).inserted {
         throw .refused(
-          "node \(node.label) has a nested section, and corosync \(document.release) treats what "
+          "\(node.mention) has a nested section, and corosync \(document.release) treats what "
             + "follows as another node",
           instead: "move the keys out of the nested section first")
       }
@@ -66,7 +66,7 @@ struct EditableNodes {
     for node in nodes {
       guard let id = node.id?.value else {
         throw .refused(
-          "node \(node.label) has no nodeid",
+          "\(node.mention) has no nodeid",
           instead: "give every node the nodeid that it currently uses (corosync-cmapctl "
             + "runtime.members)")
       }
@@ -87,7 +87,7 @@ struct EditableNodes {
       }
       if node.name?.value.isEmpty ?? true {
         throw .refused(
-          "node \(node.label) has no name, and \(reason)",
+          "\(node.mention) has no name, and \(reason)",
           advising: .nameAllNodes(firstPath: "\(path(of: node)).name"))
       }
     }
@@ -134,7 +134,7 @@ struct EditableNodes {
       }
       if other.addresses[.lowest]?.value.lowercased() == lowercased {
         throw .refused(
-          "\(name) is the address of node \(other.label) on link 0, so corosync could identify "
+          "\(name) is the address of \(other.mention) on link 0, so corosync could identify "
             + "either as the local node",
           instead: "give every node a unique name")
       }
@@ -172,7 +172,7 @@ public struct RenameNode: EditOperation {
   private func insertion(for node: Node, in nodes: EditableNodes) throws(EditError) -> SourceEdit {
     let document = nodes.document
     guard let section = nodes.sections(of: node).first else {
-      throw .refused("node \(node.label) has no section", instead: "add one first")
+      throw .refused("\(node.mention) has no section", instead: "add one first")
     }
     let line = try KeyLineStyle(section: section, in: nodes.index).checkedLine("name", name)
     return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)

@@ -40,12 +40,12 @@ public struct RemoveNode: EditOperation {
   private func checkRest(of nodes: EditableNodes, without node: Node) throws(EditError) {
     guard let first = nodes.nodes.first(where: { $0.position != node.position }) else {
       throw .refused(
-        "node \(node.label) can't be removed: it is the last node",
+        "\(node.mention) can't be removed: it is the last node",
         instead: "to shut down the cluster, stop corosync on that node")
     }
     if node.position == 0, first.isUnfindable {
       throw .refused(
-        "node \(first.label) would be listed first, and without a name or an address on link 0 "
+        "\(first.mention) would be listed first, and without a name or an address on link 0 "
           + "corosync ignores the whole nodelist",
         instead: "set its name to its host name first")
     }

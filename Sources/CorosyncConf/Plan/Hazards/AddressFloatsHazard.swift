@@ -17,7 +17,7 @@ enum AddressFloatsHazard: HazardRule {
           floating.contains(found)
         else { return nil }
         return hazard(
-          "link \(link) of node '\(escaped(node.label))' would use \(found), a floating IP address "
+          "link \(link) of \(node.quotedMention) would use \(found), a floating IP address "
             + "managed by Pacemaker",
           advice: "use a static address of that node", at: address.range)
       }

@@ -62,7 +62,7 @@ enum AddressNotHereHazard: HazardRule {
     var advice = "configure the address on a local interface first"
     if !free.isEmpty { advice = "use \(list(free.map(\.description), "or")), or \(advice)" }
     return hazard(
-      "link \(link) of this node, '\(escaped(node.label))', would use "
+      "link \(link) of this node, \(node.quotedLabel), would use "
         + "\"\(redacted(address.value))\", which is not a local address: the local interfaces have "
         + "\(have)",
       advice: advice, at: address.range)
@@ -72,7 +72,7 @@ enum AddressNotHereHazard: HazardRule {
     _ address: Sourced<String>, _ link: LinkNumber, of node: Node
   ) -> Hazard {
     hazard(
-      "link \(link) of node '\(escaped(node.label))' would use \"\(redacted(address.value))\", "
+      "link \(link) of \(node.quotedMention) would use \"\(redacted(address.value))\", "
         + "which is an address of this machine",
       advice: "use an address of that node", at: address.range)
   }

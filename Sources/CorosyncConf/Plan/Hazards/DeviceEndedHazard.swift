@@ -49,7 +49,7 @@ enum DeviceEndedHazard: HazardRule {
       ("the device", QuorumSettings(subject.new).votesOfDevice ?? 1, cause)
     ]
     voters += subject.new.nodes.map {
-      ("node '\(escaped($0.label))'", $0.voteCount, $0.votes?.range)
+      ($0.quotedMention, $0.voteCount, $0.votes?.range)
     }
     return voters.filter { $0.votes != 1 }.map { voter in
       hazard(

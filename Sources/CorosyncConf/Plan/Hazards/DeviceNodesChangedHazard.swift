@@ -33,6 +33,6 @@ enum DeviceNodesChangedHazard: HazardRule {
   }
 
   private static func labels(_ nodes: [Node]) -> String {
-    list(nodes.map { "'\(escaped($0.label))'" })
+    list(nodes.map(\.quotedLabel))
   }
 }

@@ -14,9 +14,9 @@ enum LastLinkOfNodeRemovedHazard: HazardRule {
       let links = connected[id] ?? []
       let areOnlyOnes = links.count == 1 ? "is the only one" : "are the only ones"
       return hazard(
-        "\(text(of: links)) \(areOnlyOnes) connected to node "
-          + "'\(escaped(node.label))', which would be cut off",
-        advice: "repair the remaining links of '\(escaped(node.label))' first (see \"corosync-edit "
+        "\(text(of: links)) \(areOnlyOnes) connected to "
+          + "\(node.quotedMention), which would be cut off",
+        advice: "repair the remaining links of \(node.quotedLabel) first (see \"corosync-edit "
           + "status\"), then remove \(text(of: links))")
     }
   }

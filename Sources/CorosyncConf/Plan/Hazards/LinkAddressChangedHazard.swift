@@ -21,7 +21,7 @@ enum LinkAddressChangedHazard: HazardRule {
           let resolved = subject.new.address(of: old, subject.options.resolver)
         {
           return hazard(
-            "host name \"\(redacted(old))\" of node '\(escaped(node.label))' resolves to "
+            "host name \"\(redacted(old))\" of \(node.quotedMention) resolves to "
               + "\(resolved), but corosync uses \(used) on link \(link), so it refuses every reload",
             advice: "for the command that settles this: \(command: "corosync-edit doctor")",
             at: address.range)
@@ -33,7 +33,7 @@ enum LinkAddressChangedHazard: HazardRule {
             "\"\(redacted(old))\" to \"\(redacted(address.value))\""
           }
         return hazard(
-          "the address of node '\(escaped(node.label))' on link \(link) changes (\(change)), which "
+          "the address of \(node.quotedMention) on link \(link) changes (\(change)), which "
             + "a reload refuses",
           advice: advice(link, subject.old.totem.transport), at: address.range)
       }

@@ -13,7 +13,7 @@ enum LinkAddressUnusableHazard: HazardRule {
         guard !known.contains(address.value), let kind = unusableKind(of: address.value, subject)
         else { return nil }
         return hazard(
-          "link \(link) of node '\(escaped(node.label))' would use \"\(redacted(address.value))\", "
+          "link \(link) of \(node.quotedMention) would use \"\(redacted(address.value))\", "
             + "\(kind) address that the other nodes can't reach",
           advice: "use an address of that node in the link's network", at: address.range)
       }

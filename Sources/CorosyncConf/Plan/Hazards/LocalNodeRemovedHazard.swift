@@ -12,7 +12,7 @@ enum LocalNodeRemovedHazard: HazardRule {
     else { return [] }
     return [
       hazard(
-        "the change removes this node, '\(escaped(node.label))': its corosync keeps running in "
+        "the change removes this node, \(node.quotedLabel): its corosync keeps running in "
           + "isolation, and will not start again",
         advice: "stop corosync on this node, then remove it from one of the remaining nodes")
     ]

@@ -13,10 +13,10 @@ enum MemberRemovedHazard: HazardRule {
       guard let id = node.id?.value, id != cluster.localNode, joined.contains(id) else {
         return nil
       }
-      var advice = "stop corosync on '\(escaped(node.label))' first, then remove it"
+      var advice = "stop corosync on \(node.quotedLabel) first, then remove it"
       if subject.options.profile != .proxmox { advice += "; \"node remove --stop\" does both" }
       return hazard(
-        "corosync is still running on '\(escaped(node.label))'; once removed, the node would form "
+        "corosync is still running on \(node.quotedLabel); once removed, the node would form "
           + "a separate cluster",
         advice: advice)
     }

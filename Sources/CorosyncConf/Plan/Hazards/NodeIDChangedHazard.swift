@@ -15,7 +15,7 @@ enum NodeIDChangedHazard: HazardRule {
   private static func hazard(of shift: ShiftedNodeIDs.Shift) -> Hazard {
     Hazard(
       ids[0], .refusedByReload,
-      "the nodeid of node '\(escaped(shift.node.label))' changes from \(shift.formerID) to "
+      "the nodeid of \(shift.node.quotedMention) changes from \(shift.formerID) to "
         + "\(shift.id.value), but a running cluster can't reassign a nodeid to another node",
       advice: "keep nodeid \(shift.formerID), and don't number nodes by their position",
       at: shift.id.range)
@@ -33,7 +33,7 @@ enum NodeIDChangedHazard: HazardRule {
         !shifted.contains(id.value)
       else { return nil }
       return hazard(
-        "the nodeid of node '\(escaped(node.label))' changes from \(formerID.value) to "
+        "the nodeid of \(node.quotedMention) changes from \(formerID.value) to "
           + "\(id.value), but running daemons keep the old one and lose the node",
         advice: "keep the nodeid, or change it while corosync is stopped on all nodes",
         at: id.range)

@@ -29,7 +29,7 @@ enum NodeUnrecognisableHazard: HazardRule {
     return [
       hazard(
         "without link 0, corosync on host \"\(escaped(host))\" can't identify the local node, "
-          + "because the name '\(escaped(node.label))' does not resolve to that host",
+          + "because the name \(node.quotedLabel) does not resolve to that host",
         advice: "first run on \(escaped(host)): \(command: "echo \(entry) >>/etc/hosts")",
         at: name.range)
     ]

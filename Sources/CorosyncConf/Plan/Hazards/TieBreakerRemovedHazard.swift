@@ -22,7 +22,7 @@ enum TieBreakerRemovedHazard: HazardRule {
       guard let id = node.id?.value else { return [] }
       return lost.filter { $0.nodes.contains(id) }.map { key, program, _ in
         hazard(
-          "node '\(escaped(node.label))' is the tie breaker (\(key)), and without it neither "
+          "\(node.quotedMention) is the tie breaker (\(key)), and without it neither "
             + "partition of an even split stays quorate",
           advice: "set \(key) to another node, do a rolling restart of \(program), then remove the "
             + "node")

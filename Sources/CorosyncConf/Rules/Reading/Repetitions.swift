@@ -127,8 +127,8 @@ struct RepeatedNodeIDs: Sendable {
     let made = isDerived ? ", derived from its address," : ""
     return Finding(
       range: candidate.range,
-      message: "node id \(candidate.id)\(made) is already used by node "
-        + "'\(escaped(other.node.label))'; give this node a nodeid that has never been used",
+      message: "node id \(candidate.id)\(made) is already used by "
+        + "\(other.node.quotedMention); give this node a nodeid that has never been used",
       note: Diagnostic.Note(at: other.range, "first used here"), isSeen: isSeen)
   }
 }

@@ -92,7 +92,7 @@ struct HazardFindings {
       }
       return Hazard(
         .nodeIDChanged, .accepted,
-        "the address of node '\(escaped(former.label))' gets a new name and nodeid \(id.value), "
+        "the address of \(former.quotedMention) gets a new name and nodeid \(id.value), "
           + "but running daemons keep the old nodeid and lose the node",
         advice: "keep the nodeid", at: id.range)
     }

@@ -81,7 +81,8 @@ extension SurveyedMachine {
     let options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
     return Cause(
       kind: .nodeRemoved,
-      message: "node \"\(escaped(node.label))\" is no longer in the nodelist, and is left alone",
+      message:
+        "node \"\(escaped(node.nameOrID ?? node.label))\" is no longer in the nodelist, and is left alone",
       advice: "to add it again, "
         + target.member.advice(toRun: "corosync-edit node add \(node.label) \(options) --start"),
       isNote: true)

@@ -139,7 +139,7 @@ struct NodeAddCommand: ChangingCommand {
       guard let address = addresses.first(where: node.addresses.texts.contains) else { continue }
       throw CommandError(
         .refused,
-        "\"\(escaped(address))\" is the address of node \(escaped(node.label))",
+        "\"\(escaped(address))\" is the address of \(node.mention)",
         hints: ["give each node its own address"])
     }
   }
