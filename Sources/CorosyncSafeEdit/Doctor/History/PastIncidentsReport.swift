@@ -15,7 +15,7 @@ package struct PastIncidentsReport: Sendable, Encodable {
   let gaps: [String]
 
   /// False if corosync's log was read on no machine.
-  var hasLog = true
+  let hasLog: Bool
 
   /// Each incident with its results; those with the same origin are told once.
   package var lines: [String] {

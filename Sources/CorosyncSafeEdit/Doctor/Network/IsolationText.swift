@@ -28,7 +28,9 @@ struct IsolationText {
     let hardware = "unless they are all powered off, check its NIC, cable, switch port and VLAN"
     switch paths.compactMap(\.echo?.refusal).first {
     case .noRoute: return "it has no route to them: check \"ip addr\" and \"ip route\""
-    case .firewall: return "its firewall drops the packets: \"nft list ruleset\" shows the rules"
+    case .firewall:
+      return "its firewall drops the packets: see the rules with "
+        + PacketFilterEvidence.commandsToShowRules(of: [own.packetFilter])
     case nil where paths.contains(where: \.answersARP):
       return "ARP gets answers, so check the firewalls, and run doctor on one of those nodes"
     case nil where own.packetFilter.drops: return "\(hardware), and its firewall"
