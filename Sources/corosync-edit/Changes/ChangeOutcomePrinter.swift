@@ -31,8 +31,9 @@ struct ChangeOutcomePrinter: Sendable {
   func show(_ outcome: ChangeOutcome) throws {
     if let file = outcome.file {
       if file.showsNotesOfDryRun {
-        let restartNotes = file.checkedEdit?.restartNotes ?? []
-        console.note(beforehand + restartNotes.map { "then: \($0)" })
+        // A restart that was tried has printed its own notes.
+        let restartNotes = outcome.restart == nil ? file.checkedEdit?.restartNotes ?? [] : []
+        console.note(beforehand + restartNotes)
       }
       if let path = options.output, case .single(let change) = file {
         return try write(change, to: path)

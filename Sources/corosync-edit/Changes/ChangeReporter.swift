@@ -85,7 +85,7 @@ struct ChangeReporter: EditObserver {
     if edit.state != nil { notes += Invocation.machine.workloads().note }
     // These are about a cluster that keeps running.
     if !edit.delivery.stopsAllNodes { notes += beforehand }
-    notes += edit.restartNotes.map { "then: \($0)" }
+    notes += edit.restartNotes
     notes += (edit.warningsOfChecks + edit.delivery.warnings).map { "warning: \($0)" }
     if edit.usesShortTimers {
       notes.append(

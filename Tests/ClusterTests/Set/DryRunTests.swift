@@ -47,4 +47,12 @@ import Testing
     #expect(try lab.commonFile(of: ["uno", "dos"]) == before)
     #expect(try lab.reloads(of: "dos") == 0)
   }
+
+  @Test func theNotesOfARestartDoNotBeginWithThen() throws {
+    for options in [["--dry-run"], []] {
+      let result = try lab.edit(["set", "totem.netmtu", "1400", "--restart"] + options)
+      let printed = result.output + result.errors
+      #expect(printed.contains("rolling restart") && !printed.contains("then:"), "\(result)")
+    }
+  }
 }

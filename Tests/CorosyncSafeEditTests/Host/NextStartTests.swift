@@ -125,4 +125,14 @@ struct NextStartTests {
         "/etc/pve/ceph.conf", "/etc/pve/firewall/cluster.fw", "pcs host auth dos addr=10.9.0.2",
       ])
   }
+
+  @Test func `pmxcfs is restarted after the hosts file is corrected`() throws {
+    let folder = try CommandFolder()
+    let contents = ["etc/pve/.members": #"{"nodelist": {"dos": {"ip": "10.0.0.2"}}}"#]
+    let tasks = StaleReferenceFinder(in: try root(with: contents, in: folder)).tasks(
+      afterMoving: .lowest, of: Configuration(Document(TwinBench.old)),
+      to: [NodeID(rawValue: 2): "10.9.0.2"])
+    withExtendedLifetime(folder) {}
+    #expect(tasks.map { $0.prefix { $0 != " " } } == ["update", "then"])
+  }
 }
