@@ -10,8 +10,18 @@ struct LinkFault {
     case cut, blocked
     case bigFrames, slow
 
-    /// True if the same fault can look like another such one on the next path.
-    var isUnsteady: Bool { self <= .flapping }
+    /// Equal for the kinds that one fault can have on different paths.
+    fileprivate var group: Kind {
+      switch self {
+      case .full, .loss, .flapping: .loss
+      case .cut, .blocked, .bigFrames, .slow: self
+      }
+    }
+  }
+
+  private struct FaultyPair {
+    let pair: NetworkMeasurements.NodePairSamples
+    let nature: Kind
   }
 
   let nature: Kind
@@ -25,8 +35,7 @@ struct LinkFault {
   static func all(in picture: NetworkMeasurements) -> [LinkFault] {
     var all: [LinkFault] = []
     for fault in picture.links.flatMap({ faults(on: $0, in: picture) }) {
-      if let same = all.firstIndex(where: { ($0.nature, $0.scope) == (fault.nature, fault.scope) })
-      {
+      if let same = all.firstIndex(where: fault.isAlike) {
         all[same].links += fault.links
         all[same].pairs += fault.pairs
       } else {
@@ -36,64 +45,101 @@ struct LinkFault {
     return all
   }
 
+  private func isAlike(_ other: LinkFault) -> Bool {
+    nature == other.nature && scope == other.scope
+  }
+
   private static func faults(on link: UInt8, in picture: NetworkMeasurements) -> [LinkFault] {
     let pairs = picture.pairs(on: link)
     // One lost ping in the whole cluster is no fault.
     let countsLostPings = pairs.flatMap(\.samples).map(\.pingsLost).reduce(0, +) >= 2
     var bad = pairs.compactMap { pair in
-      nature(of: pair, on: link, in: picture, countsLostPings).map { (pair: pair, nature: $0) }
+      nature(of: pair, on: link, in: picture, countsLostPings: countsLostPings)
+        .map { FaultyPair(pair: pair, nature: $0) }
     }
     // Without knet, one cut also keeps nodes apart that reach each other.
     if !picture.isKnet, bad.contains(where: { $0.nature != .blocked }) {
       bad.removeAll { $0.nature == .blocked }
     }
-    let groups = Dictionary(grouping: bad) { $0.nature.isUnsteady ? Kind.loss : $0.nature }
+    let groups = Dictionary(grouping: bad, by: \.nature.group)
     return groups.sorted { $0.key < $1.key }.flatMap { _, group in
-      var rest = group
-      return LinkFaultScope.explaining(Set(group.map(\.pair.ids)), among: Set(pairs.map(\.ids)))
-        .compactMap { scope -> LinkFault? in
-          let hit = rest.filter { scope.contains($0.pair.ids) }
-          rest.removeAll { scope.contains($0.pair.ids) }
-          return hit.map(\.nature).min().map {
-            LinkFault(nature: $0, scope: scope, links: [link], pairs: hit.map(\.pair))
-          }
-        }
+      faults(explaining: group, among: pairs, on: link)
     }
+  }
+
+  /// Returns the faults that together explain some similar pairs; each pair belongs to one.
+  private static func faults(
+    explaining group: [FaultyPair], among pairs: [NetworkMeasurements.NodePairSamples],
+    on link: UInt8
+  ) -> [LinkFault] {
+    let scopes = LinkFaultScope.explaining(Set(group.map(\.pair.ids)), among: Set(pairs.map(\.ids)))
+    var unexplained = group
+    var faults: [LinkFault] = []
+    for scope in scopes {
+      let hit = unexplained.filter { scope.contains($0.pair.ids) }
+      unexplained.removeAll { scope.contains($0.pair.ids) }
+      guard let nature = hit.map(\.nature).min() else { continue }
+      faults.append(LinkFault(nature: nature, scope: scope, links: [link], pairs: hit.map(\.pair)))
+    }
+    return faults
   }
 
   /// Returns the fault between two nodes; nil if there is none.
   private static func nature(
     of pair: NetworkMeasurements.NodePairSamples, on link: UInt8, in picture: NetworkMeasurements,
-    _ countsLostPings: Bool
+    countsLostPings: Bool
   ) -> Kind? {
     let samples = pair.samples
-    let trustsPings = ![pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
     let isSlow = samples.contains { ($0.latency ?? 0) > picture.latencyLimit }
-    if isSlow, samples.contains(where: { $0.traffic >= busyTraffic }) { return .full }
-    let scattered = samples.filter { trustsPings && $0.scatteredLoss != nil }
-    if scattered.contains(where: { ($0.echo?.gaps ?? 0) >= 5 }) { return .loss }
-    if picture.flaps(between: pair.ids, on: link) >= 2 {
-      // A link also goes down if only corosync's own packets get lost now and then.
-      let isSteady = samples.allSatisfy { $0.echo?.lost == 0 }
-      return isSteady && samples.contains { $0.pongsReceived < $0.pingsSent } ? .loss : .flapping
-    }
-    if !scattered.isEmpty { return .loss }
-    if trustsPings, samples.contains(where: \.wasInterrupted) { return .flapping }
-    let down = samples.filter { !$0.works }
-    if down.contains(where: { $0.pongsReceived == 0 || !$0.isToldByDaemon }) {
-      // A path that has died during the watch has answered some of the pings.
-      let isOpen = down.allSatisfy {
-        $0.answersTCP || $0.echo.map { $0.lost * 10 < $0.sent } == true
-      }
-      return isOpen ? .blocked : .cut
-    }
+    let isBusy = samples.contains { $0.traffic >= busyTraffic }
+    if isSlow, isBusy { return .full }
+    let flaps = picture.flaps(between: pair.ids, on: link)
+    if let kind = intermittentFault(of: pair, flaps: flaps) { return kind }
+    if let kind = outage(in: samples) { return kind }
     if samples.contains(where: { $0.echo?.lostSize != nil }) { return .bigFrames }
     if isSlow { return .slow }
-    return countsLostPings && samples.contains { $0.pingsLost > 0 } ? .loss : nil
+    if countsLostPings, samples.contains(where: { $0.pingsLost > 0 }) { return .loss }
+    return nil
+  }
+
+  /// Returns the fault if packets pass only some of the time.
+  private static func intermittentFault(of pair: NetworkMeasurements.NodePairSamples, flaps: Int)
+    -> Kind?
+  {
+    let limitsPings = [pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
+    let trusted = limitsPings ? [] : pair.samples
+    let scattered = trusted.filter { $0.scatteredLoss != nil }
+    let hasManyGaps = scattered.contains { ($0.echo?.gaps ?? 0) >= 5 }
+    if hasManyGaps { return .loss }
+    if flaps >= 2 {
+      // A link also goes down if only corosync's own packets get lost now and then.
+      let passesPings = pair.samples.allSatisfy { $0.echo?.lost == 0 }
+      let losesOwnPackets = pair.samples.contains { $0.pongsReceived < $0.pingsSent }
+      return passesPings && losesOwnPackets ? .loss : .flapping
+    }
+    if !scattered.isEmpty { return .loss }
+    return trusted.contains(where: \.wasInterrupted) ? .flapping : nil
+  }
+
+  /// Returns the fault if none of corosync's packets pass.
+  private static func outage(in samples: [PathSample]) -> Kind? {
+    let down = samples.filter { !$0.works }
+    let isDead = down.contains { $0.pongsReceived == 0 || !$0.isToldByDaemon }
+    guard isDead else { return nil }
+    return down.allSatisfy(\.passesOtherPackets) ? .blocked : .cut
   }
 
   /// The traffic in megabits a second from which on it may be the reason for slow answers.
   private static let busyTraffic = 0.5
+}
+
+extension PathSample {
+  fileprivate var passesOtherPackets: Bool {
+    if answersTCP { return true }
+    guard let echo else { return false }
+    // A path that has died during the watch has answered some of the pings.
+    return echo.lost * 10 < echo.sent
+  }
 }
 
 extension NetworkMeasurements {
