@@ -5,8 +5,6 @@ import FoundationEssentials
 struct RenumberingCheck {
   typealias Machine = (label: String, input: MachineCheckInput)
 
-  private static let withoutAbsentNodes = ["--force", Preflight.Check.members.rawValue]
-
   /// The machines that could be asked, first the one on which the user will run the command.
   let machines: [Machine]
   let survey: Survey
@@ -14,13 +12,12 @@ struct RenumberingCheck {
   /// Returns the cause, with the machines whose other faults follow from it; nil if there is none.
   func result() -> (cause: Cause, labels: [String])? {
     // Without ssh, nothing is known of the other nodes.
-    guard let here = machines.first, machines.count + survey.unreachable.count > 1 else {
-      return nil
-    }
+    let hasTriedOthers = machines.count + survey.unreachable.count > 1
+    guard hasTriedOthers, let here = machines.first else { return nil }
     let files = machines.filter { !$0.input.hasOtherVersion }.compactMap(\.input.configuration)
     let choice = PartitionChoice(in: survey, preferring: here.label)
     for file in files.uniqued(on: \.document.bytes) {
-      let moves = moves(in: file, choice.kept)
+      let moves = moves(in: file, keeping: choice.kept)
       if moves.isEmpty { continue }
       return (cause(for: moves, in: file, choice, here: here), moves.flatMap(\.labels))
     }
@@ -35,7 +32,9 @@ struct RenumberingCheck {
     }
     let isRunning = survey.machines.contains(where: \.state.hasRunner)
     let file = Configuration(Document(Array(recorded.wanted)))
-    let later = moves(in: file, nil).filter { $0.addresses != nil && !$0.followsNames }
+    let later = moves(in: file, keeping: nil).filter { move in
+      move.addresses != nil && !move.followsNames
+    }
     let problems = ["\(UnfinishedJob(record, isRunning: isRunning))"] + later.map(\.problem)
     let routes = missingRoutes(in: file)
     let message = (routes + problems).joined(separator: "; ")
@@ -43,9 +42,10 @@ struct RenumberingCheck {
       return Cause(
         kind: .changeUnfinished, message: message, advice: "try again when it has finished")
     }
-    let options = recorded.absent == nil ? [] : Self.withoutAbsentNodes
+    let options = recorded.absent == nil ? [] : MoveOptions.withoutAbsentNodes
     let commands = ["corosync-edit recover"] + later.map { $0.command.appending(options) }
-    let holder = holders.count < survey.machines.count ? holders.first : nil
+    let isOnAllMachines = holders.count == survey.machines.count
+    let holder = isOnAllMachines ? nil : holders.first
     let lines = commands.map { (holder?.state.shell ?? .here).line($0) }
     guard routes.isEmpty else {
       // Until then, `recover` would fail just as the move did.
@@ -71,26 +71,22 @@ struct RenumberingCheck {
     }
     // Only knet can change a link while the members keep running.
     let needsRestart = choice.kept != nil && file.totem.transport != .knet
+    let offline = survey.unseenNodes(of: file).filter { !survey.isMember($0) }
+    let absent = AbsentNodes(offline, of: file, kept: choice.kept)
+    let leavesNodesOut = !offline.isEmpty && absent.canBeLeftOut
+    let lacksMajority = !offline.isEmpty && !absent.canBeLeftOut
+
     var objections = objections(to: moves[0], in: file, choice, keepsMembers: !needsRestart)
-    let absent = AbsentNodes(
-      survey.unseenNodes(of: file).filter { !survey.isMember($0) }, of: file, kept: choice.kept)
-    let leavesNodesOut = !absent.nodes.isEmpty && absent.canBeLeftOut
     if leavesNodesOut {
       objections.append(Objection(forcedBy: Preflight.Check.members, absent.risk, advice: ""))
     }
-    let firstOptions = objections.map(\.id).uniqued().flatMap { ["--force", $0] }
-    // After the first move, all nodes that were found are members again.
-    let laterOptions = leavesNodesOut ? Self.withoutAbsentNodes : []
-    let commands = moves.enumerated().map { index, move in
-      let options = (index == 0 ? firstOptions : laterOptions) + (needsRestart ? ["--restart"] : [])
-      return here.input.state.line(move.command.appending(options))
-    }
-    cause.risks = objections.map { "risk of --force \($0.id): \($0)" }
-    if needsRestart {
-      cause.risks.append("risk of --restart: quorum is lost while corosync restarts on all nodes")
-    }
+    let options = MoveOptions(
+      objections: objections, leavesNodesOut: leavesNodesOut, needsRestart: needsRestart)
+    let commands = options.commands(for: moves).map(here.input.state.line)
+    cause.risks = options.risks
+
     let line = ShellCommand(inOrder: commands)
-    if !absent.nodes.isEmpty, !absent.canBeLeftOut {
+    if lacksMajority {
       cause.advice =
         "\(absent.lackOfMajority); start the machines that are down, add --addr for those with "
         + "a new address, and run: \(line)"
@@ -122,7 +118,7 @@ struct RenumberingCheck {
   }
 
   /// Returns the moves that a file needs, in the order in which to make them.
-  private func moves(in file: Configuration, _ kept: Partition?) -> [LinkMove] {
+  private func moves(in file: Configuration, keeping kept: Partition?) -> [LinkMove] {
     let locations = survey.locations(in: file, runBy: kept)
     let moves = file.links.compactMap { link in
       LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()
@@ -140,5 +136,33 @@ struct RenumberingCheck {
       let addresses = paths.compactMap(\.remoteAddress).filter(wanted.contains).uniqued()
       return addresses.isEmpty ? nil : "\(escaped(label)) has no route to \(list(addresses))"
     }
+  }
+}
+
+/// The options without which the advised moves would be refused.
+private struct MoveOptions {
+  static let withoutAbsentNodes = ["--force", Preflight.Check.members.rawValue]
+
+  /// The objections to the first move; after it, all nodes that were found are members again.
+  let objections: [Objection]
+  let leavesNodesOut: Bool
+  let needsRestart: Bool
+
+  func commands(for moves: [LinkMove]) -> [ShellCommand] {
+    let forcedFirst = objections.map(\.id).uniqued().flatMap { ["--force", $0] }
+    let forcedLater = leavesNodesOut ? Self.withoutAbsentNodes : []
+    let restart = needsRestart ? ["--restart"] : []
+    return moves.enumerated().map { index, move in
+      let forced = index == 0 ? forcedFirst : forcedLater
+      return move.command.appending(forced + restart)
+    }
+  }
+
+  var risks: [String] {
+    var risks = objections.map { "risk of --force \($0.id): \($0)" }
+    if needsRestart {
+      risks.append("risk of --restart: quorum is lost while corosync restarts on all nodes")
+    }
+    return risks
   }
 }
