@@ -27,60 +27,38 @@ extension MachineDiagnostics {
     var machine = MachineState.here(askingDaemon: false)
     let file = machine.configuration
     let names = names(in: file, besides: machine.hostName)
-    let own = file.flatMap { machine.facts(names: names).node(in: $0) }
     let isRunning = process != nil && !isStopped
     let loaded = isRunning ? loadedConfiguration(insteadOf: file) : file
-    let ownID = loaded.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
-    let log = isRunning ? loaded.map { DaemonLogReader($0.logging.settings) } : nil
+
+    // The links are watched while everything else is read.
+    let watched = isRunning ? loaded : nil
+    let ownID = watched.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
+    let log = watched.map { DaemonLogReader($0.logging.settings) }
     let watch = BackgroundResult(onThread: true) {
-      isRunning ? loaded.flatMap { Self.watch($0, from: ownID, names ?? [:]) } : nil
+      watched.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
     }
-    let services = SystemdUnitState.all()
-    let proxmox = PmxcfsState.here()
-    let isPmxcfsDead = proxmox?.isDead == true
-    let live = isPmxcfsDead ? nil : try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
-    var diagnostics = MachineDiagnostics(
-      time: 0, release: Release.installed()?.description, manager: .here,
-      installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
-      services: services, interfaces: NetworkInterface.all(), names: names,
-      accessFault: file.flatMap { file in
-        HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
-      },
-      process: process, isStopped: isStopped, folderFaults: folderFaults(file),
-      portHolders: file.map { portHolders($0, own, machine, names ?? [:]) } ?? [],
-      hasDeviceCertificates: access(QdeviceStatusReader.certificateFolder, F_OK) == 0,
-      logged: logged(file, services), proxmox: proxmox,
-      openChange: live.flatMap { openChange(in: $0.store) },
-      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
-      openSeries: live.flatMap(Self.openSeries),
-      hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
-      packetFilter: .here(lookingFor: loaded?.portsAndAddresses ?? []))
-    diagnostics.unreadableRecords = live.flatMap { unreadableRecords(in: $0.store) }
-    do {
-      // The rules describe most errors better than corosync does.
-      diagnostics.refusal = try file.flatMap {
-        try CorosyncTestModeRun.refusal(of: $0.document.bytes, in: "/run")
-      }
-    } catch {
-      diagnostics.isFileUntested = true
-    }
+    var diagnostics = ofHost(machine, file, names: names, process: process, isStopped: isStopped)
+    diagnostics.packetFilter = .here(lookingFor: loaded?.portsAndAddresses ?? [])
+    let live = diagnostics.openStore()
+    if let live { diagnostics.readRecords(of: live) }
+    if let file { diagnostics.test(file) }
     diagnostics.watch = watch.value
+
     // corosync is asked last, because the members may have found each other meanwhile.
-    if isRunning {
-      if diagnostics.watch?.isHeldUp != true { machine = .here() }
-      if machine.cluster != nil {
-        diagnostics.readQuorum(loaded)
-        machine.workloads = .known(.here())
-        diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
-        diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
-        diagnostics.proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
-      }
+    if isRunning, diagnostics.watch?.isHeldUp != true { machine = .here() }
+    if isRunning, machine.cluster != nil {
+      diagnostics.readQuorum(loaded)
+      machine.workloads = .known(.here())
+      diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
+      diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
+      diagnostics.proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
     }
+
+    let logStart = LocalDateTime(seconds: LocalDateTime.now.seconds - logAge)
     diagnostics.readLogs(
-      since: LocalDateTime(seconds: LocalDateTime.now.seconds - logAge), loaded?.logging.settings,
-      hidingSecretsOf: file, live?.store.journal)
-    if diagnostics.eventLog.hasCorosync {
-      diagnostics.decryptionErrors = log.map { DecryptionErrors(in: $0.faults()) }
+      since: logStart, loaded?.logging.settings, hidingSecretsOf: file, live?.store.journal)
+    if diagnostics.eventLog.hasCorosync, let log {
+      diagnostics.decryptionErrors = DecryptionErrors(in: log.faults())
     }
     diagnostics.requestTime = requestTime
     diagnostics.time = LocalDateTime.now.seconds
@@ -88,13 +66,59 @@ extension MachineDiagnostics {
     return machine
   }
 
+  /// Returns the diagnostics that need neither an answer of corosync nor the journal of changes.
+  private static func ofHost(
+    _ machine: MachineState, _ file: Configuration?, names: [String: [String]]?, process: Int32?,
+    isStopped: Bool
+  ) -> MachineDiagnostics {
+    func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+    let services = SystemdUnitState.all()
+    let installer = ["apt", "dnf", "zypper"].first { isInstalled($0) }
+    var diagnostics = MachineDiagnostics(
+      time: 0, release: Release.installed()?.description, manager: .here, installer: installer,
+      firewall: .here, services: services, interfaces: NetworkInterface.all(), names: names,
+      process: process, isStopped: isStopped, folderFaults: folderFaults(file), portHolders: [],
+      hasDeviceCertificates: exists(QdeviceStatusReader.certificateFolder),
+      logged: logged(file, services), proxmox: PmxcfsState.here())
+    diagnostics.hasRemovedFile = exists("\(machine.path).removed")
+    diagnostics.hasEndedAbruptly = process == nil && exists("/run/corosync.pid")
+    if let file {
+      let host = HostReader.system(beside: machine.path) { nil }
+      let own = machine.facts(names: names).node(in: file)
+      diagnostics.accessFault = host.facts(for: file).uidgidFaults.first
+      diagnostics.portHolders = portHolders(file, own, machine, names ?? [:])
+    }
+    return diagnostics
+  }
+
+  /// Returns nil if the file is missing or pmxcfs is dead, which other checks report.
+  private func openStore() -> StoreAndDaemon? {
+    if proxmox?.isDead == true { return nil }
+    return try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+  }
+
+  private mutating func readRecords(of live: StoreAndDaemon) {
+    openChange = Self.openChange(in: live.store)
+    openSeries = Self.openSeries(of: live)
+    unreadableRecords = Self.unreadableRecords(in: live.store)
+  }
+
+  private mutating func test(_ file: Configuration) {
+    do {
+      refusal = try CorosyncTestModeRun.refusal(of: file.document.bytes, in: "/run")
+    } catch {
+      isFileUntested = true
+    }
+  }
+
   /// Returns the configuration of the running corosync; that is the file, unless it says otherwise.
   private static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
     #if Runtime
     let running = try? RunningConfiguration(
       of: LocalCluster(), release: .newest, within: .seconds(2))
-    if let running, file.map(running.match) ?? .different == .different {
-      return running.configuration
+    if let running {
+      let match = file.map(running.match) ?? .different
+      if match == .different { return running.configuration }
     }
     #endif
     return file
@@ -122,12 +146,18 @@ extension MachineDiagnostics {
       resourceManager = Workloads.manager(in: WorkloadFileReader())
     }
     outdatedDeviceSettings = file.flatMap(Self.outdatedDeviceSettings(besides:))
-    guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
-    let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
-    let port = device.net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-    deviceHost =
-      address.map { ReachabilityProbe.answers(of: [($0, port)], within: .seconds(1))[0] }
-      ?? ReachabilityProbe.Answer.none
+    if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
+      probeHost(of: device.net)
+    }
+  }
+
+  private mutating func probeHost(of device: QuorumDeviceNet) {
+    guard let host = device.host?.value, let address = (names ?? [:]).address(of: host) else {
+      deviceHost = ReachabilityProbe.Answer.none
+      return
+    }
+    let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+    deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
     guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
     isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
   }
@@ -182,8 +212,9 @@ extension MachineDiagnostics {
   }
 
   private static func openSeries(of live: StoreAndDaemon) -> OpenSeries? {
-    guard (try? live.store.journal.openSeries(of: live.store.file.realPath))?.isEmpty == false
-    else { return nil }
+    // A failure shows in `unreadableRecords`.
+    let open = try? live.store.journal.openSeries(of: live.store.file.realPath)
+    guard let open, !open.isEmpty else { return nil }
     var options = EditOptions()
     options.isDryRun = true
     do {
@@ -230,7 +261,8 @@ extension MachineDiagnostics {
       var disk = statvfs()
       guard statvfs(path, &disk) == 0 else { return FolderFault(path: path, kind: .missing) }
       if disk.f_flag & UInt(ST_RDONLY) != 0 { return FolderFault(path: path, kind: .readOnly) }
-      return disk.f_bavail == 0 && disk.f_blocks > 0 ? FolderFault(path: path, kind: .full) : nil
+      let isFull = disk.f_bavail == 0 && disk.f_blocks > 0
+      return isFull ? FolderFault(path: path, kind: .full) : nil
     }
   }
 
@@ -254,16 +286,14 @@ extension MachineDiagnostics.QuorumOfDaemon {
   /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
   fileprivate static func here() throws(RuntimeError) -> Self? {
     #if Runtime
-    return Self(
-      quorum: try LocalCluster().runningQuorum().map { status in
-        MachineDiagnostics.Quorum(
-          isQuorate: status.isQuorate, votes: status.totalVotes,
-          expected: status.highestExpectedVotes, needed: status.quorum,
-          waitsForAll: status.flags.contains(.waitForAll) && !status.isQuorate
-            && status.totalVotes >= status.quorum,
-          device: ClusterState.DeviceVote(status.flags).rawValue,
-          hasIdleDevice: LeftoverDevice.isRegistered(in: status))
-      })
+    guard let status = try LocalCluster().runningQuorum() else { return Self(quorum: nil) }
+    let lacksOnlyNodes = !status.isQuorate && status.totalVotes >= status.quorum
+    let quorum = MachineDiagnostics.Quorum(
+      isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
+      needed: status.quorum, waitsForAll: status.flags.contains(.waitForAll) && lacksOnlyNodes,
+      device: ClusterState.DeviceVote(status.flags).rawValue,
+      hasIdleDevice: LeftoverDevice.isRegistered(in: status))
+    return Self(quorum: quorum)
     #else
     return nil
     #endif
