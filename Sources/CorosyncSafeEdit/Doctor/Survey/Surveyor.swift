@@ -35,6 +35,21 @@ final class Surveyor {
 
     /// The reason why it could be read only in part, or not at all.
     var failure: Objection?
+
+    func isKnown(as name: String) -> Bool {
+      names.contains(name) || connection.report.hostName == name
+    }
+
+    func isSameMachine(as report: MachineState) -> Bool {
+      connection.report.hostName == report.hostName
+        && connection.report.addresses == report.addresses
+    }
+
+    /// What is known of the machine if it can't be read in full; nil once the connection is lost.
+    var partialState: MachineState? {
+      guard connection.isAlive else { return nil }
+      return examined.value ?? connection.report
+    }
   }
 
   /// The seconds for which the logs are read, unless more are asked for.
@@ -83,8 +98,8 @@ final class Surveyor {
   var named: String? {
     guard let name = scope.named else { return nil }
     if let node = files.lazy.compactMap({ $0.node(nameOrID: name) }).first { return node.label }
-    return contacts.first { $0.names.contains(name) || $0.connection.report.hostName == name }?
-      .machine?.label ?? name
+    let contact = contacts.first { $0.isKnown(as: name) }
+    return contact?.machine?.label ?? name
   }
 
   /// The connection to a machine of the last survey.
@@ -120,14 +135,23 @@ final class Surveyor {
   func glance() throws(Objection) -> Survey {
     if contacts.isEmpty { try connectToKnownNodes() }
     finish(exchange(&pendingLogins, with: []))
-    repeat { try read() } while connectToMoreMachines() || extendRequest()
+    // What is read can name more machines, key files and host names.
+    while true {
+      try read()
+      if connectToMoreMachines() { continue }
+      let needsMoreFacts = extendRequest()
+      if !needsMoreFacts { break }
+    }
+    return lastReading
+  }
+
+  private var lastReading: Survey {
     let sorted = contacts.sorted { $0.machine?.label ?? "" < $1.machine?.label ?? "" }
     let machines = sorted.filter { $0.failure == nil }.compactMap(\.machine)
     let found = Set(machines.map(\.label))
+    let unreachable = failures.values.filter { !found.contains($0.label) }
     return Survey(
-      machines: machines,
-      unreachable: failures.values.filter { !found.contains($0.label) }
-        .sorted { $0.label < $1.label },
+      machines: machines, unreachable: unreachable.sorted { $0.label < $1.label },
       partlyRead: sorted.filter { $0.failure != nil }.compactMap(\.machine),
       answeringAddresses: answeringAddresses, qnetdFailures: qnetdFailures)
   }
@@ -207,7 +231,7 @@ final class Surveyor {
         contacts[index].machine = SurveyedMachine(state, try facts[index].get())
         contacts[index].failure = nil
       } catch {
-        let part = connections[index].isAlive ? examined.value ?? connections[index].report : nil
+        let part = contacts[index].partialState
         if index == 0, part == nil { throw error.on("") }
         contacts[index].machine = part.map { SurveyedMachine($0, RepairFacts()) }
         contacts[index].failure = error
@@ -244,11 +268,9 @@ final class Surveyor {
   private var reference: (machine: SurveyedMachine, file: Configuration)? {
     let named = contacts.filter { scope.followsNamed && $0.connection.label == scope.named }
     for machine in (named + contacts).compactMap(\.machine) where !machine.isSeparated {
-      let file =
-        machine.configurations.first
-        ?? machine.journalContents.lazy.map(Configuration.init(ofClusterNode:))
-        .first(where: \.describesCluster)
-      if let file { return (machine, file) }
+      if let file = machine.configurations.first { return (machine, file) }
+      let former = machine.journalContents.lazy.map(Configuration.init(ofClusterNode:))
+      if let file = former.first(where: \.describesCluster) { return (machine, file) }
     }
     return nil
   }
@@ -270,6 +292,12 @@ final class Surveyor {
       contacts[index].machine?.kinship = machine.kinship(to: reference)
     }
     nameRecoveredNodes()
+    let labels = labelByClaims()
+    labelUnrecognizedNodes(besides: labels)
+  }
+
+  /// Gives each node's label to the machine with the best claim to it; returns the labels in use.
+  private func labelByClaims() -> Set<String> {
     let files = files
     let claims = contacts.map { $0.machine?.claim(in: files) ?? .hostName }
     var labels: Set<String> = []
@@ -282,11 +310,17 @@ final class Surveyor {
       }
       contacts[index].machine = machine
     }
-    // A node that has lost its host name and its addresses keeps the name that has led to it.
+    return labels
+  }
+
+  /// Gives a node that has lost its host name and its addresses the name that has led to it.
+  private func labelUnrecognizedNodes(besides taken: Set<String>) {
+    var labels = taken
     for (index, contact) in contacts.enumerated() {
-      guard let machine = contact.machine, machine.kinship == .own, !isKnownNode(machine.label),
-        let name = contact.names.first(where: { isKnownNode($0) && !labels.contains($0) })
+      guard let machine = contact.machine, machine.kinship == .own, !isKnownNode(machine.label)
       else { continue }
+      let unused = contact.names.filter { !labels.contains($0) }
+      guard let name = unused.first(where: isKnownNode) else { continue }
       labels.insert(name)
       contacts[index].machine?.label = name
     }
@@ -311,12 +345,13 @@ final class Surveyor {
   private func connectToMoreMachines(awaitingAll: Bool = true) -> Bool {
     guard scope.asksOthers else { return false }
     let found = Set(contacts.compactMap(\.machine?.label))
-    let destinations = wanted.filter { !found.contains($0.label) }.compactMap { wanted in
-      let targets = untriedTargets(of: wanted)
-      return targets.isEmpty
-        ? nil
-        : MachineToReach(
-          label: wanted.label, id: wanted.id, targets: targets, options: wanted.options)
+    var destinations: [MachineToReach] = []
+    for machine in wanted where !found.contains(machine.label) {
+      let targets = untriedTargets(of: machine)
+      if targets.isEmpty { continue }
+      destinations.append(
+        MachineToReach(
+          label: machine.label, id: machine.id, targets: targets, options: machine.options))
     }
     if destinations.isEmpty { return false }
     if awaitingAll || reach.isInteractive {
@@ -349,8 +384,10 @@ final class Surveyor {
       let part = destinations.dropFirst(start).prefix(NodeReach.atOnce)
       let logins = part.map { reach.beginLogin(on: $0.asked(as: .machine)) }
       let offline = part.filter(isOffline)
-      let down = zip(offline, reach.machine.seemDown(offline.map(\.targets)))
-        .compactMap { machine, isDown in isDown ? machine.label : nil }
+      var down: Set<String> = []
+      for case (let machine, true) in zip(offline, reach.machine.seemDown(offline.map(\.targets))) {
+        down.insert(machine.label)
+      }
       pendingLogins += logins.filter { down.contains($0.destination.label) }
       finish(logins.filter { !down.contains($0.destination.label) })
     }
@@ -371,16 +408,13 @@ final class Surveyor {
       tried[label, default: []].formUnion(destination.targets)
       failures[label] = failure.following(failures[label])
     case .success(let connection):
-      tried[label, default: []].formUnion(connection.target.map { [$0] } ?? destination.targets)
+      let used = connection.target.map { [$0] } ?? destination.targets
+      tried[label, default: []].formUnion(used)
       let report = connection.report
       // This counts only if the machine turns out not to be the node.
       failures[label] = UnreachableNode(
         label: label, reason: "its address leads to \(report.hostName)", advice: nil)
-      let position = contacts.firstIndex { contact in
-        let known = contact.connection.report
-        return known.hostName == report.hostName && known.addresses == report.addresses
-      }
-      if let position {
+      if let position = contacts.firstIndex(where: { $0.isSameMachine(as: report) }) {
         contacts[position].names.append(label)
       } else {
         contacts.append(Contact(connection: connection, names: [label]))
@@ -407,10 +441,10 @@ final class Surveyor {
       names += reach.targets.keys.sorted()
       names += contacts.first?.machine.map { Self.hostsMentioned(in: $0.state.bytes) } ?? []
     }
-    return listed
-      + names.uniqued().filter { !isKnownNode($0) }.map {
-        reach.destination(label: $0, id: nil, name: $0, addresses: [])
-      }
+    let unlisted = names.uniqued().filter { !isKnownNode($0) }.map { name in
+      reach.destination(label: name, id: nil, name: name, addresses: [])
+    }
+    return listed + unlisted
   }
 
   /// Returns the addresses that a node's host names have for daemons and on other machines, but not
