@@ -115,7 +115,7 @@ public struct AddLink: EditOperation {
       guard let other = links.first(where: { $0 != link && configuration.port(of: $0) == port })
       else { continue }
       throw .refused(
-        "node \(table.rows[row].label) would have the same address and port \(port) on links "
+        "\(table.rows[row].mention) would have the same address and port \(port) on links "
           + "\(other) and \(link)",
         instead: "use a different port for link \(link)")
     }
