@@ -114,6 +114,8 @@ package struct StoreAndDaemon: Sendable {
     options.nodeSetup.isFileOfStoppedDaemon = isFileOfStoppedDaemon
     options.nodeSetup.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.nodeSetup.machine = machine
+    options.nodeSetup.copyReader = machine.copyReader
+    options.nodeSetup.clusterLog = machine.clusterLog
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
     }

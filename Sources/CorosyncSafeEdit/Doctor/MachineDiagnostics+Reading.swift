@@ -97,7 +97,7 @@ extension MachineDiagnostics {
     return try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
   }
 
-  private mutating func readRecords(of live: StoreAndDaemon) {
+  mutating func readRecords(of live: StoreAndDaemon) {
     openChange = Self.openChange(in: live.store)
     openSeries = Self.openSeries(of: live)
     unreadableRecords = Self.unreadableRecords(in: live.store)

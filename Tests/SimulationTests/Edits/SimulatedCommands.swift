@@ -117,12 +117,6 @@ struct SimulatedCommands {
   }
 
   private func diagnose(_ options: EditOptions) throws -> Reply {
-    // The simulated diagnostics don't read the records of series, which the real ones do.
-    if program.world.state.withLock({
-      $0.nodes[program.node].hasSeriesRecord && !$0.nodes[program.node].hasJobRecord
-    }) {
-      return Reply(kind: .notWritten, output: "run: corosync-edit recover")
-    }
     let surveyor = Surveyor(withoutPasswords: options.reach, state: Node.state)
     let causes = Diagnosis(try surveyor.survey(), here: surveyor.here).report().causes
     let lines = causes.flatMap { [$0.problem, $0.remedy ?? ""] }

@@ -17,7 +17,14 @@ extension SimulatedProgram {
     world.wait(number, for: .time(world.now + .seconds(2)))
     var state = report()
     state.workloads = .known(workloads())
-    state.diagnostics = .known(world.state.withLock { $0.diagnostics(of: node) })
+    var diagnostics = world.state.withLock { $0.diagnostics(of: node) }
+    let own = world.state.withLock { $0.nodes[node] }
+    if own.hasOpenChange || own.hasSeriesRecord,
+      let live = try? live(command: "corosync-edit doctor", needsCluster: true)
+    {
+      diagnostics.readRecords(of: live)
+    }
+    state.diagnostics = .known(diagnostics)
     return state
   }
 }
