@@ -22,8 +22,7 @@ extension Diagnosis {
       findings.append(change)
     }
     let isExplainedByEdit = explainEdits(in: &findings)
-    let repair = checkedRepair
-    findings = findings.map { completing($0, with: repair) }
+    findings = advised(findings)
     findings += network.notes.filter { !$0.concerned.isDisjoint(with: shown) }
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
@@ -40,7 +39,10 @@ extension Diagnosis {
     let isPlanKnown = renumbering == nil && missing.allSatisfy { $0.failure != nil }
     if !report.causes.isEmpty, isPlanKnown, plan.hasWork || plan.question != nil {
       report.plan = plan
-      if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = repair }
+      if plan.question != nil {
+        report.causes = report.causes.map { $0.deferringRepair(for: .choice) }
+      }
+      if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = checkedRepair }
     }
     return report
   }
@@ -56,27 +58,6 @@ extension Diagnosis {
   private var renameOfStoppedNode: Cause? {
     guard let here, let machine = survey[here], !machine.state.isRunning else { return nil }
     return RenamedOnlyNode.cause(machine.state, names: machine.names)
-  }
-
-  /// The command that carries out the plan.
-  private var checkedRepair: RepairCommand {
-    let repair = RepairCommand(source: sourceToName)
-    return plan.objections.isEmpty && repair.source == nil
-      ? repair : repair.checked(against: survey)
-  }
-
-  /// Adds the `--force` options that the repair in a finding needs, and their risks.
-  private func completing(_ finding: Finding, with repair: RepairCommand) -> Finding {
-    var cause = finding.cause
-    if cause.isRepairable {
-      cause.commands = cause.commands.map { $0.appending(repair.neededOptions) }
-      cause.risks = repair.risks
-    } else if let advised = cause.advisedRepair {
-      let checked = advised.checked(against: survey)
-      cause.advice = cause.advice?.replacing(advised.line.description, with: "\(checked.line)")
-      cause.risks = checked.risks
-    }
-    return Finding(node: finding.node, cause: cause, concerned: finding.concerned)
   }
 
   /// All machines, unless this one can't take part, and has to be repaired first.

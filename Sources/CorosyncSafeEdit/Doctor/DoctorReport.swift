@@ -6,7 +6,7 @@ public struct DoctorReport: Sendable, Encodable {
   public struct Finding: Sendable, Encodable, CustomStringConvertible {
     /// The node with the problem; nil for this machine, and for a problem between nodes.
     public let node: String?
-    let cause: Cause
+    var cause: Cause
 
     /// The names of the nodes that a problem of the network hits; empty for other problems.
     var concerned: Set<String> = []
@@ -42,6 +42,14 @@ public struct DoctorReport: Sendable, Encodable {
     /// The commands or the advice, as one clause; nil if there is neither.
     var remedy: String? {
       if commands.isEmpty { return cause.advice }
+      return switch cause.prerequisite {
+      case .choice: nil
+      case .otherFaults: "when the other faults are fixed, \(instruction)"
+      case nil: instruction
+      }
+    }
+
+    private var instruction: String {
       let place = commandsOn.map { " on \(escaped($0))" } ?? ""
       return "run\(place): \(ShellCommand(inOrder: cause.commands))"
     }

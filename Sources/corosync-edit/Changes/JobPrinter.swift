@@ -66,18 +66,24 @@ struct JobPrinter {
     }
     console.note(warnings)
     guard outcome.result == .uncertain else { return }
-    if outcome.isRepair {
-      return console.complain("to try again: \(here: "corosync-edit doctor --fix")")
+    console.complain(
+      ["when the cause is fixed:"] + Self.nextSteps(after: outcome).map { "  \($0)" })
+  }
+
+  /// The way forward, and the one alternative that the job still has.
+  private static func nextSteps(after outcome: JobOutcome) -> [String] {
+    if outcome.isRepair { return ["to try again: \(here: "corosync-edit doctor --fix")"] }
+    func line(to way: String, _ command: ShellCommand) -> String {
+      outcome.place.map { "to \(way), \($0.advice(toRun: command))" }
+        ?? "to \(way): \(here: command)"
     }
-    let ways = [
-      ("finish it", []), ("roll it back", ["--back"]), ("keep the current state", ["--keep"]),
-    ]
-    for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
-      let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
-      console.complain(
-        outcome.place.map { "to \(way), \($0.advice(toRun: command))" }
-          ?? "to \(way): \(here: command)")
-    }
+    let alternative =
+      if outcome.isPastReturn {
+        line(to: "keep the current state", "corosync-edit recover --keep")
+      } else {
+        line(to: "roll it back", "corosync-edit recover --back")
+      }
+    return [line(to: "finish it", "corosync-edit recover"), alternative]
   }
 
   private static func steps(of outcome: JobOutcome) -> [String] {

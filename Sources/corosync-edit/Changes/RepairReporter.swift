@@ -34,13 +34,14 @@ extension RepairOutcome {
   }
 
   fileprivate var lines: [String] {
-    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines)
+    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines) + risks
     for (node, paths) in backups.sorted(by: { $0.key < $1.key }) {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }
     }
+    let condition = result == .repaired ? "" : "once the faults are fixed, "
     for edit in savedEdits {
       lines.append("note: an edit that the cluster had not loaded is saved. If you still want it,")
-      lines.append("  run on \(escaped(edit.node)): \(edit.command)")
+      lines.append("  \(condition)run on \(escaped(edit.node)): \(edit.command)")
     }
     return lines + [summary]
   }

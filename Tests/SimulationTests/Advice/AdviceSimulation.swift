@@ -30,11 +30,11 @@ struct AdviceSimulation: AdvisedCluster {
   func run(_ command: TypedCommand) -> AdviceFollower.Reply {
     world.state.withLock { $0.beginWatch() }
     let before = now
+    // To finish a job or to undo it may stop nodes, which the job has announced.
+    let endsJob = command.words.contains("recover") && before.nodes.contains(where: \.hasJobRecord)
     var reply = command.isOurs ? runProgram(command) : runSystemctl(command)
     // A key that a reload has changed takes effect only after the token timeout.
     if !command.isInquiry { pause(seconds: 12) }
-    // To finish a job or to undo it may stop nodes, which the job has announced.
-    let endsJob = command.words.contains("recover") && before.nodes.contains(where: \.hasJobRecord)
     if !endsJob, !command.isInquiry { reply.losses = now.losses(since: before) }
     return reply
   }

@@ -76,8 +76,12 @@ struct InterruptedCommand: Trouble {
       TypedCommand("corosync-edit \(command.arguments)", on: Site.name(of: desk)))
 
     // The user mends the cause, except for a dead daemon, and the guards finish their work.
+    reply.isCauseFixed = fault != .deadDaemon
     let members = world.state.withLock { $0.quoratePartitions }
-    world.state.withLock { $0.endFaults() }
+    world.state.withLock { state in
+      state.faults = []
+      if reply.isCauseFixed { state.endFaults() }
+    }
     simulation.pause(seconds: 20)
     world.wait(0, for: .quiet(until: world.now + .seconds(200)))
     reply.isOutdated = world.state.withLock { $0.quoratePartitions } != members

@@ -45,6 +45,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
       if !store.backend.distributes, let node = running.unreachable.first {
         return .blocked(node.description)
       }
+      if let other = try obstacle(to: edit) { return .blocked("\(other.place) has another edit") }
       return .applicable(line(command(toApply: edit, methods)), methods: methods)
     } catch .refused(let refused) {
       let objections = refused.inBestWay.objections
@@ -61,6 +62,15 @@ struct UnloadedEditAdvisor: UsesEditContext {
       }
       return .wrong(fault ?? error.reasons[0].message, correction: correction)
     }
+  }
+
+  /// Returns the edit for which `apply` refuses the shared file; `sync` replaces all other edits.
+  private func obstacle(to edit: UnloadedEdit) throws(SafeEditError) -> UnloadedEdit? {
+    guard edit.nodes.isEmpty else { return nil }
+    let request = EditRequest(.candidate(edit.bytes, base: nil), command: "", user: 0)
+    let transition = try Transition(
+      from: running, by: request, store.journal, forcesVersion: false, replacesAll: false)
+    return transition.obstacles.first
   }
 
   /// Returns the methods that a change to the edit needs; throws if it is refused with any.

@@ -105,8 +105,8 @@ struct MachineStepPlanner {
       daemons.isDisabledOnPurpose(.pacemaker, on: machine)
     else { return [] }
     return [
-      "Pacemaker is disabled on \(escaped(machine.label)), and stays stopped; to start it, run "
-        + "there: \(machine.state.line("systemctl start pacemaker"))"
+      "Pacemaker is disabled on \(escaped(machine.label)), and stays stopped; to start it "
+        + "afterwards, \(machine.place.advice(toRun: "systemctl start pacemaker"))"
     ]
   }
 

@@ -50,17 +50,15 @@ extension SurveyedMachine {
     let name = node.nameOrID ?? node.label
     let removal: ShellCommand =
       isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
-    var advice = "to leave it out, \(target.member.advice(toRun: removal))"
-    if kinship == .foreign, !isProxmox {
-      advice =
+    let alternative =
+      switch (kinship, isProxmox) {
+      case (.foreign, false):
         "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
-        + advice
-    }
-    if kinship == .separated, isProxmox {
-      advice = "it can come back with \"pvecm add\" only after its removal; " + advice
-    }
-    return Cause(
-      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist", advice: advice)
+      case (.separated, true): "it can come back with \"pvecm add\" only after its removal; "
+      default: ""
+      }
+    return Cause(kind: .nodeSeparated, message: "\(sign), but is still in the nodelist")
+      .advising(removal, on: target.member, after: "\(alternative)to leave it out")
   }
 
   /// Returns the reason why a file has no node for the machine; nil if its own file has none either,
@@ -78,14 +76,31 @@ extension SurveyedMachine {
         message: "it is a node only in an edit that the members have not loaded",
         advice: "apply that edit on a member, then repair again")
     }
-    let options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
-    return Cause(
+    var options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
+    if node.addresses.texts.contains(where: { IPAddress($0) == nil }) {
+      options.append("--keep-names")
+    }
+    let name = escaped(node.nameOrID ?? node.label)
+    let cause = Cause(
       kind: .nodeRemoved,
-      message:
-        "node \"\(escaped(node.nameOrID ?? node.label))\" is no longer in the nodelist, and is left alone",
-      advice: "to add it again, "
-        + target.member.advice(toRun: "corosync-edit node add \(node.label) \(options) --start"),
+      message: "node \"\(name)\" is no longer in the nodelist, and is left alone",
       isNote: true)
+    return cause.advising(
+      "corosync-edit node add \(node.label) \(options) --start", on: target.member,
+      after: "to add it again")
+  }
+}
+
+extension Cause {
+  /// Returns this cause with the advice to change the nodelist, which begins with its purpose.
+  fileprivate func advising(_ command: ShellCommand, on member: CommandPlace, after purpose: String)
+    -> Cause
+  {
+    var cause = self
+    cause.advice = "\(purpose), \(member.advice(toRun: command))"
+    cause.deferredAdvice =
+      "\(purpose) once the other nodes are healthy, \(member.advice(toRun: command))"
+    return cause
   }
 }
 

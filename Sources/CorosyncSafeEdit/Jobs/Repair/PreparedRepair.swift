@@ -118,7 +118,7 @@ package struct PreparedRepair {
 
   /// Carries the plan out; throws if the cluster has changed since, and nothing was done.
   package func run() throws(SafeEditError) -> RepairOutcome {
-    let findings = diagnosis.repairFindings
+    let findings = diagnosis.advised(diagnosis.repairFindings)
     if plan.question != nil || plan.hasWork && runner.options.isDryRun {
       let left = findings.filter { !$0.cause.isRepairable }
       return RepairOutcome(plan.question == nil ? .dryRun : .needsChoice, plan, left, survey)
@@ -180,7 +180,11 @@ package struct PreparedRepair {
       let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
       var findings = execution.causesOfFailedJoins + after.repairFindings
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
-      findings += after.shortfalls(besides: findings)
+      findings = after.advised(findings + after.shortfalls(besides: findings))
+      // The same repair would fail in the same way.
+      if execution.failures != execution.deferredStarts {
+        findings = findings.map { $0.deferringRepair(for: .otherFaults) }
+      }
       outcome = RepairOutcome(
         isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
       outcome.losses = losses

@@ -70,6 +70,9 @@ public struct RepairOutcome: Sendable {
   /// The nodes between whose configurations the caller has to choose; empty if there is no choice.
   public var choices: [String] { plan.choices }
 
+  /// The risks of the `--force` options in the ``remaining`` faults, one line each.
+  package var risks: [String] { remaining.flatMap(\.cause.risks).uniqued() }
+
   /// True if the plan stops nodes that have quorum, or costs them their quorum for a while.
   public var interruptsQuorum: Bool { plan.interruptsQuorum }
 

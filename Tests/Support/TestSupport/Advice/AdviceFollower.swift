@@ -17,6 +17,9 @@ public struct AdviceFollower {
     /// True if something has failed or come back that the command could not know of.
     public var isOutdated = false
 
+    /// True if the user has fixed what made the command fail.
+    public var isCauseFixed = false
+
     public init(to command: TypedCommand, status: Int32?, output: String) {
       self.command = command
       self.status = status
@@ -42,6 +45,8 @@ public struct AdviceFollower {
   private struct Attempt: Hashable {
     let state: AnyHashable
     let offer: PrintedAdvice.Offer
+
+    var isInquiry: Bool { offer.allSatisfy(\.isInquiry) }
   }
 
   /// The number of offers after which a session counts as endless.
@@ -73,10 +78,11 @@ public struct AdviceFollower {
     if first.command == doctor { made = [Attempt(state: try cluster.state(), offer: [doctor])] }
 
     while choices.count < Self.patience {
-      if last.command == doctor { try requireCause(in: last, on: cluster) }
+      if last.isDiagnosis { try requireCause(in: last, on: cluster) }
       let attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
       if attempts.isEmpty { return }
-      if attempts.contains(where: made.contains) { throw failure(.circle) }
+      let repeated = attempts.filter { !$0.isInquiry && made.contains($0) }
+      guard repeated.isEmpty else { throw failure(.circle) }
       let planned = beginning.dropFirst(choices.count).first
       guard let choice = planned ?? choose(among: attempts, after: choices) else { return }
       choices.append(choice)
@@ -92,20 +98,20 @@ public struct AdviceFollower {
     on cluster: some AdvisedCluster
   ) throws -> [Attempt] {
     let state = try cluster.state()
-    let printed = PrintedAdvice.offers(in: reply.output, of: reply.command)
-      .filter { $0.allSatisfy(cluster.canRun) }
-      .map { Attempt(state: state, offer: $0) }
-      .filter { !($0.offer.allSatisfy(\.isInquiry) && made.contains($0)) }
-    guard printed.isEmpty else { return printed }
-    let question = Attempt(state: state, offer: [doctor])
-    let hasOnlyAsked = made.allSatisfy { $0.state != state || $0.offer.allSatisfy(\.isInquiry) }
-    return made.contains(question) && (hasOnlyAsked || reply.command == doctor) ? [] : [question]
+    let printed = PrintedAdvice.offers(
+      in: reply.output, of: reply.command, isCauseFixed: reply.isCauseFixed
+    )
+    .filter { $0.allSatisfy(cluster.canRun) }
+    .map { Attempt(state: state, offer: $0) }
+    .filter { !($0.isInquiry && made.contains($0)) }
+    return printed.isEmpty && !reply.isDiagnosis
+      ? [Attempt(state: state, offer: [doctor])] : printed
   }
 
   /// Returns the first attempt that is new, and plans a session for each other one.
   private mutating func choose(among attempts: [Attempt], after choices: [Int]) -> Int? {
     // A question may lead back to an attempt of this session, so it is asked in any case.
-    if attempts.count == 1, attempts[0].offer.allSatisfy(\.isInquiry) { return 0 }
+    if attempts.count == 1, attempts[0].isInquiry { return 0 }
     let new = attempts.indices.filter { covered.insert(attempts[$0]).inserted }
     pending += new.dropFirst().map { choices + [$0] }
     return new.first
@@ -149,6 +155,11 @@ public struct AdviceFollower {
 }
 
 extension AdviceFollower.Reply {
+  /// True for a report on the whole cluster, with which an incomplete repair ends too.
+  fileprivate var isDiagnosis: Bool {
+    command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
+  }
+
   /// True for the exit codes of a command that has not begun its work.
   fileprivate var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }
 

@@ -5,10 +5,18 @@ public enum PrintedAdvice {
 
   /// Returns all that can be typed now, in the order in which it was printed.
   ///
-  /// Left out are commands with a placeholder, and those that have to wait for something else.
-  public static func offers(in output: String, of command: TypedCommand) -> [Offer] {
-    let lines = output.split(separator: "\n")
-    let found = lines.flatMap { offers(inLine: $0, on: command.node) }
+  /// Commands with a placeholder are left out. So are those that have to wait for something, unless
+  /// that is only for a cause to be fixed, and `isCauseFixed` is true.
+  public static func offers(in output: String, of command: TypedCommand, isCauseFixed: Bool)
+    -> [Offer]
+  {
+    let due =
+      if isCauseFixed {
+        output.replacing(/when (that|the cause) is fixed/, with: "now")
+      } else {
+        output.replacing(/when the cause is fixed:(\n  .*)*/, with: "")
+      }
+    let found = due.split(separator: "\n").flatMap { offers(inLine: $0, on: command.node) }
     var seen: Set<Offer> = []
     return (found + repetition(of: command, after: output)).filter { seen.insert($0).inserted }
   }

@@ -5,10 +5,10 @@ public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
   /// The program and its arguments.
   public var words: [String]
 
-  /// Splits a line at its blanks; the names in test clusters need no quotes.
+  /// Splits a line at its blanks; in test clusters, no quoted word has one.
   public init(_ line: some StringProtocol, on node: String) {
     self.node = node
-    words = line.split(separator: " ").map { String($0) }
+    words = line.split(separator: " ").map { String($0).filter { $0 != "'" } }
   }
 
   public var description: String { "\(node)# \(words.joined(separator: " "))" }

@@ -1,0 +1,49 @@
+import CorosyncConf
+
+/// The corrections that make each advised command one that would be accepted.
+extension Diagnosis {
+  /// The command that carries out the plan.
+  var checkedRepair: RepairCommand {
+    let repair = RepairCommand(source: sourceToName)
+    return plan.objections.isEmpty && repair.source == nil
+      ? repair : repair.checked(against: survey)
+  }
+
+  /// Returns findings whose commands can be typed as they stand.
+  func advised(_ findings: [Finding]) -> [Finding] {
+    let repair = checkedRepair
+    return findings.map { completing($0, with: repair) }
+  }
+
+  /// Adds the `--force` options that the repair in a finding needs, and their risks.
+  private func completing(_ finding: Finding, with repair: RepairCommand) -> Finding {
+    var cause = finding.cause
+    if cause.isRepairable {
+      cause.commands = cause.commands.map { $0.appending(repair.neededOptions) }
+      cause.risks = repair.risks
+    } else if let advised = cause.advisedRepair {
+      let checked = advised.checked(against: survey)
+      cause.advice = cause.advice?.replacing(advised.line.description, with: "\(checked.line)")
+      cause.risks = checked.risks
+    }
+    if let advice = cause.deferredAdvice, !acceptsChange(without: finding.node ?? here) {
+      cause.advice = advice
+    }
+    return Finding(node: finding.node, cause: cause, concerned: finding.concerned)
+  }
+
+  /// True if all nodes but one are members that have no fault of files, daemons or links.
+  private func acceptsChange(without label: String?) -> Bool {
+    guard let label, isWhole(without: [label]) else { return false }
+    return !faults(on: labels.filter { $0 != label }).contains { $0.isBlocking && !$0.cause.isNote }
+  }
+}
+
+extension DoctorReport.Finding {
+  /// Returns a finding that a repair corrects with a prerequisite, and others as they are.
+  func deferringRepair(for prerequisite: Cause.Prerequisite) -> Self {
+    var finding = self
+    if cause.isRepairable { finding.cause.prerequisite = prerequisite }
+    return finding
+  }
+}
