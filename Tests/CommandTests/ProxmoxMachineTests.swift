@@ -44,7 +44,7 @@ struct ProxmoxMachineTests {
     #expect(result.status == 1, "\(result)")
     #expect(
       result.errors.hasSuffix(
-        "hint: run on tres: pvecm add MEMBER_MANAGEMENT_IP --link0 10.0.0.3\n"),
+        "hint: run on tres: pvecm add 192.0.2.2 --link0 10.0.0.3\n"),
       "\(result)")
     #expect(try machine.text(of: Self.shared) == before)
     #expect(try machine.text(of: "/etc/corosync/corosync.conf") == CommandBench.content)

@@ -27,14 +27,15 @@ struct ProxmoxCommandTests {
     var link = NewLink(.lowest)
     link.priority = 20
     let nodes = [
-      NewNode(name: "uno", addresses: ["10.0.0.1"]), NewNode(name: "dos", addresses: ["10.0.0.2"]),
+      NewNode(name: "uno", addresses: ["10.0.0.1", "10.0.1.1"]),
+      NewNode(name: "dos", addresses: ["10.0.0.2", "10.0.1.2"]),
     ]
     let steps = PvecmCommand.create(
       try NewConfiguration(clusterName: name, nodes: nodes, links: [link]))
     #expect(
       steps.map { "\($0.node): \($0.command)" } == [
-        "uno: pvecm create \(printed) --nodeid 1 --link0 10.0.0.1,priority=20",
-        "dos: pvecm add MEMBER_MANAGEMENT_IP --nodeid 2 --link0 10.0.0.2",
+        "uno: pvecm create \(printed) --nodeid 1 --link0 10.0.0.1,priority=20 --link1 10.0.1.1",
+        "dos: pvecm add MEMBER_MANAGEMENT_IP --nodeid 2 --link0 10.0.0.2 --link1 10.0.1.2",
       ])
   }
 
