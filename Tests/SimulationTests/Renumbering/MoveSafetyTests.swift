@@ -38,19 +38,25 @@ import Testing
 
   /// With an address in place of the name, the file would be none of the contents of the series.
   @Test func `a host name that moves during a series does not end its rollback halfway`() {
-    Cluster.run(nodes: 3, hasHostNames: true) { cluster in
-      let wanted = cluster.firstContent.replacing("name: node", with: "quorum_votes: 9\nname: node")
-      let change = cluster.type(
-        "apply \(SimulatedCommands.offeredPath) --in-steps", offering: wanted, interruptedInStep: 3)
-      #expect(change.kind == .uncertain, "\(change)")
-      cluster.resolve("ring0-3", to: "10.0.0.33")
-      let first = cluster.type("recover --back")
-      cluster.resolve("ring0-3", to: "10.0.0.3")
-      let second = cluster.type("recover --back")
+    Cluster.run(nodes: 5, hasHostNames: true) { cluster in
+      // The votes rise in three steps.
+      let wanted = cluster.firstContent.replacing("node1", with: "node1\n    quorum_votes: 9")
+      let apply = "apply \(SimulatedCommands.offeredPath) --in-steps"
+      let change = cluster.type(apply, offering: wanted) { step, state in
+        if step == 3 { state.resolve("ring0-3", to: "10.0.0.33") }
+      }
+      cluster.change { $0.resolve("ring0-3", to: "10.0.0.3") }
+      let recovery = cluster.type("recover --back")
       let settings = cluster.contents.map(EditScenario.Texts.settings)
       let former = EditScenario.Texts.settings(in: cluster.firstContent)
-      #expect(settings == [former], "\(first), \(second)")
+      #expect(settings == [former], "\(change), \(recovery)")
     }
+  }
+}
+
+extension World.State {
+  fileprivate mutating func resolve(_ name: String, to address: String) {
+    for node in nodes.indices { site?.machines[node].hosts[name] = address }
   }
 }
 
@@ -120,28 +126,21 @@ extension MoveSafetyTests {
       }
     }
 
-    func resolve(_ name: String, to address: String) {
-      change { state in
-        for node in state.nodes.indices { state.site?.machines[node].hosts[name] = address }
-      }
-    }
-
-    func type(_ line: String, offering file: String = "", interruptedInStep step: Int? = nil)
-      -> SimulatedCommands.Reply
-    {
+    func type(
+      _ line: String, offering file: String = "",
+      atStep react: @escaping @Sendable (Int, inout World.State) -> Void = { _, _ in }
+    ) -> SimulatedCommands.Reply {
       let reply = Mutex<SimulatedCommands.Reply?>(nil)
       _ = world.start(line, on: 0) { number in
         let program = SimulatedProgram(world: world, number: number, node: 0)
         var commands = SimulatedCommands(program: program, offered: Array(file.utf8))
-        commands.whenAtStep = { current in
-          if current == step { world.state.withLock { $0.isInterrupted = true } }
-        }
+        commands.whenAtStep = { step in world.state.withLock { react(step, &$0) } }
         let result = commands.run(line.split(separator: " ").map(String.init))
         reply.withLock { $0 = result }
       }
       let deadline = world.now + .seconds(900)
       while reply.withLock({ $0 == nil }), world.now < deadline { pause(seconds: 3) }
-      change { $0.isInterrupted = false }
+      pause(seconds: 20)
       if let result = reply.withLock({ $0 }) { return result }
       Issue.record("\"\(line)\" has not ended")
       return SimulatedCommands.Reply(kind: .uncertain, output: "")

@@ -20,19 +20,21 @@ struct RenumberedNodesTests {
   }
 
   private func survey(
-    of file: Configuration, areMembers: Bool = false, pacemaker: PacemakerFacts? = nil
+    of file: Configuration, areMembers: Bool = true, pacemaker: PacemakerFacts? = nil
   ) -> Survey {
     func machine(_ id: UInt32, _ hostName: String, at address: String) -> SurveyedMachine {
+      let isRunning = areMembers || hostName == "uno"
       let cluster = MachineState.CurrentCluster(
         name: "demo", node: id, version: nil, members: areMembers ? [1, 2] : [id],
         isQuorate: areMembers)
       var state = MachineState(
         hostName: hostName, addresses: [address], unplugged: [],
         path: "/etc/corosync/corosync.conf", file: Data(file.document.bytes), keyFile: nil,
-        hasCorosync: true, isRunning: true, cluster: cluster, diskFault: nil, needsSudo: false)
+        hasCorosync: true, isRunning: isRunning, cluster: isRunning ? cluster : nil, diskFault: nil,
+        needsSudo: false)
       state.pacemaker = pacemaker
       var facts = RepairFacts()
-      facts.running = Data(file.document.bytes)
+      if isRunning { facts.running = Data(file.document.bytes) }
       var machine = SurveyedMachine(state, facts)
       machine.label = file.node(NodeID(rawValue: id))?.label ?? hostName
       machine.kinship = .own
