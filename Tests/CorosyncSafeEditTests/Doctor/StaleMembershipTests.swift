@@ -6,7 +6,8 @@ import Testing
 /// With udpu, tres hangs in its last membership behind a closed port.
 struct StaleMembershipTests {
   private static let file = Data(
-    TwinBench.old.replacing("token: 3000", with: "transport: udpu").utf8)
+    TwinBench.old.replacing("token: 3000", with: "transport: udpu")
+      .replacing(/(crypto_\w+|secauth): \w+/, with: "").utf8)
 
   private func diagnosis(on here: String, from choice: String? = nil) -> Diagnosis {
     var answers = DiagnosisTests.Answers()
