@@ -27,6 +27,7 @@ struct DeviceCertificateOutdatedTests {
 
   @Test(arguments: [nil, Profile.proxmox]) func theAdviceIsOurOwnSetup(profile: Profile?) {
     let advice = Self.hazards(Self.file("heath"), RuleOptions(profile: profile)).map(\.advice)
+    #expect(advice.first?.contains("stop corosync-qdevice on each; then override") == true)
     #expect(advice.first?.hasSuffix("new name, run: corosync-edit qdevice setup q") == true)
   }
 

@@ -17,7 +17,9 @@ enum DeviceCertificateOutdatedHazard: HazardRule {
       hazard(
         "the quorum device will fail at its next start: its certificate is for the old cluster "
           + "name \"\(redacted(former))\"",
-        advice: "override this, and once corosync runs with the new name, run: "
+        // A restart waits for a device that was voting, and the setup needs the new name in effect.
+        advice: "while all nodes are online, stop corosync-qdevice on each; then override this, "
+          + "and once corosync runs with the new name, run: "
           + "\(command: "corosync-edit qdevice setup \(host)")",
         at: name.range)
     ]

@@ -99,7 +99,8 @@ package struct LintHazardDescription: Sendable {
       id: .deviceCertificateOutdated, section: "totem",
       finds: "A changed name of a cluster with a quorum device, whose certificate has the old "
         + "name.",
-      fix: "Keep the name, or run \"corosync-edit qdevice setup\" afterwards."),
+      fix: "Keep the name, or stop corosync-qdevice for the change, and run "
+        + "\"corosync-edit qdevice setup\" afterwards."),
     LintHazardDescription(
       id: .cryptoChanged, section: "totem", severity: .warning,
       finds: "A changed cipher, hash or key. A node that loads the change late is cut off.",
