@@ -182,6 +182,12 @@ package struct Cause: Sendable, Hashable {
 
   /// The risks of the `--force` options in the commands or the advice, one clause each.
   var risks: [String] = []
+
+  /// The other nodes whose failed ssh logins the message reports.
+  var unreachedNodes: [String] = []
+
+  /// True if the problem is a move that is on record, which that move need not report itself.
+  var isOfRecordedMove = false
 }
 
 extension Cause {

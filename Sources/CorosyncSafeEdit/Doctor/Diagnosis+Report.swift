@@ -93,6 +93,9 @@ extension Diagnosis {
     if renumbering != nil {
       subjects.removeAll(where: [AddressCheck.subject, HostNameCheck.subject].contains)
     }
+    if renumbering?.cause.isOfRecordedMove == true {
+      subjects.removeAll { $0 == UnfinishedChangeCheck.subject }
+    }
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }
     let isQuiet = network.findings.isEmpty && paths.allSatisfy(\.works)

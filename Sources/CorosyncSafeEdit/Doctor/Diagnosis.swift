@@ -76,7 +76,8 @@ struct Diagnosis {
     }
     self.results = results
     let check = RenumberingCheck(machines: inputs, survey: survey)
-    if let move = check.interruptedMove() {
+    if var move = check.interruptedMove() {
+      move.isOfRecordedMove = true
       renumbering = (move, machines.map(\.label))
     } else {
       let comesFirst = plan.machines.isEmpty || survey.hasNamesBeyondRepair(in: plan.target)

@@ -96,6 +96,12 @@ public struct DoctorReport: Sendable, Encodable {
   /// The machines that could not be asked, except those that are offline.
   public let notAsked: [UnreachableNode]
 
+  /// Those of the machines in ``notAsked`` about which no cause says anything.
+  package var unmentioned: [UnreachableNode] {
+    let mentioned = Set(causes.compactMap(\.node) + causes.flatMap(\.cause.unreachedNodes))
+    return notAsked.filter { !mentioned.contains($0.label) }
+  }
+
   /// The subjects of the checks that were made on all machines, and found no problem.
   package let soundSubjects: [String]
 

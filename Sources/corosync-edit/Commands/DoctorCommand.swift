@@ -100,10 +100,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
       }
     }
     try console.print(report, report.lines)
-    let told = Set(report.causes.map(\.node))
-    if console.format == .text {
-      console.note(report.notAsked.filter { !told.contains($0.label) }.notCheckedLines)
-    }
+    if console.format == .text { console.note(report.unmentioned.notCheckedLines) }
     if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }
 }

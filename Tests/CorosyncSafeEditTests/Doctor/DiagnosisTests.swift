@@ -312,6 +312,7 @@ struct DiagnosisTests {
     let first = try #require(answers.report.causes.first)
     #expect(first.commands == (hasRoute ? ["corosync-edit recover"] : []))
     #expect(first.problem.hasPrefix("uno has no route to 10.0.0.3") == !hasRoute)
+    #expect(!answers.report.soundSubjects.contains("changes"))
   }
 
   @Test(arguments: [true, false]) func `only a log shows that nothing happened`(hasLog: Bool) {

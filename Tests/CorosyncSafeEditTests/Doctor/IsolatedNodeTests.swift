@@ -24,6 +24,7 @@ struct IsolatedNodeTests {
 
   @Test func `the addresses that were tried are named, and the option for others`() throws {
     let text = try #require(report().causes.first).description
+    #expect(report().unmentioned.isEmpty)
     for words in ["10.0.0.2 or 10.0.0.3", "dos.example and tres.example", "--ssh dos=HOST"] {
       #expect(text.contains(words), "\(text)")
     }

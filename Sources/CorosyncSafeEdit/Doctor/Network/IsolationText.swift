@@ -13,15 +13,18 @@ struct IsolationText {
     let addresses = paths.compactMap(\.remoteAddress).uniqued().map { escaped($0) }
     if !addresses.isEmpty { message += ": no response from \(list(addresses, "or"))" }
     var advice = adviceOnNetwork
+    var unreached: [String] = []
     if let living = sshFailures.first(where: \.showsLife) {
       message += "; \(escaped(living.label)) is up, but \(living.failure)"
       advice += "; to check \(escaped(living.label)) too, \(living.solution)"
+      unreached = [living.label]
     } else if !sshFailures.isEmpty {
       let tried = sshFailures.flatMap(\.tried).map(\.hostAndPort).uniqued()
       message += "; ssh reached no node" + (tried.isEmpty ? "" : " (tried \(list(tried)))")
       advice += "; if ssh works at other addresses, add \(sshFailures.optionsForOtherAddresses)"
+      unreached = sshFailures.map(\.label)
     }
-    return Cause(kind: .networkCut, message: message, advice: advice)
+    return Cause(kind: .networkCut, message: message, advice: advice, unreachedNodes: unreached)
   }
 
   private var adviceOnNetwork: String {

@@ -190,6 +190,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     let later = ofNextCommand.map { Objection($0) } + repair.deferredStarts
     let excused = later + ofAbsent.map { Objection($0) }
     var failures = repair.objections.filter { !excused.contains($0) }
+    let ofThisMove = repair.remaining.filter(\.cause.isOfRecordedMove).map { Objection($0) }
+    failures.prefer { !ofThisMove.contains($0) }
     if failures.isEmpty, !repair.isWhole {
       failures = [Objection(message: "not all nodes are members with the new file")]
     }
