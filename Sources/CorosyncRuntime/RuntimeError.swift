@@ -122,6 +122,17 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The subject of the call; nil if it has none, such as a reload.
   public let subject: Subject?
 
+  /// The name of a function that no public API calls, and that behaves like ``call``; else nil.
+  ///
+  /// A new case of ``DaemonCall`` would break callers that switch over all of them.
+  private var internalFunction: String?
+
+  static var unregisterDevice: CallSite {
+    var site = CallSite(.votequorumSetExpected)
+    site.internalFunction = "votequorum_qdevice_unregister"
+    return site
+  }
+
   /// Creates a value for a call and its subject.
   public init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call
@@ -131,7 +142,7 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The name of the function and the subject, such as `cmap_get of 'totem.token'`.
   public var description: String {
     switch subject {
-    case nil: call.rawValue
+    case nil: internalFunction ?? call.rawValue
     case .key(let key): "\(call.rawValue) of '\(key)'"
     case .prefix(nil): "\(call.rawValue) of all keys"
     case .prefix(let prefix?): "\(call.rawValue) of '\(CmapValue.text(prefix))*'"
@@ -172,8 +183,6 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   case votequorumInfo = "votequorum_getinfo"
   /// Changes the expected votes on all nodes.
   case votequorumSetExpected = "votequorum_setexpected"
-  /// Ends the registration of the quorum device on this node.
-  case votequorumUnregisterDevice = "votequorum_qdevice_unregister"
 
   /// True if the call only opens a connection.
   public var opensConnection: Bool {
@@ -186,8 +195,7 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   /// True if the call changes something in the daemon, or on all nodes in the case of a reload.
   public var changesDaemon: Bool {
     switch self {
-    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected, .votequorumUnregisterDevice:
-      true
+    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected: true
     default: false
     }
   }
