@@ -57,13 +57,14 @@ enum WatchdogTooShortHazard: HazardRule {
   ) -> String {
     let pending = watchdog.secondsAfterRestart.flatMap { $0 >= least ? $0 : nil }
     let seconds = pending ?? least + 5
-    let properties = PacemakerCommand.raiseTimeouts(
-      forWatchdog: seconds, from: subject.host?.machine?.timeoutsInPacemaker)
+    let current = subject.host?.machine?.timeoutsInPacemaker
+    let properties = PacemakerCommand.raiseTimeouts(forWatchdog: seconds, from: current)
     let commands = ShellCommand(inOrder: properties + [subject.old.commandToRestartUnderSBD])
+    let run = current == nil ? "leave out each property that is higher already, and run" : "run"
     if pending != nil {
-      return "sbd reads its settings only when it starts; first run: \(commands)"
+      return "sbd reads its settings only when it starts; first \(run): \(commands)"
     }
     return "first set SBD_WATCHDOG_TIMEOUT=\(seconds) in /etc/default/sbd or /etc/sysconfig/sbd on "
-      + "all nodes, then run: \(commands)"
+      + "all nodes, then \(run): \(commands)"
   }
 }
