@@ -176,10 +176,10 @@ struct DeviceRemoveCommand: ChangingCommand {
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
-    if !withService, try isOnlyRegistered(target) { return try unregister(target) }
     if ifNeeded.isGiven, !withService, operation.isMade(in: try target.configuration().index) {
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
     }
+    if !withService, try isOnlyRegistered(target) { return try unregister(target) }
     // The host is known only while the device is in the file.
     let steps = ManualDeviceStepsText(target)
     let services = withService && !change.dryRun ? try reachServices(target) : nil
@@ -209,11 +209,20 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   private func unregister(_ target: TargetFile) throws {
-    try ChangeRunner(target, change).run(.operations([]))
     if change.dryRun {
-      return console.note("the device would be unregistered where corosync-qdevice has died")
+      console.note("the device would be unregistered where corosync-qdevice has died")
+    } else if try unregister(with: reachServices(target), after: []) {
+      // JSON has the result for the file, which stays as it is.
+      if console.format == .text {
+        return console.output("done: the leftover device is cleared; the file is unchanged")
+      }
+    } else {
+      console.complain([
+        "warning: corosync-qdevice may still be running, although the file has no device",
+        hintLine("to stop it: \(here: LeftoverDevice.removal)"),
+      ])
     }
-    try unregister(with: reachServices(target), after: [])
+    try ChangeRunner(target, change).run(.operations([]))
   }
 
   private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
@@ -236,14 +245,19 @@ struct DeviceRemoveCommand: ChangingCommand {
     try unregister(with: services, after: failures)
   }
 
+  /// Returns true if a device was unregistered.
+  ///
   /// Throws an exit code if this step or an earlier one has failed on a node.
-  private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws {
+  @discardableResult
+  private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws
+    -> Bool
+  {
     let (cleared, later) = services.unregister()
     if !cleared.isEmpty {
       console.note("leftover device unregistered: \(list(cleared.map { escaped($0) }))")
     }
     let failures = (earlier + later).uniqued()
-    if failures.isEmpty, services.unreachable.isEmpty { return }
+    if failures.isEmpty, services.unreachable.isEmpty { return !cleared.isEmpty }
     console.complain(failures.map { "error: \($0)" })
     console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)
     console.complain("to retry on these nodes, run the command again")
