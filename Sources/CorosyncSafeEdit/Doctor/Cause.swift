@@ -153,17 +153,6 @@ package struct Cause: Sendable, Hashable {
   /// names no change.
   var deferredAdvice: String?
 
-  /// What has to happen before the ``commands`` can work; nil if they work now.
-  var prerequisite: Prerequisite?
-
-  enum Prerequisite {
-    /// The user has to choose a node, and the plan has a command for each.
-    case choice
-
-    /// Faults that no repair corrects have to be fixed.
-    case otherFaults
-  }
-
   /// The node on which to run the commands; nil for the machine itself.
   package var place: String?
 

@@ -40,10 +40,20 @@ extension Diagnosis {
 }
 
 extension DoctorReport.Finding {
-  /// Returns a finding that a repair corrects with a prerequisite, and others as they are.
-  func deferringRepair(for prerequisite: Cause.Prerequisite) -> Self {
+  /// This finding without the advice to repair, for a plan that has a command for each choice.
+  var withoutRepair: Self {
+    guard cause.isRepairable else { return self }
     var finding = self
-    if cause.isRepairable { finding.cause.prerequisite = prerequisite }
+    finding.cause.commands = []
+    finding.cause.advice = nil
+    return finding
+  }
+
+  /// This finding with the advice to repair only after the faults that no repair corrects.
+  var deferringRepair: Self {
+    guard cause.isRepairable, let remedy else { return self }
+    var finding = withoutRepair
+    finding.cause.advice = "when the other faults are fixed, \(remedy)"
     return finding
   }
 }

@@ -40,7 +40,7 @@ extension Diagnosis {
     if !report.causes.isEmpty, isPlanKnown, plan.hasWork || plan.question != nil {
       report.plan = plan
       if plan.question != nil {
-        report.causes = report.causes.map { $0.deferringRepair(for: .choice) }
+        report.causes = report.causes.map(\.withoutRepair)
       }
       if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = checkedRepair }
     }

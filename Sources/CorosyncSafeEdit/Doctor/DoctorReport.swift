@@ -42,14 +42,6 @@ public struct DoctorReport: Sendable, Encodable {
     /// The commands or the advice, as one clause; nil if there is neither.
     var remedy: String? {
       if commands.isEmpty { return cause.advice }
-      return switch cause.prerequisite {
-      case .choice: nil
-      case .otherFaults: "when the other faults are fixed, \(instruction)"
-      case nil: instruction
-      }
-    }
-
-    private var instruction: String {
       let place = commandsOn.map { " on \(escaped($0))" } ?? ""
       return "run\(place): \(ShellCommand(inOrder: cause.commands))"
     }

@@ -119,12 +119,11 @@ struct ChangeOutcomePrinter: Sendable {
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     if !startsWithSummary { console.output(ending.summary) }
     if !options.restart { console.note(ending.restartAdvice) }
-    var advice: [String] = []
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
-      advice = ending.advice(for: away, editor.reports(of: away))
+      console.note(ending.advice(for: away, editor.reports(of: away)))
     }
-    if advice.isEmpty { console.complain(ending.nextStep) } else { console.note(advice) }
+    console.complain(ending.nextStep)
   }
 }
 

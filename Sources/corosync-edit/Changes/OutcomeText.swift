@@ -73,9 +73,12 @@ struct OutcomeText {
     }
   }
 
-  /// The command that examines the nodes that are offline or cut off; nil if there are none.
+  /// The command that examines the nodes that are offline or cut off; nil if the change lost none.
   private var doctorForLostNodes: ShellCommand? {
-    outcome.state.flatMap(outcome.edit.live.doctorCommand(for:))
+    guard let state = outcome.state else { return nil }
+    let hasLostLinks = state.deadLinkCount > outcome.edit.state?.deadLinkCount ?? 0
+    return outcome.hasLostMembers || hasLostLinks
+      ? outcome.edit.live.doctorCommand(for: state) : nil
   }
 
   /// The command for a change that the cluster has loaded, and will use only after a restart.
@@ -170,4 +173,15 @@ struct OutcomeText {
   }
 
   private var notLoaded: String { reasonForNoCluster ?? "--no-reload was given" }
+}
+
+extension EditOutcome {
+  var hasLostMembers: Bool {
+    guard let before = edit.state, let state else { return false }
+    return !state.joinedIDs.isSuperset(of: before.joinedIDs)
+  }
+}
+
+extension ClusterState {
+  fileprivate var deadLinkCount: Int { links.count { !$0.isConnected } }
 }

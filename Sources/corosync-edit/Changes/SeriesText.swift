@@ -162,7 +162,10 @@ struct SeriesText {
     if case .failed(let step) = outcome.ending,
       outcome.wasDiscarded || step.failureAccount != nil || step.hasLostMembers
     {
-      return OutcomeText(outcome: step, path: path).nextStep
+      let isOpen = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
+      let rest = Self.advice(
+        overriding: forced, continuing: "afterwards, to make the remaining steps")
+      return OutcomeText(outcome: step, path: path).nextStep + (isOpen ? rest.prefix(1) : [])
     }
     if outcome.wasDiscarded { return [] }
     return switch outcome.ending {
@@ -191,11 +194,6 @@ struct SeriesText {
 }
 
 extension EditOutcome {
-  fileprivate var hasLostMembers: Bool {
-    guard let before = edit.state, let state else { return false }
-    return !state.joinedIDs.isSuperset(of: before.joinedIDs)
-  }
-
   fileprivate var hasDeadLinks: Bool { state?.links.contains { !$0.isConnected } ?? false }
 }
 

@@ -93,7 +93,10 @@ struct SeriesDriver: UsesEditContext {
     case (.failed, .rolledBack(let reasons)): return rollBack(forward, of: loop, edit, for: reasons)
     case (.failed, _), (.completed, _):
       return whole(edit, last.result, ending: last, of: forward).explained(by: last.failureAccount)
-    default: return rollBack(forward, of: loop, edit, for: [reason(for: forward.ending)])
+    default:
+      let reasons = [reason(for: forward.ending)]
+      observer.report(.rollingBack(reasons))
+      return rollBack(forward, of: loop, edit, for: reasons)
     }
   }
 
@@ -108,13 +111,14 @@ struct SeriesDriver: UsesEditContext {
       return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
     }
     let progress = SafeEditError.unfinishedSeries(loop.held.series, back.position).seriesProgress
-    // A step that was rolled back has reported its reasons.
-    let unreported = if case .failed = forward.ending { [String]() } else { reasons }
     let outcome = EditOutcome(
-      .uncertain(reasons: reasons + [progress]), edit, entry: forward.steps.first?.entry,
+      .uncertain(reasons: reasons + back.reasons + [progress]), edit,
+      entry: forward.steps.first?.entry,
       version: (try? liveConfiguration())?.configVersion,
       state: try? clusterState())
-    return outcome.explained(by: FailureAccount(unreported, state: [progress], nextStep: .recover))
+    return outcome.explained(
+      by: FailureAccount(
+        ofRollbackFor: reasons, failures: back.reasons, state: [progress], nextStep: .recover))
   }
 
   private func reason(for ending: SeriesOutcome.Ending) -> String {

@@ -183,7 +183,7 @@ package struct PreparedRepair {
       findings = after.advised(findings + after.shortfalls(besides: findings))
       // The same repair would fail in the same way.
       if execution.failures != execution.deferredStarts {
-        findings = findings.map { $0.deferringRepair(for: .otherFaults) }
+        findings = findings.map(\.deferringRepair)
       }
       outcome = RepairOutcome(
         isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)

@@ -28,7 +28,9 @@ public enum PrintedAdvice {
       let lead = line[..<match.line.startIndex]
       let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))
       if hasToWait || match.line.contains(/[A-Z]{4}/) { return nil }
-      let node = lead.firstMatch(of: /on (\w+): $/).map { String($0.1) } ?? desk
+      let place =
+        lead.firstMatch(of: /on (\w+): $/) ?? lead.firstMatch(of: /^error: (\w+): .* there: $/)
+      let node = place.map { String($0.1) } ?? desk
       return match.line.split(separator: " && ").map { TypedCommand($0, on: node) }
     }
   }
