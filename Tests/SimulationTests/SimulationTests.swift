@@ -107,6 +107,14 @@ import Testing
     }
   }
 
+  /// All nodes are members, and the user's node was restarted since a host name has moved.
+  @Test func aRestartedMemberMovesANameForTheOthers() {
+    simulate("renumbering", from: 8149, count: 1) {
+      RenumberingSimulation.run(
+        RenumberingScenario(seed: $0), seed: $0, tellsStory: false, results: $1)
+    }
+  }
+
   @Test func aSeedAlwaysGivesTheSameSteps() {
     for seed in 1...UInt64(TestRun.rounds(10)) {
       let mark = SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark

@@ -127,8 +127,8 @@ struct SimulatedCommands {
   private func repair(_ options: EditOptions) throws -> Reply {
     let request = EditRequest(.operations([]), command: "doctor --fix", user: 0)
     let outcome = try JobRunner(on: program, for: request, options, SilentObserver()).repair()
-    return Reply(
-      kind: outcome.result == .repaired ? .verified : .uncertain, output: outcome.summary)
+    let output = (outcome.remaining.map(\.problem) + [outcome.summary]).joined(separator: "\n")
+    return Reply(kind: outcome.result == .repaired ? .verified : .uncertain, output: output)
   }
 
   private func reload(_ editor: SafeEditor) throws -> Reply {

@@ -55,7 +55,8 @@ struct RenumberingReader: UsesEditContext {
       return Suspicion(wanted: .file(configuration(Array(move.wanted))), live: live, move: move)
     }
     if let state = try clusterState(), live.nodes(awayFrom: state).isEmpty,
-      !hasLostAllLinks(in: live, state), unreliableNames(in: live, state).isEmpty
+      !hasLostAllLinks(in: live, state), unreliableNames(in: live, state).isEmpty,
+      !usesRequestedAddress(forNameIn: live, state)
     {
       return nil
     }
@@ -77,6 +78,16 @@ struct RenumberingReader: UsesEditContext {
       interfaces: localNode.setup.machine?.addresses)
     let own = live.locations(seenFrom: [viewpoint]).filter { $0.node == state.localNode }
     return !own.isEmpty && own.allSatisfy { $0.lostAddress != nil }
+  }
+
+  /// True if this daemon has resolved a host name to the address that a move asks for.
+  ///
+  /// It was then restarted after the name had changed, and other members may use the old address.
+  private func usesRequestedAddress(forNameIn live: Configuration, _ state: ClusterState) -> Bool {
+    guard let move = request.move, live.hasHostNames else { return false }
+    let requested = move.addresses.given.values.compactMap { IPAddress($0) }
+    let inUse = state.addressesInUse(for: live, by: cluster).values.compactMap { $0[move.link] }
+    return requested.contains(where: inUse.contains)
   }
 
   private var mayRestartNodes: Bool {
