@@ -44,6 +44,10 @@ extension Diagnosis {
       }
       if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = checkedRepair }
     }
+    let hasOtherFaults = report.causes.contains { !$0.cause.isRepairable }
+    if isPlanKnown, plan.isBlocked, hasOtherFaults {
+      report.causes = report.causes.map(\.deferringRepair)
+    }
     return report
   }
 

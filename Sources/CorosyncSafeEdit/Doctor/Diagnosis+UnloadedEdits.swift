@@ -38,6 +38,8 @@ extension Diagnosis {
   /// An edit that all members have was meant to be loaded, so it is reported in place of its symptoms.
   /// An edit on some of them may be a mistake, and only gets a note.
   func explainEdits(in findings: inout [Finding]) -> Bool {
+    // Every change is refused while the key files differ.
+    if plan.machines.contains(where: \.replacesKey) { return false }
     let symptoms = findings.filter { Self.symptoms.contains($0.cause.kind) && !$0.cause.isNote }
     if unloadedEdits.count == 1, let edit = unloadedEdits.first, edit.isEverywhere,
       let symptom = symptoms.map(\.cause.kind).min(by: <), let cause = edit.cause(kind: symptom)

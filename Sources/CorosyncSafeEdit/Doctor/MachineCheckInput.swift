@@ -21,6 +21,9 @@ struct MachineCheckInput {
   /// What the plan does on this machine.
   let steps: RepairPlan.MachineSteps
 
+  /// True if the plan starts a stopped corosync on this machine or another one.
+  let startsAnyDaemon: Bool
+
   /// True if the machine is the one on which this program runs.
   let isHere: Bool
 
@@ -60,6 +63,7 @@ struct MachineCheckInput {
     let target = isPlanned ? plan.target : nil
     self.target = target
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
+    startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack

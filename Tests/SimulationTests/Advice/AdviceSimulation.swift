@@ -6,8 +6,10 @@ import TestSupport
 
 /// The machines of a ``Site``, on which an ``AdviceFollower`` runs the real command.
 struct AdviceSimulation: AdvisedCluster {
-  /// The commands that need an editor or a call of the daemon that is not simulated.
-  private static let onlyInLabs: Set = ["edit", "quorum", "show", "status", "lint", "--with-key"]
+  /// The commands that need an editor, or parts of a machine that a ``Site`` lacks.
+  private static let onlyInLabs: Set = [
+    "edit", "quorum", "show", "status", "lint", "--with-key", "--with-files",
+  ]
 
   let world: World
 

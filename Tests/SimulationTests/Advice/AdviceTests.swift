@@ -20,6 +20,24 @@ import Testing
     }
   }
 
+  private static let formerFailures: [UInt64] = [
+    8_100_024,  // the removal of a node while another one is offline
+    8_100_092,  // the shared file beside an edit of a local copy
+    8_100_126,  // a removed node that is added again beside unloaded edits
+    8_100_140,  // a saved edit while a node is dead
+    8_100_184,  // a repair that has just failed at a closed port
+    8_100_200,  // a repair that needs a choice
+    8_100_248,  // a second repair that needs one more --force
+    8_200_008,  // a choice that a cut cable makes useless
+    8_200_028,  // an edit of all local copies, which the shared file lacks
+    8_200_038,  // an edit while a member has another key file
+    8_200_051,  // short timers while a node is offline
+    8_200_057,  // a series whose record is on a node without corosync
+  ]
+
+  @Test(arguments: TestRun.inputs(formerFailures, every: 4))
+  func adviceThatOnceFailed(seed: UInt64) throws { try follow(seed, KnownResults()) }
+
   private func follow(_ seed: UInt64, _ results: KnownResults) throws {
     let trouble = Self.trouble(seed)
     do {

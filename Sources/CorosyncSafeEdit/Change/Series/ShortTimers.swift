@@ -70,8 +70,8 @@ struct ShortTimers {
       "corosync-edit \(command) \(words)"
     }
     return
-      "the file still has the short timers of this change, which are harmless; to remove them: "
-      + "\(ShellCommand(inOrder: commands))"
+      "the file still has the short timers of this change, which are harmless; to remove them when "
+      + "all nodes are online: \(ShellCommand(inOrder: commands))"
   }
 
   /// Returns what removes these timers: the former values to restore, and the added settings and

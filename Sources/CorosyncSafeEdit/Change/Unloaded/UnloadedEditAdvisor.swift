@@ -109,7 +109,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
   private func command(toApply edit: UnloadedEdit, _ methods: ChangeMethods) -> ShellCommand {
     let isOnlyEdit = running.edits.count { $0.file.isUsable && !$0.isOutdated } == 1
     let command: ShellCommand =
-      if edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
+      if edit.isOwn && edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
         withOptions("corosync-edit apply \(store.file.path.string)")
       } else {
         "corosync-edit sync --from \(edit.nodes[0])"

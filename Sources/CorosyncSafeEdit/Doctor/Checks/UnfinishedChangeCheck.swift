@@ -21,7 +21,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     }
     if let cause = job(machine) ?? series(machine) {
       // Only running daemons can tell how it has ended, so `recover` comes after the repair.
-      let needsRepair = machine.steps.daemon == .start && !cause.commands.isEmpty
+      let needsRepair = machine.startsAnyDaemon && !cause.commands.isEmpty
       return .found([needsRepair ? .repairable(cause.kind, cause.message) : cause])
     }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }

@@ -11,6 +11,9 @@ struct RepairCommand: Hashable, Sendable {
   /// The objections to the plan; the command overrides those that can be overridden.
   private(set) var objections: [Objection] = []
 
+  /// True if other faults leave the repair nothing to do, or rule it out.
+  private(set) var isBlocked = false
+
   init(source: String? = nil, forced: Set<String> = []) {
     self.source = source
     self.forced = forced
@@ -22,7 +25,9 @@ struct RepairCommand: Hashable, Sendable {
     var goal = RepairGoal(choice: source, forced: forced)
     // An overridden check can let the plan reach more machines, and so meet more objections.
     while true {
-      let found = RepairPlanner.plan(for: survey, goal).objections
+      let plan = RepairPlanner.plan(for: survey, goal)
+      let found = plan.objections
+      command.isBlocked = plan.isBlocked
       command.objections = (command.objections + found).uniqued()
       let names = Set(found.filter(\.isForcible).map(\.id))
       if names.isSubset(of: goal.forced) { return command }
@@ -49,5 +54,13 @@ struct RepairCommand: Hashable, Sendable {
       return "\(lead): \(objection)"
         + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")
     }
+  }
+}
+
+extension RepairPlan {
+  /// True if a repair would end without a step or a question, whatever the user overrides.
+  var isBlocked: Bool {
+    guard objections.allSatisfy(\.isForcible) else { return true }
+    return !hasWork && question == nil && objections.isEmpty
   }
 }

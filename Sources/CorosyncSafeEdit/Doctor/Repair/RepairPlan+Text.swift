@@ -60,7 +60,8 @@ extension RepairPlan {
         } else {
           name(of: candidate)
         }
-      lines.append("  to keep \(kept): \(command.line)")
+      let condition = command.isBlocked ? " when the other faults are fixed" : ""
+      lines.append("  to keep \(kept)\(condition): \(command.line)")
       lines += command.risks.map { "    \($0)" }
     }
     guard let first = candidates.first else { return lines }

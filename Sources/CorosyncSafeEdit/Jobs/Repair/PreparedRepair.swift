@@ -124,7 +124,7 @@ package struct PreparedRepair {
       return RepairOutcome(plan.question == nil ? .dryRun : .needsChoice, plan, left, survey)
     }
     guard plan.hasWork else {
-      let left = findings + diagnosis.shortfalls(besides: findings)
+      let left = findings.map(\.deferringRepair) + diagnosis.shortfalls(besides: findings)
       var outcome = RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
       outcome.isWhole = diagnosis.isWhole(without: goal.move?.absent ?? [])
       return outcome
@@ -182,7 +182,7 @@ package struct PreparedRepair {
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
       findings = after.advised(findings + after.shortfalls(besides: findings))
       // The same repair would fail in the same way.
-      if execution.failures != execution.deferredStarts {
+      if execution.failures != execution.deferredStarts || after.plan.isBlocked {
         findings = findings.map(\.deferringRepair)
       }
       outcome = RepairOutcome(

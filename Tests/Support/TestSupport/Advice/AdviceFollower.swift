@@ -47,6 +47,11 @@ public struct AdviceFollower {
     let offer: PrintedAdvice.Offer
 
     var isInquiry: Bool { offer.allSatisfy(\.isInquiry) }
+
+    /// The attempt without its state if it is for `systemctl`, whose lines could come in any order.
+    var alternative: Attempt {
+      offer.contains(where: \.isOurs) ? self : Attempt(state: "any", offer: offer)
+    }
   }
 
   /// The number of offers after which a session counts as endless.
@@ -112,7 +117,7 @@ public struct AdviceFollower {
   private mutating func choose(among attempts: [Attempt], after choices: [Int]) -> Int? {
     // A question may lead back to an attempt of this session, so it is asked in any case.
     if attempts.count == 1, attempts[0].isInquiry { return 0 }
-    let new = attempts.indices.filter { covered.insert(attempts[$0]).inserted }
+    let new = attempts.indices.filter { covered.insert(attempts[$0].alternative).inserted }
     pending += new.dropFirst().map { choices + [$0] }
     return new.first
   }
@@ -168,6 +173,6 @@ extension AdviceFollower.Reply {
     let announcement = output.prefix(
       upTo: output.firstRange(of: "\nstep ")?.lowerBound ?? output.endIndex)
     return announcement.contains(
-      /risk( of --force|:)|warning: .*(lose|loss|restarts|stop)| stop .*corosync/)
+      /risk( of --force|:)|warning: .*(lose|loss|restarts|stop)|\n +stop .*corosync/)
   }
 }

@@ -12,7 +12,8 @@ public enum PrintedAdvice {
   {
     let due =
       if isCauseFixed {
-        output.replacing(/when (that|the cause) is fixed/, with: "now")
+        output.replacing(
+          /when (that is fixed|the cause is fixed|all nodes are online)/, with: "now")
       } else {
         output.replacing(/when the cause is fixed:(\n  .*)*/, with: "")
       }
