@@ -24,6 +24,9 @@ struct MachineCheckInput {
   /// True if the plan starts a stopped corosync on this machine or another one.
   let startsAnyDaemon: Bool
 
+  /// True if nothing can be planned until the nodes have ended a change by themselves.
+  let awaitsGuards: Bool
+
   /// True if the machine is the one on which this program runs.
   let isHere: Bool
 
@@ -64,6 +67,7 @@ struct MachineCheckInput {
     self.target = target
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
+    awaitsGuards = plan.awaitedChange?.commands.isEmpty == true
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack

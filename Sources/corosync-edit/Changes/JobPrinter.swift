@@ -57,7 +57,9 @@ struct JobPrinter {
 
   /// Prints a result for people; if the output is JSON, only its errors and advice.
   func showText(_ outcome: JobOutcome) {
-    console.complain(outcome.reasons.lines)
+    // A new attempt has checks of its own, but an unfinished job can override the one that stops it.
+    let isOver = outcome.result == .rolledBack
+    console.complain(isOver ? outcome.reasons.flatMap(\.linesAsCause) : outcome.reasons.lines)
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
     var warnings: [String] = []
     for warning in outcome.warnings {

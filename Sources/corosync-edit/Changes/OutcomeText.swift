@@ -48,11 +48,7 @@ struct OutcomeText {
   /// The causes of an uncertain outcome that were not printed yet, and then the state of the nodes.
   var failureLines: [String] {
     guard let account = outcome.failureAccount else { return [] }
-    // An override belongs to the next step, and not to the command that has failed.
-    let causes = account.causes.flatMap { cause in
-      ["error: \(cause)"] + (cause.advice.isEmpty ? [] : [hintLine(cause.advice)])
-    }
-    return causes + account.state
+    return account.causes.flatMap(\.linesAsCause) + account.state
   }
 
   /// The one command to type after a failure; empty if there is nothing to do.

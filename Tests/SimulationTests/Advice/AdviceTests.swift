@@ -33,6 +33,9 @@ import Testing
     8_200_038,  // an edit while a member has another key file
     8_200_051,  // short timers while a node is offline
     8_200_057,  // a series whose record is on a node without corosync
+    8_200_195,  // an override that the same job does not accept
+    8_200_249,  // a job whose step the guards hold, on a member without corosync
+    8_200_399,  // a job whose record is on the joining machine too
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))

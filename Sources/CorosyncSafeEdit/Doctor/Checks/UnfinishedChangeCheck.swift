@@ -19,27 +19,37 @@ enum UnfinishedChangeCheck: MachineCheck {
         .changeUnfinished, "change \(open.id) can't complete\(open.place): \(escaped(fault))",
         advice: "repair that disk, and the nodes will finish the change automatically")
     }
-    if let cause = job(machine) ?? series(machine) {
-      // Only running daemons can tell how it has ended, so `recover` comes after the repair.
-      let needsRepair = machine.startsAnyDaemon && !cause.commands.isEmpty
-      return .found([needsRepair ? .repairable(cause.kind, cause.message) : cause])
-    }
+    if let cause = job(machine) ?? series(machine) { return .found([afterStart(cause, machine)]) }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
       commands: ["corosync-edit recover"], place: open.node)
   }
 
+  /// Puts the start of stopped daemons before `recover`, since only they can tell how a step has ended.
+  private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
+    if cause.commands.isEmpty { return cause }
+    if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
+    let lacksMember = machine.states.contains { _, state in !state.isRunning && state.isMemberInJob
+    }
+    guard machine.awaitsGuards, lacksMember else { return cause }
+    return Cause(
+      kind: cause.kind, message: cause.message,
+      advice:
+        "a member is offline, and the others are still ending the last step; ask again in a few minutes"
+    )
+  }
+
   /// Returns the cause for a job that is unfinished on one of the machines.
   private static func job(_ machine: MachineCheckInput) -> Cause? {
     let jobs = machine.states.compactMap { node, state in
-      state.job.map { (node: node, job: $0) }
+      state.job.map { (node: node, job: $0, canResume: state.isRunning && state.isMemberInJob) }
     }
     if let job = jobs.first(where: { $0.job.process != nil })?.job {
       return Cause(
         kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished")
     }
-    return jobs.first.map { node, job in
+    return (jobs.first(where: \.canResume) ?? jobs.first).map { node, job, _ in
       Cause(
         kind: .changeUnfinished, message: "\(job)", commands: ["corosync-edit recover"], place: node
       )
@@ -91,5 +101,14 @@ extension MachineCheckInput {
         node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
         diskFault: state.diskFault)
     }
+  }
+}
+
+extension MachineState {
+  /// False if the machine joins or leaves the cluster in its unfinished job.
+  fileprivate var isMemberInJob: Bool {
+    let outsiders = jobFolder.value?.record?.machines.filter { !$0.isMember } ?? []
+    let shortName = hostName.prefix { $0 != "." }
+    return !outsiders.contains { outsider in outsider.name.prefix { $0 != "." } == shortName }
   }
 }
