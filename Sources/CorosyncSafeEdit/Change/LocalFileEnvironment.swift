@@ -7,6 +7,8 @@ protocol LocalFileEnvironment: MachineEnvironment {
   /// True if this program runs as root.
   var isRoot: Bool { get }
 
+  func report() -> MachineState
+
   /// Returns the state directory at a path; nil is the default one.
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory
 
@@ -17,11 +19,20 @@ protocol LocalFileEnvironment: MachineEnvironment {
 extension RealMachineEnvironment: LocalFileEnvironment {
   var isRoot: Bool { geteuid() == 0 }
 
+  func report() -> MachineState { .here() }
+
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
     try StateDirectory(ofThisUserAt: path)
   }
 
   func live(path: String?, state: FilePath?, command: String) throws(StoreError) -> StoreAndDaemon {
     try StoreAndDaemon(path: path, state: state, command: command)
+  }
+}
+
+extension ReadsLocalNode {
+  /// The machine of this node.
+  var localMachine: any LocalFileEnvironment {
+    localNode.setup.machine as? any LocalFileEnvironment ?? RealMachineEnvironment()
   }
 }

@@ -182,6 +182,9 @@ package struct Cause: Sendable, Hashable {
 extension Cause {
   static let repair: ShellCommand = "corosync-edit doctor --fix"
 
+  static let waitForGuards =
+    "the running nodes are still ending a change; ask again in a few minutes"
+
   /// Returns the command that makes a node of Proxmox VE stand alone.
   ///
   /// Advice never adds `--force` to it: what it refuses has to be resolved.

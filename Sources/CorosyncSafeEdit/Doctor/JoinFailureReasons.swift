@@ -1,7 +1,6 @@
 package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
-import Glibc
 import SystemPackage
 
 /// The reasons why the corosync of a machine does not start or does not join the others.
@@ -59,8 +58,8 @@ extension SafeEditor {
   /// Returns nil if corosync runs, if it would start with another file, and for users other than
   /// root, who can see neither the key nor the daemon.
   func joinCheck() throws(SafeEditError) -> JoinFailureReasons? {
-    guard geteuid() == 0 else { return nil }
-    let machine = MachineState.here()
+    guard localMachine.isRoot else { return nil }
+    let machine = localMachine.report()
     let live = try rethrowing(store.read())
     guard machine.file.map({ Array($0) }) == live.bytes, !machine.isRunning else { return nil }
     let alone = SurveyedMachine(alone: machine)

@@ -103,6 +103,9 @@ extension MachineCheckInput {
   /// The cause for a stopped corosync on a machine that has no other fault.
   fileprivate var stoppedDaemon: Cause {
     let message = "corosync is not running"
+    if awaitsGuards {
+      return Cause(kind: .corosyncNotStarted, message: message, advice: Cause.waitForGuards)
+    }
     if target == nil || steps.startsCorosync { return .repairable(.corosyncNotStarted, message) }
     return Cause(
       kind: .corosyncNotStarted, message: "\(message), and would not reach all members",

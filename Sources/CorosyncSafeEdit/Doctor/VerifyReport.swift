@@ -177,7 +177,7 @@ extension SafeEditor {
   private func addressProblems(in file: Configuration, _ state: ClusterState) -> [VerifyReport
     .Problem]
   {
-    let machine = MachineState.here()
+    let machine = localMachine.report()
     let own = file.locations(in: state, nil).filter { $0.node == state.localNode }
     return own.compactMap { location in
       location.addresses.first.flatMap { AddressCheck.fault(of: $0, on: location.link, machine) }

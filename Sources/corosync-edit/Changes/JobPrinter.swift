@@ -59,7 +59,8 @@ struct JobPrinter {
   func showText(_ outcome: JobOutcome) {
     // A new attempt has checks of its own, but an unfinished job can override the one that stops it.
     let isOver = outcome.result == .rolledBack
-    console.complain(isOver ? outcome.reasons.flatMap(\.linesAsCause) : outcome.reasons.lines)
+    console.complain(
+      isOver ? outcome.reasons.flatMap(\.linesWithoutOverride) : outcome.reasons.lines)
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
     var warnings: [String] = []
     for warning in outcome.warnings {
@@ -68,8 +69,7 @@ struct JobPrinter {
     }
     console.note(warnings)
     guard outcome.result == .uncertain else { return }
-    console.complain(
-      ["when the cause is fixed:"] + Self.nextSteps(after: outcome).map { "  \($0)" })
+    console.complain(linesAfterFix(Self.nextSteps(after: outcome)))
   }
 
   /// The way forward, and the one alternative that the job still has.

@@ -7,8 +7,10 @@ extension Objection {
   /// The lines that show the objection as an error, with the advice and the way to override it.
   var lines: [String] { lines(at: nil) }
 
-  /// The lines for the cause of a failure in the middle of the work, where no `--force` helps.
-  var linesAsCause: [String] { ["error: \(headline)"] + (advice.isEmpty ? [] : [hintLine(advice)]) }
+  /// The error and the advice, for a situation in which no `--force` helps.
+  var linesWithoutOverride: [String] {
+    ["error: \(headline)"] + (advice.isEmpty ? [] : [hintLine(advice)])
+  }
 
   /// Returns ``lines`` for an objection to a place in a file.
   func lines(at place: String?) -> [String] {

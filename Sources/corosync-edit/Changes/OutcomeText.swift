@@ -48,7 +48,7 @@ struct OutcomeText {
   /// The causes of an uncertain outcome that were not printed yet, and then the state of the nodes.
   var failureLines: [String] {
     guard let account = outcome.failureAccount else { return [] }
-    return account.causes.flatMap(\.linesAsCause) + account.state
+    return account.causes.flatMap(\.linesWithoutOverride) + account.state
   }
 
   /// The one command to type after a failure; empty if there is nothing to do.
@@ -61,7 +61,9 @@ struct OutcomeText {
       return ["\(lead): \(here: "corosync-edit recover")"]
     }
     if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }
-    return switch account?.nextStep {
+    // The other commands need this node's corosync.
+    let hasLostDaemon = outcome.edit.state != nil && outcome.state == nil
+    return switch hasLostDaemon ? .doctor : account?.nextStep {
     case .doctor: ["to find the cause: \(here: "corosync-edit doctor")"]
     case .recover, .continueMove: ["to try again: \(here: "corosync-edit recover")"]
     case .verify: ["to check the result: \(here: "corosync-edit verify")"]

@@ -65,7 +65,7 @@ struct PreparedChangeText {
     return edit.objections.findings.flatMap { text.lines($0) }
       + edit.objections.independentHazards.flatMap {
         Objection($0).lines(at: $0.range.map(text.place))
-      } + edit.objections.preflight.flatMap { Objection($0).lines }
+      } + failedChecks
   }
 
   /// The objections, one line each, for a change that another option or command can make.
@@ -74,7 +74,14 @@ struct PreparedChangeText {
     return edit.objections.findings.compactMap { text.lines($0).first }
       + edit.objections.independentHazards.compactMap {
         Objection($0).lines(at: $0.range.map(text.place)).first
-      } + edit.objections.preflight.flatMap { Objection($0).lines }
+      } + failedChecks
+  }
+
+  /// The failed checks of the cluster; no override is offered if one of them has none.
+  private var failedChecks: [String] {
+    let objections = edit.objections.preflight.map { Objection($0) }
+    return objections.allSatisfy(\.isForcible)
+      ? objections.lines : objections.flatMap(\.linesWithoutOverride)
   }
 
   /// Findings and hazards that deserve attention, but don't stop the change.

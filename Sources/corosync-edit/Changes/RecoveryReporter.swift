@@ -149,7 +149,10 @@ struct RecoveryReporter: RecoveryCaller {
       SeriesRunner(target: target, editor: editor).show(series)
       try series.exitStatus.throwUnlessDone()
     }
-    if outcome.skippedSeries != nil { console.complain(SeriesText.advice) }
+    // A change that is still open has its own advice, and comes before the steps.
+    if outcome.skippedSeries != nil, failures.allSatisfy(\.result.advice.isEmpty) {
+      console.complain(SeriesText.advice)
+    }
     if let worst = failures.map(\.result.exitStatus.rawValue).max() { throw ExitCode(worst) }
   }
 }

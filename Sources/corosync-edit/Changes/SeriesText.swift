@@ -170,6 +170,9 @@ struct SeriesText {
     if outcome.wasDiscarded { return [] }
     return switch outcome.ending {
     case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
+    case .stopped(.interrupted): Self.advice(overriding: forced)
+    case .stopped(let error) where error.forcible.isEmpty:
+      linesAfterFix(Self.advice(overriding: forced))
     case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
     case .failed(let step) where step.hasDeadLinks:
       Self.advice(overriding: forced, continuing: "to continue when all links are connected")

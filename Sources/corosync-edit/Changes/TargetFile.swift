@@ -172,7 +172,10 @@ extension TargetFile {
     } catch {
       switch error {
       case .unfinishedSeries, .seriesElsewhere:
-        return ["warning: \(error.seriesProgress)"] + error.advice
+        let advice =
+          cluster == nil
+          ? [hintLine("the steps can go on only while corosync is running")] : error.advice
+        return ["warning: \(error.seriesProgress)"] + advice
       case .seriesBusy: return []  // The program that runs the series reports on it.
       default: throw error
       }

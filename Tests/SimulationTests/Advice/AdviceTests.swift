@@ -36,6 +36,9 @@ import Testing
     8_200_195,  // an override that the same job does not accept
     8_200_249,  // a job whose step the guards hold, on a member without corosync
     8_200_399,  // a job whose record is on the joining machine too
+    8_300_343,  // an override beside a check that has none
+    8_300_613,  // a series on a node whose corosync has died between two steps
+    8_300_665,  // the same in the middle of a step
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))

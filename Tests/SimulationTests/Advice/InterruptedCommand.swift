@@ -3,6 +3,8 @@ import MemoryFiles
 import Synchronization
 import TestSupport
 
+@testable import CorosyncStore
+
 /// A change or a job on a healthy cluster, which one fault strikes.
 struct InterruptedCommand: Trouble {
   enum Work: CaseIterable {
@@ -106,6 +108,7 @@ struct InterruptedCommand: Trouble {
       node.files.put(Node.file, Array(file.utf8))
       node.files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)
     }
+    for node in state.nodes.dropFirst(members.count) { try? node.files.removeFile(Node.file) }
     if isOnPmxcfs { state.installProxmox() }
     for node in members { state.startCorosync(node) }
   }

@@ -33,11 +33,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     let lacksMember = machine.states.contains { _, state in !state.isRunning && state.isMemberInJob
     }
     guard machine.awaitsGuards, lacksMember else { return cause }
-    return Cause(
-      kind: cause.kind, message: cause.message,
-      advice:
-        "a member is offline, and the others are still ending the last step; ask again in a few minutes"
-    )
+    return Cause(kind: cause.kind, message: cause.message, advice: Cause.waitForGuards)
   }
 
   /// Returns the cause for a job that is unfinished on one of the machines.

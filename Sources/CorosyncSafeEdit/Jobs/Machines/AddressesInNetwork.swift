@@ -17,7 +17,7 @@ package struct AddressesInNetwork {
   package init(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError) {
     guard let state = try editor.clusterState() else { return }
     let live = try editor.liveConfiguration()
-    let own = NetworkInterface.addresses()
+    let own = editor.localMachine.addresses
     var machines = [state.localNode: own]
     if state.joined.count > 1 {
       for node in try editor.otherNodes(seesCluster: false).nodes {

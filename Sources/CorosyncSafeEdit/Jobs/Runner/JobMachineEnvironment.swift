@@ -32,7 +32,6 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
   /// Returns the state with its ``MachineDiagnostics``, whose logs cover `logAge` seconds.
   func examine(logAge: Double) -> MachineState
 
-  func report() -> MachineState
   func randomBytes(_ count: Int) -> [UInt8]
 
   func state(of service: SystemService) throws -> SystemService.State
@@ -74,8 +73,6 @@ extension RealMachineEnvironment: JobMachineEnvironment {
   var daemonFile: String {
     LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
   }
-
-  func report() -> MachineState { .here() }
 
   func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
 
