@@ -19,6 +19,9 @@ package struct FailureAccount: Sendable {
   /// What the nodes have and will do, one clause each.
   package var state: [String] = []
   package var nextStep: NextStep
+
+  /// True if the user has stopped the work, so that nothing has to be fixed first.
+  package var isInterruption = false
 }
 
 extension FailureAccount {

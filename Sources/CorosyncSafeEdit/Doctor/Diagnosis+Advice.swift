@@ -32,6 +32,16 @@ extension Diagnosis {
     return Finding(node: finding.node, cause: cause, concerned: finding.concerned)
   }
 
+  /// The faults of the network that keep nodes apart, although all run the file of an unfinished move.
+  var obstaclesOfMove: [Finding] {
+    let runSameFile = machines.allSatisfy { machine in
+      machine.state.file == machines.first?.state.file
+        && machine.runningVersion == machine.file?.version
+    }
+    let areApart = Set(machines.map(\.memberIDs)).count > 1
+    return runSameFile && areApart ? network.findings.filter(\.cause.kind.isOfNetwork) : []
+  }
+
   /// True if all nodes but one are members that have no fault of files, daemons or links.
   private func acceptsChange(without label: String?) -> Bool {
     guard let label, isWhole(without: [label]) else { return false }
@@ -50,9 +60,13 @@ extension DoctorReport.Finding {
   }
 
   /// This finding with the advice to repair only after the faults that no repair corrects.
-  var deferringRepair: Self {
-    guard cause.isRepairable, let remedy else { return self }
-    var finding = withoutRepair
+  var deferringRepair: Self { cause.isRepairable ? deferred : self }
+
+  /// This finding with the advice to run its commands only after the other faults are fixed.
+  var deferred: Self {
+    guard !commands.isEmpty, let remedy else { return self }
+    var finding = self
+    finding.cause.commands = []
     finding.cause.advice = "when the other faults are fixed, \(remedy)"
     return finding
   }

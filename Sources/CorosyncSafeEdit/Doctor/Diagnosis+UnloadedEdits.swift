@@ -40,6 +40,12 @@ extension Diagnosis {
   func explainEdits(in findings: inout [Finding]) -> Bool {
     // Every change is refused while the key files differ.
     if plan.machines.contains(where: \.replacesKey) { return false }
+    // A change would start from what this node runs, and not from what the cluster does.
+    if let here, let running = plan.target?.original ?? plan.target?.file,
+      survey[here]?.runningVersion ?? 0 > running.version
+    {
+      return false
+    }
     let symptoms = findings.filter { Self.symptoms.contains($0.cause.kind) && !$0.cause.isNote }
     if unloadedEdits.count == 1, let edit = unloadedEdits.first, edit.isEverywhere,
       let symptom = symptoms.map(\.cause.kind).min(by: <), let cause = edit.cause(kind: symptom)

@@ -27,6 +27,9 @@ struct MachineCheckInput {
   /// True if nothing can be planned until the nodes have ended a change by themselves.
   let awaitsGuards: Bool
 
+  /// True if nothing can be planned until `recover` has ended a change.
+  let awaitsRecovery: Bool
+
   /// True if the machine is the one on which this program runs.
   let isHere: Bool
 
@@ -68,6 +71,7 @@ struct MachineCheckInput {
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
     awaitsGuards = plan.awaitedChange?.commands.isEmpty == true
+    awaitsRecovery = plan.awaitedChange?.commands.isEmpty == false
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack

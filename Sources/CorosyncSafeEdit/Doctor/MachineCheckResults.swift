@@ -75,6 +75,7 @@ package struct MachineCheckResults: Sendable {
     guard canStart, machine.state.hasCorosync, causes[last].kind != .corosyncNotStarted else {
       return
     }
+    if causes[last].commands.contains(machine.state.systemctl(.start)) { return }
     // A plain start could leave the other stopped nodes behind, or load the wrong file.
     if machine.steps.startsCorosync || machine.isChoiceOpen, causes[last].commands.isEmpty {
       causes[last] = .repairable(causes[last].kind, causes[last].message)

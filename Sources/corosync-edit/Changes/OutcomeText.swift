@@ -56,8 +56,8 @@ struct OutcomeText {
     guard outcome.result.exitStatus != .done else { return [] }
     let account = outcome.failureAccount
     if let account, account.nextStep == .continueMove {
-      let needsWork = account.causes.contains { !$0.advice.isEmpty }
-      let lead = needsWork ? "when that is fixed, continue the move" : "to continue the move"
+      let lead =
+        account.isInterruption ? "to continue the move" : "when that is fixed, continue the move"
       return ["\(lead): \(here: "corosync-edit recover")"]
     }
     if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }

@@ -168,7 +168,7 @@ extension Recovery.Result {
         "to leave the file as it is: \(here: "corosync-edit recover --keep")",
       ]
     case .waitingForOthers:
-      ["to bring this node back: \(here: "corosync-edit doctor --fix")"]
+      ["to see how this node comes back: \(here: "corosync-edit doctor")"]
     case .waiting(_, let version):
       ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]
         + (version.map { Self.adviceAfterStop($0) } ?? [])

@@ -67,8 +67,16 @@ struct AdviceSimulation: AdvisedCluster {
     }
   }
 
+  /// Returns the machine with a host name; that is a clone if only the clone answers.
   private func machine(of command: TypedCommand) -> Int? {
-    now.nodes.firstIndex { Site.name(of: $0.number) == command.node && $0.isUp }
+    let state = now
+    guard let site = state.site,
+      let node = state.nodes.firstIndex(where: {
+        Site.name(of: $0.number) == command.node && $0.isUp
+      })
+    else { return nil }
+    if command.isOurs || site.machines[node].hasSSH { return node }
+    return site.machines.firstIndex { $0.cloneOf == node } ?? node
   }
 
   func state() -> AnyHashable {

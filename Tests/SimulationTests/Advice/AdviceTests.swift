@@ -39,6 +39,15 @@ import Testing
     8_300_343,  // an override beside a check that has none
     8_300_613,  // a series on a node whose corosync has died between two steps
     8_300_665,  // the same in the middle of a step
+    8_400_404,  // an edit, seen from a member that runs a newer file than the others
+    8_400_474,  // a renumbering with different keys
+    8_400_594,  // a renumbering whose own file has other votes
+    8_400_702,  // a renumbering from a node with a broken file
+    8_400_789,  // a job that waits for a member, whose repair waits for the job
+    8_400_860,  // a daemon that exits after each start
+    8_400_888,  // an edit on one node that needs a restart
+    8_400_942,  // a move that a filter keeps from ending
+    8_401_458,  // the start of a disabled corosync with a broken file
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))

@@ -45,6 +45,9 @@ struct UnloadedEditAdvisor: UsesEditContext {
       if !store.backend.distributes, let node = running.unreachable.first {
         return .blocked(node.description)
       }
+      if methods == .restart, !edit.isEverywhere, running.filesOfMembers != nil {
+        return .blocked("it needs a restart, for which all members must have the same file")
+      }
       if let other = try obstacle(to: edit) { return .blocked("\(other.place) has another edit") }
       return .applicable(line(command(toApply: edit, methods)), methods: methods)
     } catch .refused(let refused) {

@@ -30,10 +30,22 @@ enum UnfinishedChangeCheck: MachineCheck {
   private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
     if cause.commands.isEmpty { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
-    let lacksMember = machine.states.contains { _, state in !state.isRunning && state.isMemberInJob
+    let stopped = machine.states.first { _, state in !state.isRunning && state.isMemberInJob }
+    guard let (node, state) = stopped else { return cause }
+    if machine.awaitsGuards {
+      return Cause(kind: cause.kind, message: cause.message, advice: Cause.waitForGuards)
     }
-    guard machine.awaitsGuards, lacksMember else { return cause }
-    return Cause(kind: cause.kind, message: cause.message, advice: Cause.waitForGuards)
+    guard machine.awaitsRecovery,
+      let member = machine.states.first(where: { $0.state.cluster?.isQuorate == true })
+    else { return cause }
+    // The repair waits for `recover`, and that for this node.
+    var commands = [state.systemctl(.start)]
+    if state.file != member.state.file {
+      commands.insert("corosync-edit sync --from \(member.node ?? machine.place.name)", at: 0)
+    }
+    return Cause(
+      kind: cause.kind, message: "\(cause.message), and needs corosync on all members",
+      commands: commands, place: node)
   }
 
   /// Returns the cause for a job that is unfinished on one of the machines.

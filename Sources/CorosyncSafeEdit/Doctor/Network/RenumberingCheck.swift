@@ -72,7 +72,9 @@ struct RenumberingCheck {
     // Only knet can change a link while the members keep running.
     let needsRestart = choice.kept != nil && file.totem.transport != .knet
     let offline = survey.unseenNodes(of: file).filter { !survey.isMember($0) }
-    let absent = AbsentNodes(offline, of: file, kept: choice.kept)
+    // Without members, the move starts from this machine's file.
+    let base = choice.kept == nil ? survey[here.label]?.file ?? file : file
+    let absent = AbsentNodes(offline, of: base, kept: choice.kept)
     let leavesNodesOut = !offline.isEmpty && absent.canBeLeftOut
     let lacksMajority = !offline.isEmpty && !absent.canBeLeftOut
 
@@ -86,7 +88,11 @@ struct RenumberingCheck {
     cause.risks = options.risks
 
     let line = ShellCommand(inOrder: commands)
-    if lacksMajority {
+    let unfit = machinesWithOtherFiles(than: file, here: here.label)
+    if !unfit.isEmpty {
+      cause.advice =
+        "first give all nodes a valid corosync.conf and the same key file (see \(list(unfit))); then run: \(line)"
+    } else if lacksMajority {
       cause.advice =
         "\(absent.lackOfMajority); start the machines that are down, add --addr for those with "
         + "a new address, and run: \(line)"
@@ -98,6 +104,17 @@ struct RenumberingCheck {
       cause.commands = commands
     }
     return cause
+  }
+
+  /// Returns the names of the machines that a move would not take for their nodes.
+  private func machinesWithOtherFiles(than file: Configuration, here: String) -> [String] {
+    let key = survey[here]?.key(for: file)?.checksum
+    let unfit = file.nodes.filter { node in
+      guard let id = node.id?.value, let machine = survey[node.label] else { return false }
+      if node.label == here, machine.file?.document.isWellFormed != true { return true }
+      return !machine.hasFiles(of: id, in: file, key: key)
+    }
+    return unfit.map { escaped($0.label) }
   }
 
   /// Returns the objections that the user has to override, because of the nodes that a move restarts.

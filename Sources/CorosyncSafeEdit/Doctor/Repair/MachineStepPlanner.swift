@@ -25,7 +25,7 @@ struct MachineStepPlanner {
       steps.daemon = decision.action
       switch decision {
       case .cutOff: plan.cutOff.insert(machine.label)
-      case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
+      case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine, after: steps)
       case .reload(let objections), .restart(let objections): plan.objections += objections
       case .keep where membersReload && target.hasMember(machine): steps.daemon = .reload
       case .keep where startsDaemons && daemons.canReloadUnknownKey(on: machine):
@@ -128,11 +128,17 @@ struct MachineStepPlanner {
     }
   }
 
-  private func disabledCorosync(on machine: SurveyedMachine) -> Cause {
-    Cause(
+  private func disabledCorosync(on machine: SurveyedMachine, after steps: Steps) -> Cause {
+    var cause = Cause(
       kind: .corosyncNotStarted,
-      message: "corosync is not running, and is disabled, so a repair does not start it",
-      commands: [machine.state.systemctl(.start)])
+      message: "corosync is not running, and is disabled, so a repair does not start it")
+    let start = machine.state.systemctl(.start)
+    if steps.replacedFile != nil || steps.replacesKey {
+      cause.advice = "once its files are repaired, \(machine.place.advice(toRun: start))"
+    } else {
+      cause.commands = [start]
+    }
+    return cause
   }
 }
 

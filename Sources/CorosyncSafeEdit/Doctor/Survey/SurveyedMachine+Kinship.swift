@@ -54,3 +54,12 @@ extension SurveyedMachine {
     return Set(listed).isDisjoint(with: state.ipAddresses) ? .hostName : .addressOfOtherNode
   }
 }
+
+extension SurveyedMachine {
+  /// True if the machine has a file of a cluster, runs as no other node, and has the key with a checksum.
+  func hasFiles(of id: NodeID, in cluster: Configuration, key checksum: String?) -> Bool {
+    guard let file, file.node(id) != nil, state.nodeID ?? id == id else { return false }
+    return file.totem.clusterName?.value == cluster.totem.clusterName?.value
+      && key(for: cluster)?.checksum == checksum
+  }
+}

@@ -130,10 +130,12 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     }
   }
 
+  private static let unconfirmedStep = Objection(message: "the next step was not confirmed")
+
   private func begin(_ step: SeriesStep) throws(SafeEditError) {
     if let reason = observer.interruption { throw .objected([Objection(message: reason)]) }
     guard observer.goOn(with: step) else {
-      throw .objected([Objection(message: "the next step was not confirmed")])
+      throw .objected([Self.unconfirmedStep])
     }
     observer.report(.step(step))
   }
@@ -222,6 +224,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     var account = FailureAccount(causes: failures.uniqued(), nextStep: .doctor)
     if (try? jobFolder.record())?.repair?.move != nil {
       account.nextStep = .continueMove
+      account.isInterruption = observer.interruption != nil || failures == [Self.unconfirmedStep]
       reasons.append("the move is not finished; to continue it: \(here: "corosync-edit recover")")
     }
     let outcome = EditOutcome(

@@ -143,13 +143,13 @@ struct RenumberedNodes {
   {
     let state = machine.state
     if let unreadable = state.unreadableFile { throw unreadable }
-    guard let id = node.id?.value, let file = machine.file, file.node(id) != nil,
-      file.totem.clusterName?.value == base.totem.clusterName?.value,
-      machine.key(for: base)?.checksum == key, state.nodeID ?? id == id
+    guard let id = node.id?.value, let file = machine.file,
+      machine.hasFiles(of: id, in: base, key: key)
     else {
       throw Objection(
         message: "the machine that answers lacks the file, the key or the nodeid of this node",
-        advice: advice(for: node.label))
+        advice: "if it is the node, copy corosync.conf and the key file to it; otherwise "
+          + advice(for: node.label))
     }
     return RenumberedNode(id: id, machine: machine, file: file)
   }

@@ -170,6 +170,12 @@ package struct PreparedRepair {
     return RepairExecution(current, before, surveyor, runner, finishing: goal.move)
   }
 
+  /// True if the next repair can't do anything, or would repeat a step that has just failed.
+  private func wouldFailAgain(_ next: RepairPlan, after execution: RepairExecution) -> Bool {
+    if next.isBlocked || execution.failures != execution.deferredStarts { return true }
+    return next.machines.contains { $0.daemon == .start && plan[$0.label]?.startsCorosync == true }
+  }
+
   /// The repair has worked if a fresh survey shows a whole cluster, which has lost nothing.
   private func outcome(of execution: RepairExecution) -> RepairOutcome {
     var outcome: RepairOutcome
@@ -181,8 +187,7 @@ package struct PreparedRepair {
       var findings = execution.causesOfFailedJoins + after.repairFindings
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
       findings = after.advised(findings + after.shortfalls(besides: findings))
-      // The same repair would fail in the same way.
-      if execution.failures != execution.deferredStarts || after.plan.isBlocked {
+      if wouldFailAgain(after.plan, after: execution) {
         findings = findings.map(\.deferringRepair)
       }
       outcome = RepairOutcome(

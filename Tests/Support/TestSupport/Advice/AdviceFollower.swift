@@ -162,7 +162,11 @@ public struct AdviceFollower {
 extension AdviceFollower.Reply {
   /// True for a report on the whole cluster, with which an incomplete repair ends too.
   fileprivate var isDiagnosis: Bool {
-    command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
+    // The last step of a move is a repair.
+    if command.words.contains("recover"), output.contains("\nthe move is not finished: ") {
+      return true
+    }
+    return command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
   }
 
   /// True for the exit codes of a command that has not begun its work.
