@@ -48,6 +48,7 @@ import Testing
     8_400_888,  // an edit on one node that needs a restart
     8_400_942,  // a move that a filter keeps from ending
     8_401_458,  // the start of a disabled corosync with a broken file
+    8_500_177,  // a lost connection that a step and its rollback both report
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))

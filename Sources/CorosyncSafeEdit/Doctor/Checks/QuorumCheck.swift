@@ -60,7 +60,7 @@ enum QuorumCheck: MachineCheck {
   /// Returns the advice if an absent node shows signs of life, and so may have quorum itself.
   private static func adviceAgainstForcing(_ machine: MachineCheckInput) -> String? {
     if machine.isAnsweredByAbsentNode {
-      return "the other nodes are reachable, so get them to rejoin instead of forcing quorum"
+      return "an absent node is reachable, so get it to rejoin instead of forcing quorum"
     }
     let answersARP = machine.pathsToAbsentNodes.contains(where: \.answersARP)
     guard answersARP || machine.unreachableAbsentNodes.contains(where: \.showsLife) else {

@@ -94,8 +94,8 @@ struct RenumberingCheck {
         "first give all nodes a valid corosync.conf and the same key file (see \(list(unfit))); then run: \(line)"
     } else if lacksMajority {
       cause.advice =
-        "\(absent.lackOfMajority); start the machines that are down, add --addr for those with "
-        + "a new address, and run: \(line)"
+        "\(absent.lackOfMajority); start the machines that are down, and add --addr for those with "
+        + "a new address; then run: \(line)"
     } else if choice.candidates.count > 1 {
       cause.advice = "\(question); to keep another one, run doctor there; to keep this one: \(line)"
     } else if moves.contains(where: { $0.addresses == nil }) {

@@ -321,7 +321,7 @@ package struct PreparedJob: PreparedWork {
     let isRefused = result == .rolledBack && !context.mayHaveChangedFile
     return JobOutcome(
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
-      reasons: failure?.reasons.uniqued() ?? [],
+      reasons: failure?.reasons.uniqued(on: \.description) ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
       file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
