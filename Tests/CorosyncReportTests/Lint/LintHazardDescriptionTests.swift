@@ -102,7 +102,7 @@ struct LintHazardDescriptionTests {
       }, at: "lms", "corosync-edit qdevice remove"),
     Change(
       "device-certificate-outdated", from: withDevice,
-      to: withDevice.replacing("name: example", with: "name: other"), at: "other", "certutil"),
+      to: withDevice.replacing("name: example", with: "name: other"), at: "other", "qdevice setup"),
     Change(
       "crypto-changed", to: goodFile.replacing("aes256", with: "aes128"), at: "aes128",
       "corosync-edit apply corosync.conf"),
