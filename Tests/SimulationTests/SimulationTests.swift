@@ -107,12 +107,35 @@ import Testing
     }
   }
 
-  /// All nodes are members, and the user's node was restarted since a host name has moved.
-  @Test func aRestartedMemberMovesANameForTheOthers() {
-    simulate("renumbering", from: 8149, count: 1) {
+  @Test(arguments: [
+    // All nodes are members, and the user's node was restarted since a host name has moved.
+    8149,
+    // The move is killed before it is on record on the user's node.
+    1_500_000_028,
+  ])
+  func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
+    simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(
         RenumberingScenario(seed: $0), seed: $0, tellsStory: false, results: $1)
     }
+  }
+
+  /// Nothing tells such a cluster from one that was stopped on purpose.
+  @Test func anUnchangedFileStartsNoDaemonAfterHostNamesHaveMoved() {
+    let scenario = RenumberingScenario {
+      $0.hosts = .corrected
+      $0.moved = [0, 1, 2]
+      $0.daemon = .stopped
+    }
+    let run = RenumberingSimulation.run(scenario, seed: 1, tellsStory: false, results: .none) {
+      cluster in
+      let before = cluster.contents() + cluster.faults()
+      let words = ["apply", cluster.offer(cluster.formerFile), "--in-steps"]
+      let reply = cluster.run(words, on: 0, killedInStep: nil)
+      let isUntouched = cluster.contents() + cluster.faults() == before
+      return isUntouched && reply.output.hasPrefix("unchanged") ? [] : ["\(reply)"]
+    }
+    #expect(run.failures == [])
   }
 
   @Test func aSeedAlwaysGivesTheSameSteps() {

@@ -138,6 +138,8 @@ struct RenumberedLab: RenumberedCluster {
     try lab.log(of: node).count { $0.contains("non-primary") }
   }
 
+  var machineNames: [String] { Self.names }
+
   func offer(_ text: String) throws -> String { try folder.write("wanted.conf", text) }
 
   func run(_ words: [String], on node: Int, killedInStep step: Int?) throws -> (

@@ -22,6 +22,16 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
   static func run(
     _ scenario: RenumberingScenario, seed: UInt64, tellsStory: Bool, results: KnownResults
   ) -> Simulation.Result {
+    run(scenario, seed: seed, tellsStory: tellsStory, results: results) {
+      try scenario.play(on: $0)
+    }
+  }
+
+  /// Makes a run with another user, who returns the violated conditions.
+  static func run(
+    _ scenario: RenumberingScenario, seed: UInt64, tellsStory: Bool, results: KnownResults,
+    user: @escaping (RenumberingSimulation) throws -> [String]
+  ) -> Simulation.Result {
     let world = World(
       seed: seed, nodes: scenario.nodeCount, content: [], tellsStory: tellsStory, results: results)
     let run = RenumberingSimulation(scenario, in: world)
@@ -30,7 +40,7 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
       run.startCluster()
       run.renumber()
       do {
-        result.failures = try scenario.play(on: run)
+        result.failures = try user(run)
         result.failures += world.state.withLock { $0.networks?.badReloads ?? [] }
       } catch {
         result.failures = ["\(error)"]
@@ -119,6 +129,8 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
   }
 
   // MARK: RenumberedCluster
+
+  var machineNames: [String] { (0..<scenario.nodeCount).map(Site.name(of:)) }
 
   func offer(_ text: String) -> String {
     offered.withLock { $0 = Array(text.utf8) }

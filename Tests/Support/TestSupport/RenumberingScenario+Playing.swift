@@ -6,6 +6,9 @@ public protocol RenumberedCluster {
   /// The file from before the renumbering.
   var formerFile: String { get }
 
+  /// The names of all machines, by position.
+  var machineNames: [String] { get }
+
   /// Makes a file available on all machines, also as the result of `edit`; returns its path.
   func offer(_ text: String) throws -> String
 
@@ -30,7 +33,11 @@ public protocol RenumberedCluster {
 // MARK: The user and the judge
 
 extension RenumberingScenario {
-  private typealias Line = [[String]]
+  /// Commands that are joined by `&&`, and the position of the machine on which they are typed.
+  private struct Line {
+    var commands: [[String]]
+    var node: Int
+  }
 
   /// Runs the first command, and at most two that are advised; returns the violated conditions.
   public func play(on cluster: some RenumberedCluster) throws -> [String] {
@@ -46,8 +53,8 @@ extension RenumberingScenario {
     var failures: [String] = []
     for count in 0...2 {
       var reply: (isSuccess: Bool?, output: String) = (true, "")
-      for words in line where reply.isSuccess == true {
-        reply = try cluster.run(words, on: desk, killedInStep: kill)
+      for words in line.commands where reply.isSuccess == true {
+        reply = try cluster.run(words, on: line.node, killedInStep: kill)
         transcript.append("\(words.joined(separator: " ")): \(reply)")
         if reply.isSuccess == true { failures += try untruths(ofSuccess: words, cluster) }
         // A refused command has no steps.
@@ -66,8 +73,9 @@ extension RenumberingScenario {
   /// The last of two nodes has no majority, and `doctor` has to say what is missing.
   private func askWithoutMajority(_ cluster: some RenumberedCluster) throws -> [String] {
     var transcript: [String] = []
-    for words in try advice(cluster, &transcript) where words == ["doctor", "--fix"] {
-      transcript.append(try cluster.run(words, on: desk, killedInStep: nil).output)
+    let line = try advice(cluster, &transcript)
+    for words in line.commands where words == ["doctor", "--fix"] {
+      transcript.append(try cluster.run(words, on: line.node, killedInStep: nil).output)
     }
     if try cluster.faults().isEmpty, try cluster.faultsOfLinks().isEmpty { return [] }
     let isNamed = transcript.contains { $0.contains(/majority|is down|not quorate|wait_for_all/) }
@@ -80,26 +88,37 @@ extension RenumberingScenario {
     let path = try cluster.offer(wanted)
     switch command {
     case .advised: return try advice(cluster, &transcript)
-    case .apply: return [["apply", path, "--in-steps"]]
-    case .edit: return [["edit", "--in-steps"]]
-    case .linkMove:
-      return links.map { link in
-        let move = ["link", "move", "\(link)"]
-        if addresses == .otherNetwork { return move + ["--network", otherNetwork(cluster.prefix)] }
-        return move
-          + moved.flatMap {
-            ["--addr", "\($0 + 1)=\(newAddress(of: $0, on: link, cluster.prefix))"]
-          }
-      }
+    case .apply where isOnlyStopped && wanted == cluster.formerFile:
+      return try advice(cluster, &transcript)
+    case .apply: return Line(commands: [["apply", path, "--in-steps"]], node: desk)
+    case .edit: return Line(commands: [["edit", "--in-steps"]], node: desk)
+    case .linkMove: return Line(commands: links.map { move(of: $0, cluster.prefix) }, node: desk)
     }
+  }
+
+  /// True if no daemon runs with an old address.
+  ///
+  /// If the file needs no change either, the cluster looks like one that was stopped on purpose,
+  /// which `apply` must not start.
+  private var isOnlyStopped: Bool {
+    daemon == .stopped && living.allSatisfy { moved.contains($0) || $0 == restartedBystander }
+  }
+
+  private func move(of link: Int, _ prefix: String) -> [String] {
+    let move = ["link", "move", "\(link)"]
+    if addresses == .otherNetwork { return move + ["--network", otherNetwork(prefix)] }
+    return move + moved.flatMap { ["--addr", "\($0 + 1)=\(newAddress(of: $0, on: link, prefix))"] }
   }
 
   /// Returns the line with the `--force` that a refusal names; nil if it names none.
   private func lineAfter(_ output: String, _ line: Line) -> Line? {
     // Only a choice between two quorate partitions, or a dead node, is a reason to override anything.
     let allowed = (hasTwoNode ? ["quorum"] : []) + (dead == nil ? [] : ["members"])
-    let check = allowed.first { output.contains("--force \($0)") && !line.joined().contains($0) }
-    return check.map { check in line.map { $0 + ["--force", check] } }
+    let words = line.commands.joined()
+    let check = allowed.first { output.contains("--force \($0)") && !words.contains($0) }
+    return check.map { check in
+      Line(commands: line.commands.map { $0 + ["--force", check] }, node: line.node)
+    }
   }
 
   /// Returns the commands in the first line of `doctor` that has any.
@@ -113,8 +132,10 @@ extension RenumberingScenario {
     }
     // If the machines have several unused networks in common, only the user knows the right one.
     let line = (text ?? "").replacing("NETWORK", with: otherNetwork(cluster.prefix))
-    return line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)
+    let commands = line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)
       .dropFirst().map { $0.split(separator: " ").filter { $0 != "&&" }.map(String.init) }
+    let named = cluster.machineNames.firstIndex { line.contains("on \($0): corosync-edit ") }
+    return Line(commands: commands, node: named ?? desk)
   }
 
   private func untruths(ofSuccess words: [String], _ cluster: some RenumberedCluster) throws
