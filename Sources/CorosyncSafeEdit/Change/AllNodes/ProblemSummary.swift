@@ -26,6 +26,13 @@ struct ProblemSummary {
     var links: [LinkNumber]
   }
 
+  private static let startOfOtherNodes = " (also on "
+
+  /// Returns a line without its list of the other nodes that have the same problem.
+  static func droppingOtherNodes(from line: String) -> Substring {
+    line[..<(line.firstRange(of: startOfOtherNodes)?.lowerBound ?? line.endIndex)]
+  }
+
   func lines(for reports: [ReportedProblem]) -> [String] {
     faults(in: reports).map(line) + otherLines(for: reports.filter { $0.problem.path == nil })
   }
@@ -34,7 +41,7 @@ struct ProblemSummary {
     reports.uniqued(on: \.problem.message).map { first in
       let others = reports.filter { $0.problem == first.problem && $0.node != first.node }
       let names = others.map { escaped($0.label) }.uniqued()
-      return line(for: first) + (names.isEmpty ? "" : " (also on \(list(names)))")
+      return line(for: first) + (names.isEmpty ? "" : "\(Self.startOfOtherNodes)\(list(names)))")
     }
   }
 
