@@ -126,9 +126,8 @@ struct Diagnosis {
   /// Returns the findings about some machines, and about their part of the network.
   func findings(on labels: [String]) -> [Finding] {
     guard let (cause, moved) = renumbering else { return faults(on: labels) }
-    if cause.kind == .changeUnfinished, !obstaclesOfMove.isEmpty {
-      return obstaclesOfMove + [Finding(node: nil, cause: cause).deferred]
-    }
+    let obstacles = cause.kind == .changeUnfinished ? obstaclesOfMove : []
+    guard obstacles.isEmpty else { return obstacles + [Finding(node: nil, cause: cause).deferred] }
     let haveAllMoved = results.keys.allSatisfy { moved.contains($0) || plan.exclusions[$0] != nil }
     let rest = labels.filter { results[$0] == nil || !haveAllMoved && !moved.contains($0) }
     // The move writes addresses for the host names on which the machines disagree.

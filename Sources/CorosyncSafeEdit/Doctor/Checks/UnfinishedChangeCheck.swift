@@ -116,7 +116,9 @@ extension MachineState {
   /// False if the machine joins or leaves the cluster in its unfinished job.
   fileprivate var isMemberInJob: Bool {
     let outsiders = jobFolder.value?.record?.machines.filter { !$0.isMember } ?? []
-    let shortName = hostName.prefix { $0 != "." }
-    return !outsiders.contains { outsider in outsider.name.prefix { $0 != "." } == shortName }
+    let own = ThisMachine(hostName: hostName, addresses: ipAddresses).find(among: outsiders) {
+      ThisMachine.Candidate(names: [$0.name], addresses: [])
+    }
+    return own == nil
   }
 }
