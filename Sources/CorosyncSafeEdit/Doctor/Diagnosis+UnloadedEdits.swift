@@ -26,6 +26,9 @@ extension Diagnosis {
       files.unreachable = survey.unreachable.filter {
         partition.unreachedMembers.contains($0.label)
       }
+      if isShared {
+        files.copies = members.compactMap { member in member.file.map { (member.label, $0) } }
+      }
     }
     let known = KnownContents(survey)
     let labels = Set(members.map(\.label))

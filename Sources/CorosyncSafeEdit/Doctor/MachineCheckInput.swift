@@ -49,6 +49,9 @@ struct MachineCheckInput {
   /// True if its corosync runs, and has no `cluster_name` in its map.
   let runsWithoutClusterName: Bool
 
+  /// True if its corosync runs the package's example, even if the file has been replaced since.
+  let runsExample: Bool
+
   /// True if an earlier repair has decided not to start Pacemaker.
   let isPacemakerHeldBack: Bool
 
@@ -76,6 +79,7 @@ struct MachineCheckInput {
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
     runsWithoutClusterName = machine.running.map { $0.keys.totem.clusterName == nil } ?? false
+    runsExample = machine.runsExample
     names = machine.names
     formerFiles = machine.journalContents
 

@@ -49,6 +49,10 @@ import Testing
     8_400_942,  // a move that a filter keeps from ending
     8_401_458,  // the start of a disabled corosync with a broken file
     8_500_177,  // a lost connection that a step and its rollback both report
+    9_100_820,  // a choice of the key that a lost address keeps from a node
+    9_100_832,  // the start of services beside the example configuration
+    9_100_898,  // a removed node that has missed a new key
+    9_101_790,  // an edit of a local copy while another member has no ssh
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))

@@ -9,7 +9,8 @@ enum DeviceCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics,
-      let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync
+      let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
+      !machine.runsExample
     else { return .skipped }
     let service = "corosync-qdevice"
     let isDisabled = diagnostics.services?[service]?.file == "disabled"

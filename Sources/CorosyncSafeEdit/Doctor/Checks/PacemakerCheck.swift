@@ -7,7 +7,8 @@ enum PacemakerCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
     if let status = machine.state.workloads.value?.pacemaker { return .found(causes(in: status)) }
-    if machine.steps.startsCorosync { return .skipped }
+    // With the example configuration, Pacemaker would run as a cluster of its own.
+    if machine.steps.startsCorosync || machine.runsExample { return .skipped }
     if machine.steps.startedServices.contains(.pacemaker) {
       return .found([.repairable(.pacemakerStopped, "an earlier repair has left Pacemaker stopped")]
       )

@@ -8,7 +8,7 @@ extension SurveyedMachine {
   func exclusion(from target: RepairTarget, _ key: KeyChoice?) -> Cause? {
     let file = target.file
     if let cause = separation(from: target) { return cause }
-    guard let node = node(in: file) else { return absence(from: target) }
+    guard let node = node(in: file) else { return absence(from: target, key) }
     let hasKey = key != nil && self.key(for: file)?.checksum == key?.checksum
     guard kinship == .blank, !hasKey, node.name != nil, !state.hasName(of: node) else { return nil }
     return Cause(
@@ -63,7 +63,7 @@ extension SurveyedMachine {
 
   /// Returns the reason why a file has no node for the machine; nil if its own file has none either,
   /// which the checks of the machine explain.
-  private func absence(from target: RepairTarget) -> Cause? {
+  private func absence(from target: RepairTarget, _ key: KeyChoice?) -> Cause? {
     guard let own = configurations.first else {
       return Cause(
         kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
@@ -87,7 +87,15 @@ extension SurveyedMachine {
       isNote: true)
     return cause.advising(
       "corosync-edit node add \(node.label) \(options) --start", on: target.member,
-      after: "to add it again")
+      after: adviceToRenameKey(for: target.file, key) + "to add it again")
+  }
+
+  /// Returns the step that comes before `node add`, which replaces no key; empty if none is needed.
+  private func adviceToRenameKey(for file: Configuration, _ chosen: KeyChoice?) -> String {
+    guard let chosen, let path = file.keyPath, let own = key(for: file)?.checksum,
+      own != chosen.checksum
+    else { return "" }
+    return "its key is not the cluster's, so rename \(redacted(path)) there; then, "
   }
 }
 

@@ -170,9 +170,12 @@ package struct PreparedRepair {
     return RepairExecution(current, before, surveyor, runner, finishing: goal.move)
   }
 
-  /// True if the next repair can't do anything, or would repeat a step that has just failed.
-  private func wouldFailAgain(_ next: RepairPlan, after execution: RepairExecution) -> Bool {
+  /// True if the next repair can't do anything, or would repeat a question or a failed step.
+  private func wouldFailAgain(in state: Diagnosis, after execution: RepairExecution) -> Bool {
+    let next = state.plan
     if next.isBlocked || execution.failures != execution.deferredStarts { return true }
+    // The user's choice has not reached all nodes.
+    if next.hasWork, RepairPlanner.plan(for: state.survey).question != nil { return true }
     return next.machines.contains { $0.daemon == .start && plan[$0.label]?.startsCorosync == true }
   }
 
@@ -187,7 +190,7 @@ package struct PreparedRepair {
       var findings = execution.causesOfFailedJoins + after.repairFindings
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
       findings = after.advised(findings + after.shortfalls(besides: findings))
-      if wouldFailAgain(after.plan, after: execution) {
+      if wouldFailAgain(in: after, after: execution) {
         findings = findings.map(\.deferringRepair)
       }
       outcome = RepairOutcome(
