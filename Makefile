@@ -167,9 +167,6 @@ install-library:
 $(release) $(static): export COROSYNC_EDIT_COMMIT = \
   $(shell git describe --always --dirty --exclude='*' 2>/dev/null)
 
-# Package.swift has the targets to which this applies.
-$(release) $(static): export COROSYNC_EDIT_OPTIMIZE_SIZE = 1
-
 # Without symbols and exported names, the program has less than half of the size. Debugging
 # information would be dropped with the symbols, so no time is spent on it.
 stripped := -c release --static-swift-stdlib -debug-info-format none -Xlinker -s

@@ -278,14 +278,7 @@ for target in package.targets where target.type != .system {
     ]
 }
 
-// MARK: Switches for the Makefile and Tests/Scripts/build-tests
-
-// These targets mostly wait for other machines, and -Osize builds them faster.
-if Context.environment["COROSYNC_EDIT_OPTIMIZE_SIZE"] != nil {
-  for target in package.targets where ["CorosyncSafeEdit", "corosync-edit"].contains(target.name) {
-    target.swiftSettings?.append(.unsafeFlags(["-Osize"], .when(configuration: .release)))
-  }
-}
+// MARK: Switches for Tests/Scripts/build-tests
 
 /// Compiles a target of a release build as a debug build would: file by file, without the optimizer.
 let unoptimized = SwiftSetting.unsafeFlags(
