@@ -241,7 +241,7 @@ struct ConnectionsLostByChange {
 }
 
 /// Returns links in words: `link 0`, `links 0, 1 and 2`.
-func text(of links: some Collection<LinkNumber>) -> String {
+package func text(of links: some Collection<LinkNumber>) -> String {
   (links.count == 1 ? "link " : "links ") + list(links.sorted().map(\.description))
 }
 
