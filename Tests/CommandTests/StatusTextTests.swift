@@ -178,6 +178,13 @@ import Testing
     #expect(try table(cluster)[2].text.hasSuffix("10.0.0.2 active  10.0.1.2 DOWN"))
   }
 
+  @Test func `a wide terminal has room for long addresses`() throws {
+    let cluster = Self.cluster(online: [1, 2, 3], prefix: "fd00:1234:5678::10.0.")
+    let running = ClusterStatus.RunningCluster(try #require(cluster.state), cluster.configuration)
+    let lines = StatusNodeTable(cluster: cluster, running: running).lines(nil, width: 200)
+    #expect(lines[2].text.hasSuffix("fd00:1234:5678::10.0.1.2 active"))
+  }
+
   @Test func `addresses that don't fit 80 columns are left out`() throws {
     let lines = try table(Self.cluster(online: [1, 2, 3], prefix: "fd00:1234:5678::10.0."))
     #expect(lines[2].text == "   2  dos   online     4        standby  active")

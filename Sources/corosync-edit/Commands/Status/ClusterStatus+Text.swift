@@ -6,13 +6,13 @@ extension ClusterStatus {
   /// The report as text: the verdict, the nodes, the settings, and what needs attention.
   ///
   /// `limit` shortens the list of nodes: see ``Console/fitted(_:)``.
-  func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [ColoredLine] {
+  func lines(_ limit: Int?, width: Int, keptCopies: [UnfinishedEditCopy]) -> [ColoredLine] {
     let blank = ColoredLine("")
     var lines = [cluster.verdict, blank]
     if let running {
       let table = StatusNodeTable(
         cluster: cluster, running: running, reports: nodes ?? [], removedNames: removedNames)
-      lines += table.lines(limit) + [blank]
+      lines += table.lines(limit, width: width) + [blank]
     }
     var text = (running.map(votes) ?? []) + settings
     text += problemsOfOthers(limit)

@@ -64,7 +64,8 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
     let copies = UnfinishedEditCopy.all(in: target)
     guard console.format == .json else {
-      return console.fitted({ status.lines($0, keptCopies: copies) }, text: \.text)
+      let width = console.columns ?? TextTable.width
+      return console.fitted({ status.lines($0, width: width, keptCopies: copies) }, text: \.text)
     }
     let json = try JSONWriter.bytes(of: status.json.adding(["keptCopies": copies]))
     return [ColoredLine(String(decoding: json.dropLast(), as: UTF8.self), nil)]

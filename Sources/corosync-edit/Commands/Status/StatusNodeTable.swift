@@ -46,11 +46,11 @@ struct StatusNodeTable {
     active = cluster.activeLinks
   }
 
-  /// The table, without the addresses if it would be too wide with them.
-  func lines(_ limit: Int?) -> [ColoredLine] {
+  /// The table, without the addresses if it would be wider than `width` columns with them.
+  func lines(_ limit: Int?, width: Int = TextTable.width) -> [ColoredLine] {
     let list = ShortenedList(members.map(row(of:)), limit: limit, kind: \.kind)
     var lines = text(of: list.shown, withAddresses: true)
-    if lines.contains(where: { $0.count > TextTable.width }) {
+    if lines.contains(where: { displayWidth($0) > width }) {
       lines = text(of: list.shown, withAddresses: false)
     }
     let colors = [nil] + list.shown.map(\.color)
