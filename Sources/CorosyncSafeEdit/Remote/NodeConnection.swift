@@ -44,8 +44,9 @@ final class NodeConnection: Sendable {
     /// The number of the request that the other side did not answer in time; nil if there is none.
     var unanswered: Int?
 
-    /// The notice to show if the answer takes long; nil if the user already expects a wait.
+    /// The notice to show if the answer takes long, and what it names; nil to show none.
     var notice: LongWaitNotice?
+    var awaited: String?
   }
 
   private let state = Mutex(State())
@@ -98,11 +99,11 @@ final class NodeConnection: Sendable {
   ///
   /// A lost node gets no more requests, because it may have undone the change in the meantime.
   func ask(_ task: NodeTask) {
-    // The user knows that a proof takes time.
-    let notice = task == .prove ? nil : LongWaitNotice(from: clock.uptime())
+    let notice = LongWaitNotice(from: clock.uptime())
     let number = state.withLock { state in
       state.number += 1
       state.notice = notice
+      state.awaited = task.awaited(from: target == nil ? nil : label)
       return state.isLost ? nil : state.number
     }
     guard let number else { return }
@@ -127,7 +128,9 @@ final class NodeConnection: Sendable {
       }
       if isStopped() { return .refused("given up") }
       let now = clock.uptime()
-      state.withLock { $0.notice?.tell(at: now, [label]) }
+      state.withLock { state in
+        if let awaited = state.awaited { state.notice?.tell(at: now, [awaited]) }
+      }
       guard now < deadline else {
         state.withLock { state in
           state.isLost = true

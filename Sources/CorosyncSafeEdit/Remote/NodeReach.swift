@@ -124,6 +124,14 @@ extension NodeReach {
     var result: Connecting?
 
     var destination: MachineToReach { plan.destination }
+
+    /// The words after "waiting for" while the machine has not answered.
+    var awaited: String {
+      guard case .success(let connection)? = running.first, connection.target == nil else {
+        return destination.label
+      }
+      return NodeTask.awaitedLocalState
+    }
   }
 
   /// A login that goes on while the program does something else.
@@ -233,7 +241,7 @@ extension NodeReach {
       }
       let waiting = open.filter { !machines[$0].running.contains(where: \.isDecided) }
       if !waiting.isEmpty, waiting == open {
-        notice.tell(at: clock.uptime(), waiting.map { machines[$0].destination.label })
+        notice.tell(at: clock.uptime(), waiting.map { machines[$0].awaited })
         clock.sleep(for: .milliseconds(5))
       }
     }
