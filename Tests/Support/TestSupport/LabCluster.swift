@@ -133,8 +133,12 @@ public final class LabCluster: Sendable {
   }
 
   /// Starts a program on a node in its own terminal.
-  public func terminal(_ command: [String], on node: String) throws -> CommandTerminal {
-    try CommandTerminal(prefix(node) + command, environment: CommandProcess.plainEnvironment)
+  public func terminal(_ command: [String], on node: String, columns: UInt16 = 0) throws
+    -> CommandTerminal
+  {
+    try CommandTerminal(
+      prefix(node) + command, environment: CommandProcess.plainEnvironment, columns: columns,
+      rows: columns == 0 ? 0 : 24)
   }
 
   /// Runs `corosync-edit` on a node.
