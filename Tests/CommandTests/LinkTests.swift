@@ -26,7 +26,7 @@ import Testing
       #expect(try bench.text() == Self.raised(Self.withLink1))
     }
     let next = try bench.run("link", "add", "--network", "10.20.30.0/24", "-y")
-    #expect(next.output.contains("link 2 added"), "\(next)")
+    #expect(next.output.contains("add link 2: "), "\(next)")
   }
 
   @Test func addsALinkOfAddressesAndSettings() throws {

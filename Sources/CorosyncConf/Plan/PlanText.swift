@@ -37,17 +37,32 @@ public struct PlanText: Sendable {
   /// The effects on the token timeout and on the votes, which no changed line shows.
   package var derivedChanges: [String] { (derived + quorum).flatMap { $0.wrapped(width) } }
 
-  /// The changes without their effects.
+  /// The changes as facts, such as `link 1 added`, without their effects.
   package var differences: [String] {
     let rest = plan.items.count - Self.listLimit
-    let shown = plan.items.prefix(Self.listLimit).flatMap { text(of: $0).wrapped(width) }
+    let shown = plan.items.prefix(Self.listLimit).flatMap { text(of: $0, as: .fact).wrapped(width) }
     return rest > 0 ? shown + ["and \(rest) more"] : shown
   }
 
-  /// True if there are so many changes that some may only be counted.
-  package var isShortened: Bool {
-    plan.items.count > Self.listLimit || plan.items.contains { $0.steps.count > Self.listLimit }
+  /// Returns the changes of a plan that takes steps, except those of the keys with these paths.
+  ///
+  /// What a single reload would make of them is left out, because there is none.
+  package func changesInSteps(except paths: Set<String>) -> [String] {
+    let items = plan.items.filter { item in
+      !item.steps.allSatisfy { paths.contains($0.change.name) }
+    }
+    return items.flatMap { item -> [String] in
+      let action = text(of: item, as: .action)
+      let isAboutReload = [.refused, .harmful, .halfApplied, .live].contains(item.effect)
+      return (isAboutReload ? action : "\(action) (\(word(for: item.effect)))").wrapped(width)
+    }
   }
+
+  /// True if there are so many changes that some may only be counted.
+  package var isShortened: Bool { plan.items.count > Self.listLimit || hasShortenedItem }
+
+  /// True if a node or link has so many keys that some may only be counted.
+  package var hasShortenedItem: Bool { plan.items.contains { $0.steps.count > Self.listLimit } }
 
   /// The hazards of the change, the worst first.
   public var risks: [String] {
@@ -82,11 +97,29 @@ public struct PlanText: Sendable {
 // MARK: Differences
 
 extension PlanText {
+  /// The way in which a node or link that comes or goes is put into words.
+  private enum Wording {
+    /// As a plan has it: `add link 1`.
+    case action
+    /// As a history has it: `link 1 added`.
+    case fact
+
+    func adding(_ subject: String) -> String {
+      self == .action ? "add \(subject)" : "\(subject) added"
+    }
+
+    func removing(_ subject: String) -> String {
+      self == .action ? "remove \(subject)" : "\(subject) removed"
+    }
+  }
+
   private var items: [String] {
     var lines: [String] = []
     for effect in ChangeEffect.allCases {
       let items = plan.items.filter { $0.effect == effect }
-      lines += items.prefix(Self.listLimit).map { "\(text(of: $0)) (\(word(for: effect)))" }
+      lines += items.prefix(Self.listLimit).map { item in
+        "\(text(of: item, as: .action)) (\(word(for: effect)))"
+      }
       let rest = items.count - Self.listLimit
       if rest > 0 { lines.append("and \(rest) more (\(word(for: effect)))") }
     }
@@ -111,11 +144,11 @@ extension PlanText {
     }
   }
 
-  private func text(of item: Plan.Item) -> String {
+  private func text(of item: Plan.Item, as wording: Wording) -> String {
     switch item.kind {
     case .nodeAdded(let node):
-      return "\(name(of: node)) added: \(addresses(of: node))\(otherKeys(item))"
-    case .nodeRemoved(let node): return "\(name(of: node)) removed"
+      return "\(wording.adding(name(of: node))): \(addresses(of: node))\(otherKeys(item))"
+    case .nodeRemoved(let node): return wording.removing(name(of: node))
     case .nodeRenumbered(let former, let node):
       let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "unset" }
       return "\(node.quotedMention): nodeid \(ids[0]) -> \(ids[1])"
@@ -123,9 +156,9 @@ extension PlanText {
       let places = nodes.compactMap { node in
         node.addresses[link].map { "\(escaped(node.label)) \(redacted($0.value))" }
       }
-      return "link \(link) added: \(shortened(places))\(otherKeys(item))"
+      return "\(wording.adding("link \(link)")): \(shortened(places))\(otherKeys(item))"
     case .linkRemoved(let link, _):
-      return "link \(link) removed"
+      return wording.removing("link \(link)")
     case .key:
       return item.steps.map { Self.text(of: $0.change) }.joined(separator: ", ")
     }

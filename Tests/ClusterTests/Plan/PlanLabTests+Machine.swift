@@ -190,7 +190,7 @@ extension PlanLabTests {
       #expect(other.status == 1)
       #expect(other.output.contains("[member-removed]"), "\(other)")
       #expect(
-        other.lines.contains("node 'tres' (nodeid 3) removed (applies on reload)"), "\(other)")
+        other.lines.contains("remove node 'tres' (nodeid 3) (applies on reload)"), "\(other)")
     }
   }
 }

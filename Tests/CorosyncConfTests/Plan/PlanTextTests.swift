@@ -53,8 +53,8 @@ struct PlanTextTests {
     }
     #expect(
       text.changes == [
-        "node 'n2' (nodeid 2) removed (applies on reload)",
-        "node 'n4' (nodeid 4) added: 10.0.0.4; quorum_votes 3 (applies on reload)",
+        "remove node 'n2' (nodeid 2) (applies on reload)",
+        "add node 'n4' (nodeid 4): 10.0.0.4; quorum_votes 3 (applies on reload)",
         "quorum before: 2 of 3 votes needed, 1 node can fail",
         "quorum after:  3 of 5 votes needed, only some nodes can fail",
       ])
@@ -78,7 +78,7 @@ struct PlanTextTests {
 
   @Test func aNodeWithoutANameIsCalledByItsID() {
     let text = text { $0.nodes.append("nodeid: 4\nring0_addr: 10.0.0.4") }
-    #expect(text.changes.first == "node 4 added: 10.0.0.4 (applies on reload)")
+    #expect(text.changes.first == "add node 4: 10.0.0.4 (applies on reload)")
   }
 
   @Test func aLinkIsShownWithItsAddresses() {
@@ -88,9 +88,10 @@ struct PlanTextTests {
     }
     #expect(
       text.changes == [
-        "link 1 added: n1 10.1.0.1, n2 10.1.0.2, n3 10.1.0.3; knet_link_priority 5",
-        "  (applies on reload)",
+        "add link 1: n1 10.1.0.1, n2 10.1.0.2, n3 10.1.0.3; knet_link_priority 5 (applies",
+        "  on reload)",
       ])
+    #expect(text.differences.first?.hasPrefix("link 1 added: n1 10.1.0.1") == true)
   }
 
   @Test func adviceIsGivenOnceAndHazardsAreCounted() {
