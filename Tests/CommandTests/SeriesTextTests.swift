@@ -20,6 +20,14 @@ import Testing
     #expect(SeriesText.unchanged(in: contents) == "link 0 still uses the old addresses")
   }
 
+  @Test func `a series that has stopped claims no quorum that was not seen`() {
+    #expect(
+      SeriesText.clusterLines(isQuorate: nil, temporaryLinks: [2]) == ["temporary link 2 remains"])
+    #expect(
+      SeriesText.clusterLines(isQuorate: false, temporaryLinks: []) == ["this node is NOT quorate"])
+    #expect(SeriesText.clusterLines(isQuorate: nil, temporaryLinks: []) == [])
+  }
+
   @Test func `missing contents don't end the program`() {
     #expect(SeriesText.result(of: [], network: nil) == "the new link settings are in effect")
   }

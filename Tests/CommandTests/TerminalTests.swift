@@ -49,6 +49,30 @@ import Testing
     }
   }
 
+  /// As on Debian, the editor is started through a link with a neutral name.
+  @Test(arguments: [("vim.basic", "+7 "), ("nano", "+7 "), ("other", "")])
+  func `the editor reopens at the first error if it can`(name: String, option: String) throws {
+    let script = """
+      #!/bin/sh
+      echo "arguments: $*"
+      for file; do :; done
+      sed -i s/3000/many/ "$file"
+
+      """
+    let editor = try bench.folder.write(name, script, mode: 0o755)
+    let link = bench.folder["chosen"]
+    try #require(try CommandProcess.run(["ln", "-s", editor, link]).status == 0)
+    let terminal = try terminal("edit", editor: link)
+    for start in ["arguments: /", "arguments: \(option)/"] {
+      try terminal.expect(start)
+      try terminal.expect("[e/d/q]")
+      try terminal.type("e")
+    }
+    try terminal.expect("[e/d/q]")
+    try terminal.type("q")
+    #expect(try terminal.end() == 1)
+  }
+
   @Test func letsAFaultyCopyBeEditedAgainAndAsksBeforeItWrites() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())

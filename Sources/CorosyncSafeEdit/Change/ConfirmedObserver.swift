@@ -33,6 +33,17 @@ package struct ConfirmedObserver: EditObserver {
   }
 }
 
+extension ConfirmedObserver: WaitObserver {
+  private var baseOfWaits: (any WaitObserver)? { base as? any WaitObserver }
+
+  package var showsWaits: Bool { baseOfWaits?.showsWaits ?? false }
+  package func isWaiting(for state: AwaitedState) { baseOfWaits?.isWaiting(for: state) }
+
+  package func willAwaitConfirmation(of step: EditOutcome) {
+    baseOfWaits?.willAwaitConfirmation(of: step)
+  }
+}
+
 extension ConfirmedObserver {
   /// Creates an observer that passes on all events and interruptions.
   package init(reportingTo base: any EditObserver) { self.init(base: base) }

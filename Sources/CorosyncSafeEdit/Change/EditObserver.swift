@@ -55,6 +55,11 @@ extension EditObserver {
 
   public func willWait(forCommandOn machine: String) {}
   public var interruption: String? { nil }
+
+  /// Returns true if the ``interruption`` is the only one of the reasons for a rollback.
+  package func isInterruption(_ reasons: [String]) -> Bool {
+    interruption.map { reasons == [$0] } ?? false
+  }
 }
 
 /// An event during a change that can take time or that matters to the user.

@@ -42,6 +42,21 @@ public struct EditOutcome: Sendable {
   /// Those of ``nodes`` that were lost during a rollback, which their guards complete.
   package var lostNodes: [String] = []
 
+  /// True if the change waits for a confirmation, which the same command gives on every node.
+  ///
+  /// It is false if a node is offline, or has this program only as a copy outside of its `PATH`.
+  package var isConfirmableOnAllNodes = false
+
+  /// The new links that this node has seen connected to all other members after the change.
+  package var connectedNewLinks: [LinkNumber] {
+    guard let state, case let peers = state.joinedIDs.subtracting([state.localNode]), !peers.isEmpty
+    else { return [] }
+    let connected = state.connectedLinks
+    return edit.candidate.links.filter { link in
+      !edit.live.links.contains(link) && peers.allSatisfy { connected[$0]?.contains(link) == true }
+    }
+  }
+
   /// A loss of quorum during a change.
   package enum QuorumChange: Sendable {
     /// The new content has cost the quorum, and the rollback has restored it.

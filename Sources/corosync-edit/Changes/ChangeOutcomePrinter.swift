@@ -52,7 +52,9 @@ struct ChangeOutcomePrinter: Sendable {
     case .single(let outcome): if console.format == .text { show(outcome) }
     case .series(let outcome):
       if case .dryRun = outcome.ending, let edit = outcome.checkedEdit, console.format == .text {
-        console.note(text(of: edit).warnings)
+        let text = text(of: edit)
+        console.output(text.previewOfMove(withLines: false))
+        console.note(text.warnings)
       }
       SeriesRunner(target: target, editor: editor).show(outcome, network: network)
     }
@@ -101,7 +103,7 @@ struct ChangeOutcomePrinter: Sendable {
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.note(outcome.edit.linesAboutReplacedEdits) }
-    if isDryRun { console.output(text.difference + text.plan) }
+    if isDryRun { console.output(text.preview(withLines: true)) }
     console.complain(ending.failureLines)
     // After a loss of quorum, that it is back matters most.
     let startsWithSummary = outcome.quorumChange == .restored

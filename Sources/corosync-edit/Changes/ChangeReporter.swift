@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// Shows the user a change, and asks for a confirmation.
-struct ChangeReporter: EditObserver {
+struct ChangeReporter: WaitObserver {
   let path: String
 
   /// True if the user confirmed the change beforehand, with `--yes`.
@@ -22,6 +22,9 @@ struct ChangeReporter: EditObserver {
 
   /// The signals that can interrupt the change; nil if none are handled.
   let signals: StopSignals?
+
+  /// The running cluster; nil if there is none, or during a job.
+  var cluster: (any ClusterRuntime)?
 
   /// Prints the result of a change before the restart that follows it.
   var showFileOutcome: @Sendable (FileOutcome) -> Void = { _ in }
@@ -48,6 +51,7 @@ struct ChangeReporter: EditObserver {
   }
 
   func willRestart(after outcome: FileOutcome) {
+    progress.end()
     showFileOutcome(outcome)
     signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
   }
@@ -63,11 +67,7 @@ struct ChangeReporter: EditObserver {
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
     let text = PreparedChangeText(edit: migration.edit, path: path)
-    var titles = migration.migration.steps.map(\.title)
-    if case .rejoin(_, let all) = migration.edit.delivery { titles = all }
-    let steps = SeriesText.steps(titles)
-    // The plan would describe the single reload, which corosync refuses.
-    let lines = text.difference + text.derivedChanges + steps + text.warnings
+    let lines = text.previewOfMove(withLines: console.isVerbose) + text.warnings
     if isConfirmed {
       console.note(lines)
       return true
@@ -96,9 +96,19 @@ struct ChangeReporter: EditObserver {
   }
 
   func goOn(with step: SeriesStep) -> Bool {
-    signals?.mayEnd(saying: SeriesText.finalLines(before: step, path))
-    guard asksAtEachStep else { return true }
-    return console.agrees(to: "\(SeriesText.heading(step))?")
+    if asksAtEachStep {
+      // The question can stay open for long, so the cluster is looked at only when a signal comes.
+      signals?.mayEnd(before: step) { finalLines(before: step) }
+      guard console.agrees(to: "\(SeriesText.heading(step))?") else { return false }
+    }
+    guard let signals else { return true }
+    let lines = finalLines(before: step)
+    signals.mayEnd(before: step) { lines }
+    return true
+  }
+
+  private func finalLines(before step: SeriesStep) -> [String] {
+    SeriesText.finalLines(before: step, path, isQuorate: cluster?.isQuorateNow)
   }
 
   func confirm(_ edit: PreparedEdit) -> Bool { ask(edit, "Write this to \(path)?") }
@@ -168,22 +178,41 @@ struct ChangeReporter: EditObserver {
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
     case .written(let id):
-      progress.stage("written; the previous content is saved with change \(id)")
+      progress.stage("written; old content saved with change \(id)")
     case .step(let step): progress.begin(step)
     case .reloading: progress.stage("reloading")
     case .reloadingForPings:
-      progress.stage("reloading once more, so that all links use the new timers")
+      progress.stage("reloading again for the new ping timers")
     case .proving(let version): progress.stage("waiting for every member to run version \(version)")
-    case .waitingFor(let node): progress.stage("still waiting for \(escaped(node))")
-    case .waitingForWord(let seconds):
-      console.note(
-        "all steps are rolled back in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"
-      )
-    case .rollingBack(let reasons):
-      for reason in reasons { console.complain("error: \(reason)") }
-      console.note("rolling back")
+    // The methods of `WaitObserver` are told more about these waits.
+    case .waitingFor, .waitingForWord: break
+    case .rollingBack(let reasons): willRollBack(for: reasons)
     }
   }
+
+  private func willRollBack(for reasons: [String]) {
+    // After a signal, the user has been told already what happens next.
+    let wasAnnounced = isInterruption(reasons)
+    let isPause = wasAnnounced && signals?.pausesSeries == true
+    if !isPause { console.complain(reasons.map { "error: \($0)" }) }
+    if !wasAnnounced { console.note("rolling back") }
+    progress.beginRollback()
+  }
+
+  var showsWaits: Bool { console.showsProgress || (console.isVerbose && !console.isQuiet) }
+
+  func isWaiting(for state: AwaitedState) { progress.stage(state.description) }
+
+  func willAwaitConfirmation(of step: EditOutcome) {
+    guard case .unconfirmed(let seconds) = step.result else { return }
+    let text = OutcomeText(outcome: step, path: path)
+    console.note("all steps are rolled back in \(seconds) s unless \(text.wayToConfirm)")
+  }
+}
+
+extension ClusterRuntime {
+  /// The quorum of this node; nil if corosync has no quorum provider, or does not answer at once.
+  var isQuorateNow: Bool? { (try? state(within: .seconds(1)))?.quorum?.isQuorate }
 }
 
 extension Workloads {

@@ -164,7 +164,7 @@ struct ChangeRunner {
       console.complain("change \(entry.id): \(recovery.explanation)")
     case .declined(let edit) where !console.isInteractive && !edit.takesLinkSteps:
       let text = text(edit, source)
-      console.complain(text.difference + text.plan + text.warnings)
+      console.complain(text.preview(withLines: true) + text.warnings)
       console.complain(.notConfirmed)
       return
     case .declined:

@@ -21,8 +21,13 @@ struct FindingText {
   var syntaxErrors: [String] { SyntaxRule.findings(in: document).flatMap(lines) }
 
   func place(_ range: Range<Int>) -> String {
-    let position = document.position(of: range.lowerBound)
-    let isBehind = addedLine.map { position.line > $0 } ?? false
-    return "\(escaped(path)):\(position.line - (isBehind ? 1 : 0)):\(position.column)"
+    "\(escaped(path)):\(line(of: range)):\(document.position(of: range.lowerBound).column)"
+  }
+
+  /// Returns the number of the line at which a range begins in the file at ``path``.
+  func line(of range: Range<Int>) -> Int {
+    let line = document.position(of: range.lowerBound).line
+    let isBehind = addedLine.map { line > $0 } ?? false
+    return isBehind ? line - 1 : line
   }
 }

@@ -17,13 +17,15 @@ struct OutcomeText {
     case .unchanged: "nothing to do: \(path) is already as requested"
     case .dryRun: "dry run: nothing was written"
     case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
+    case .verified where !outcome.connectedNewLinks.isEmpty:
+      "\(state): \(newLinks), config_version \(version)"
     case .verified where !outcome.nodes.isEmpty:
       "\(state): \(nodes) run config_version \(version)"
     case .verified:
       "\(state): \(members) config_version \(version)"
     case .unconfirmed(let seconds):
-      "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless you run "
-        + "\"\(here: "corosync-edit confirm")\" on this node"
+      "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless "
+        + wayToConfirm
     case .rolledBack where !outcome.lostNodes.isEmpty:
       "rolled back: \(restoredQuorum)the previous configuration is restored on \(nodes), "
         + "config_version \(version); "
@@ -38,6 +40,21 @@ struct OutcomeText {
     case .uncertain:
       "the outcome is uncertain: \(restoredQuorum)\(path) has config_version \(version)"
     }
+  }
+
+  /// The clause that says how and where a change is confirmed.
+  var wayToConfirm: String {
+    // The command tells all other nodes, and it is not known if each can log in to them.
+    let place =
+      outcome.isConfirmableOnAllNodes ? "any node with ssh access to the others" : "this node"
+    return "you run \"\(here: "corosync-edit confirm")\" on \(place)"
+  }
+
+  /// Each node of a change of all nodes has verified its links; otherwise only this one has.
+  private var newLinks: String {
+    let links = outcome.connectedNewLinks
+    let place = outcome.nodes.isEmpty ? "to all other members" : "on \(nodes)"
+    return "\(text(of: links)) \(links.count == 1 ? "is" : "are") connected \(place)"
   }
 
   /// The first clause of a summary if a rollback has restored quorum; otherwise empty.

@@ -38,10 +38,36 @@ struct PreparedChangeText {
 
   /// The ``plan``, after the changed lines if they are wanted or show more than it does.
   func preview(withLines: Bool) -> [String] {
+    if case .coldStart = edit.delivery { return previewOfMove(withLines: withLines) }
     let plan = plan
-    let changesComments = edit.live.document.comments != edit.candidate.document.comments
     let isIncomplete = plan.isEmpty || planText.isShortened || changesComments
     return withLines || isIncomplete ? difference + plan : plan
+  }
+
+  /// The plan of a change that moves or replaces links, after the changed lines if they are wanted
+  /// or show more than it does.
+  func previewOfMove(withLines: Bool) -> [String] {
+    let move = LinkMoveText(plan: LinkMovePlan(of: edit))
+    let whole = wholeChange
+    let changes = move.addresses + whole.changesInSteps(except: move.paths)
+    let isIncomplete = changes.isEmpty || whole.hasShortenedItem || changesComments
+    let lines = changes + planText.derivedChanges + move.interimLinks + stepsOfMove
+    return withLines || isIncomplete ? difference + lines : lines
+  }
+
+  private var stepsOfMove: [String] {
+    if case .rejoin(_, let titles) = edit.delivery { return SeriesText.steps(titles) }
+    return edit.steps.isEmpty ? [] : SeriesText.steps(edit.steps.map(\.title))
+  }
+
+  private var changesComments: Bool {
+    edit.live.document.comments != edit.candidate.document.comments
+  }
+
+  /// The text of all differences; the plan of a cold start has none, because nothing is reloaded.
+  private var wholeChange: PlanText {
+    guard case .coldStart = edit.delivery else { return planText }
+    return PlanText(Plan(from: edit.live, to: edit.candidate), from: edit.live, to: edit.candidate)
   }
 
   private var planText: PlanText { PlanText(edit.plan, from: edit.live, to: edit.candidate) }
@@ -53,9 +79,6 @@ struct PreparedChangeText {
     return lines
   }
 
-  /// The effects on the token timeout and on the votes.
-  var derivedChanges: [String] { planText.derivedChanges }
-
   /// The objections to the change, each with advice.
   var objections: [String] {
     guard edit.obstacles.isEmpty else {
@@ -66,6 +89,13 @@ struct PreparedChangeText {
       + edit.objections.independentHazards.flatMap {
         Objection($0).lines(at: $0.range.map(text.place))
       } + failedChecks
+  }
+
+  /// The line of the first of the ``objections`` that has one; nil if none has.
+  var lineOfFirstObjection: Int? {
+    let ranges =
+      edit.objections.findings.map(\.range) + edit.objections.independentHazards.compactMap(\.range)
+    return ranges.first.map(findingText.line)
   }
 
   /// The objections, one line each, for a change that another option or command can make.

@@ -18,6 +18,9 @@ struct SeriesRunner {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       console.output(text.result(withHealthyMembers: console.isVerbose))
     }
+    if text.hasStoppedHalfway {
+      console.complain(text.clusterLines(isQuorate: target.cluster?.isQuorateNow))
+    }
     // Only the warnings of the last step still apply.
     var warnings = (outcome.warnings + (outcome.lastStep?.warnings ?? [])).uniqued()
     // These were shown before the question, which a dry run does not ask.

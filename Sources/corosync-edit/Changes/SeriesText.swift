@@ -22,10 +22,7 @@ struct SeriesText {
     titles.enumerated().map { "  \($0 + 1). \($1)" }
   }
 
-  static func heading(_ step: SeriesStep) -> String {
-    let what = step.isUndone ? "rolling back step" : "step"
-    return "\(what) \(step.number) of \(step.count): \(step.title)"
-  }
+  static func heading(_ step: SeriesStep) -> String { StepHeading(step).description }
 
   let outcome: SeriesOutcome
   let path: String
@@ -49,6 +46,7 @@ struct SeriesText {
     case .paused, .stopped: "stopped: \(positionText)"
     case .failed(let step) where step.result.exitStatus == .rolledBack && outcome.position == 0:
       "rolled back: \(restoredQuorum)\(Self.unchanged(in: outcome.series.contents))\(extent)"
+    case .failed where outcome.wasInterrupted: "stopped: \(restoredQuorum)\(positionText)\(extent)"
     case .failed(let step) where step.result.exitStatus == .rolledBack:
       "the step was rolled back: \(restoredQuorum)\(positionText)\(extent)"
     case .failed(let step) where step.quorumChange == .lostAfterwards:
@@ -65,6 +63,9 @@ struct SeriesText {
   /// The reasons for a failure, except those that were printed when a rollback began.
   var failureLines: [String] {
     switch outcome.ending {
+    case .failed where outcome.wasInterrupted: []
+    // The error would say that nothing was written, which is true only of the next step.
+    case .stopped(.interrupted) where outcome.position > 0: []
     case .stopped(let error): error.lines(for: path)
     case .failed(let step) where step.result.exitStatus != .done:
       OutcomeText(outcome: step, path: path).failureLines
@@ -150,11 +151,43 @@ struct SeriesText {
     }
   }
 
+  /// True if the series has come to rest before its end, in a state that was verified.
+  var hasStoppedHalfway: Bool {
+    switch outcome.ending {
+    case .paused, .stopped, .dropped: outcome.position > 0
+    case .failed(let step) where step.result.exitStatus == .rolledBack:
+      outcome.position > 0 || outcome.wasInterrupted
+    case .failed, .completed, .dryRun, .unconfirmed, .overtaken: false
+    }
+  }
+
+  /// Returns the line about the cluster after a series that has stopped halfway.
+  func clusterLines(isQuorate: Bool?) -> [String] {
+    // The summary has said already that quorum is back.
+    let isKnown = isQuorate == true && !restoredQuorum.isEmpty
+    return Self.clusterLines(
+      isQuorate: isKnown ? nil : isQuorate,
+      temporaryLinks: outcome.series.temporaryLinks(at: outcome.position))
+  }
+
+  /// Returns one line with the quorum and the links; none if there is nothing to say of either.
+  static func clusterLines(isQuorate: Bool?, temporaryLinks links: [LinkNumber]) -> [String] {
+    var clauses: [String] = []
+    if let isQuorate {
+      clauses.append(isQuorate ? "the cluster is quorate" : "this node is NOT quorate")
+    }
+    if !links.isEmpty {
+      clauses.append("temporary \(text(of: links)) \(links.count == 1 ? "remains" : "remain")")
+    }
+    return clauses.isEmpty ? [] : [clauses.joined(separator: "; ")]
+  }
+
   /// The message if the program ends before a step.
-  static func finalLines(before step: SeriesStep, _ path: String) -> [String] {
+  static func finalLines(before step: SeriesStep, _ path: String, isQuorate: Bool?) -> [String] {
     let position = step.isUndone ? step.number : step.number - 1
     let ways = step.isReversible ? advice : Array(advice.prefix(1))
-    return ["stopped: \(positionText(position, of: step.count, path))"] + ways
+    return ["stopped: \(positionText(position, of: step.count, path))"]
+      + clusterLines(isQuorate: isQuorate, temporaryLinks: step.temporaryLinks) + ways
   }
 
   var advice: [String] {

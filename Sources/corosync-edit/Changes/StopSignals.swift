@@ -10,10 +10,13 @@ import Synchronization
 final class StopSignals: StopSignalHandler {
   private struct State {
     /// The message if a signal ends the program at once; `status` is the exit status in that case.
-    var finalLines: [String]
+    var finalLines: @Sendable () -> [String]
     var status: ExitStatus
 
     var isWriting = false
+
+    /// True if the change is a step of a series whose earlier steps stay after a signal.
+    var pausesSeries = false
 
     /// The reason to undo the change; nil before the first signal.
     var reason: String?
@@ -36,7 +39,7 @@ final class StopSignals: StopSignalHandler {
     let store = target.store
     let path = target.path
     let release = target.release
-    let state = State(finalLines: finalLines, status: status)
+    let state = State(finalLines: { finalLines }, status: status)
     self.init(target.console, state, consequence: "an unverified change is rolled back") {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
@@ -49,7 +52,7 @@ final class StopSignals: StopSignalHandler {
 
   /// Handles the signals during a job.
   convenience init(ofJob console: Console) {
-    let state = State(finalLines: ["nothing was changed"], status: .refused)
+    let state = State(finalLines: { ["nothing was changed"] }, status: .refused)
     // A repair, and a job past its point of no return, would leave nodes down if they stopped.
     self.init(console, state, consequence: "the job is rolled back if possible, or else finished") {
       "aborted: the job is not finished; to finish it, run the same command again"
@@ -70,6 +73,9 @@ final class StopSignals: StopSignalHandler {
   /// The reason to undo the change; nil if there was no signal.
   var reason: String? { state.withLock { $0.reason } }
 
+  /// True if a signal stops a series at its last verified step.
+  var pausesSeries: Bool { state.withLock { $0.pausesSeries } }
+
   /// Makes later signals undo the change instead of ending the program.
   func willWrite() { state.withLock { $0.isWriting = true } }
 
@@ -78,8 +84,19 @@ final class StopSignals: StopSignalHandler {
     state.withLock { state in
       state.isWriting = false
       guard let finalLines else { return }
-      state.finalLines = finalLines
+      state.finalLines = { finalLines }
       state.status = status
+      state.pausesSeries = false
+    }
+  }
+
+  /// Makes later signals end the program at once, until it writes the step of a series.
+  func mayEnd(before step: SeriesStep, saying finalLines: @escaping @Sendable () -> [String]) {
+    state.withLock { state in
+      state.isWriting = false
+      state.finalLines = finalLines
+      state.status = .refused
+      state.pausesSeries = step.canPause
     }
   }
 
@@ -89,7 +106,7 @@ final class StopSignals: StopSignalHandler {
       if console.isInteractive { console.complain("") }
       guard state.isWriting else {
         console.complain("error: stopped by \(name)")
-        console.complain(state.finalLines)
+        console.complain(state.finalLines())
         return Invocation.current.exit(with: state.status)
       }
       guard state.reason == nil else {
@@ -97,7 +114,13 @@ final class StopSignals: StopSignalHandler {
         return Invocation.current.exit(with: .uncertain)
       }
       state.reason = "stopped by \(name)"
-      console.complain("stopping: \(consequence); a second signal aborts immediately")
+      let next =
+        if state.pausesSeries {
+          "\(name): stopping at the last verified step"
+        } else {
+          "stopping: \(consequence)"
+        }
+      console.complain("\(next); a second signal aborts immediately")
     }
   }
 }

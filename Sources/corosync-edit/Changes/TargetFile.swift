@@ -109,6 +109,8 @@ final class TargetFile: Sendable {
     var options = options
     options.release = release
     options.nodeSetup.profile = profile
+    var observer = observer
+    observer.cluster = cluster
     return live.editor(options, observer: observer)
   }
 

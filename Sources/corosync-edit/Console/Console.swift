@@ -152,13 +152,16 @@ extension Console {
   /// Shows the progress of long work on a terminal, until something else is printed.
   func progress(_ text: String) {
     guard showsProgress else { return }
-    // A line that is broken can't be overwritten.
-    let width = max(1, Self.size(of: STDERR_FILENO)?.columns ?? 80) - 1
-    ProgressLine.show(String(printable(text).prefix(width)))
+    ProgressLine.show(String(printable(text).prefix(progressWidth)))
   }
 
-  /// Shows a stage of a change: as progress, or with `--verbose` as a line that stays.
-  func stage(_ text: String) { isVerbose ? note(text) : progress(text) }
+  /// The columns that the progress may take: a line that is broken can't be overwritten.
+  var progressWidth: Int { max(1, Self.size(of: STDERR_FILENO)?.columns ?? 80) - 1 }
+
+  /// Returns the progress for things or machines that take long.
+  static func waitText(for names: [String]) -> String {
+    "waiting for \(list(names.map { escaped($0) }))"
+  }
 }
 
 /// The line below an error or a warning that says what to do.

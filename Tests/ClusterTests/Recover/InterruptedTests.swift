@@ -136,6 +136,7 @@ extension ClusterTests {
       }
       move.interrupt()
       try move.expect("stopped: 1 of 4 steps applied")
+      try move.expect("the cluster is quorate; temporary links 1 and 2 remain")
       try move.expect("to roll back: corosync-edit recover --back")
       #expect(try move.end() == 1)
       let back = try lab.edit("recover", "--back")

@@ -222,6 +222,7 @@ extension PlainClusterTests {
       let before = try lab.commonFile()
       let result = try change("set", "totem.token", "4300", "--confirm-within", "60s")
       #expect(result.output.contains("automatic rollback in 60 s unless you run"), "\(result)")
+      #expect(result.output.contains("confirm\" on any node with ssh access"), "\(result)")
       #expect(try lab.commonFile().contains("token: 4300"))
       let other = try change("set", "totem.token", "4400", from: "dos", status: 1)
       #expect(other.errors.contains("is waiting for confirmation"), "\(other)")

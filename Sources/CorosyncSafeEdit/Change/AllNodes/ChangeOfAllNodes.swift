@@ -74,7 +74,11 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     if let seconds = perChange.confirmWithin {
       let reasons = refusals(of: .awaitWord(seconds: seconds))
       guard reasons.isEmpty else { return rollBack(for: reasons) }
-      return outcome(.unconfirmed(seconds: seconds), version)
+      var outcome = outcome(.unconfirmed(seconds: seconds), version)
+      outcome.isConfirmableOnAllNodes =
+        edit.candidate.nodeIDs.isSubset(of: group.map(\.node))
+        && Set(group.map(\.shell.program)).count == 1
+      return outcome
     }
     let reasons = refusals(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
@@ -185,7 +189,11 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     observer.report(.proving(version: version))
     let start = clock.uptime()
     var isTold = false
+    var watch = VerificationWatch(
+      of: isStoppable ? edit.candidate : edit.live, version: version, before: edit.state,
+      on: cluster, from: start, telling: observer)
     let answers = group.ask(.prove, within: loadLimit) { node in
+      watch?.update(at: clock.uptime(), awaiting: node)
       if !isTold, clock.uptime() - start > .seconds(3) {
         isTold = true
         observer.report(.waitingFor(node.label))

@@ -164,6 +164,7 @@ struct ContentLoader: ReadsLocalNode {
     var end: String?
     /// The time since which all remaining failures are dead links that the change accepts.
     var restingSince: Duration?
+    var announcer = WaitAnnouncer(to: observer)
     _ = try cluster.wait(within: localNode.timeLimit) { (state) throws(RuntimeError) in
       last = state
       end = whenSeen(state)
@@ -171,6 +172,9 @@ struct ContentLoader: ReadsLocalNode {
       failures = Verification.failures(
         of: configuration, version: version, in: state, before: before
       ).filter { !isForced($0) }
+      announcer?.announce(
+        AwaitedState(failures, of: configuration, version: version)
+          ?? AwaitedState(checksOf: configuration, before: before, on: nil))
       // The whole map is read last, because this takes many calls.
       if failures.allSatisfy(isDispensable) {
         failures += try expected.failures(on: cluster, within: localNode.timeLimit)

@@ -1,5 +1,5 @@
-import CorosyncConf
-import CorosyncStore
+package import CorosyncConf
+package import CorosyncStore
 
 /// The names of links in messages.
 ///
@@ -12,7 +12,7 @@ struct LinkNames {
   init(in contents: [Configuration]) {
     guard let first = contents.first, let last = contents.last else { return }
     for content in contents {
-      for link in content.links where !first.links.contains(link) && !last.links.contains(link) {
+      for link in content.links(besides: first, last) {
         let addresses = content.addresses(on: link)
         if let new = last.links.first(where: { last.addresses(on: $0) == addresses }) {
           temporary[link] = "the new network of link \(new) (temporary link \(link))"
@@ -28,6 +28,16 @@ struct LinkNames {
     let lasting = links.filter { temporary[$0] == nil }
     if lasting.isEmpty { return (list(links.compactMap { temporary[$0] }), links.count > 1) }
     return (lasting.phrase, lasting.count > 1)
+  }
+}
+
+extension ChangeSeries.Plan {
+  /// Returns the temporary links that the file has after this number of steps.
+  package func temporaryLinks(at position: Int) -> [LinkNumber] {
+    guard let first = contents.first, let last = contents.last, contents.indices.contains(position)
+    else { return [] }
+    return Configuration(Document(contents[position]))
+      .links(besides: Configuration(Document(first)), Configuration(Document(last)))
   }
 }
 

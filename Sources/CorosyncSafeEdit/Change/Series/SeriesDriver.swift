@@ -141,7 +141,9 @@ struct SeriesDriver: UsesEditContext {
     }
     return EditOutcome(
       result: result, edit: edit, entry: series.steps.first?.entry ?? last.entry,
-      version: last.version, nodes: last.nodes, quorumChange: last.quorumChange, state: last.state,
+      version: last.version, nodes: last.nodes,
+      isConfirmableOnAllNodes: last.isConfirmableOnAllNodes, quorumChange: last.quorumChange,
+      state: last.state,
       warnings: series.warnings + last.warnings)
   }
 }

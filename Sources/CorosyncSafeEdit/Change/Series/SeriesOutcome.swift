@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 public import CorosyncStore
 import SystemPackage
 
@@ -34,6 +34,15 @@ public struct SeriesStep: Sendable, Hashable {
 
   /// The reasons why an earlier attempt has failed; empty for the first one.
   package internal(set) var reasonsForRetry: [Objection] = []
+
+  /// True if an interruption keeps the earlier steps, so that the series can be continued.
+  package internal(set) var canPause = false
+
+  /// True if the series is itself a step of a job.
+  package internal(set) var isPartOfJob = false
+
+  /// The temporary links that the file has before the step.
+  package internal(set) var temporaryLinks: [LinkNumber] = []
 
   init(number: Int, of titles: [String], isUndone: Bool = false, isReversible: Bool = true) {
     self.isReversible = isReversible
@@ -84,6 +93,9 @@ public struct SeriesOutcome: Sendable {
 
   /// True if the series ended with no step applied, and has left no record to resume.
   package internal(set) var wasDiscarded = false
+
+  /// True if the failed step was rolled back only because the user has stopped it.
+  package internal(set) var wasInterrupted = false
 
   /// The `config_version` of the file; after a success, the one that the nodes were seen to run.
   ///

@@ -33,7 +33,11 @@ struct SeriesStepLoop: UsesEditContext {
     while position != goal {
       let next = direction == .back ? position - 1 : position + 1
       let number = max(position, next)
-      let step = SeriesStep(number: number, of: plan.titles, isUndone: direction == .back)
+      var step = SeriesStep(number: number, of: plan.titles, isUndone: direction == .back)
+      // A caller that does not wait treats the steps as one change, and rolls all of them back.
+      step.canPause = waitsForConfirmation
+      step.isPartOfJob = role.job != nil
+      step.temporaryLinks = plan.temporaryLinks(at: position)
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
@@ -48,13 +52,18 @@ struct SeriesStepLoop: UsesEditContext {
           position = next
           return outcome(.completed)
         case .unconfirmed(let seconds):
+          (observer as? any WaitObserver)?.willAwaitConfirmation(of: result)
           observer.report(.waitingForWord(seconds: seconds))
           switch decision(about: result.entry) {
           case .confirmed: outcomes.append(result)
           case .rolledBack: return undoUnconfirmed(from: position)
           case .unknown: return outcome(.failed(result))
           }
-        case .rolledBack, .uncertain, .dryRun: return outcome(.failed(result))
+        case .rolledBack(let reasons):
+          var failure = outcome(.failed(result))
+          failure.wasInterrupted = observer.isInterruption(reasons)
+          return failure
+        case .uncertain, .dryRun: return outcome(.failed(result))
         }
       } catch {
         return outcome(.stopped(error))

@@ -16,6 +16,15 @@ struct EditCommand: ChangingCommand {
 
   @OptionGroup var options: AllChangeOptions
 
+  /// The way in which a round of editing begins.
+  private enum Start {
+    /// The editor opens, at this line if there is one.
+    case inEditor(line: Int?)
+
+    /// The copy has the user's text already.
+    case saved
+  }
+
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(target, change)
@@ -29,8 +38,8 @@ struct EditCommand: ChangingCommand {
     var copy = try WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
     runner.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
-      var isSaved = false
-      while let bytes = try edited(&copy, isSaved: isSaved, runner, editor) {
+      var start = Start.inEditor(line: nil)
+      while let bytes = try edited(&copy, from: start, runner, editor) {
         guard bytes != draft else {
           copy.remove()
           throw CommandError(.refused, "nothing was added, so nothing was written")
@@ -41,10 +50,10 @@ struct EditCommand: ChangingCommand {
           return
         } catch SafeEditError.staleCandidate {
           // Somebody changed the file while the user was asked.
-          isSaved = true
+          start = .saved
         } catch let error as SafeEditError {
           try show(error, of: bytes, in: &copy, runner)
-          isSaved = false
+          start = .inEditor(line: firstLine(with: error, in: copy))
         }
       }
       copy.close()
@@ -52,6 +61,13 @@ struct EditCommand: ChangingCommand {
       copy.close()
       throw error
     }
+  }
+
+  /// Returns the line of the copy that has the first objection; nil if none names a line.
+  private func firstLine(with error: SafeEditError, in copy: WorkingCopy) -> Int? {
+    guard case .refused(let edit) = error else { return nil }
+    return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true)
+      .lineOfFirstObjection
   }
 
   /// The message if a signal ends the program before anything was written.
@@ -101,14 +117,13 @@ struct EditCommand: ChangingCommand {
   /// The user edits again until the content is based on the current file, unless `--force base` is
   /// given.
   private func edited(
-    _ copy: inout WorkingCopy, isSaved: Bool, _ runner: ChangeRunner, _ editor: UserTextEditor
+    _ copy: inout WorkingCopy, from start: Start, _ runner: ChangeRunner, _ editor: UserTextEditor
   ) throws -> [UInt8]? {
-    var isSaved = isSaved
+    var start = start
     while true {
       runner.signals?.mayEnd(saying: finalLines(copy))
       let stamp = copy.stamp
-      if !isSaved { try editor.open(copy.path) }
-      isSaved = false
+      if case .inEditor(let line) = start { try editor.open(copy.path, at: line) }
       let bytes = try copy.read()
       if bytes == copy.original, !(try choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner))
       {
@@ -117,7 +132,7 @@ struct EditCommand: ChangingCommand {
       }
       let live = try runner.target.store.read().bytes
       if live != copy.original, !change.overridden.force.contains("base") {
-        isSaved = try bringUp(&copy, to: live, runner.target)
+        start = try bringUp(&copy, to: live, runner.target) ? .saved : .inEditor(line: nil)
         continue
       }
       return bytes

@@ -260,7 +260,8 @@ struct SeriesTests {
       Issue.record("\(outcome.ending)")
       return
     }
-    #expect(outcome.position == 1)
+    #expect(outcome.position == 1 && outcome.wasInterrupted)
+    #expect(outcome.series.temporaryLinks(at: 1) == [1, 2])
     #expect(bench.cluster.versions == [10, 10, 10])
     #expect(try series() != nil)
   }

@@ -1,0 +1,89 @@
+import TestSupport
+import Testing
+
+extension MovingClusterTests {
+  /// What a user sees of changes of links, on a terminal of 80 columns.
+  struct MoveScreenTests {
+    private static let move = ["link", "move", "0", "--network", "10.10.1.0/24"]
+
+    private static let plan = [
+      "move link 0:",
+      "  uno   10.10.0.1  -> 10.10.1.1",
+      "  dos   10.10.0.2  -> 10.10.1.2",
+      "  tres  10.10.0.3  -> 10.10.1.3",
+      "temporary link 1 will use UDP port 5406 on the new addresses",
+      "temporary link 2 will use UDP port 5407 on the old addresses",
+      "link 1 will carry the traffic while link 0 is replaced",
+      "in 4 steps, each verified on all nodes:",
+    ]
+
+    private func terminal(_ words: [String], in lab: LabCluster) throws -> CommandTerminal {
+      try lab.terminal(["env", "TERM=xterm"] + LabCluster.program + words, on: "uno", columns: 80)
+    }
+
+    /// Returns the lines that stay on the screen: each has only what came after it was last erased.
+    private func lines(of terminal: CommandTerminal) -> [String] {
+      terminal.screen.replacing(/[^\r\n]*\r\u{1B}\[K|\u{1B}\[[0-9]*m/, with: "")
+        .split(whereSeparator: \.isNewline).map(String.init)
+    }
+
+    @Test(arguments: ["--ssh", "--shared"])
+    func aBlockedPortIsNamedWhileTheMoveWaits(kind: String) throws {
+      let lab = try LabCluster([kind])
+      defer { lab.takeDown() }
+      try lab.filter(["udp dport 5406 drop"])
+      let terminal = try terminal(Self.move, in: lab)
+      try terminal.expect("Begin? [y/N]")
+      #expect(lines(of: terminal).contains(Self.plan), "\(terminal.screen)")
+      try terminal.type("y")
+      try terminal.expect(
+        "step 1 of 4: add temporary links 1...: waiting for link 1 to connect (UDP 5406)")
+      terminal.interrupt()
+      #expect(try terminal.end() == 4, "\(terminal.screen)")
+      #expect(!terminal.screen.contains("waiting for uno"), "\(terminal.screen)")
+      #expect(lines(of: terminal).count { $0.contains("roll") } == 1, "\(terminal.screen)")
+    }
+
+    @Test func afterCtrlCTheStateIsToldOnceAndTheAdviceWorks() throws {
+      let lab = try LabCluster(["--ssh"])
+      defer { lab.takeDown() }
+      // The port of link 0 is closed only on the new network, so the third step waits.
+      try lab.filter(["ip daddr 10.10.1.0/24 udp dport 5405 drop"])
+      let terminal = try terminal(Self.move + ["--yes"], in: lab)
+      try terminal.expect("waiting for link 0 to connect (UDP 5405)", within: .seconds(120))
+      terminal.interrupt()
+      #expect(try terminal.end() == 4, "\(terminal.screen)")
+      #expect(
+        lines(of: terminal).suffix(6) == [
+          "SIGINT: stopping at the last verified step; a second signal aborts immediately",
+          "stopped: 2 of 4 steps applied on all 3 nodes, config_version 5",
+          "the cluster is quorate; temporary links 1 and 2 remain",
+          "to continue: corosync-edit recover",
+          "to roll back: corosync-edit recover --back",
+          "to keep the current state: corosync-edit recover --keep",
+        ], "\(terminal.screen)")
+      try lab.filter([])
+      let recovered = try lab.edit("recover")
+      #expect(recovered.status == 0 && !recovered.errors.contains("remain"), "\(recovered)")
+    }
+
+    @Test func plansNameTheLinkThatCarriesTheTraffic() throws {
+      let lab = try LabCluster(["--ssh", "--networks", "3"])
+      defer { lab.takeDown() }
+      let alone = try lab.edit(Self.move + ["--dry-run"])
+      #expect(alone.lines.starts(with: Self.plan), "\(alone)")
+
+      let added = try lab.edit("link", "add", "--network", "10.10.2.0/24", "--yes")
+      let done = "done: link 1 is connected on uno, dos and tres, config_version 2"
+      #expect(added.lines.first?.hasPrefix("add link 1: ") == true, "\(added)")
+      #expect(added.lines.last == done, "\(added)")
+
+      let port = try lab.edit("link", "set", "1", "--port", "5500", "--dry-run")
+      let plan = [
+        "totem.interface.1.mcastport: unset -> 5500",
+        "link 0 will carry the traffic while link 1 is replaced",
+      ]
+      #expect(port.lines.starts(with: plan), "\(port)")
+    }
+  }
+}
