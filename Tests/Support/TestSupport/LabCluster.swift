@@ -17,6 +17,9 @@ public final class LabCluster: Sendable {
   /// The reason why no lab with the pmxcfs of Proxmox VE can run here; nil if one can.
   public static let pmxcfsObstacle = obstacle(to: ["--like-hosts"])
 
+  /// The reason why no lab with Pacemaker and a name server can run here; nil if one can.
+  public static let dnsObstacle = obstacle(to: ["--dns", "--pacemaker"])
+
   /// The time after which `corosync-edit` counts as hanging.
   ///
   /// Beside other labs, the certificates of a quorum device alone can take over a minute.
@@ -182,6 +185,9 @@ public final class LabCluster: Sendable {
 
   /// Controls the sshd of a node: `start`, `stop`, `freeze` or `thaw`.
   public func ssh(_ verb: String, _ node: String) throws { try lab(["ssh", verb, node]) }
+
+  /// Controls the name server: `start`, `stop`, `freeze`, `thaw`, or `slow` or `fast` and a node.
+  public func dns(_ arguments: [String]) throws { try lab(["dns"] + arguments) }
 
   /// The folder with all files of the lab.
   public var labFolder: String {
