@@ -238,7 +238,7 @@ extension World.State {
       let bytes: [UInt8]
       let hosts: [String: String]
     }
-    let hosts = site?.machines[node].hosts ?? [:]
+    let hosts = site?.machines[node].resolvableHosts ?? [:]
     return results.value(for: Input(bytes: bytes, hosts: hosts)) { Loaded(bytes, hosts: hosts) }
   }
 

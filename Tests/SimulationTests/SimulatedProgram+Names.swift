@@ -7,9 +7,13 @@ import Synchronization
 /// The host names of a machine, and the addresses that its daemon has made of them.
 extension SimulatedProgram: LinkRuntime {
   var resolver: Resolver? {
-    let hosts = world.state.withLock { $0.site?.machines[node].hosts } ?? [:]
-    if hosts.isEmpty { return nil }
-    return Resolver { name in [hosts[name].flatMap { IPAddress($0) }].compactMap(\.self) }
+    guard let machine = world.state.withLock({ $0.site?.machines[node] }), !machine.hosts.isEmpty
+    else { return nil }
+    var resolver = Resolver(timed: { names, _ in
+      Dictionary(uniqueKeysWithValues: names.map { ($0, machine.lookUp($0)) })
+    })
+    resolver.nameServers = { [Site.nameServerAddress] }
+    return resolver
   }
 
   /// Of all that a daemon reads along with its file, only host names are checked.
@@ -25,6 +29,19 @@ extension SimulatedProgram: LinkRuntime {
     let other = Int(peer.rawValue) - 1
     return world.state.withLock { state in
       state.nodes.indices.contains(other) ? state.links(from: node, to: other) : []
+    }
+  }
+}
+
+extension Site.Machine {
+  /// Returns at once, with the time that the lookup would take.
+  fileprivate func lookUp(_ name: String) -> HostLookup {
+    let addresses = [hosts[name].flatMap { IPAddress($0) }].compactMap(\.self)
+    guard namesInDNS.contains(name) else { return HostLookup(finding: addresses) }
+    return switch nameServer {
+    case .working: HostLookup(finding: addresses, after: .milliseconds(1))
+    case .slow: HostLookup(finding: addresses, after: .seconds(5))
+    case .dead: HostLookup(.noAnswer, after: .seconds(8))
     }
   }
 }

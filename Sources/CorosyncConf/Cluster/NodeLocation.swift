@@ -81,7 +81,8 @@ extension Configuration {
 
   /// Returns the locations of the nodes on all their links, in the order of the file.
   package func locations(seenFrom viewpoints: [NodeLocation.Viewpoint]) -> [NodeLocation] {
-    nodes.flatMap { node -> [NodeLocation] in
+    for viewpoint in viewpoints { viewpoint.resolver?.prefetch(hostNames) }
+    return nodes.flatMap { node -> [NodeLocation] in
       guard let id = node.id?.value else { return [] }
       return links.compactMap { link in
         node.addresses[link].map { location(of: id, on: link, at: $0.value, seenFrom: viewpoints) }

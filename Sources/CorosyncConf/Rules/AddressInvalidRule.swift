@@ -22,7 +22,7 @@ enum AddressInvalidRule: Rule {
       guard address.meaning.isUsable(links.families, subject.options.resolver) == false else {
         return nil
       }
-      let message = message(address.value, address.meaning, links.families)
+      let message = message(address.value, address.meaning, subject)
       return finding(at: address.range, message + otherWay(address.meaning, subject))
     }
   }
@@ -35,15 +35,15 @@ enum AddressInvalidRule: Rule {
     return "; use one, or remove \"ip_version: \(redacted(version))\""
   }
 
-  static func message(
-    _ value: String, _ text: IPOrHostName, _ families: [IPAddress.Family]
-  ) -> String {
+  static func message(_ value: String, _ text: IPOrHostName, _ subject: RuleSubject) -> String {
     let value = "\"\(redacted(value))\""
-    let wanted = families.map(\.rawValue).joined(separator: " or ")
+    let wanted = subject.links.families.map(\.rawValue).joined(separator: " or ")
     return switch text {
     case .invalid where value == "\"\"": "the address is empty; set it to the node's address"
     case .invalid: "\(value) is neither an IP address nor a host name"
     case .address: "\(value) is not an \(wanted) address, which this cluster uses"
+    case .name(let name) where subject.options.resolver?.answer(for: name) == .noAnswer:
+      "host name \(value) can't be resolved, because no name server answers"
     case .name: "host name \(value) has no \(wanted) address"
     }
   }

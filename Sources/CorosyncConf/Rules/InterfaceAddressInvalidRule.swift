@@ -29,7 +29,7 @@ enum InterfaceAddressInvalidRule: Rule {
       let address = IPOrHostName(written.value)
       guard address.isUsable(links.families, subject.options.resolver) == false else { return nil }
       return finding(
-        at: written.range, AddressInvalidRule.message(written.value, address, links.families))
+        at: written.range, AddressInvalidRule.message(written.value, address, subject))
     }
   }
 }

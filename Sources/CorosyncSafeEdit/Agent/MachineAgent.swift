@@ -107,6 +107,9 @@ package struct MachineAgent {
       let editor = try live().editor(change.options(reachingFrom: machine))
       return .output(try JSONEncoder().encode(editor.perform(change)))
     case .awaitPmxcfs: return .output(try JSONEncoder().encode(machine.awaitPmxcfs()))
+    case .lookUp(let request):
+      guard let resolver = machine.resolver else { throw NodeRefusal("it can't look up names") }
+      return .output(try JSONEncoder().encode(NameLookups(answering: request, by: resolver)))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))

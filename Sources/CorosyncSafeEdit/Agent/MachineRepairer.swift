@@ -104,9 +104,9 @@ extension MachineRepairer {
       facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
     }
     let resolver = machine.resolver
-    for name in request.hostNames.sorted().prefix(Self.nameLimit) {
-      facts.names[name] = resolver?.addresses(of: name).map(\.description)
-    }
+    let names = Array(request.hostNames.sorted().prefix(Self.nameLimit))
+    facts.lookups = resolver.map { NameLookups(of: names, by: $0) }
+    facts.names = facts.lookups?.addresses ?? [:]
     if let file = running?.configuration, file.hasHostNames, let cluster {
       addAddresses(cluster.addressesInUse(for: file, by: daemon), of: file, resolver, to: &facts)
     }

@@ -89,7 +89,8 @@ extension NodeAgent {
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
-    let now = try cluster.state(within: LocalDaemonProcess.askLimit)
+    let patience = min(ReloadPause.longestHarmless(for: content), staged.options.proofLimit)
+    let now = try cluster.state(within: max(LocalDaemonProcess.askLimit, patience))
     let before =
       isRollback ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
     let loader = isRollback ? staged.loader.acceptingDeadLinks : staged.loader

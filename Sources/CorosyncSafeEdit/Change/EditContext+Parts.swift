@@ -56,6 +56,10 @@ extension EditContext {
     return check
   }
 
+  var nameLookupCheck: NameLookupCheck {
+    NameLookupCheck(localNode: localNode, reach: options.reach, forced: perChange.forced)
+  }
+
   func copies(highestOfOthers: UInt64 = 0) -> ProxmoxFileCopies {
     ProxmoxFileCopies(
       localNode: localNode, reach: options.reach, reader: localNode.setup.copyReader,

@@ -109,8 +109,9 @@ public struct EditOptions: Sendable {
   /// rules, without rules about files that the daemon can't read. There are also `base` for a
   /// candidate that is older than the file, `hard-links` for a file with several hard links,
   /// `link-quality` for a new link that loses packets or is slow, `knet-mtu-too-high` for a
-  /// `knet_mtu` above the path MTU, `knet-mtu-unmeasured` for one that can't be measured, and
-  /// `daemon-refuses` for objections of a node's own corosync.
+  /// `knet_mtu` above the path MTU, `knet-mtu-unmeasured` for one that can't be measured,
+  /// `slow-name-lookup` for host names that take too long to resolve, and `daemon-refuses` for
+  /// objections of a node's own corosync.
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
@@ -119,7 +120,7 @@ public struct EditOptions: Sendable {
       .union(SeparationCheck.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName, KnetMTUCheck.name]
-      ).union([KnetMTUCheck.unmeasuredName])
+      ).union([KnetMTUCheck.unmeasuredName, ReloadPause.checkName])
   }
 
   /// The checks that do not apply to a rollback, because the cluster has run its content before.

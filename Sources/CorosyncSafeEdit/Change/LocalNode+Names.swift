@@ -14,6 +14,21 @@ extension ReadsLocalNode {
     return file.unreliableNames(in: state, localNode.host?.resolver)
   }
 
+  /// Returns members with the addresses in use in place of names for which no name server answers.
+  ///
+  /// Without these addresses, ssh could not reach the nodes while DNS is down.
+  func pinningUnansweredNames(of nodes: [Node]) -> [Node] {
+    guard nodes.contains(where: { !$0.hostNames.isEmpty }), let resolver = localNode.host?.resolver,
+      let live = try? liveConfiguration(), let state = try? clusterState()
+    else { return nodes }
+    let unanswered = live.locations(in: state, resolver).filter { location in
+      location.isName && resolver.answer(for: location.written) == .noAnswer
+    }
+    if unanswered.isEmpty { return nodes }
+    let pinned = live.pinning(unanswered)
+    return nodes.map { pinned.node($0.id?.value) ?? $0 }
+  }
+
   /// Returns the addresses that a change writes in place of such names, by these names.
   func namesPinned(from old: Configuration, to new: Configuration, _ state: ClusterState?)
     -> [String: String]

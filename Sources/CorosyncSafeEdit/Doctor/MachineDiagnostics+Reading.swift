@@ -247,10 +247,7 @@ extension MachineDiagnostics {
     let written = file?.nodes.flatMap(\.addresses.texts) ?? []
     let host = file?.quorum.device?.net.host?.value
     let names = Set(written + [own] + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
-    return Dictionary(
-      uniqueKeysWithValues: names.prefix(64).map { name in
-        (name, resolver.addresses(of: name).map(\.description))
-      })
+    return NameLookups(of: Array(names.prefix(64)), by: resolver).addresses
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {

@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncStore
 import Glibc
 import Synchronization
 
@@ -7,12 +8,10 @@ extension Resolver {
   /// look up names.
   package static var system: Resolver? {
     #if Runtime
-    let known = Mutex<[String: [IPAddress]]>([:])
-    return Resolver { name in
-      let addresses = known.withLock { $0[name] } ?? lookUp(name)
-      known.withLock { $0[name] = addresses }
-      return addresses
-    }
+    let system = SystemResolver()
+    var resolver = Resolver(timed: { system.lookups(of: $0, family: $1) })
+    resolver.nameServers = { SystemResolver.nameServers }
+    return resolver
     #else
     return nil
     #endif
@@ -22,19 +21,81 @@ extension Resolver {
   package static func canLookUp(_ host: String) -> Bool {
     system != nil && !host.isEmpty && IPAddress(host.prefix { $0 != "%" }) == nil
   }
+}
 
-  #if Runtime
-  private static func lookUp(_ name: String) -> [IPAddress] {
+#if Runtime
+/// Calls getaddrinfo(3) with a time limit, and remembers the results.
+private final class SystemResolver: Sendable {
+  private struct Question: Hashable {
+    let name: String
+    let family: IPAddress.Family?
+  }
+
+  /// Long enough for glibc to pass over one silent name server, which takes 5 s by default.
+  private static let timeLimit = Duration.seconds(8)
+
+  /// The number of lookups that run at the same time, each on a thread of its own.
+  private static let atOnce = 128
+
+  private let known = Mutex<[Question: HostLookup]>([:])
+
+  /// The name servers in resolv.conf(5), which glibc asks in this order.
+  static var nameServers: [String] {
+    let bytes = (try? FileReader.readInTime("/etc/resolv.conf")) ?? []
+    return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+      .compactMap { line in
+        let words = line.split(whereSeparator: \.isWhitespace)
+        return words.first == "nameserver" ? words.dropFirst().first.map(String.init) : nil
+      }
+  }
+
+  func lookups(of names: [String], family: IPAddress.Family?) -> [String: HostLookup] {
+    let questions = names.map { Question(name: $0, family: family) }
+    let open = known.withLock { known in questions.filter { known[$0] == nil } }
+    for start in stride(from: 0, to: open.count, by: Self.atOnce) {
+      let part = open.dropFirst(start).prefix(Self.atOnce)
+      let pending = part.map { question in
+        BackgroundResult(onThread: part.count > 1) { Self.lookUp(question) }
+      }
+      for (question, lookup) in zip(part, pending.map(\.value)) {
+        known.withLock { $0[question] = lookup }
+      }
+    }
+
+    var lookups: [String: HostLookup] = [:]
+    for question in questions { lookups[question.name] = known.withLock { $0[question] } }
+    return lookups
+  }
+
+  private static func lookUp(_ question: Question) -> HostLookup {
+    let lookup = TimeLimitedCall.run(within: timeLimit) {
+      let start = ContinuousClock.now
+      let answer = answer(to: question)
+      return HostLookup(answer, after: ContinuousClock.now - start)
+    }
+    return lookup ?? HostLookup(.noAnswer, after: timeLimit)
+  }
+
+  private static func answer(to question: Question) -> HostLookup.Answer {
     var hints = addrinfo()
     hints.ai_socktype = Int32(SOCK_DGRAM.rawValue)
+    hints.ai_family =
+      switch question.family {
+      case .v4: AF_INET
+      case .v6: AF_INET6
+      case nil: AF_UNSPEC
+      }
     var first: UnsafeMutablePointer<addrinfo>?
-    guard getaddrinfo(name, nil, &hints, &first) == 0, let first else { return [] }
+    let status = getaddrinfo(question.name, nil, &hints, &first)
+    if [EAI_AGAIN, EAI_FAIL, EAI_MEMORY, EAI_SYSTEM].contains(status) { return .noAnswer }
+    guard status == 0, let first else { return .noSuchName }
     defer { freeaddrinfo(first) }
-    return sequence(first: first, next: \.pointee.ai_next)
+    let addresses = sequence(first: first, next: \.pointee.ai_next)
       .compactMap { IPAddress(socket: $0.pointee.ai_addr) }.uniqued()
+    return HostLookup(finding: addresses).answer
   }
-  #endif
 }
+#endif
 
 extension Document {
   /// Parses a file that is in use on a cluster node, with the nodeids that corosync derives.

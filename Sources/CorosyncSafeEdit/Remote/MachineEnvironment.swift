@@ -13,6 +13,9 @@ protocol MachineEnvironment: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
+  /// A lookup of host names that remembers no earlier answer; nil if this program has none.
+  var resolver: Resolver? { get }
+
   /// Tests if other machines answer; returns the results in the order of the paths.
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
 
@@ -97,6 +100,7 @@ typealias AgentCommand = (executable: Executable, arguments: [String])
 struct RealMachineEnvironment: MachineEnvironment {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
+  var resolver: Resolver? { .system }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   var daemon: (any ClusterRuntime)? {

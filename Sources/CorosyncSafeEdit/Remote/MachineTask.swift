@@ -36,6 +36,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Wait until pmxcfs has joined a quorate corosync; return false, as JSON, if that times out.
   case awaitPmxcfs
 
+  /// Look up host names, and return the ``NameLookups`` as JSON.
+  case lookUp(NameLookups.Request)
+
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
   /// Return the ``DependentUnits`` as JSON.
@@ -65,7 +68,7 @@ extension MachineTask {
   /// True if the request takes seconds, for which no job must have to wait.
   var takesLong: Bool {
     switch self {
-    case .examine, .changeMembers, .awaitPmxcfs: true
+    case .examine, .changeMembers, .awaitPmxcfs, .lookUp: true
     default: false
     }
   }

@@ -145,7 +145,7 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
 
 extension Duration {
   /// The duration as text, such as `10 s` or `0.5 s`.
-  var inSeconds: String {
+  package var inSeconds: String {
     let (seconds, attoseconds) = components
     let tenths = attoseconds / 100_000_000_000_000_000
     return tenths == 0 ? "\(seconds) s" : "\(seconds).\(tenths) s"

@@ -150,7 +150,7 @@ import Testing
 
 extension LabCluster {
   /// Runs a command on uno, and kills it when it announces a step.
-  fileprivate func killJob(_ command: String, atStep step: Int) throws {
+  func killJob(_ command: String, atStep step: Int) throws {
     let program = try start(
       ["sh", "-c", "exec corosync-edit \(command) --yes --verbose"], on: "uno")
     try program.waitForMessage("step \(step) of")

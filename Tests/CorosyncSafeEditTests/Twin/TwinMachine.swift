@@ -20,6 +20,7 @@ struct TwinMachine: MachineEnvironment {
   // MARK: The network
 
   var addresses: [IPAddress] { [] }
+  var resolver: Resolver? { nil }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in .untested } }
 

@@ -12,10 +12,19 @@ struct Site {
   /// The address of corosync-qnetd, which every machine reaches.
   static let deviceHost = "192.168.0.100"
 
+  static let nameServerAddress = "192.168.0.53"
+
   /// The interface of a machine in the network of one link.
   struct NIC {
     var addresses: [IPAddress]
     var hasCable = true
+  }
+
+  enum NameServer {
+    case working, dead
+
+    /// The first one is silent, so each lookup takes 5 s.
+    case slow
   }
 
   struct Machine {
@@ -23,8 +32,17 @@ struct Site {
     let managementAddress: IPAddress?
     var nics: [NIC]
 
-    /// The addresses of the host names in `ringX_addr`, as in its `/etc/hosts`.
+    /// The addresses of the host names in `ringX_addr`, from its `/etc/hosts` or from DNS.
     var hosts: [String: String] = [:]
+
+    /// Those of the ``hosts`` that are not in its `/etc/hosts`.
+    var namesInDNS: Set<String> = []
+    var nameServer = NameServer.working
+
+    /// Those of the ``hosts`` that it can look up now.
+    var resolvableHosts: [String: String] {
+      nameServer == .dead ? hosts.filter { !namesInDNS.contains($0.key) } : hosts
+    }
 
     /// False if ssh to and from the machine fails for good.
     var hasSSH = true
@@ -83,7 +101,7 @@ struct Site {
 
   /// Returns the machine that answers at a name or an address; nil if none does.
   func machine(at host: String, from source: Int) -> Int? {
-    guard let address = IPAddress(machines[source].hosts[host] ?? host) else {
+    guard let address = IPAddress(machines[source].resolvableHosts[host] ?? host) else {
       return machines.indices.first { nodeName(of: $0) == host }
     }
     if machines[source].addresses.contains(address) { return source }

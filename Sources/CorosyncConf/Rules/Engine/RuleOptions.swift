@@ -140,17 +140,3 @@ extension Profile {
     }
   }
 }
-
-/// Looks up host names.
-public struct Resolver: Sendable {
-  private let lookUp: @Sendable (_ name: String) -> [IPAddress]
-
-  /// Creates a resolver from a function that returns all addresses of a name, the preferred one
-  /// first; none for an unknown name.
-  public init(_ lookUp: @escaping @Sendable (_ name: String) -> [IPAddress]) {
-    self.lookUp = lookUp
-  }
-
-  /// Returns all addresses of a name; empty for an unknown name.
-  public func addresses(of name: String) -> [IPAddress] { lookUp(name) }
-}

@@ -62,6 +62,7 @@ public struct RuleSubject: Sendable {
     self.base = base
     self.options = options
     self.isReload = isReload
+    options.resolver?.prefetch(configuration.hostNames)
     let release = configuration.document.release
     transport = configuration.totem.transport ?? (release < Release(3, 1, 0) ? .knet : nil)
     (marks, unknownKeys, hasRepeatedKeys) = Self.surveyKeys(of: configuration)

@@ -100,7 +100,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       runningFile: localNode.runningFile.map { Data($0) })
     var all: [Objection] = []
     var keyFile: String??
-    let limit = Duration.seconds(30 + 5 * edit.steps.count)
+    // `corosync -t` resolves the host names of each content.
+    let lookups = ReloadPause.longestHarmless(for: edit.candidate) * max(1, edit.steps.count)
+    let limit = Duration.seconds(30 + 5 * edit.steps.count) + lookups
     for (node, answer) in group.ask(.check(candidate), within: limit) {
       guard case .objections(let objections, let key) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")

@@ -98,6 +98,7 @@ struct OtherMemberReader: ReadsLocalNode {
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     let own = thisMachine(in: state).node(in: live)
     let resolver = localNode.host?.resolver ?? .system
+    resolver?.prefetch(live.hostNames)
     return { [names] node in
       ExpectedNodeIdentity(
         of: node, state, own: own, key: key, clusterNames: names, resolver: resolver)
@@ -136,7 +137,8 @@ struct OtherMemberReader: ReadsLocalNode {
         instead: "install it on this node, in /usr/bin or in a directory in PATH")
     }
     reach.logins.recallOnce(from: store)
-    return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
+    return reach.connect(
+      to: pinningUnansweredNames(of: nodes), from: local, state: store.journal.directory.path)
   }
 
   /// Returns the file of the node with this name, nodeid or ssh target, and its key file.

@@ -53,8 +53,11 @@ struct ReloadWithoutChange: UsesEditContext {
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     let situation = Situation(request: request, edit: edit, work: .reload)
+    try context.nameLookupCheck.refuseUnansweredNames(of: loaded, keptIn: configuration)
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
-    edit.warningsOfChecks = try context.memberHostCheck.check(edit)
+    edit.warningsOfChecks = try context.nameLookupCheck
+      .run(loading: [configuration], over: loaded, hasRollback: false)
+    edit.warningsOfChecks += try context.memberHostCheck.check(edit)
     if let machine = localNode.setup.machine, let check = KnetMTUCheck(of: edit, options, perChange)
     {
       edit.warningsOfChecks += try check.run(from: before.localNode, on: machine)

@@ -27,6 +27,10 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     (situation, change) = try reader.read(self.attempt.scope)
     // The context of `change` may plan from the running file, and then must not be used to write.
     self.context = context.with(change.perChange)
+    if situation.work != .nothing, !role.isPreview {
+      try change.context.nameLookupCheck
+        .refuseUnansweredNames(of: situation.edit.live, keptIn: situation.edit.candidate)
+    }
   }
 
   // MARK: Checking
@@ -49,10 +53,19 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       if attempt.announces { files.announce(plan.edit) }
     }
     plan.nodes = files.nodes
-    let warnings = try change.check(&plan.edit, on: files)
+    // This comes first, because slow lookups also hold up the nodes' own checks.
+    var warnings = try change.context.nameLookupCheck
+      .run(loading: contents(loadedIn: plan), over: plan.edit.live)
+    warnings += try change.check(&plan.edit, on: files)
     plan.edit.warningsOfChecks = warnings
     plan.warnings += warnings
     return plan
+  }
+
+  /// Returns the contents that the daemons load if a plan succeeds, in their order.
+  private func contents(loadedIn plan: ChangePlan) -> [Configuration] {
+    let restored = plan.phases.contains(.restoreRunningFile) ? [plan.edit.live] : []
+    return restored + plan.edit.intermediateContents.map(configuration) + [plan.edit.candidate]
   }
 
   /// Plans again if the other nodes know more than this one; returns false if their files differ.

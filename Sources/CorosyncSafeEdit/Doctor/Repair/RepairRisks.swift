@@ -12,6 +12,7 @@ struct RepairRisks {
   func assess(_ plan: inout RepairPlan) {
     assessStops(&plan)
     assessReload(&plan)
+    assessNameLookups(&plan)
     assessStarts(&plan)
     assessUntouchedQuorum(&plan)
   }
@@ -100,6 +101,30 @@ struct RepairRisks {
         forcedBy: Preflight.Check.members,
         "the members have to reload, and the files of \(list(names)) can't be checked or repaired",
         advice: "make ssh work there, or give the address with --ssh NODE=HOST"))
+  }
+
+  /// Members that stay in the cluster must not be blocked for long by a reload.
+  private func assessNameLookups(_ plan: inout RepairPlan) {
+    // pmxcfs reloads when its file changes.
+    let reloads =
+      plan.machines.contains { $0.daemon == .reload } || !plan.mayReloadKey.isEmpty
+      || plan.sharedFile != nil
+    guard reloads, let working = target.working, !goal.forced.contains(ReloadPause.checkName) else {
+      return
+    }
+    let staying = working.machines.filter { plan[$0.label]?.daemon != .restart }
+    let members = staying.compactMap { machine in
+      machine.facts.lookups.map { lookups in
+        ReloadPause.Member(
+          node: machine.state.nodeID,
+          place: CommandPlace(name: machine.label, shell: machine.state.shell), lookups: lookups)
+      }
+    }
+    let running = staying.first?.running?.configuration ?? target.file
+    let pauses = members.compactMap { ReloadPause(of: $0, loading: [target.file], over: running) }
+    if pauses.isEmpty { return }
+    let inUse = survey.locations(in: target.file, runBy: working).addressesInUseByName
+    plan.objections += pauses.map { $0.objection(inUse: inUse, among: members) }
   }
 
   /// A daemon that starts may fail to reach the others, and form a second quorate partition.

@@ -87,8 +87,3 @@ extension RepairFacts {
     addressesInUse?[Int(node.rawValue)]?[Int(link.rawValue)].flatMap { IPAddress($0) }
   }
 }
-
-extension [String: [String]] {
-  /// A resolver that knows these addresses of host names.
-  var resolver: Resolver { Resolver { name in (self[name] ?? []).compactMap { IPAddress($0) } } }
-}

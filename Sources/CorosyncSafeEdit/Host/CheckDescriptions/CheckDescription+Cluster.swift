@@ -105,6 +105,16 @@ extension CheckDescription {
       nodes, or leave the key unset. Other sizes that can't be measured get a warning.
       """),
     CheckDescription(
+      "slow-name-lookup",
+      """
+      At every reload, corosync resolves the host names in ringX_addr one after the other, and \
+      passes no token meanwhile. On a member, these lookups take nearly as long as the token \
+      timeout or longer, as they do if its first name server is silent. The node could be evicted \
+      and fenced. Repair DNS, add the names to /etc/hosts there, or replace them with the addresses \
+      in use. If a lookup gets no answer at all, corosync would refuse the reload, so there is no \
+      override. Rollbacks and recover skip this check.
+      """),
+    CheckDescription(
       "link-quality",
       """
       A new link loses packets, drops large packets (MTU), or has high latency. If any node \

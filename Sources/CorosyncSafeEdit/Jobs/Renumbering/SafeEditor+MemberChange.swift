@@ -27,7 +27,10 @@ extension SafeEditor {
       request.versionRole = hasMovedName ? .content : .age
       switch change.task {
       case .dryRun, .settleAndCheck: options.isDryRun = true
-      case .step(let number): observer.allowsStep = { $0.number <= number }
+      case .step(let number):
+        observer.allowsStep = { $0.number <= number }
+        // The move has begun, and was checked as a whole.
+        options.forced.insert(ReloadPause.checkName)
       }
       let context = context.forNewChange(as: .repairStep, options: options).with(observer: observer)
       var progress = MemberChange.Progress(

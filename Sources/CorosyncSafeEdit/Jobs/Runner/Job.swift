@@ -55,6 +55,9 @@ protocol JobStep {
   /// The title, in the imperative.
   var title: String { get }
 
+  /// The contents that the step makes the members reload, in their order; by default none.
+  var reloadedContents: [Data] { get }
+
   /// Returns true if nothing of the step is left to do; asks the machines, not the record.
   ///
   /// This must stay true through the later steps of the same list, because the runner asks all of
@@ -68,6 +71,8 @@ protocol JobStep {
 }
 
 extension JobStep {
+  var reloadedContents: [Data] { [] }
+
   /// Does nothing, for final steps and those that are undone with an earlier one.
   func undo(_ context: JobContext) throws(StepFailure) {}
 }

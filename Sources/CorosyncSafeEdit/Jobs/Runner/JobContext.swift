@@ -92,6 +92,8 @@ final class JobContext {
     options.confirmWithin = nil
     options.forced.formUnion(forced)
     if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
+    // ``checkNameLookups(of:)`` has checked the job as a whole.
+    options.forced.insert(ReloadPause.checkName)
     adjust(&options)
     let observer = ConfirmedObserver(
       base: runner.observer, isInterruptible: isInterruptible,
@@ -131,7 +133,26 @@ final class JobContext {
       adjust(&options)
     }.previewing
     try refusing(editor.refuseUnloadedEdit())
+    let live = try refusing(editor.liveConfiguration())
+    let new = (try? live.document.applying(operations)).map { Configuration($0) } ?? live
+    let lookupCheck = try nameLookupCheck()
+    try refusing(lookupCheck.refuseUnansweredNames(of: live, keptIn: new))
     return try refusing(editor.applyUnattended(runner.request(.operations(operations))))
+  }
+
+  /// Throws if a member would take too long to load the files of a new job; returns warnings.
+  func checkNameLookups(of job: any Job) throws(StepFailure) -> [String] {
+    let reloaded = (job.steps + job.finalSteps).flatMap(\.reloadedContents)
+    if reloaded.isEmpty { return [] }
+    let check = try nameLookupCheck()
+    let live = try refusing(check.liveConfiguration())
+    return try refusing(
+      check.run(loading: reloaded.map { check.configuration(Array($0)) }, over: live))
+  }
+
+  private func nameLookupCheck() throws(StepFailure) -> NameLookupCheck {
+    NameLookupCheck(
+      localNode: try editor().localNode, reach: runner.reach, forced: runner.options.forced)
   }
 
   /// Adds a change to ``changes``; throws if it has failed.
@@ -234,7 +255,8 @@ final class JobContext {
   /// Makes the members of the cluster the machines of the job, and connects to them.
   func reachMembers() throws(StepFailure) {
     let (live, state) = try cluster()
-    try reach(live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) })
+    let members = try editor().pinningUnansweredNames(of: live.nodes(in: state.joinedIDs))
+    try reach(members.map { Participant($0, isMember: true) })
   }
 
   /// Lets the next request try the machines again that could not be reached.

@@ -13,9 +13,6 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
   /// The running corosync; nil if none runs, or if this program can't ask it.
   var daemon: (any ClusterRuntime)? { get }
 
-  /// The lookup of host names; nil if this program has none.
-  var resolver: Resolver? { get }
-
   /// The path of the file that corosync reads, or would read if it started.
   var daemonFile: String { get }
 
@@ -52,7 +49,6 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
 }
 
 extension RealMachineEnvironment: JobMachineEnvironment {
-  var resolver: Resolver? { .system }
   var identity: (host: String, process: Int32) { (hostName(), getpid()) }
 
   func hasChangedSinceDaemonStart(_ path: String) -> Bool {

@@ -110,7 +110,10 @@ public struct JobRunner: Sendable {
         }
         return try PreparedJob(resuming: record, .onward, context)
       }
-      let plan = try job.plan(context)
+      var plan = try job.plan(context)
+      if plan.whyUnchanged == nil, !plan.isPastReturn {
+        plan.notes += try context.checkNameLookups(of: plan.job).map { "warning: \($0)" }
+      }
       return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)
     } catch {
       throw error.error

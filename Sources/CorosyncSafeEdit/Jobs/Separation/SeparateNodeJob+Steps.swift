@@ -46,6 +46,7 @@ struct GiveMemberMoreVotes: JobStep {
   let title = "give the remaining node an extra vote"
 
   private var change: ChangeFile { ChangeFile(title: title, contents: contents) }
+  var reloadedContents: [Data] { change.reloadedContents }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard try job.isInFile(context) else { return true }
@@ -113,6 +114,7 @@ struct RemoveNodeFromFile: JobStep {
   var title: String { "remove \(escaped(job.name)) from the file" }
 
   private var change: ChangeFile { ChangeFile(title: title, contents: contents) }
+  var reloadedContents: [Data] { change.reloadedContents }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     if try job.isInFile(context) { return false }

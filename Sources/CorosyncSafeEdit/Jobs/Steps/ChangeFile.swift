@@ -15,6 +15,8 @@ struct ChangeFile: JobStep {
   /// True if the members undo the last change unless ``ConfirmChangeStep`` follows in time.
   var isGuarded = false
 
+  var reloadedContents: [Data] { Array(contents.dropFirst()) }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let (live, _) = try context.cluster()
     guard next(after: live, through: contents) == nil else { return false }

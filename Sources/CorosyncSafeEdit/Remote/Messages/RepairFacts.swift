@@ -88,6 +88,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The addresses of the requested host names.
   var names: [String: [String]] = [:]
 
+  /// The same lookups with their durations; nil if the program there can't look up names.
+  var lookups: NameLookups?
+
   /// True if corosync resolved a host name to another address than the machine does now.
   var usesOldAddresses = false
 

@@ -1,0 +1,90 @@
+import CorosyncConf
+
+/// Lets all members time the lookups of a file's host names, before their daemons reload it.
+///
+/// Only work that has not begun is checked: a rollback or a recovery must go on whatever DNS does.
+struct NameLookupCheck: ReadsLocalNode {
+  let localNode: LocalNode
+
+  /// Nil if the other members can't be asked.
+  let reach: NodeReach?
+  let forced: Set<String>
+
+  /// Throws if a member's ``ReloadPause`` is dangerous for one of the contents that it will load.
+  ///
+  /// - Returns: Warnings about members that can't be asked, and about a rollback to `running`.
+  func run(loading contents: [Configuration], over running: Configuration, hasRollback: Bool = true)
+    throws(SafeEditError) -> [String]
+  {
+    let rollback = hasRollback ? [running] : []
+    let request = NameLookups.Request(for: rollback + contents)
+    guard !request.names.isEmpty, !forced.contains(ReloadPause.checkName),
+      let last = contents.last, let state = try clusterState()
+    else { return [] }
+
+    // A node that leaves may be the one whose lookups are slow.
+    let nodes = running.nodes(in: state.joinedIDs.intersection(last.nodeIDs))
+    let members = ask(nodes, request, from: state.localNode)
+    let pauses = members.compactMap { ReloadPause(of: $0, loading: contents, over: running) }
+    guard pauses.isEmpty else {
+      let known = state.addingOfflineNodes(of: running, from: cluster)
+      let inUse = running.locations(in: known, nil).addressesInUseByName
+      throw .objected(pauses.map { $0.objection(inUse: inUse, among: members) })
+    }
+
+    var warnings = members.compactMap { member in
+      ReloadPause(of: member, loading: rollback, over: last).map { pause in
+        "\(escaped(member.place.name)) is at risk if this change is rolled back: \(pause.problem)"
+      }
+    }
+    let unasked = nodes.filter { node in !members.contains { $0.node == node.id?.value } }
+    if !unasked.isEmpty, contents.contains(where: { !$0.hostNames.isEmpty }) {
+      let names = list(unasked.map { escaped($0.label) })
+      warnings.append("could not check how long it takes to resolve host names on \(names)")
+    }
+    return warnings
+  }
+
+  /// Throws the objections of all members if this node gets no answer for a name that stays in use.
+  ///
+  /// The rules would refuse such a file first, without saying what to add to `/etc/hosts`.
+  func refuseUnansweredNames(of running: Configuration, keptIn new: Configuration)
+    throws(SafeEditError)
+  {
+    guard cluster != nil, let resolver = localNode.host?.resolver else { return }
+    let lookups = resolver.lookups(of: Set(running.hostNames).intersection(new.hostNames).sorted())
+    guard lookups.values.contains(where: { $0.answer == .noAnswer }) else { return }
+    _ = try run(loading: [new], over: running)
+  }
+
+  /// Returns those of the nodes that could be asked, with their lookups.
+  private func ask(_ nodes: [Node], _ request: NameLookups.Request, from local: NodeID)
+    -> [ReloadPause.Member]
+  {
+    var members: [ReloadPause.Member] = []
+    // The resolver of the rules may remember answers from before the user opened the editor.
+    if let resolver = localNode.setup.machine?.resolver ?? localNode.host?.resolver,
+      let own = nodes.first(where: { $0.id?.value == local })
+    {
+      members.append(
+        ReloadPause.Member(
+          node: local, place: CommandPlace(name: own.label, shell: .here),
+          lookups: NameLookups(answering: request, by: resolver)))
+    }
+    guard let reach else { return members }
+
+    let others = pinningUnansweredNames(of: nodes.filter { $0.id?.value != local })
+    let logins = reach.machinesWithoutPassword(at: others.map { reach.destination(of: $0) })
+    var reached: [(node: NodeID, machine: ReachedMachine)] = []
+    for case (let node, .success(let machine)) in zip(others, logins) {
+      guard let id = node.id?.value, machine.report.cluster?.node == id.rawValue else { continue }
+      reached.append((id, machine))
+    }
+    let answers = reached.map(\.machine).values(NameLookups.self, of: .lookUp(request), in: nil)
+    for case (let (node, machine), .success(let lookups)) in zip(reached, answers) {
+      let place = CommandPlace(name: machine.label, shell: machine.report.shell)
+      members.append(ReloadPause.Member(node: node, place: place, lookups: lookups))
+    }
+    return members
+  }
+}

@@ -1,0 +1,123 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The time for which a member's corosync is blocked at a reload, because it resolves host names.
+///
+/// It makes the lookups one after the other in its main thread, and passes no token meanwhile.
+struct ReloadPause {
+  /// The name with which `--force` overrides the check.
+  static let checkName = "slow-name-lookup"
+
+  /// A member, with the lookups that it has just made.
+  struct Member {
+    let node: NodeID?
+    let place: CommandPlace
+    let lookups: NameLookups
+  }
+
+  /// The share of the token timeout from which corosync itself warns of a pause.
+  ///
+  /// Source: the daemon's `timer_function_scheduler_timeout`.
+  private static let dangerousShare = 0.8
+
+  private let member: Member
+  private let file: Configuration
+
+  /// The names that the daemon resolves; its own are there twice.
+  private let names: [String]
+  private let tokenTimeout: Duration
+  private let duration: Duration
+
+  /// Returns the longest pause of a member among the contents that it will load; nil unless that
+  /// can cost it the token, or a lookup gets no answer.
+  init?(of member: Member, loading contents: [Configuration], over running: Configuration) {
+    // A rollback is loaded while the new timers are in effect.
+    let token = (contents + [running]).map(\.timers.token).min() ?? running.timers.token
+    let pauses = contents.map { Self(of: member, loading: $0, token: token) }
+    guard let worst = pauses.filter(\.isDangerous).max(by: { $0.duration < $1.duration }) else {
+      return nil
+    }
+    self = worst
+  }
+
+  private init(of member: Member, loading file: Configuration, token: Milliseconds) {
+    self.member = member
+    self.file = file
+    names = file.namesResolved(by: member.node)
+    tokenTimeout = .milliseconds(token.rawValue)
+    duration = names.map(member.lookups.duration).reduce(.zero, +)
+  }
+
+  /// Returns the longest time that lookups can block a daemon which loads a file and stays a member.
+  static func longestHarmless(for file: Configuration) -> Duration {
+    file.hasHostNames ? .milliseconds(file.timers.token.rawValue) : .zero
+  }
+
+  private var unanswered: [String] { names.filter(member.lookups.isUnanswered).uniqued() }
+
+  private var isDangerous: Bool {
+    !unanswered.isEmpty || duration > tokenTimeout * Self.dangerousShare
+  }
+
+  /// The names that belong into `/etc/hosts`; all others together take at most half of the timeout.
+  private var slowNames: [String] {
+    let harmless = tokenTimeout / (2 * names.count)
+    return names.uniqued().filter { name in
+      member.lookups.isUnanswered(name) || member.lookups.duration(of: name) > harmless
+    }
+  }
+
+  // MARK: Messages
+
+  /// The problem, as one clause that names the name servers but not the node.
+  var problem: String {
+    let servers = member.lookups.nameServers.map { escaped($0) }
+    let source =
+      if servers.isEmpty { "no name server is configured" } else {
+        "\(servers.count == 1 ? "name server" : "name servers") \(servers.joined(separator: ", "))"
+      }
+    if let name = unanswered.first {
+      return
+        "the lookup of \"\(redacted(name))\" gets no answer (\(source)), so corosync can't reload"
+    }
+    return "a reload blocks corosync for \(duration.inSeconds) to resolve host names (\(source)), "
+      + "and the token timeout is \(tokenTimeout.inSeconds)"
+  }
+
+  /// Returns the objection, with the lines for `/etc/hosts`.
+  ///
+  /// `inUse` has the addresses that the daemons use for names, and `members` are all that were asked.
+  func objection(inUse: [String: IPAddress], among members: [Member]) -> Objection {
+    let lines = slowNames.map { name in
+      let address = address(of: name, inUse: inUse[name], among: members)
+      return "\(address?.description ?? "ADDRESS") \(name)"
+    }
+    // The empty line ends a last line that has no line end.
+    let append: ShellCommand = #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
+    var objection = Objection(
+      node: member.place.name, id: Self.checkName, message: problem,
+      advice: "repair DNS, or \(member.place.advice(toRun: append))",
+      isForcible: unanswered.isEmpty)
+    objection.risk = "the node drops out of the cluster at each reload, and may be fenced"
+    return objection
+  }
+
+  /// Returns the address in use, unless all answers show that the name has been moved on purpose.
+  private func address(of name: String, inUse: IPAddress?, among members: [Member]) -> IPAddress? {
+    let answers = members.compactMap { file.address(of: name, $0.lookups.addresses.resolver) }
+      .filter { !$0.isLoopback }
+    if let inUse, answers.isEmpty || answers.contains(inUse) { return inUse }
+    return answers.first
+  }
+}
+
+extension [NodeLocation] {
+  /// The addresses that daemons use for host names, by these names.
+  var addressesInUseByName: [String: IPAddress] {
+    var addresses: [String: IPAddress] = [:]
+    for location in self where location.isName {
+      addresses[location.written] = location.inUse.first
+    }
+    return addresses
+  }
+}

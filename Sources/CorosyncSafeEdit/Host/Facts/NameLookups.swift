@@ -1,0 +1,58 @@
+import CorosyncConf
+
+/// The lookups of host names on one machine, as it reports them to others.
+struct NameLookups: Codable, Hashable, Sendable {
+  /// The lookups that a daemon would make for some contents.
+  struct Request: Codable, Hashable, Sendable {
+    let names: [String]
+
+    /// The raw value of the only address family to ask for; nil for both.
+    let family: String?
+
+    /// Creates the request for contents; the last one decides about the address family.
+    init(for contents: [Configuration]) {
+      names = contents.flatMap(\.hostNames).uniqued()
+      family = contents.last?.lookupFamily?.rawValue
+    }
+  }
+
+  private struct Lookup: Codable, Hashable, Sendable {
+    /// Empty if the name does not exist; nil if no name server has answered.
+    let addresses: [String]?
+    let milliseconds: UInt32
+  }
+
+  private let byName: [String: Lookup]
+
+  /// The addresses of the machine's name servers, in the order in which they are asked.
+  let nameServers: [String]
+
+  /// Looks up all names at the same time.
+  init(of names: [String], family: IPAddress.Family? = nil, by resolver: Resolver) {
+    byName = resolver.lookups(of: names, family: family).mapValues { lookup in
+      Lookup(
+        addresses: lookup.answer == .noAnswer ? nil : lookup.answer.addresses.map(\.description),
+        milliseconds: UInt32(clamping: Int(lookup.duration / .milliseconds(1))))
+    }
+    nameServers = names.isEmpty ? [] : resolver.nameServers()
+  }
+
+  init(answering request: Request, by resolver: Resolver) {
+    let family = request.family.flatMap(IPAddress.Family.init(rawValue:))
+    self.init(of: request.names, family: family, by: resolver)
+  }
+
+  /// The addresses of the names; empty for a name that has none, for whatever reason.
+  var addresses: [String: [String]] { byName.mapValues { $0.addresses ?? [] } }
+
+  /// True if no name server has answered the lookup of a name.
+  func isUnanswered(_ name: String) -> Bool { byName[name].map { $0.addresses == nil } ?? false }
+
+  /// Returns the time that the lookup of a name took; zero if it was not looked up.
+  func duration(of name: String) -> Duration { .milliseconds(byName[name]?.milliseconds ?? 0) }
+}
+
+extension [String: [String]] {
+  /// A resolver that knows these addresses of host names.
+  var resolver: Resolver { Resolver { name in (self[name] ?? []).compactMap { IPAddress($0) } } }
+}
