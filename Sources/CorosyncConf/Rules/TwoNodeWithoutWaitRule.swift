@@ -14,7 +14,8 @@ enum TwoNodeWithoutWaitRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard quorum.isVoting, quorum.twoNode, let wait = subject.quorum.waitForAll, !wait.value
+    guard quorum.isVoting, quorum.isTwoNodeInEffect, let wait = subject.quorum.waitForAll,
+      !wait.value
     else { return [] }
     return oneFinding(
       at: wait.range,
