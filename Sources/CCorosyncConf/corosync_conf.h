@@ -200,7 +200,8 @@ corosync_conf_status corosync_conf_apply(corosync_conf_document *document, const
 /*
  * Decides whether later changes of this document leave totem.config_version to the caller.
  *
- * By default every change increments the key, and adds it if it is missing.
+ * By default every change increments the key, and adds it if it is missing. If its value is not a number,
+ * a change that does not correct it is refused.
  */
 corosync_conf_status corosync_conf_keep_config_version(corosync_conf_document *document, bool keep,
                                                        corosync_conf_error **error);

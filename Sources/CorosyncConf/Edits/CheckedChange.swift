@@ -67,6 +67,7 @@ package struct CheckedChange {
     -> SetConfigVersion?
   {
     if keepsVersion { return nil }
+    try old.requireReadableVersion(unlessCorrectedTo: new.totem.configVersion?.value)
     let highest = old.totem.configVersion?.value ?? 0
     guard let own = new.totem.configVersion?.value else {
       let isInvalid = new.index.pair(.configVersion) != nil

@@ -15,7 +15,8 @@ extension Document {
   ///
   /// - Returns: True if the file is different.
   /// - Throws: ``EditError`` if one of the changes can't be made, makes a new mistake, or sets a
-  ///   value that corosync would ignore. The document is then unchanged.
+  ///   value that corosync would ignore; also if `config_version` is not a number, and no change
+  ///   corrects it. The document is then unchanged.
   @discardableResult
   public mutating func change(_ operations: any EditOperation...) throws(EditError) -> Bool {
     try change(operations)
@@ -56,6 +57,7 @@ extension Document {
       return .mistaken(mistakes)
     }
     if keepingVersion { return .changed(document) }
+    try old.requireReadableVersion(unlessCorrectedTo: changed.totem.configVersion?.value)
     let version = old.totem.configVersion?.value ?? 0
     if (changed.totem.configVersion?.value ?? 0) > version { return .changed(document) }
     return .changed(try SetConfigVersion.after([version]).apply(to: document))

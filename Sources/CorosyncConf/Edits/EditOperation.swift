@@ -18,8 +18,17 @@ extension EditOperation {
   /// Throws ``EditError`` if the change can't be made or `config_version` can't rise.
   @available(*, deprecated, message: "use document.change(_:), which keeps an unchanged file")
   public func nextVersion(of document: Document) throws(EditError) -> Document {
-    let version = Configuration(document).totem.configVersion?.value
-    return try SetConfigVersion.after([version ?? 0]).apply(to: apply(to: document))
+    try applyRaisingVersion(to: document)
+  }
+
+  /// Returns `document` with the change and the next `config_version`, even if nothing else changes.
+  package func applyRaisingVersion(to document: Document) throws(EditError) -> Document {
+    let old = Configuration(document)
+    let changed = try apply(to: document)
+    let own = Configuration(changed).totem.configVersion?.value
+    try old.requireReadableVersion(unlessCorrectedTo: own)
+    return try SetConfigVersion.after([old.totem.configVersion?.value ?? own ?? 0])
+      .apply(to: changed)
   }
 
   /// Returns `document` with the change, without raising `config_version`.

@@ -135,9 +135,7 @@ struct ConvertCommand: CommandWithOutputOptions {
     _ old: DocumentIndex, _ operation: ConvertToKnet, _ conversion: Conversion
   ) throws(EditError) -> Document {
     if conversion.edits.isEmpty { return old.document }
-    let document = try operation.apply(to: old.document)
-    let version = Configuration(old.document).totem.configVersion?.value
-    return try SetConfigVersion.after([version].compactMap(\.self)).apply(to: document)
+    return try operation.applyRaisingVersion(to: old.document)
   }
 
   /// Shows why the file can't be converted, with one line for each thing that is missing.

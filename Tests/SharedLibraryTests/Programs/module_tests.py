@@ -267,6 +267,21 @@ class OperationTests(unittest.TestCase):
         self.document.remove_link(1)
         self.assertEqual(self.document["totem.config_version"], "2")
 
+    def test_an_unreadable_version_is_neither_lowered_nor_left(self) -> None:
+        content = EXAMPLE.replace(b"config_version: 1", b"config_version: 3 # raised")
+        document = Document(content)
+        with self.assertRaisesRegex(RefusedError, r"config_version in line \d+"):
+            document["totem.token"] = 5000
+        with self.assertRaisesRegex(RefusedError, r"config_version in line \d+"):
+            document.add_link(network="10.20.20.0/24")
+        self.assertEqual(bytes(document), content)
+        document.keep_config_version = True
+        document["totem.token"] = 5000
+        self.assertIn(b"config_version: 3 # raised", bytes(document))
+        document.keep_config_version = False
+        document["totem.config_version"] = 4
+        self.assertEqual(document["totem.config_version"], "4")
+
     def test_a_file_can_stay_without_a_version(self) -> None:
         document = Document.create("farm", {"uno": ["10.10.0.1"]}, keep_config_version=True)
         document.add_node("dos", ["10.10.0.2"])

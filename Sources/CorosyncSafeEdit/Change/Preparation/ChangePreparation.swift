@@ -156,7 +156,8 @@ struct ChangePreparation: UsesEditContext {
     if case .copy = request.content { return document }
     let own = Configuration(document).configVersion
     let inUse =
-      try copies.versionsInUse(by: [live], in: state) + [usedVersion, perChange.usedVersion]
+      try copies.versionsInUse(by: [live], in: state)
+      + [usedVersion, perChange.usedVersion, live.intendedVersion ?? 0]
     let highest = inUse.max() ?? 0
     if let own, own > highest || request.setsVersion {
       guard own <= max(highest, UInt64(Int64.max)) else {
@@ -165,6 +166,13 @@ struct ChangePreparation: UsesEditContext {
           instead: "use a number slightly above \(highest)")
       }
       return document
+    }
+    // A running cluster tells its version, and the rules refuse a line that it can't load.
+    if state == nil {
+      // 0 stands for a version that the caller leaves to this program.
+      let corrected = own == 0 ? nil : own
+      try rethrowing(
+        live.requireReadableVersion(unlessCorrectedTo: corrected), as: SafeEditError.edit)
     }
     // If the value is not a number, the user has to correct it; the rules report it.
     if own == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
