@@ -36,23 +36,20 @@ struct RestoreCommand: ChangingCommand {
     let entries = try target.store.journal.list().entries.filter { target.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
     try refuseImpossible(chosen, named: numbers[id], target)
-    if !onlyThis,
-      let node = try SeparatedNode.first(after: chosen, among: changes, in: target.store)
-    {
-      let alone = "to keep later changes: corosync-edit restore \(numbers[id]) --only-this"
-      throw CommandError(.refused, node.problem, hints: node.advice + [alone])
-    }
-    var runner = ChangeRunner(target, change)
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
-      runner.beforehand = ["undoing \(subject) \(numbers[id]): \(escaped(chosen.command))"]
+      console.note("undoing \(subject) \(numbers[id]): \(escaped(chosen.command))")
     }
     do {
       if !onlyThis {
-        runner.beforehand +=
-          try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines
+        // This comes before the checks, because the later changes are often why they fail.
+        console.complain(
+          try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines)
+        if let node = try SeparatedNode.first(after: chosen, among: changes, in: target.store) {
+          throw CommandError(.refused, node.problem, hints: node.advice)
+        }
       }
-      try runner.run(
+      try ChangeRunner(target, change).run(
         onlyThis ? .operations([try undoing(chosen, named: numbers[id], target)]) : .restore(id),
         inSteps: chosen.isInSteps)
     } catch {
