@@ -19,6 +19,12 @@ public struct OtherNode: Sendable {
 
   /// The state of the cluster as the node sees it; nil if it was not asked or did not answer.
   public let sight: NodeSight?
+
+  /// The node's unfinished series of changes; nil if it has none.
+  let series: ReportedOpenSeries?
+
+  /// True if a single change is in progress on the node.
+  let hasOpenChange: Bool
 }
 
 /// Connects to the members that have their own files, and reads these.
@@ -70,7 +76,8 @@ struct OtherMemberReader: ReadsLocalNode {
       }
       return OtherNode(
         id: view.node.node, label: view.node.label, file: Array(seen.file),
-        addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight)
+        addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight, series: seen.series,
+        hasOpenChange: seen.open != nil)
     }
     let silent = views.filter { $0.answer.view == nil }.map { node, answer in
       UnreachableNode(

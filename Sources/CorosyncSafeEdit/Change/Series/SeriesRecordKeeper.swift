@@ -169,6 +169,12 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   /// If not all members can be asked, this is the node on which the series started. Nodes that are
   /// not members can't change the others' files.
   func nodeAtWork(on series: ChangeSeries) throws(SafeEditError) -> String? {
+    try workplace(of: series)?.node
+  }
+
+  /// Returns ``nodeAtWork(on:)``, and whether that node has confirmed its work.
+  func workplace(of series: ChangeSeries) throws(SafeEditError) -> (node: String, isCertain: Bool)?
+  {
     guard let state = try clusterState() else { return nil }
     if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
@@ -176,11 +182,13 @@ struct SeriesRecordKeeper: ReadsLocalNode {
       let views = group.ask(.look(isDryRun: isDryRun), within: .seconds(30))
       members.reach?.keep(group)
       let holder = views.first { $0.answer.view?.series?.isHeld == true }
-      if holder != nil || views.allSatisfy({ $0.answer.view != nil }) { return holder?.node.label }
+      if let holder { return (node: holder.node.label, isCertain: true) }
+      if views.allSatisfy({ $0.answer.view != nil }) { return nil }
     }
     guard let name = series.process.node, name != store.journal.process.node else { return nil }
     let node = try liveConfiguration().nodes.first { $0.name?.value == name }
-    return node?.id.map { state.joinedIDs.contains($0.value) } == true ? name : nil
+    guard let id = node?.id?.value, state.joinedIDs.contains(id) else { return nil }
+    return (node: name, isCertain: false)
   }
 
   /// True if the request, applied to the series' first content, gives the series' last content.
