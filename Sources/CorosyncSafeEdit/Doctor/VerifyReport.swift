@@ -18,7 +18,7 @@ public struct VerifyReport: Sendable, Encodable {
       case runningState
       /// A node has another file or key file.
       case otherFile
-      /// A job has begun and has not ended.
+      /// A job has begun and has not ended, or a change in several steps has stopped partway.
       case unfinishedJob
     }
 
@@ -71,6 +71,7 @@ public struct VerifyReport: Sendable, Encodable {
   /// True if the ``Doctor`` may find the cause of a problem.
   package var isForDoctor: Bool {
     !running.away.isEmpty || problems.contains { $0.kind == .otherFile || $0.isOfPmxcfs }
+      || problems.contains { $0.kind == .unfinishedJob && $0.node != nil }
       || running.verification.failures.contains { failure in
         switch failure {
         case .linkDown, .notQuorate, .deviceSilent, .memberLost, .memberVersion: true
@@ -113,13 +114,21 @@ public struct VerifyReport: Sendable, Encodable {
 extension SafeEditor {
   /// Checks that the cluster runs the file, and that all members have the same file.
   ///
-  /// On Proxmox VE, the pmxcfs of each member must be in the cluster, too.
+  /// No job may be unfinished, and no change in several steps may have stopped partway. On Proxmox
+  /// VE, the pmxcfs of each member must be in the cluster, too.
   ///
   /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
   /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
   public func verify() throws -> VerifyReport {
     var report = try verifyCorosync()
     report.problems += pmxcfsProblems(in: report.running, others: report.others)
+    // A series that is a step of a job is covered by that job.
+    if !report.problems.contains(where: { $0.kind == .unfinishedJob }),
+      let series = try stoppedSeries(
+        others: report.others, areAllAsked: report.notAsked.isEmpty, at: clock.now())
+    {
+      report.problems.insert(series, at: 0)
+    }
     return report
   }
 

@@ -106,7 +106,10 @@ extension MovingClusterTests {
         terminal.kill()
       }
       let verified = try lab.edit("verify")
-      #expect(verified.status == 0, "\(verified)")
+      // The cluster runs its file, so the stopped move is the only problem.
+      #expect(
+        verified.status == 1 && verified.output.ranges(of: "error:").count == 1, "\(verified)")
+      #expect(verified.output.contains("stopped"), "\(verified)")
       let status = try lab.edit("status")
       let isTold = status.errors.contains("warning: \"corosync-edit link move 0")
       #expect(isTold && status.errors.contains("step \(step - 1) of 4") == (step > 1), "\(status)")
