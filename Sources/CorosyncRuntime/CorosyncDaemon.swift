@@ -142,14 +142,16 @@ public final class CorosyncDaemon: Sendable {
   }
 
   /// The votes of a node that is or was a member; nil for any other node.
-  package func votes(of id: UInt32, within limit: Duration) throws(RuntimeError) -> UInt32? {
+  package func votes(of id: UInt32, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
     try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
       try session.withVotequorum(policy) { (handle) throws(RuntimeError) in
         var info = votequorum_info()
         let isKnown = try policy.run(CallSite(.votequorumInfo, .node(id)), tolerating: .notExist) {
           votequorum_getinfo(handle, id, &info)
         }
-        return isKnown ? info.node_votes : nil
+        guard isKnown else { return nil }
+        let flags = QuorumStatus.Flags(rawValue: info.flags)
+        return NodeVotes(count: info.node_votes, hasDeviceVote: flags.contains(.deviceCastsVote))
       }
     }
   }

@@ -270,9 +270,11 @@ extension World.State {
     expected = nodes[node].corosync.expectedVotes ?? expected
     if hasVotingDevice(node) { votes += nodes[node].corosync.loaded?.deviceVotes ?? 0 }
     let needed = nodes[node].corosync.loaded?.hasTwoNode == true ? 1 : expected / 2 + 1
-    return ClusterState.QuorumState(
+    var quorum = ClusterState.QuorumState(
       isQuorate: votes >= needed && !waitsForAll(node), totalVotes: votes, expectedVotes: expected,
       quorum: needed)
+    quorum.hasTwoNode = nodes[node].corosync.loaded?.hasTwoNode
+    return quorum
   }
 
   func hasQuorum(_ node: Int) -> Bool {

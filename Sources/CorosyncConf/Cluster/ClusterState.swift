@@ -87,6 +87,9 @@ public struct ClusterState: Sendable, Hashable {
     /// True if the daemon has started with `auto_tie_breaker`; nil if that was not looked up.
     package var hasTieBreaker: Bool?
 
+    /// True if the daemon runs with `two_node`; nil if that was not looked up.
+    package var hasTwoNode: Bool?
+
     /// True if the daemon runs with `wait_for_all`; nil if that was not looked up.
     package var hasWaitForAll: Bool?
 

@@ -174,6 +174,7 @@ public struct Restart: Sendable {
 
   /// The nodes in the order in which to restart them: as in the file, but the local node last.
   ///
+  /// The order is different if that keeps quorum while the nodes run different quorum options.
   /// New nodes are left out, and so are absent ones if the running cluster is known.
   public let nodes: [Node]
 
@@ -195,33 +196,16 @@ public struct Restart: Sendable {
       return formerIDs.contains(id) && joined?.contains(id) ?? true
     }
     let isLocal = { (node: Node) in node.id != nil && node.id?.value == cluster?.localNode }
-    nodes = staying.filter { !isLocal($0) } + staying.filter(isLocal)
-    losingQuorum =
-      if manner == .allStopped {
-        nodes
-      } else {
-        Self.losers(among: nodes, from: old, to: new, cluster: cluster)
-      }
-  }
-
-  /// Returns the nodes whose restart leaves the others without quorum, after the reload.
-  package static func losers(
-    among nodes: [Node], from old: Configuration, to new: Configuration, cluster: ClusterState?
-  ) -> [Node] {
-    let running = QuorumCluster(loading: new, over: old, seen: cluster)
-    let ids = Set(nodes.map { QuorumSettings.id(of: $0) })
-    // The tie breaker is only read at a start.
-    var settings = QuorumSettings(new)
-    settings.tieBreaker = QuorumSettings(old).tieBreaker
-    var losers: Set<NodeID> = []
-    for role in settings.roles {
-      let alike = role.nodes.map(\.id).filter { ids.contains($0) }
-      guard let example = alike.first else { continue }
-      var rest = running
-      rest.leave([example])
-      if !rest.hasQuorum { losers.formUnion(alike) }
+    let preferred = staying.filter { !isLocal($0) } + staying.filter(isLocal)
+    if needsFullStop {
+      nodes = preferred
+      losingQuorum = preferred
+      return
     }
-    return nodes.filter { losers.contains(QuorumSettings.id(of: $0)) }
+    let quorum = RollingRestartQuorum(from: old, to: new, reloadsFirst: true, seen: cluster)
+    nodes = quorum.ordered(preferred, id: QuorumSettings.id)
+    let losers = Set(quorum.losers(in: nodes.map(QuorumSettings.id)))
+    losingQuorum = nodes.filter { losers.contains(QuorumSettings.id(of: $0)) }
   }
 
   /// Returns the changes for which a plan asks for ``Manner/allStopped``.

@@ -1,13 +1,14 @@
 extension ClusterState {
   /// The number of members that can fail at once, whichever they are, without a loss of quorum.
   ///
-  /// A quorum device that votes is assumed to go on doing so. Nil without quorum or without a quorum
-  /// provider.
-  package func toleratedFailures(with configuration: Configuration) -> Int? {
+  /// `running` has the settings that the daemons run. A quorum device that votes is assumed to go on
+  /// doing so, unless `countsDevice` is false. Nil without quorum or without a quorum provider.
+  package func toleratedFailures(with running: QuorumSettings, countsDevice: Bool = true) -> Int? {
     guard quorum?.isQuorate == true else { return nil }
-    let settings = runningSettings(of: configuration)
+    let settings = addingMembers(to: running)
     var surveyor = QuorumSurveyor(
-      QuorumCluster(settings, seen: self), roles: settings.roles(among: joinedIDs))
+      QuorumCluster(settings, seen: self, countsDevice: countsDevice),
+      roles: settings.roles(among: joinedIDs))
     surveyor.isDeviceDead = isDeviceDead
     return surveyor.survivedAtOnce() ?? 0
   }
@@ -15,9 +16,9 @@ extension ClusterState {
   /// True if a quorum device, should the cluster have one, is seen to give no votes.
   var isDeviceDead: Bool { quorum?.device == .withheld || quorum?.device == .missing }
 
-  /// The settings of the file, completed with the members that it doesn't list.
-  private func runningSettings(of configuration: Configuration) -> QuorumSettings {
-    var settings = QuorumSettings(configuration)
+  /// Returns the settings, completed with the members that they don't list.
+  private func addingMembers(to running: QuorumSettings) -> QuorumSettings {
+    var settings = running
     settings.isVoting = true
     if !settings.hasNodeList { settings.members = [] }
     settings.members += joinedIDs.subtracting(settings.ids).map { QuorumMember($0) }

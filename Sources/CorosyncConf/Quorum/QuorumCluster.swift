@@ -280,8 +280,12 @@ extension QuorumCluster {
   /// Before the change the cluster ran with `old`. `state` is the report of one node from that
   /// time; nil means that all nodes ran.
   package init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
-    let before = QuorumSettings(old)
-    let after = QuorumSettings(new)
+    let running = QuorumSettings(old).withOptions(of: state?.quorum)
+    self.init(loading: QuorumSettings(new), over: running, seen: state)
+  }
+
+  /// Makes the same cluster from the settings that it loads, and those that it ran before.
+  init(loading after: QuorumSettings, over before: QuorumSettings, seen state: ClusterState?) {
     self = state.map { QuorumCluster(before, seen: $0) } ?? .running(before)
     let wereQuorate = before.members.indices.map { nodes[$0]?.isQuorate ?? false }
     reload(after)
@@ -298,13 +302,13 @@ extension QuorumCluster {
   ///
   /// Values that can differ from the settings are taken from the report, such as expected votes
   /// that were set by hand or by `last_man_standing`. The device keeps its current vote, because
-  /// its server is not simulated.
-  init(_ settings: QuorumSettings, seen state: ClusterState) {
+  /// its server is not simulated; with `countsDevice` false, it has none.
+  init(_ settings: QuorumSettings, seen state: ClusterState, countsDevice: Bool = true) {
     self = .running(settings)
     device = nil
     form([state.joinedIDs])
     guard let seen = state.quorum else { return }
-    let isCasting = seen.totalVotes > settings.votes(of: state.joinedIDs)
+    let isCasting = countsDevice && seen.totalVotes > settings.votes(of: state.joinedIDs)
     nodes.change { $0.adopt(seen, deviceVotes: isCasting) }
   }
 }

@@ -28,7 +28,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     public let isExact: Bool
   }
 
-  /// The quorum with the old file.
+  /// The quorum with the old file; in the plan for a running cluster, with the options in use.
   public let before: State
 
   /// The quorum after all nodes have loaded the new file, and were restarted if necessary.
@@ -53,8 +53,13 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
   init(from old: Configuration, to new: Configuration, seen state: ClusterState?) {
     let isDead = old.quorum.device != nil && state?.isDeviceDead == true
     let isSameDevice = old.quorum.device?.net.host?.value == new.quorum.device?.net.host?.value
+    let written = QuorumSettings(old)
+    let running = written.withOptions(of: state?.quorum)
+    var wanted = QuorumSettings(new)
+    // An option that waits for a restart since an earlier change is no effect of this one.
+    if wanted.tieBreaker == written.tieBreaker { wanted.tieBreaker = running.tieBreaker }
     self.init(
-      from: QuorumSettings(old), to: QuorumSettings(new),
+      from: running, to: wanted,
       isDeviceDead: (before: isDead, after: isDead && isSameDevice),
       offline: state.map { old.nodeIDs.subtracting($0.joinedIDs) } ?? [])
   }

@@ -92,15 +92,11 @@ extension Votequorum {
   ///
   /// Source: the daemon's `votequorum_readconfig` at run time.
   mutating func reload(_ new: QuorumSettings, startedWith start: QuorumSettings) {
-    var new = new
+    var new = new.withStartOptions(of: start)
     // The device and `two_node` exclude each other; a registered device takes precedence.
     if new.twoNode && new.device != nil && peers[own].flags.contains(.deviceVotes) {
       new.twoNode = false
     }
-    new.waitForAll = start.waitForAll
-    new.tieBreaker = start.tieBreaker
-    new.allowDownscale = start.allowDownscale
-    new.expectedVotesTracking = start.expectedVotesTracking
     rules = VotequorumSettingsOfNode(new, places: start.members, running: self)
     let id = start.members[own].id
     if let member = new.members.first(where: { $0.id == id }) {

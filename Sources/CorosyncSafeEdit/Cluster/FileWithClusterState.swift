@@ -17,6 +17,14 @@ package struct FileWithClusterState {
   /// The link mode and the priorities: those of corosync if it runs, otherwise those of the file.
   package let selection: LinkSelection
 
+  /// The number of members that can fail at once; nil without quorum or without a ``state``.
+  package var toleratedFailures: Int? {
+    (runningVotes ?? state.map { RunningVotes(of: configuration, in: $0) })?.toleratedFailures
+  }
+
+  /// The votes that the members run; nil if only the file and the ``state`` are known.
+  var runningVotes: RunningVotes?
+
   package init(
     path: String, configuration: Configuration, state: ClusterState?, reason: String?,
     linkCounters: [LinkCounters] = [], selection: LinkSelection? = nil
@@ -76,9 +84,6 @@ package struct FileWithClusterState {
   }
 
   private var linksNotInFile: [LinkNumber] { links.filter { !configuration.links.contains($0) } }
-
-  /// The number of members that can fail at once; nil without quorum or without a ``state``.
-  package var toleratedFailures: Int? { state?.toleratedFailures(with: configuration) }
 
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {

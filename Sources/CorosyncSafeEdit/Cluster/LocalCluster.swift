@@ -31,6 +31,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
         expectedVotes: status.highestExpectedVotes, quorum: status.quorum,
         device: ClusterState.DeviceVote(status.flags))
       state.hasTieBreaker = status.flags.contains(.autoTieBreaker)
+      state.hasTwoNode = status.flags.contains(.twoNode)
       state.hasWaitForAll = status.flags.contains(.waitForAll)
       return state
     }

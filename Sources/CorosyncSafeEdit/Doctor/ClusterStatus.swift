@@ -4,7 +4,7 @@ import CorosyncStore
 
 /// The file and the running cluster side by side; the result of `corosync-edit status`.
 package struct ClusterStatus {
-  package let cluster: FileWithClusterState
+  package private(set) var cluster: FileWithClusterState
 
   /// Nil if no running daemon uses the file.
   package let running: RunningCluster?
@@ -27,6 +27,9 @@ package struct ClusterStatus {
   /// The encryption that corosync uses, such as `cipher aes256, hash sha256`; nil if it is the file's.
   package private(set) var otherEncryption: String?
 
+  /// The quorum settings in which the file differs from what corosync has loaded, by name.
+  package private(set) var unloadedQuorumSettings: [String] = []
+
   /// Collects the status with the editor of the cluster's file.
   ///
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
@@ -37,19 +40,28 @@ package struct ClusterStatus {
     self.cluster = cluster
     running = cluster.state.map { RunningCluster($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
-    workloads = running == nil ? [] : Workloads.here().descriptions
+    let machine = editor.localMachine as? any JobMachineEnvironment
+    workloads = running == nil ? [] : (machine?.workloads() ?? .here()).descriptions
     if let own = cluster.configuration.node(cluster.state?.localNode),
       try editor.pendingRestart() != nil
     {
       restartNeeded = [own.label]
     }
     // The rest of the status stands even if the running file can't be established.
-    if running != nil, let content = try? editor.silentFinder.ownContent() {
-      let inUse = content.encryption
-      if inUse != cluster.configuration.encryptionText() { otherEncryption = inUse }
+    let content = running == nil ? nil : try? editor.silentFinder.ownContent()
+    if let inUse = content?.encryption, inUse != cluster.configuration.encryptionText() {
+      otherEncryption = inUse
+    }
+    if let state = cluster.state, state.quorum != nil {
+      var votes = RunningVotes(of: content?.file ?? cluster.configuration, in: state)
+      try rethrowing(votes.addVotes(from: editor.cluster), as: SafeEditError.cluster)
+      unloadedQuorumSettings = votes.settings.changesAtReload(
+        of: QuorumSettings(cluster.configuration))
+      self.cluster.runningVotes = votes
     }
     if asksMembers {
       let (others, missing) = try editor.otherNodes()
+      self.cluster.runningVotes?.addOptions(of: others)
       restartNeeded += others.filter { $0.sight?.needsRestart == true }.map(\.label)
       let file = try rethrowing(editor.store.read()).bytes
       nodes =

@@ -58,6 +58,6 @@ extension NodeSight {
     self.init(
       version: running.state.loadedVersion, isQuorate: running.state.quorum?.isQuorate,
       members: running.state.joined.map(\.id.rawValue), messages: running.messages,
-      needsRestart: running.needsRestart)
+      needsRestart: running.needsRestart, hasTwoNode: running.state.quorum?.hasTwoNode)
   }
 }

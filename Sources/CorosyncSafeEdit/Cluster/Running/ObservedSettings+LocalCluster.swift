@@ -23,7 +23,7 @@ extension ObservedSettings {
     }
     for member in state.members where quorum != nil && nodes[member.id.rawValue] != nil {
       let votes = try cluster.daemon.votes(of: member.id.rawValue, within: limit)
-      nodes[member.id.rawValue]?.votes = votes
+      nodes[member.id.rawValue]?.votes = votes?.count
     }
     // If corosync-qdevice does not answer, its settings count as missing.
     if quorum?.deviceVotes ?? 0 > 0, let status = try? QdeviceStatusReader.status() {

@@ -5,6 +5,7 @@ import FoundationEssentials
 extension ClusterJob {
   /// Does a rolling restart of corosync on the members, this node last.
   ///
+  /// The order is different if that keeps quorum while the nodes run different quorum options.
   /// Each node is back with its links before the next one stops. Pacemaker is in maintenance mode
   /// meanwhile, so that its resources keep running. If a node does not start with the file, all nodes
   /// get back the values with which they ran.
@@ -103,13 +104,27 @@ private struct RestartPlanner {
     let edit = try unloadedEdit()
     if !stopsAll, let edit, edit.maySplitCluster { try context.refuse([Objection(edit.finding)]) }
     if !stopsAll { try refuseOutdatedNames() }
+    let change = change(pendingOn: pending.map(\.machine), former: former, edit: edit)
     var plan = try checkedPlan(
-      stopsAll ? [context.members] : oneByOne(chosen), file: live, formerFile: former,
-      votesChange: (former.map { Configuration($0) } ?? live, live))
+      stopsAll ? [context.members] : oneByOne(chosen, for: change), file: live, formerFile: former,
+      change: change)
     if let edit { plan.notes.insert("warning: \(edit.summary); the restart loads it", at: 0) }
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
     if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
     return plan
+  }
+
+  /// Returns what a restart with this node's file changes for the daemons.
+  private func change(pendingOn pending: [Participant], former: Document?, edit: UnloadedEdit?)
+    -> RestartChange
+  {
+    if let edit {
+      return RestartChange(old: Configuration(live.document.withContent(edit.running)), new: live)
+    }
+    guard let former else { return RestartChange(old: live, new: live) }
+    return RestartChange(
+      old: Configuration(former), new: live,
+      restarted: context.members.filter { !pending.contains($0) })
   }
 
   private func refuseOutdatedNames() throws(StepFailure) {
@@ -141,7 +156,7 @@ private struct RestartPlanner {
     let warnings = try refusing(checkOnMembers(edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
-      votesChange: (live, edit.candidate))
+      change: RestartChange(old: live, new: edit.candidate))
     plan.notes += warnings.map { "warning: \($0)" }
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
@@ -168,25 +183,24 @@ private struct RestartPlanner {
   }
 
   func plan(after edit: PreparedEdit, stopsAll: Bool) throws(StepFailure) -> JobPlan {
-    try checkedPlan(
-      stopsAll ? [context.members] : oneByOne(context.members), file: live,
-      formerFile: nil, votesChange: (live, edit.candidate))
+    let change = RestartChange(old: live, new: edit.candidate, reloadsFirst: true)
+    return try checkedPlan(
+      stopsAll ? [context.members] : oneByOne(context.members, for: change), file: live,
+      formerFile: nil, change: change)
   }
 
-  /// Returns a group for each of the machines, with this one last.
-  private func oneByOne(_ machines: [Participant]) -> [[Participant]] {
-    (machines.filter { $0 != context.here } + machines.filter { $0 == context.here }).map { [$0] }
+  /// Returns a group for each of the machines; this one is last, unless that would cost quorum.
+  private func oneByOne(_ machines: [Participant], for change: RestartChange) -> [[Participant]] {
+    let preferred = machines.filter { $0 != context.here } + machines.filter { $0 == context.here }
+    return change.quorum(in: state).ordered(preferred, id: \.nodeID).map { [$0] }
   }
 
-  /// `votesChange` has the files with which the daemons have started, and which they have loaded.
   private func checkedPlan(
-    _ groups: [[Participant]], file: Configuration, formerFile: Document?,
-    votesChange: (old: Configuration, new: Configuration)
+    _ groups: [[Participant]], file: Configuration, formerFile: Document?, change: RestartChange
   ) throws(StepFailure) -> JobPlan {
     let preflight = RestartPreflight(
       context: context, live: live, state: state,
-      workloads: try context.workloads(of: context.members), groups: groups,
-      votesChange: votesChange)
+      workloads: try context.workloads(of: context.members), groups: groups, change: change)
     try context.refuse(preflight.objections(to: file))
     let losers = preflight.losers
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
@@ -200,7 +214,7 @@ private struct RestartPlanner {
         ["rolling restart of corosync: \(list(names))"]
       }
     if !losers.isEmpty {
-      let anyLoser = list(losers.map { escaped($0.label) }, "or")
+      let anyLoser = list(losers.map { escaped($0.name) }, "or")
       notes.append("warning: the others have no quorum while \(anyLoser) restarts")
     }
     if holdsResources {
@@ -209,6 +223,9 @@ private struct RestartPlanner {
     }
     let job = try job(
       groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
+    if let absent = job.leftOut?.map({ escaped($0) }) {
+      notes.append("warning: only members get the new file; \(list(absent)) will be left out")
+    }
     return JobPlan(job: job, notes: notes)
   }
 
@@ -220,14 +237,16 @@ private struct RestartPlanner {
     let starts = states.map { ($0.machine.name, $0.state.daemonStart ?? "") }
     let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
     let silent = try context.silentDevices(on: devices).map(\.node)
+    let replacesFile = file.document.bytes != live.document.bytes
+    let absent = file.nodes(awayFrom: state).map(\.label)
     return RestartClusterJob(
       groups: groups.map { $0.map(\.name) }, file: Data(file.document.bytes),
-      replacesFile: file.document.bytes != live.document.bytes,
+      replacesFile: replacesFile,
       formerFile: formerFile.map { Data($0.bytes) },
       starts: Dictionary(starts) { first, _ in first },
       former: ServiceStatesBeforeJob(stopping: states),
       wasQuorate: state.quorum?.isQuorate ?? true,
       nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
-      holdsResources: holdsResources)
+      holdsResources: holdsResources, leftOut: replacesFile && !absent.isEmpty ? absent : nil)
   }
 }

@@ -30,6 +30,9 @@ struct RestartClusterJob: Job {
   /// True if the job puts Pacemaker into maintenance mode, and takes it out again.
   let holdsResources: Bool
 
+  /// The names of the nodes that don't get ``file``, because they are not members; nil for none.
+  let leftOut: [String]?
+
   var stopsMembers: Bool { true }
 
   var steps: [any JobStep] {
@@ -48,7 +51,8 @@ struct RestartClusterJob: Job {
 
   func summary(on names: [String]) -> String {
     let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
-    return "corosync was restarted on \(list(restarted))"
+    let rest = leftOut.map { ", but not on \(list($0.map { escaped($0) }, "or"))" } ?? ""
+    return "corosync was restarted on \(list(restarted))\(rest)"
   }
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
@@ -60,10 +64,16 @@ struct RestartClusterJob: Job {
     return "all nodes are running again, but not all were restarted"
   }
 
-  /// Covers an earlier program that died just before it started the dependent units.
   func finish(_ context: JobContext) -> [Objection] {
+    // An earlier program may have died just before it started the dependent units.
     if context.isResumed { former.startDependents(on: context.members, context) }
-    return []
+    guard let names = leftOut?.map({ escaped($0) }) else { return [] }
+    return [
+      Objection(
+        message: "\(list(names)) \(names.count == 1 ? "was" : "were") left out, and can't join "
+          + "without the new file",
+        advice: "for the next step: \(here: "corosync-edit doctor")")
+    ]
   }
 
   func leftovers(_ context: JobContext) -> [Objection] {
@@ -151,9 +161,14 @@ extension RestartClusterJob {
         Configuration(live.document.withContent(Array(bytes)))
       }
       let wanted = parse(file)
+      let names = Set(group.map(\.name))
+      let waiting = Set(groups.drop(while: names.isDisjoint).joined())
+      let change = RestartChange(
+        old: formerFile.map(parse) ?? live, new: wanted,
+        restarted: context.members.filter { !waiting.contains($0.name) })
       let preflight = RestartPreflight(
         context: context, live: live, state: state, workloads: workloads, groups: [group],
-        votesChange: (formerFile.map(parse) ?? live, wanted))
+        change: change)
       objections +=
         context.isResumed ? try preflight.objections(to: wanted) : preflight.objectionsOfWorkloads
     }

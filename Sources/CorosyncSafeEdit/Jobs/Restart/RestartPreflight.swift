@@ -13,27 +13,24 @@ struct RestartPreflight {
   /// The machines to restart; those of one group are stopped together.
   let groups: [[Participant]]
 
-  /// The files with which the daemons have started, and which they have loaded.
-  let votesChange: (old: Configuration, new: Configuration)
+  let change: RestartChange
 
   /// True if all members are stopped together.
   var isAll: Bool { groups == [context.members] }
 
   var pacemaker: PacemakerStatus? { workloads.compactMap(\.value.pacemaker).first }
 
-  /// The nodes during whose restart the others have no quorum.
-  var losers: [Node] {
+  /// The machines during whose restart another member has no quorum.
+  var losers: [Participant] {
     if isAll { return [] }
-    return Restart.losers(
-      among: live.nodes(in: state.joinedIDs), from: votesChange.old, to: votesChange.new,
-      cluster: state
-    )
-    .filter { node in groups.joined().contains { $0.name == node.label } }
+    let order = Array(groups.joined())
+    let losers = Set(change.quorum(in: state).losers(in: order.map(\.nodeID)))
+    return order.filter { losers.contains($0.nodeID) }
   }
 
   /// Returns all objections to a restart with a file.
   func objections(to file: Configuration) throws(StepFailure) -> [Objection] {
-    var objections = objectionsOfCluster(startingWith: votesChange.new)
+    var objections = objectionsOfCluster(startingWith: change.new)
     objections += try objectionsOfMachines(to: file)
     objections += objectionsOfWorkloads
     objections += try objectionsOfPacemaker()
@@ -44,7 +41,7 @@ struct RestartPreflight {
   /// The objections of watchdogs, SBD and DLM.
   var objectionsOfWorkloads: [Objection] {
     let costsQuorum = !losers.isEmpty
-    let leavesPeer = !isAll && votesChange.new.quorum.twoNode?.value == true
+    let leavesPeer = !isAll && change.new.quorum.twoNode?.value == true
     return workloads.flatMap { machine, own in
       var objections = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)
         .map { own.readObjections.contains($0) ? $0.on(machine.name) : $0 }

@@ -16,6 +16,9 @@ public struct NodeSight: Codable, Hashable, Sendable {
   /// True if the node's corosync will use a value of its file only after a restart; nil means false.
   var needsRestart: Bool?
 
+  /// True if the node's corosync runs with `two_node`; nil if that is unknown.
+  var hasTwoNode: Bool?
+
   /// The reason why the node's pmxcfs is not in the cluster, as one clause; nil if none is known.
   var pmxcfsFault: String?
 }

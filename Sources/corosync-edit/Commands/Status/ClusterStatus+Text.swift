@@ -69,6 +69,12 @@ extension ClusterStatus {
       lines.append(
         "warning: no interface of this machine has its address on link \(link) in the file")
     }
+    if !unloadedQuorumSettings.isEmpty {
+      lines += [
+        "warning: the file differs from what corosync has loaded: \(list(unloadedQuorumSettings))",
+        hintLine("to see how to load or discard the edit: \(here: "corosync-edit verify")"),
+      ]
+    }
     if !restartNeeded.isEmpty {
       lines += [
         "warning: corosync needs a restart on \(list(restartNeeded.map { escaped($0) })) to use "

@@ -1,0 +1,53 @@
+import CorosyncConf
+import CorosyncRuntime
+
+/// A running daemon that also reports the votes of the other members.
+protocol VoteRuntime: Sendable {
+  /// Returns the votes of a node that is or was a member; nil for any other node.
+  func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes?
+}
+
+#if Runtime
+extension LocalCluster: VoteRuntime {
+  func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
+    try daemon.votes(of: node.rawValue, within: limit)
+  }
+}
+#endif
+
+/// The votes and quorum options that the members run, whatever their files say.
+struct RunningVotes {
+  private let state: ClusterState
+  private(set) var settings: QuorumSettings
+
+  /// False if the quorum device is known not to vote for some member.
+  private var allHaveDeviceVote = true
+
+  /// Starts with the file that this node's daemon runs, and with the options that it reports.
+  init(of file: Configuration, in state: ClusterState) {
+    self.state = state
+    settings = QuorumSettings(file).withOptions(of: state.quorum)
+  }
+
+  /// Takes the votes of each member from the daemon, since each has read them from its own file.
+  mutating func addVotes(from daemon: (any ClusterRuntime)?) throws(RuntimeError) {
+    guard let daemon = daemon as? any VoteRuntime, state.quorum != nil else { return }
+    let joined = state.joinedIDs
+    for (place, member) in settings.members.enumerated() where joined.contains(member.id) {
+      guard let votes = try daemon.votes(of: member.id, within: LocalDaemonProcess.askLimit)
+      else { continue }
+      settings.members[place].votes = votes.count
+      if !votes.hasDeviceVote { allHaveDeviceVote = false }
+    }
+  }
+
+  /// Counts on `two_node` only if the other members run it too, which only they can tell.
+  mutating func addOptions(of others: [OtherNode]) {
+    if others.contains(where: { $0.sight?.hasTwoNode == false }) { settings.twoNode = false }
+  }
+
+  /// The number of members that can fail at once; nil without quorum.
+  var toleratedFailures: Int? {
+    state.toleratedFailures(with: settings, countsDevice: allHaveDeviceVote)
+  }
+}

@@ -1,0 +1,139 @@
+import MemoryFiles
+import Synchronization
+import TestSupport
+import Testing
+
+/// The failures that `status` says a cluster tolerates, compared with stopping simulated daemons.
+@Suite(.slowInDebugBuild) struct ToleranceTests {
+  private static let name = "status"
+
+  @Test(arguments: SimulatedRuns.starts)
+  func statusAgreesWithTheDaemons(from start: UInt64) {
+    guard SimulatedRuns.includes(Self.name) else { return }
+    let results = KnownResults()
+    var comparisons = 0
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(3200)) {
+      comparisons += compare(seed, results)
+    }
+    #expect(comparisons > 0 || SimulatedRuns.chosen != nil)
+  }
+
+  /// Runs `status` on each quorate node of a generated cluster; returns the number of these nodes.
+  private func compare(_ seed: UInt64, _ results: KnownResults) -> Int {
+    let cluster = BrokenCluster(seed: seed, .basic)
+    let world = World(
+      seed: seed, nodes: cluster.machines.count, content: [], tellsStory: false, results: results)
+    return world.run("the simulation") { director in
+      defer { Simulation(world: world).end(director) }
+      let simulation = AdviceSimulation(world: world)
+      world.suffer(cluster, director: director)
+      let edit = world.state.withLock { $0.editByHand() }
+      simulation.pause(seconds: 20)
+
+      let state = world.state.withLock { $0 }
+      let replies = state.nodes.indices.compactMap { node in
+        state.statusCommand(on: node).map { (node: node, reply: simulation.runProgram($0)) }
+      }
+      for (node, reply) in replies {
+        #expect(
+          Self.toleratedFailures(in: reply.output) == state.toleratedFailures(around: node),
+          """
+          to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+          \(cluster)
+          \(edit)
+          \(reply.command)
+          \(reply.output)
+          """)
+      }
+      return replies.count
+    }
+  }
+
+  private static func toleratedFailures(in output: String) -> Int? {
+    if output.contains("node may fail") { return 0 }
+    return output.firstMatch(of: /tolerates (\d+) node/).flatMap { Int($0.1) }
+  }
+}
+
+/// An edit by hand that would change the quorum.
+private enum QuorumEdit: CaseIterable {
+  case addTwoNode, removeTwoNode, raiseVotes, addNode, expectMoreVotes
+
+  func applied(to text: String) -> String {
+    let provider = "provider: corosync_votequorum"
+    let spare = "node {\nname: spare\nnodeid: 8\nring0_addr: 10.0.0.8\n}"
+    return switch self {
+    case .addTwoNode: text.replacing(provider, with: "\(provider)\ntwo_node: 1")
+    case .removeTwoNode: text.replacing("two_node: 1", with: "")
+    case .raiseVotes: text.replacing("nodeid: 1\n", with: "nodeid: 1\nquorum_votes: 4\n")
+    case .addNode: text.replacing("nodelist {", with: "nodelist {\n\(spare)")
+    case .expectMoreVotes: text.replacing(provider, with: "\(provider)\nexpected_votes: 9")
+    }
+  }
+}
+
+extension World.State {
+  /// Edits some files without a reload; returns what was done, in words.
+  ///
+  /// One node of a pair may then restart, so that only this node has loaded a change of `two_node`.
+  fileprivate mutating func editByHand() -> String {
+    let isPair = nodes.count == 2 && nodes.allSatisfy { $0.corosync.loaded?.deviceVotes ?? 0 == 0 }
+    let hasTwoNode = nodes.contains { $0.corosync.loaded?.hasTwoNode == true }
+    let switchesTwoNode = isPair && random.chance(70)
+    let edit: QuorumEdit =
+      if switchesTwoNode {
+        hasTwoNode ? .removeTwoNode : .addTwoNode
+      } else {
+        random.pick(QuorumEdit.allCases)
+      }
+    var edited: [Int] = []
+    for node in nodes.indices where !nodes[node].content.isEmpty && random.chance(80) {
+      let text = String(decoding: nodes[node].content, as: UTF8.self)
+      nodes[node].files.put(Node.file, Array(edit.applied(to: text).utf8))
+      edited.append(node + 1)
+    }
+    guard switchesTwoNode, random.chance(40) else { return "\(edit) on \(edited)" }
+    let node = random.number(0...1)
+    stopCorosync(node, "it is restarted")
+    startCorosync(node)
+    return "\(edit) on \(edited), then a restart of \(node + 1)"
+  }
+
+  /// Returns the command that must know the tolerance on a node; nil if none can.
+  fileprivate func statusCommand(on node: Int) -> TypedCommand? {
+    guard runsCluster(node), hasQuorum(node), !nodes[node].content.isEmpty else { return nil }
+    let members = nodes[node].corosync.members
+    let line: String
+    if Set(members.map { nodes[$0].corosync.loaded?.hasTwoNode }).count == 1 {
+      line = "corosync-edit status"
+    } else {
+      // A daemon does not report the options of other members, so they must be asked.
+      let canBeAsked = members.allSatisfy { member in
+        site?.machines[member].hasSSH == true && nodes[member].pmxcfs == nil
+          && load(nodes[member].content)?.name == Site.clusterName
+      }
+      guard canBeAsked else { return nil }
+      line = "corosync-edit status --all"
+    }
+    return TypedCommand(line, on: Site.name(of: node))
+  }
+
+  /// Returns how many members of a node's partition can stop at once, whichever they are.
+  fileprivate func toleratedFailures(around node: Int) -> Int {
+    let members = nodes[node].corosync.members
+    let subsets = members.reduce([Set<Int>()]) { sets, member in
+      sets + sets.map { $0.union([member]) }
+    }
+    let fatal = subsets.filter { !$0.isEmpty && !survives(stopping: $0, of: members) }
+    return (fatal.map(\.count).min() ?? members.count) - 1
+  }
+
+  private func survives(stopping stopped: Set<Int>, of members: Set<Int>) -> Bool {
+    var state = self
+    for node in stopped { state.stopCorosync(node, "it fails") }
+    state.gather()
+    state.chooseDevicePartition()
+    let rest = members.subtracting(stopped)
+    return !rest.isEmpty && rest.allSatisfy(state.hasQuorum)
+  }
+}
