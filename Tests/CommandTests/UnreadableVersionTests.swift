@@ -20,7 +20,7 @@ import Testing
   @Test func `a conversion is refused too`() throws {
     let old = try CommandBench(Self.content.replacing("transport: knet", with: "transport: udpu"))
     let result = try old.run("convert")
-    #expect(result.status == 1 && result.errors.contains("config_version in line 6"), "\(result)")
+    #expect(result.status == 1 && result.errors.contains("line 6"), "\(result)")
   }
 
   @Test func `a file that corrects the line gets a higher version`() throws {

@@ -35,13 +35,13 @@ package struct ClusterStatus {
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
   /// why no corosync runs here.
   package init(
-    of cluster: FileWithClusterState, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
+    of cluster: FileWithClusterState, by editor: SafeEditor, workloads: () -> Workloads,
+    asksMembers: Bool, explainsStop: Bool
   ) throws(SafeEditError) {
     self.cluster = cluster
     running = cluster.state.map { RunningCluster($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
-    let machine = editor.localMachine as? any JobMachineEnvironment
-    workloads = running == nil ? [] : (machine?.workloads() ?? .here()).descriptions
+    self.workloads = running == nil ? [] : workloads().descriptions
     if let own = cluster.configuration.node(cluster.state?.localNode),
       try editor.pendingRestart() != nil
     {
@@ -61,7 +61,9 @@ package struct ClusterStatus {
     }
     if asksMembers {
       let (others, missing) = try editor.otherNodes()
-      self.cluster.runningVotes?.addOptions(of: others)
+      if others.contains(where: { $0.sight?.hasTwoNode == false }) {
+        self.cluster.runningVotes?.disregardTwoNode()
+      }
       restartNeeded += others.filter { $0.sight?.needsRestart == true }.map(\.label)
       let file = try rethrowing(editor.store.read()).bytes
       nodes =

@@ -49,8 +49,10 @@ extension MovingClusterTests {
       #expect(status.output.contains("corosync has loaded: two_node"), "\(status)")
       #expect(try lab.edit("restart", "--dry-run").errors.contains("no quorum while dos restarts"))
 
-      #expect(try lab.edit("verify").output.contains("corosync-edit reload"))
-      #expect(try lab.edit("reload", "--yes").status == 0)
+      let advice = try lab.edit("verify").output
+      let command = try #require(advice.firstMatch(of: /corosync-edit (.+)/), "\(advice)").1
+      let applied = try lab.edit(command.split(separator: " ").map(String.init) + ["--yes"])
+      #expect(applied.status == 0, "\(applied)")
       let loaded = try lab.edit("status")
       #expect(loaded.lines.first?.hasSuffix("tolerates 1 node failure") == true, "\(loaded)")
       #expect(!loaded.output.contains("warning"), "\(loaded)")

@@ -41,10 +41,8 @@ struct RunningVotes {
     }
   }
 
-  /// Counts on `two_node` only if the other members run it too, which only they can tell.
-  mutating func addOptions(of others: [OtherNode]) {
-    if others.contains(where: { $0.sight?.hasTwoNode == false }) { settings.twoNode = false }
-  }
+  /// Stops counting on `two_node`, because another member runs without it.
+  mutating func disregardTwoNode() { settings.twoNode = false }
 
   /// The number of members that can fail at once; nil without quorum.
   var toleratedFailures: Int? {
