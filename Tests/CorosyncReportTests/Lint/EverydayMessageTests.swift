@@ -38,6 +38,20 @@ struct EverydayMessageTests {
     ("sbd[7]: warning: inquisitor_child: /dev/sdb requested a reset", "SBD disk"),
     ("Error: Host 'dos' is not known to pcs, try to authenticate the host", "pcsd"),
     ("Received config version (8) is different than my config version (7)! Exiting", "-pve3"),
+    ("lost lock 'ha_agent_uno_lock - cfs lock update failed - Permission denied", "lack of quorum"),
+    (
+      "pve-ha-lrm[7]: lost lock 'ha_agent_uno_lock - cfs lock update failed - Permission denied",
+      "lack of quorum"
+    ), ("pve-ha-crm[7]: loop took too long (41 seconds)", "had to wait"),
+    ("watchdog-mux[7]: client watchdog is about to expire", "about 10 s"),
+    ("sbd[7]: info: set_servant_health: Quorum lost: Ignore", "does not reset"),
+    ("pacemaker-controld[7]: notice: Stonith/shutdown of node dos was not expected", "node left"),
+    ("pacemaker-schedulerd[7]: warning: Node dos is unclean but cannot be fenced", "not be fenced"),
+    ("pacemaker-schedulerd[7]: warning: Cluster node dos is unclean: peer is gone", "can't fence"),
+    (
+      "Nov 21 04:05:06.789 uno pacemaker-schedulerd[7] (stage6) \twarning: Node dos is unclean",
+      "node left"
+    ),
   ])
   func aLineMeansTheSameAloneAndInALog(line: String, words: String) {
     var log = LogSummary()

@@ -45,7 +45,8 @@ public struct DaemonMessage: Sendable, Hashable {
   /// may be empty.
   ///
   /// The line may have a time, a host and tags before the message, and may be cut off within it.
-  /// The best match is the one that matches the most fixed text, not counting `*`.
+  /// A whole message is a better match than one that is cut off. Among these, the best one matches
+  /// the most fixed text, not counting `*`.
   public static func find(_ line: String) -> [DaemonMessage] {
     LogMessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
   }

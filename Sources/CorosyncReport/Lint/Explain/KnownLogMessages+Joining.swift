@@ -164,7 +164,8 @@ extension KnownLogMessages {
       error: the two nodes have different keys (a node without quorum or with an old corosync.conf
         still has the old ones), or their clocks differ
       do: "corosync-edit status" on both shows whether each is a member; then compare "date"
-    client * watchdog is about to expire | watchdog update failed
+    client * watchdog is about to expire | client watchdog is about to expire
+    watchdog update failed
       critical: the HA services could not update the watchdog, usually for lack of quorum: this node
         is reset within about 10 s
       do: when it is back, check the lines of corosync and "node lost quorum" in the minute before

@@ -8,7 +8,7 @@ extension KnownLogMessages {
       do: when it is back, run "corosync-edit doctor --since 1h"
     == pve-ha-lrm pve-ha-crm
     lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
-    unable to write lrm status file
+    unable to write lrm status file | lost lock 'ha_* - cfs lock update failed
       critical: the HA services can't write to /etc/pve, usually for lack of quorum; a node with
         HA resources is reset if that lasts for a minute
       do: run "corosync-edit doctor"
@@ -16,7 +16,7 @@ extension KnownLogMessages {
       error: that node was offline for so long that it is considered fenced, and its guests are
         started elsewhere
       do: "corosync-edit doctor --since 1h" shows why it was lost
-    loop take too long
+    loop take too long | loop took too long
       warning: the HA services had to wait for /etc/pve or for a disk
       do: check corosync's lines of that time
     == sbd
@@ -24,6 +24,10 @@ extension KnownLogMessages {
     * health check: UNHEALTHY | Cluster connection terminated | Latency: No liveness for
       critical: sbd does not find this node healthy, and has the watchdog reset it if that lasts
       do: when it is back, run "corosync-edit doctor --since 1h"
+    Quorum lost: Ignore
+      notice: the partition has lost quorum, but no-quorum-policy is "ignore", so sbd does not reset
+        this node
+      do: "corosync-edit doctor" shows why the other nodes are missing
     * requested a reset | * requested a shutoff | * requested a crashdump
       critical: another node has fenced this one through the SBD disk
       do: when it is back, "corosync-edit doctor --since 1h" shows why it was lost
@@ -52,13 +56,18 @@ extension KnownLogMessages {
       error: Pacemaker is fencing a node (reset or power off), usually because corosync has lost it
       do: "corosync-edit doctor --since 1h" shows why it was lost
     Peer * was not terminated ( | No fence device | Cannot fence unclean node
+    Node * is unclean but cannot be fenced
       critical: a lost node could not be fenced, so its resources are not recovered until fencing
         succeeds
       do: check the fence device with "stonith_admin --history '*'"
+    Cluster node * is unclean:
+      error: Pacemaker can't fence that node from here: fencing is disabled or has no device, or
+        this partition has no quorum
+      do: run "corosync-edit doctor", and check the fence devices with "stonith_admin --list-registered"
     == pacemakerd pacemaker-controld pacemaker-based pacemaker-attrd pacemaker-fenced pacemaker-schedulerd crmd pengine cib attrd stonith-ng
     Node * state is now lost | Our DC node (*) left the cluster | Node * is unclean
     Our peer on the DC (*) is dead | Node * was not seen in the previous transition
-    Fencing/shutdown of node * was not expected
+    Fencing/shutdown of node * was not expected | Stonith/shutdown of node * was not expected
       warning: corosync has told Pacemaker that a node left
       do: if nobody stopped it, "corosync-edit doctor --since 1h" shows why
     Quorum lost | Fencing and resource management disabled due to lack of quorum

@@ -62,7 +62,15 @@ struct LogLine {
     func isProcessID(_ word: ArraySlice<UInt8>) -> Bool {
       word.first == UInt8(ascii: "[") && word.dropFirst().drop(while: \.isDigit).equals("]")
     }
-    let words = bytes.split(maxSplits: 3, whereSeparator: \.isBlank)
+    var words = bytes.split(maxSplits: 2, whereSeparator: \.isBlank)
+    guard words.count == 3 else { return nil }
+    // The name is padded to 20 columns, so no blank follows `pacemaker-schedulerd`.
+    if words[1].starts(with: "pacemaker".utf8), let id = words[1].firstIndex(of: UInt8(ascii: "["))
+    {
+      words = [words[0], words[1][..<id], words[1][id...], words[2]]
+    } else {
+      words = bytes.split(maxSplits: 3, whereSeparator: \.isBlank)
+    }
     guard words.count == 4 else { return nil }
     let name: ArraySlice<UInt8>
     if words[1].starts(with: "pacemaker".utf8), isProcessID(words[2]) {

@@ -13,15 +13,25 @@ struct LogMessageFinder: Sendable {
 
     /// The position of the message in the line.
     let place: Int
+
+    /// True if the line ends before the message does.
+    var isCutOff: Bool
+
+    /// A whole message beats one that is cut off, and more fixed text beats less.
+    func beats(_ other: Match) -> Bool {
+      isCutOff == other.isCutOff ? weight > other.weight : other.isCutOff
+    }
   }
 
   private let known: [DaemonMessage]
+  private let knownPrograms: Set<String>
   private let texts: [LogMessagePattern]
   /// The indices of messages, by the hash of their first three bytes.
   private let buckets: [[Int]]
 
   init(_ messages: [DaemonMessage]) {
     known = messages
+    knownPrograms = Set(messages.flatMap(\.programs))
     texts = messages.map { LogMessagePattern($0.pattern) }
     var buckets: [[Int]] = Array(repeating: [], count: 1 << 12)
     for (index, text) in texts.enumerated() {
@@ -35,7 +45,7 @@ struct LogMessageFinder: Sendable {
   /// A message can contain another one. Of several that begin at the same position, only the best
   /// match counts.
   func messages(in line: LogLine) -> [DaemonMessage] {
-    matches(in: line).sorted { ($1.weight, $0.index) < ($0.weight, $1.index) }
+    matches(in: line).sorted { $0.index < $1.index }.sorted { $0.beats($1) }
       .uniqued(on: \.place).map { known[$0.index] }.uniqued(on: \.cause)
   }
 
@@ -46,7 +56,7 @@ struct LogMessageFinder: Sendable {
   func message(inLog line: LogLine) -> DaemonMessage? {
     let least = line.programs.isEmpty ? 24 : 0
     let best = matches(in: line).filter { $0.weight >= least || isDistinctive(known[$0.index]) }
-      .max { $0.weight < $1.weight }
+      .max { $1.beats($0) }
     return best.map { known[$0.index] }
   }
 
@@ -63,15 +73,42 @@ struct LogMessageFinder: Sendable {
       else { continue }
       for index in buckets[hash] {
         guard texts[index].mayFollowWords || Self.endsClause(previous),
-          let weight = texts[index].weight(in: text, at: place), isPrinted(known[index], by: line)
+          let (weight, isCutOff) = texts[index].match(in: text, at: place),
+          isPrinted(known[index], by: line)
         else { continue }
-        matches.append(Match(index: index, weight: weight, place: place))
+        let match = Match(index: index, weight: weight, place: place, isCutOff: isCutOff)
+        if !isCutOff || isCredible(cutOff: match, in: text, of: line) { matches.append(match) }
       }
     }
     guard matches.count > 1 else { return matches }
+    // A match that continues a whole message has all of its text, and more.
+    let placesOfWhole = Set(matches.filter { !$0.isCutOff }.map(\.place))
+    for position in matches.indices where placesOfWhole.contains(matches[position].place) {
+      matches[position].isCutOff = false
+    }
     let causes = matches.filter { !Self.generalTexts.contains(known[$0.index].pattern) }
     return causes.isEmpty ? matches : causes
   }
+
+  /// Returns false if a line may well be complete, and only end like the beginning of a message.
+  private func isCredible(cutOff match: Match, in text: [UInt8], of line: LogLine) -> Bool {
+    if line.programs.contains(where: known[match.index].programs.contains) { return true }
+    guard line.programs.allSatisfy(knownPrograms.contains) else { return false }
+    if match.weight >= Self.unmistakableWeight { return true }
+    if Self.systemErrors.contains(where: text[match.place...].equals) { return false }
+    // Pacemaker puts the name of the function in parentheses before the level.
+    return text[..<match.place].split(separator: .space).allSatisfy { word in
+      word.has("(") || Self.levels.contains(where: word.equals)
+    }
+  }
+
+  /// The length of text from which a line does not end like a message by chance.
+  private static let unmistakableWeight = 32
+
+  /// The texts of strerror(3) with which a known message begins.
+  private static let systemErrors = ["permission denied"]
+
+  private static let levels = ["crit:", "error:", "warning:", "notice:", "info:"]
 
   /// Texts that programs add to messages of many causes; they count only if no other message
   /// matches.
@@ -150,25 +187,26 @@ private struct LogMessagePattern {
   /// not there.
   ///
   /// The line may be cut off within the message if enough of the message is left.
-  func weight(in text: [UInt8], at place: Int) -> Int? {
+  func match(in text: [UInt8], at place: Int) -> (weight: Int, isCutOff: Bool)? {
     guard Self.has(start, in: text, at: place) else {
       let left = text.count - place
       let isCutOff =
         left >= 16 && left < start.count && Self.has(start[..<left], in: text, at: place)
-      return isCutOff ? left - 1 : nil
+      return isCutOff ? (left - 1, true) : nil
     }
     var position = place + start.count
     var weight = start.count
-    if rest.isEmpty { return ends(in: text, at: position) ? weight : nil }
+    if rest.isEmpty { return ends(in: text, at: position) ? (weight, false) : nil }
     for (number, piece) in rest.enumerated() {
       let isLast = number == rest.count - 1
       guard let end = end(of: piece, in: text, from: position, isLast: isLast) else {
-        return weight >= 20 && Self.isCut(text[position...], before: piece) ? weight - 1 : nil
+        let isCutOff = weight >= 20 && Self.isCut(text[position...], before: piece)
+        return isCutOff ? (weight - 1, true) : nil
       }
       position = end
       weight += piece.count
     }
-    return weight
+    return (weight, false)
   }
 
   private func end(of piece: [UInt8], in text: [UInt8], from start: Int, isLast: Bool) -> Int? {
