@@ -68,6 +68,18 @@ struct FormatTests {
     #expect(result.output.contains("\"executionSuccessful\" : false"))
   }
 
+  /// The expected texts are those in JSON, which doubles each backslash.
+  @Test(arguments: [
+    ("[x](http://a.example)", #"\\[x\\](http://a.example)"#), ("[x](\u{301}1)", #"\\[x\\]("#),
+    ("a[0]", #"\"a[0]\""#),
+  ])
+  func sarifMakesNoLinkOfAValue(value: String, expected: String) throws {
+    let bench = try LintBench()
+    try bench.write("corosync.conf", goodFile.replacing("aes256", with: value))
+    let result = try bench.lint("--format", "sarif", "corosync.conf")
+    #expect(result.outputBytes.firstRange(of: Array(expected.utf8)) != nil, "\(result)")
+  }
+
   @Test func sarifDescribesRulesBetweenFilesToo() throws {
     let bench = try LintBench()
     try bench.write("a/corosync.conf", goodFile)

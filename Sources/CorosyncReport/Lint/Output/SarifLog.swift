@@ -82,9 +82,22 @@ public struct SarifLog: Encodable, Sendable {
     ]
   }
 
-  /// Returns a message; braces are doubled, since single ones stand for arguments.
+  /// Returns a message that viewers show as it is, whatever a file has contributed to it.
+  ///
+  /// Single braces would stand for arguments, and `[text](url)` for a link. Brackets are escaped only
+  /// where they could form a link, since some viewers show the backslashes.
   private func message(_ text: String) -> JSONObject {
-    ["text": text.replacing("{", with: "{{").replacing("}", with: "}}")]
+    let mayHaveLink = Array(text.utf8)[...].includes("](")
+    var literal = ""
+    for scalar in text.unicodeScalars {
+      switch scalar {
+      case "{", "}": literal.unicodeScalars.append(scalar)
+      case "[", "]", "\\": if mayHaveLink { literal += "\\" }
+      default: break
+      }
+      literal.unicodeScalars.append(scalar)
+    }
+    return ["text": literal]
   }
 
   private func location(_ file: String, _ span: SourceSpan? = nil) -> JSONObject {
