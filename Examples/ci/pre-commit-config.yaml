@@ -1,6 +1,7 @@
 # Formats and checks corosync.conf files before each commit, with https://pre-commit.com.
 #
 # Copy this file to .pre-commit-config.yaml, or add the hooks to yours.
+# The first hook indents with tabs, unless "indent" in .corosync-edit says otherwise; see lint-settings.
 #
 # There is no release to download yet, so set "repo" to the path or URL of your clone of corosync-edit.
 # "pre-commit autoupdate --repo PATH-OR-URL" then pins "rev", and leaves your other hooks alone.

@@ -52,8 +52,10 @@ struct ChangeFromLintBase {
     // A comment accepts only the change that brings it, and not every later one at its line.
     var current = SuppressionList(new.document, addedSince: old.document)
     var all = SuppressionList(new.document)
-    return found.filter { !current.suppress($0, in: new.document) }.map { finding in
+    return found.filter { !current.suppress($0, in: new.document) }.compactMap { finding in
       guard all.suppress(finding, in: new.document) else { return finding }
+      // A fixed `config_version` is a lasting choice, in a template as in a plain file.
+      if finding.rule == "config-version-not-raised" { return nil }
       let note =
         "the comment above this line has no reason, or the reason of an earlier change; give a new "
         + "reason"
