@@ -29,6 +29,8 @@ struct ExplainCommand: CommandWithOutputOptions {
 
   @OptionGroup var output: OutputOptions
 
+  func validate() { corosync?.warnIfTooNew(Console()) }
+
   func run() throws {
     let text = words.joined(separator: " ")
     if text.isEmpty { return try list() }

@@ -88,6 +88,7 @@ struct LSPLintChecksChooser {
     var options = LintOptions()
     options.release = given ?? release
     guard let path else { return Linter(options) }
+    options.rules.profile = .here(of: path.string)
     do {
       var run = try LintRun(Linter(options))
       run.overrides.release = given

@@ -61,6 +61,7 @@ struct ReportCommand: ReadOnlyCommand {
   private func findings(_ configuration: Configuration, at path: String) -> FileReport {
     var options = LintOptions()
     options.release = configuration.document.release
+    options.rules.profile = .here(of: path)
     return Linter(options).lint(
       LintSource(name: path, identity: "", bytes: configuration.document.bytes))
   }

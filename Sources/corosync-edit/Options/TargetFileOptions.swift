@@ -107,7 +107,10 @@ struct ReleaseOptions: ParsableArguments {
   /// If none was given, the installed release is looked up at each call.
   var release: Release { corosync ?? .ofThisMachine() }
 
-  func validate() { corosync?.warnIfTooOld(Console()) }
+  func validate() {
+    corosync?.warnIfTooOld(Console())
+    corosync?.warnIfTooNew(Console())
+  }
 }
 
 extension Release {
@@ -117,6 +120,15 @@ extension Release {
     console.complain(
       "warning: the rules are those of corosync 3, and may not apply to \(self); to convert a file for "
         + "corosync 3: corosync-edit convert FILE")
+  }
+
+  /// Prints a warning for a numbered release that is newer than all known ones.
+  func warnIfTooNew(_ console: Console) {
+    guard self > .newest, self != .next else { return }
+    console.complain(
+      "warning: corosync \(self) is unknown, so the rules of \(Release.newest) apply; for those of "
+        + "the development version, which always encrypts and has only knet, use \"\(Release.next)\""
+    )
   }
 }
 

@@ -26,8 +26,8 @@ public struct LintResult: Sendable, Encodable {
   /// The number of findings that were written to the baseline; nil if it was not written.
   package internal(set) var recordedCount: Int?
 
-  /// The oldest release of corosync for which a file was checked.
-  package internal(set) var oldestRelease: Release?
+  /// The versions of corosync for which files were checked.
+  package internal(set) var releases: Set<Release> = []
 
   /// The findings of all files, by file and position.
   public var findings: [LintFinding] { files.flatMap(\.findings) }

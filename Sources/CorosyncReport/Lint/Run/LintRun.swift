@@ -62,7 +62,7 @@ package struct LintRun: Sendable {
     var result = LintResult()
     result.unsearched = search.unsearched
     result.excludedCount = search.excludedCount
-    result.oldestRelease = files.compactMap { try? linter(for: $0).options.release }.min()
+    result.releases = Set(files.compactMap { try? linter(for: $0).options.release })
     for start in stride(from: 0, to: files.count, by: Self.batch) {
       let batch = files[start...].prefix(Self.batch)
       let count = batch.count

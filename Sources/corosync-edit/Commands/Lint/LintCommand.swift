@@ -74,8 +74,9 @@ struct LintCommand: CommandWithConsole {
 
   func run() throws {
     let paths = input.all.isEmpty ? [try liveFile()] : input.all
+    let options = options(for: paths)
     var run = try LintRun(
-      Linter(options(for: paths)), base: base, baselineFile: baseline,
+      Linter(options), base: base, baselineFile: baseline,
       updatesBaseline: updateBaseline,
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
@@ -93,7 +94,11 @@ struct LintCommand: CommandWithConsole {
     } catch let error as InputError where error.isWrongUsage {
       throw ValidationError(error.description)
     }
-    if selection.target.corosync == nil { result.oldestRelease?.warnIfTooOld(console) }
+    if selection.target.corosync == nil {
+      result.releases.min()?.warnIfTooOld(console)
+      // Only a settings file has asked for a version; the installed one is nobody's choice.
+      result.releases.subtracting([options.release, .next]).max()?.warnIfTooNew(console)
+    }
     try reporter.print(result, baseline: baseline, isFix: fix, isDiff: diff)
     let refusals = result.repairs.compactMap(\.refusal)
     if !result.failures.isEmpty || refusals.contains(where: \.isFailure) {
@@ -123,7 +128,10 @@ struct LintCommand: CommandWithConsole {
     var options = LintOptions()
     options.release = selection.target.release
     options.daemonOnly = selection.daemonOnly
-    if paths.count == 1 { options.rules.machine = .here(startingWith: paths[0]) }
+    if paths.count == 1 {
+      options.rules.machine = .here(startingWith: paths[0])
+      options.rules.profile = .here(of: paths[0])
+    }
     guard selection.resolve else { return options }
     #if Runtime
     options.rules.resolver = .system
