@@ -10,6 +10,7 @@ extension PreparedEdit {
     guard oldFindings.contains(where: { $0.severity == .warning }) else { return 0 }
     var options = LintOptions()
     options.release = live.document.release
+    if live.document.isOfProxmox == true { options.rules.profile = .proxmox }
     // With a broken settings file lint shows no findings either.
     guard let linter = try? LintRun(Linter(options)).linter(for: path) else { return 0 }
     let before = linter.diagnostics(in: LintSource(name: path, bytes: live.document.bytes))
