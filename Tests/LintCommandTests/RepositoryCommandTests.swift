@@ -132,6 +132,7 @@ struct RepositoryCommandTests {
     let result = try run("node remove pve3 -y --state-dir state -f a/corosync.conf \(option)")
     #expect(result.status == 0 && result.errors.contains("add a QDevice") != isSet, "\(result)")
     #expect(try bench.text("a/corosync.conf").contains("two_node") == isSet)
+    #expect(!result.errors.contains("pvecm qdevice"))
   }
 
   @Test(arguments: [

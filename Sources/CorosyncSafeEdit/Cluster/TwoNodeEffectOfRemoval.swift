@@ -5,7 +5,7 @@ package enum TwoNodeEffectOfRemoval: Equatable {
   /// The removal switches `two_node` on.
   case getTwoNode
   /// Neither node has quorum alone.
-  case needThirdVote(isOfProxmox: Bool)
+  case needThirdVote
 
   package static let meaning =
     "note: either node stays quorate alone, which requires fencing; at startup, each waits for "
@@ -20,19 +20,17 @@ package enum TwoNodeEffectOfRemoval: Equatable {
     }
     let getsTwoNode = new.twoNode && !QuorumSettings(old).twoNode
     guard getsTwoNode || new.needsTwoNode else { return nil }
-    let usesPvecm = isOfProxmox || document.profile == .proxmox
-    self = getsTwoNode ? .getTwoNode : .needThirdVote(isOfProxmox: usesPvecm)
+    self = getsTwoNode ? .getTwoNode : .needThirdVote
   }
 
   /// The notes for the user before the change.
   package var notes: [String] {
-    guard case .needThirdVote(let isOfProxmox) = self else {
+    guard self == .needThirdVote else {
       return ["note: two_node will be enabled, because only two votes remain", Self.meaning]
     }
-    let program = isOfProxmox ? "pvecm" : "corosync-edit"
     return [
       "note: neither of the two remaining nodes is quorate alone; to add a third vote: "
-        + "\(program) qdevice setup ADDRESS"
+        + "\(here: "corosync-edit qdevice setup HOST")"
     ]
   }
 }
