@@ -35,6 +35,27 @@ struct ProxmoxMachineTests {
     #expect(diff.output.hasPrefix("config_version: 7 -> 8"), "\(diff)")
   }
 
+  @Test(arguments: ["lint", "lint \(shared)"])
+  func lintKnowsThePlatformOfTheLiveFile(command: String) throws {
+    let result = try ProxmoxMachine().run(command)
+    #expect(result.output.contains("on its own; add a QDevice"), "\(result)")
+  }
+
+  @Test(arguments: [
+    (
+      "node add tres --addr 10.0.0.3",
+      ["qdevice remove --with-service", "pvecm add", "setup 10.9.0.1 --port 5500 --tls off\n"]
+    ), ("node replace dos", ["pvecm delnode", "pvecm add", "qdevice setup 10.9.0.1\n"]),
+  ])
+  func aJoinHasTheStepsForTheDevice(command: String, steps: [String]) throws {
+    let device = "device {\nmodel: net\nnet {\nhost: 10.9.0.1\nport: 5500\ntls: no\n}\n}\n"
+    let machine = try ProxmoxMachine(
+      CommandBench.content("votequorum\n", "votequorum\n\(device)"))
+    let hints = try machine.run(command).errors.split(separator: "hint: ").dropFirst()
+    #expect(
+      hints.count == steps.count && zip(hints, steps).allSatisfy { $0.contains($1) }, "\(hints)")
+  }
+
   /// With `--force` pvecm would also take a machine that has guests.
   @Test(arguments: ["", " --file /etc/pve/corosync.conf"])
   func aMachineJoinsByItsOwnToolWithoutForce(file: String) throws {
@@ -156,7 +177,7 @@ private struct ProxmoxMachine {
   private let folder: CommandFolder
 
   /// The node's copy has version 7, and the shared file version 8.
-  init() throws {
+  init(_ content: String = CommandBench.content) throws {
     folder = try CommandFolder()
     for name in [
       "etc", "etc/corosync", "etc/pve", "etc/pve/nodes", "etc/pve/nodes/dos", "lib",
@@ -168,9 +189,9 @@ private struct ProxmoxMachine {
     try folder.write("etc/pve/nodes/dos/ssh_known_hosts", "")
     try folder.write(
       "etc/pve/.members", #"{"nodelist": {"uno": {"id": 1}, "dos": {"id": 2, "ip": "192.0.2.2"}}}"#)
-    try folder.write("etc/corosync/corosync.conf", CommandBench.content)
+    try folder.write("etc/corosync/corosync.conf", content)
     try folder.write(
-      "etc/pve/corosync.conf", CommandBench.content("config_version: 7", "config_version: 8"))
+      "etc/pve/corosync.conf", content.replacing("config_version: 7", with: "config_version: 8"))
     try folder.write("dos.conf", Self.fileOfDos)
     let ssh = "printf '%s\\n' \"$@\" >>'\(folder["words"])'\nexec cat '\(folder["dos.conf"])'\n"
     try folder.write("bin/ssh", "#!/bin/sh\n\(ssh)", mode: 0o755)

@@ -42,7 +42,19 @@ struct ProxmoxNodeAdvice {
     if configuration.nodes.contains(where: { $0.label == node.name }) {
       return CommandError(.refused, "node '\(escaped(node.name))' is already in the nodelist")
     }
-    return refusal(joining: node, after: nil)
+    guard let setup = configuration.commandToSetUpDeviceAgain else { return refusal(joining: node) }
+    var preparation = [
+      "remove the QDevice; on this node run: \(here: "corosync-edit qdevice remove --with-service")"
+    ]
+    if peers.count < configuration.nodes.count {
+      preparation.insert("bring all nodes online, which the QDevice steps need", at: 0)
+    }
+    let count = configuration.nodes.count + 1
+    let condition =
+      count.isMultiple(of: 2) ? "" : "only if you want a QDevice with \(count) nodes, "
+    return refusal(
+      joining: node, after: preparation,
+      before: [condition + deviceStep(for: node.name, setup)])
   }
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
@@ -54,13 +66,25 @@ struct ProxmoxNodeAdvice {
     }
     let all = old.addresses.mapValues(\.withoutSecret).merging(addresses) { _, given in given }
     let member = peers.first { $0.label != label }?.label ?? "another node"
+    let removal =
+      "with the old machine powered off, run on \(escaped(member)): \(PvecmCommand.delnode(label))"
+    // The device stays, because the remaining nodes may have quorum only with its vote.
+    let setup = configuration.quorum.device?.net.host.map { host in
+      deviceStep(for: label, "corosync-edit qdevice setup \(host.withoutSecret)")
+    }
     return refusal(
       joining: AddNode(name: label, id: nil, addresses: all, votes: old.votes?.value),
-      after: "with the old machine powered off, run on \(escaped(member)): "
-        + "\(PvecmCommand.delnode(label))")
+      after: [removal], before: [setup].compactMap(\.self))
   }
 
-  private func refusal(joining node: AddNode, after removal: String?) -> CommandError {
+  /// Returns the step that gives a new node the vote of the QDevice, which `pvecm add` does not do.
+  private func deviceStep(for node: String, _ setup: ShellCommand) -> String {
+    "install corosync-qdevice on \(escaped(node)), and on this node run: \(here: setup)"
+  }
+
+  private func refusal(
+    joining node: AddNode, after earlierSteps: [String] = [], before laterSteps: [String] = []
+  ) -> CommandError {
     if let link = Set(node.addresses.keys).subtracting(configuration.links).min() {
       return CommandError(.refused, "the cluster has no link \(link)")
     }
@@ -69,10 +93,10 @@ struct ProxmoxNodeAdvice {
     let command = PvecmCommand.add(
       through: others.compactMap { members?.address(of: $0) }.first, links: configuration.links,
       addresses: node.addresses, id: node.id, votes: node.votes)
-    let join = "run on \(escaped(node.name)): \(command)"
+    let steps = earlierSteps + ["run on \(escaped(node.name)): \(command)"] + laterSteps
     return CommandError(
       .refused, "on Proxmox VE, nodes join with pvecm; nothing was written",
-      hints: removal.map { [$0, "then \(join)"] } ?? [join])
+      hints: steps.prefix(1) + steps.dropFirst().map { "then \($0)" })
   }
 
   /// Notes for the user before nodes are removed.
