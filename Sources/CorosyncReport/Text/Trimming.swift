@@ -1,6 +1,6 @@
 extension BidirectionalCollection {
   /// Returns the collection without some elements at its start and its end.
-  func trimming(_ isRemoved: (Element) -> Bool) -> SubSequence {
+  package func trimming(_ isRemoved: (Element) -> Bool) -> SubSequence {
     drop(while: isRemoved).trimmingEnd(isRemoved)
   }
 

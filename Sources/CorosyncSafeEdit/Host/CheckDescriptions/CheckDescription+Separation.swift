@@ -8,7 +8,8 @@ extension CheckDescription {
       """
       A guest of the node that is separated has a volume or a bind mount on a shared storage, even \
       one that is disabled or excludes the node. Snapshots and unused disks count, and ISO images \
-      don't. Migrate the guest, move its volumes to a local storage, or restrict the storage to \
+      don't. A volume with shared=1 counts too, as does a virtiofs directory that is also mapped on \
+      another node. Migrate the guest, move its volumes to a local storage, or restrict the storage to \
       this node alone if no other node needs it.
       """),
     CheckDescription(

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The volumes of a guest that may not go with its node when that leaves the cluster.
 ///
@@ -7,7 +8,8 @@ import CorosyncConf
 struct GuestVolumes: Codable, Hashable, Sendable {
   let guest: ProxmoxGuest
 
-  /// The volumes on the cluster's shared storages, apart from ISO images.
+  /// The volumes on the cluster's shared storages, with `shared=1`, or in a directory that is mapped
+  /// on other nodes too, apart from ISO images.
   var shared: [String] = []
   var sharedISOImages: [String] = []
 
@@ -23,14 +25,27 @@ extension GuestVolumes {
   ]
 
   /// The names that the volume may have among those options.
-  private static let volumeOptions: Set<Substring> = ["file", "path", "volume"]
+  private static let volumeOptions: Set<String> = ["file", "path", "volume"]
+
+  /// A volume as a line of the guest's file has it.
+  private struct Use {
+    let volume: String
+
+    /// True if the configuration says that other nodes have the same data, wherever that is.
+    var isDeclaredShared = false
+  }
 
   /// Reads the lines of the guest's file.
-  init(of guest: ProxmoxGuest, lines: [Substring], _ storages: StoragesOfLeavingNode) {
+  init(
+    of guest: ProxmoxGuest, lines: [Substring], _ storages: StoragesOfLeavingNode,
+    _ directories: DirectoryMappings
+  ) {
     self.init(guest: guest)
-    for volume in lines.flatMap(Self.volumes).map(String.init).uniqued() {
+    let uses = lines.flatMap { Self.uses(in: $0, directories) }
+    let declaredShared = Set(uses.filter(\.isDeclaredShared).map(\.volume))
+    for volume in uses.map(\.volume).uniqued() {
       if storages.isUnknown(volume) { unknown.append(volume) }
-      guard storages.isShared(volume) else { continue }
+      guard declaredShared.contains(volume) || storages.isShared(volume) else { continue }
       // "media=cdrom" is no sign of an ISO image: a cloud-init drive has it too, and is written to.
       if volume.contains(":iso/") || volume.hasSuffix(".iso") {
         sharedISOImages.append(volume)
@@ -40,15 +55,25 @@ extension GuestVolumes {
     }
   }
 
-  private static func volumes(in line: Substring) -> [Substring] {
-    guard let colon = line.firstIndex(of: ":") else { return [] }
-    let key = line[..<colon].prefix { !$0.isNumber }
-    var value = line[colon...].dropFirst().drop(while: \.isWhitespace)
-    while value.last?.isWhitespace == true { value.removeLast() }
-    if key == "lxc.mount.entry" { return [value.prefix { !$0.isWhitespace }] }
-    let options = value.split(separator: ",").map { $0.split(separator: "=", maxSplits: 1) }
-    if key == "cicustom" { return options.compactMap(\.last) }
-    guard volumeKeys.contains(key) else { return [] }
-    return options.filter { $0.dropLast().allSatisfy(volumeOptions.contains) }.compactMap(\.last)
+  private static func uses(in line: Substring, _ directories: DirectoryMappings) -> [Use] {
+    // LXC's own keys may be written with "=".
+    guard let separator = line.firstIndex(where: ":=".contains) else { return [] }
+    let key = line[..<separator].prefix { !$0.isNumber && !$0.isWhitespace }
+    let value = line[separator...].dropFirst().trimming(\.isWhitespace)
+    let options = ProxmoxPropertyString(value)
+    switch key {
+    case "lxc.mount.entry": return [Use(volume: String(value.prefix { !$0.isWhitespace }))]
+    case "cicustom": return options.allValues.map { Use(volume: $0) }
+    case "virtiofs":
+      return options.mainValues(named: ["dirid"]).compactMap { directories[$0] }.map { directory in
+        Use(volume: directory.path, isDeclaredShared: directory.isOnOtherNodes)
+      }
+    case _ where volumeKeys.contains(key):
+      let isMarked = options["shared"].flatMap(ProxmoxSection.boolean) == true
+      return options.mainValues(named: volumeOptions).map {
+        Use(volume: $0, isDeclaredShared: isMarked)
+      }
+    default: return []
+    }
   }
 }

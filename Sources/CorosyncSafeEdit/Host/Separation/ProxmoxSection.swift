@@ -24,8 +24,11 @@ struct ProxmoxSection {
   }
 
   /// Returns the value of a boolean property; nil if it is missing, or has an unusual value.
-  func flag(_ name: String) -> Bool? {
-    switch properties[name]?.lowercased() {
+  func flag(_ name: String) -> Bool? { properties[name].flatMap(Self.boolean) }
+
+  /// Returns the meaning of a boolean value; nil if it is unusual.
+  static func boolean(_ value: String) -> Bool? {
+    switch value.lowercased() {
     case "", "1", "on", "yes", "true": true
     case "0", "off", "no", "false": false
     default: nil

@@ -74,7 +74,7 @@ struct StoragesOfLeavingNode {
     if let id = Self.storageID(of: volume) { return sharedIDs.contains(id) }
     guard volume.hasPrefix("/") else { return false }
     var directory: FilePath = "/"
-    for component in normalizedPath(volume).components.prefix(Self.depthLimit) {
+    for component in Self.usualPath(of: volume).components.prefix(Self.depthLimit) {
       directory.append(component)
       if sharedDirectories.contains(directory) { return true }
     }
@@ -84,6 +84,15 @@ struct StoragesOfLeavingNode {
   /// Returns true if a volume names a storage that `storage.cfg` lacks.
   func isUnknown(_ volume: String) -> Bool {
     Self.storageID(of: volume).map { !knownIDs.contains($0) } ?? false
+  }
+
+  /// Returns the path, with `/dev/VG` in place of the device mapper's names for a volume in that group.
+  private static func usualPath(of volume: String) -> FilePath {
+    let path = normalizedPath(volume)
+    // The device mapper joins VG and LV with a hyphen, and doubles those within the names.
+    let mapped = /\/dev\/(?:mapper\/|disk\/by-id\/dm-name-)((?:[^-\/]|--){1,255})-[^-]/
+    guard let group = path.string.prefixMatch(of: mapped)?.1 else { return path }
+    return normalizedPath("/dev/\(group.replacing("--", with: "-"))")
   }
 
   private static func storageID(of volume: String) -> String? {

@@ -75,8 +75,9 @@ extension SeparationFacts {
     sharedStorages = storages.shared.filter { $0.isEnabled(on: node) }.map {
       Storage(id: $0.section.id, type: $0.section.type, nodes: $0.nodes, content: $0.content)
     }
+    let directories = DirectoryMappings(of: node, in: files)
     guests = ProxmoxGuest.all(of: node, in: files).map { guest in
-      GuestVolumes(of: guest, lines: files.lines(of: guest.path(on: node)), storages)
+      GuestVolumes(of: guest, lines: files.lines(of: guest.path(on: node)), storages, directories)
     }
     cephDaemons = Self.cephDaemons(in: files)
     readHA(sections("ha/resources.cfg"), of: node, in: files)

@@ -32,6 +32,11 @@ extension SeparationFactsTests {
     (machine, "ide2: s:vm-100-cloudinit,media=cdrom", "s:vm-100-cloudinit"),
     (machine, "cicustom: user=local:snippets/a,meta=s:snippets/b", "s:snippets/b"),
     (machine, "scsi1: /dev/group/data,size=1T", "/dev/group/data"),
+    (machine, "scsi1: /dev/mapper/group-my--data", "/dev/mapper/group-my--data"),
+    (machine, "scsi1: /dev/disk/by-id/dm-name-group-a", "/dev/disk/by-id/dm-name-group-a"),
+    (machine, "scsi1: /dev/mapper/group--two-data\nscsi2: /dev/mapper/group", nil),
+    (container, "lxc.mount.entry = /mnt/pve/s a:b none bind", "/mnt/pve/s"),
+    (container, "lxc.mount.entry=/mnt/pve/s/a a none bind", "/mnt/pve/s/a"),
     (machine, "scsi1: /dev/disk/by-path/pci-0000:00:1f.2-ata-1\nhostpci0: 0000:01:00", nil),
     (machine, "ide2: s:iso/debian.iso,media=cdrom\nide3: none,media=cdrom", nil),
     (machine, "#scsi0: s:a\ndescription: s:a\nscsi0: local:a,serial=s:a\nscsi1:\nsata0: =,", nil),
@@ -56,6 +61,42 @@ extension SeparationFactsTests {
       #expect(found.guests?.flatMap(\.unknown) == [])
       #expect(found.objections(leaving: [], isWritable: true) == [])
     }
+  }
+
+  @Test(
+    arguments: [
+      (machine, "scsi1: /dev/disk/by-id/wwn-1,shared=1,size=1G", ["/dev/disk/by-id/wwn-1"]),
+      (container, "mp0: /srv/gluster,mp=/srv,shared=on\nrootfs: local:a", ["/srv/gluster"]),
+      (machine, "scsi0: local:a\n[monday]\nscsi0: local:a,shared=1", ["local:a"]),
+      (machine, "scsi1: /dev/sdb,shared=0\nide2: local:iso/a.iso,shared=1", []),
+      (machine, "virtiofs0: everywhere,cache=always", ["/srv/all"]),
+      (machine, "virtiofs1: cache=never,dirid=onNAS", ["/mnt/pve/s/a"]),
+      (machine, "virtiofs0: own\nvirtiofs1: elsewhere\nvirtiofs2: unknown", []),
+      (machine, "scsi1: /dev/mapper/san--vg-data", ["/dev/mapper/san--vg-data"]),
+    ] as [(String, String, [String])])
+  func sharedDataOutsideOfStoragesRefuses(path: String, text: String, volumes: [String]) throws {
+    let mappings = """
+      everywhere
+      \tmap node=tres,path=/srv/all
+      \tmap path=/srv/other,node=uno
+
+      onNAS
+      \tmap node=tres,path=/mnt/pve/s/a
+
+      own
+      \tdescription map node=uno
+      \tmap node=tres,path=/srv/own
+
+      elsewhere
+      \tmap node=uno,path=/mnt/pve/s/b
+      """
+    let found = try facts(with: [
+      path: text, "/etc/pve/mapping/directory.cfg": mappings,
+      Self.storageFile: "nfs: s\n\tnodes uno\nlvm: san\n\tvgname san-vg\n\tshared 1\n\tnodes uno",
+    ])
+    #expect(found.guests?.flatMap(\.shared) == volumes)
+    let ids = found.objections(leaving: ["uno"], isWritable: true).map(\.id)
+    #expect(ids == (volumes.isEmpty ? [] : ["guest-volumes"]))
   }
 
   @Test func anISOImageAndAnUnknownStorageAreOnlyNoted() throws {
