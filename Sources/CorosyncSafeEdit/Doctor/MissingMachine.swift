@@ -25,7 +25,7 @@ struct MissingMachine {
       return Cause(
         kind: .pmxcfsStopped,
         message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in; "
-          + "if pmxcfs does run, it is not in the cluster, and doctor on that node says why",
+          + "if pmxcfs runs already or does not start, doctor on that node says why",
         commands: ["systemctl start pve-cluster"])
     }
     // A bad path also keeps ssh out, which is no problem of its own.

@@ -288,6 +288,18 @@ struct DoctorTests {
     #expect(causes.flatMap(\.commands).isEmpty)
   }
 
+  @Test(arguments: [true, false])
+  func aHostNameThatDoesNotResolveComesBeforeAnyStartOfPmxcfs(isMounted: Bool) throws {
+    var machine = Self.state(3)
+    machine.proxmox = PmxcfsState(
+      isMounted: isMounted, localProcess: nil, file: isMounted ? machine.report.file : nil,
+      nodeName: isMounted ? "former" : nil)
+    machine.names = ["tres": []]
+    let causes = Self.causes(machine)
+    #expect(causes.map(\.kind) == [isMounted ? .managementAddressMissing : .pmxcfsStopped])
+    #expect(causes.allSatisfy { $0.message.contains("does not resolve") && $0.commands.isEmpty })
+  }
+
   @Test func anOutdatedSharedFileIsAFaultOfTheCluster() {
     var machine = Self.state(3)
     machine.proxmox = PmxcfsState(

@@ -5,10 +5,10 @@ enum PmxcfsNameCheck: MachineCheck {
   static let subject = "pmxcfs node name"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    // A restart helps only once the host has its new name, which `ProxmoxCheck` checks.
+    // A restart helps only once the host has its new name and that resolves: see `ProxmoxCheck`.
     guard let running = machine.diagnostics?.proxmox?.nodeName,
       let name = machine.node?.name?.value,
-      name == machine.state.hostName.prefix(while: { $0 != "." })
+      name == machine.state.shortHostName, machine.hostNameProblemForPmxcfs == nil
     else { return .skipped }
     if running == name { return .sound }
     return .problem(

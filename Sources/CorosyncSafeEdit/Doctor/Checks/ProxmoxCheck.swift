@@ -13,10 +13,10 @@ enum ProxmoxCheck: MachineCheck {
     let isService = diagnostics.manager == .systemd
     let start: ShellCommand =
       isService ? "systemctl start pve-cluster" : diagnostics.manager.start("pmxcfs")
-    let loopback = loopbackName(machine, proxmox, start: start)
+    let unusable = unusableName(machine, proxmox, start: start)
     guard let absence = proxmox.absence else {
-      let ofIdentity = loopback.map { [$0] } ?? identityFaults(machine, proxmox)
-      return .found(ofIdentity + fileFaults(machine, proxmox))
+      let ofIdentity = wrongName(machine, proxmox) ?? unusable ?? wrongAddress(machine, proxmox)
+      return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox))
     }
     let stop: ShellCommand =
       if isService {
@@ -27,22 +27,24 @@ enum ProxmoxCheck: MachineCheck {
     let restart: ShellCommand = "systemctl restart pve-cluster"
     switch absence {
     case .dead:
+      if let unusable { return .found(waiting(.pmxcfsDead, absence, for: unusable)) }
       let kill: ShellCommand =
         "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
       return .problem(.pmxcfsDead, absence.message, commands: [isService ? restart : kill])
     case .stopped:
-      if let loopback { return .found([loopback]) }
+      if let unusable { return .found([unusable]) }
       return .problem(.pmxcfsStopped, absence.message, commands: [start])
     case .forcedLocal(let process):
+      if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
       return .problem(.pmxcfsLocal, absence.message, commands: [InitSystem.ending(process), start])
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
       if proxmox.file != nil, machine.runsWithoutClusterName { return .found([namelessCluster]) }
-      if let loopback { return .found(waiting(.pmxcfsLocal, absence, for: loopback)) }
+      if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
       return .found([standalone(machine, stop: stop, start: start)])
     case .notJoined:
-      if let loopback { return .found(waiting(.pmxcfsNotJoined, absence, for: loopback)) }
+      if let unusable { return .found(waiting(.pmxcfsNotJoined, absence, for: unusable)) }
       return .problem(
         .pmxcfsNotJoined, absence.message, commands: isService ? [restart] : [stop, start])
     }
@@ -57,10 +59,10 @@ enum ProxmoxCheck: MachineCheck {
 
   /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
   private static func waiting(
-    _ kind: Cause.Kind, _ absence: PmxcfsState.Absence, for loopback: Cause
+    _ kind: Cause.Kind, _ absence: PmxcfsState.Absence, for unusableName: Cause
   ) -> [Cause] {
     let advice = "correct /etc/hosts first, then run: \(here: "corosync-edit doctor")"
-    return [Cause(kind: kind, message: absence.message, advice: advice), loopback]
+    return [Cause(kind: kind, message: absence.message, advice: advice), unusableName]
   }
 
   /// Returns the cause for a node whose pmxcfs has a database of its own.
@@ -108,13 +110,11 @@ enum ProxmoxCheck: MachineCheck {
     }
   }
 
-  /// Returns the cause if the host name has only loopback addresses, with which pmxcfs can't start.
-  private static func loopbackName(
+  /// Returns the cause if pmxcfs can't start with the host name.
+  private static func unusableName(
     _ machine: MachineCheckInput, _ proxmox: PmxcfsState, start: ShellCommand
   ) -> Cause? {
-    let addresses = (machine.names?[machine.state.hostName] ?? []).compactMap { IPAddress($0) }
-    guard let address = addresses.first, addresses.allSatisfy(\.isLoopback) else { return nil }
-    let problem = "the host name resolves to the loopback address \(address)"
+    guard let problem = machine.hostNameProblemForPmxcfs else { return nil }
     let advice = "map it to the node's real address in /etc/hosts"
     if proxmox.isMounted {
       return Cause(
@@ -126,45 +126,52 @@ enum ProxmoxCheck: MachineCheck {
       advice: "\(advice), then run: \(machine.state.line(start))")
   }
 
-  /// Returns the faults of the host name and of its address, by which Proxmox VE finds a node.
+  /// Returns the cause if the host name is not the node name, by which Proxmox VE finds a node.
   ///
-  /// corosync works in spite of them, but the web interface and migrations do not.
-  private static func identityFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState)
-    -> [Cause]
-  {
-    guard proxmox.file != nil else { return [] }
-    if let cause = RenamedOnlyNode.cause(machine.state, names: machine.names) { return [cause] }
-    let host = machine.state.hostName
-    let shortName = String(host.prefix { $0 != "." })
-    if let name = machine.node?.name?.value, name != shortName {
-      return [
-        Cause(
-          kind: .hostNameDiffers,
-          message:
-            "the host name \"\(escaped(shortName))\" is not the node name \"\(escaped(name))\"",
-          advice: "restore it in /etc/hostname and /etc/hosts, then reboot")
-      ]
-    }
+  /// corosync works in spite of that, but the web interface and migrations do not.
+  private static func wrongName(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> Cause? {
+    guard proxmox.file != nil else { return nil }
+    if let cause = RenamedOnlyNode.cause(machine.state, names: machine.names) { return cause }
+    let shortName = machine.state.shortHostName
+    guard let name = machine.node?.name?.value, name != shortName else { return nil }
+    return Cause(
+      kind: .hostNameDiffers,
+      message: "the host name \"\(escaped(shortName))\" is not the node name \"\(escaped(name))\"",
+      advice: "restore it in /etc/hostname and /etc/hosts, then reboot")
+  }
+
+  /// Returns the cause if the other nodes manage this one at an address that it does not have.
+  private static func wrongAddress(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> Cause? {
+    guard proxmox.file != nil else { return nil }
     func isMissing(_ address: IPAddress) -> Bool { !machine.state.ipAddresses.contains(address) }
-    let resolved = (machine.diagnostics?.names?[host] ?? []).compactMap { IPAddress($0) }
-      .filter { !$0.isLoopback }
+    let resolved = (machine.diagnostics?.names?[machine.state.hostName] ?? [])
+      .compactMap { IPAddress($0) }.filter { !$0.isLoopback }
     let restart = machine.state.line("systemctl restart pve-cluster")
     if let address = resolved.first, resolved.allSatisfy(isMissing) {
-      return [
-        Cause(
-          kind: .managementAddressMissing,
-          message: "the host name resolves to \(address), which no interface has",
-          advice: "correct /etc/hosts, then run: \(restart)")
-      ]
+      return Cause(
+        kind: .managementAddressMissing,
+        message: "the host name resolves to \(address), which no interface has",
+        advice: "correct /etc/hosts, then run: \(restart)")
     }
     guard let address = proxmox.address.flatMap({ IPAddress($0) }), isMissing(address) else {
-      return []
+      return nil
     }
-    return [
-      Cause(
-        kind: .managementAddressMissing,
-        message: "/etc/pve/.members has the address \(address), which no interface has",
-        commands: ["systemctl restart pve-cluster"])
-    ]
+    return Cause(
+      kind: .managementAddressMissing,
+      message: "/etc/pve/.members has the address \(address), which no interface has",
+      commands: ["systemctl restart pve-cluster"])
+  }
+}
+
+extension MachineCheckInput {
+  /// The reason why pmxcfs would not start with the host name, as one clause; nil if none is known.
+  var hostNameProblemForPmxcfs: String? {
+    // pmxcfs looks up the name without its domain, so only that lookup proves a missing address.
+    if names?[state.shortHostName] == [] {
+      return "the host name \"\(escaped(state.shortHostName))\" does not resolve"
+    }
+    let addresses = (names?[state.hostName] ?? []).compactMap { IPAddress($0) }
+    guard let address = addresses.first, addresses.allSatisfy(\.isLoopback) else { return nil }
+    return "the host name resolves to the loopback address \(address)"
   }
 }
