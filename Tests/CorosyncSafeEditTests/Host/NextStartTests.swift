@@ -117,8 +117,7 @@ struct NextStartTests {
     withExtendedLifetime(folder) {}
     #expect(
       renamed == [
-        "/etc/pve/ha/rules.cfg", "/etc/pve/ceph.conf", "systemctl restart pve-cluster",
-        "pcs host auth zwei",
+        "/etc/pve/ha/rules.cfg", "/etc/pve/ceph.conf", "pcs host auth zwei",
       ])
     #expect(
       moved == [

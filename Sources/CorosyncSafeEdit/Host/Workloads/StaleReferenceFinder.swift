@@ -12,6 +12,7 @@ package struct StaleReferenceFinder {
 
   private static let hostsFile = "/etc/hosts"
   private static let pmxcfsMembers = "/etc/pve/.members"
+  private static let fabrics = "/etc/pve/sdn/fabrics.cfg"
   private static let pcsHosts = "/var/lib/pcsd/known-hosts"
 
   private let files: WorkloadFileReader
@@ -19,7 +20,10 @@ package struct StaleReferenceFinder {
   package init() { self.init(in: WorkloadFileReader()) }
   init(in files: WorkloadFileReader) { self.files = files }
 
-  package func tasks(afterRenaming old: String, to name: String) -> [String] {
+  /// Returns the tasks after a rename; ``ProxmoxRename`` has those that only Proxmox VE needs.
+  package func tasks(
+    afterRenaming old: String, to name: String, skippingHostsFile: Bool = false
+  ) -> [String] {
     let short = old.prefix { $0 != "." }
     func isOld(_ word: Substring) -> Bool {
       // A name can stand with a priority or a domain, or in a section of Ceph: `mon.NAME`.
@@ -27,11 +31,15 @@ package struct StaleReferenceFinder {
         part != name && (part.prefix { $0 != "." } == short || part.hasSuffix(".\(old)"))
       }
     }
-    var tasks = places.filter { words(in: $0.path).contains(where: isOld) }.map { place in
-      "replace \(escaped(old)) in \(place.subject): \(escaped(place.path))"
+    func hasOldName(_ place: Place) -> Bool {
+      if skippingHostsFile, place.path == Self.hostsFile { return false }
+      let words = words(in: place.path)
+      // A node of a fabric has the id `FABRIC_NODE`.
+      if place.path == Self.fabrics { return words.contains { $0.hasSuffix("_\(old)") } }
+      return words.contains(where: isOld)
     }
-    if files.exists(Self.pmxcfsMembers) {
-      tasks.append("then restart pmxcfs there: \(command: "systemctl restart pve-cluster")")
+    var tasks = places.filter(hasOldName).map { place in
+      "replace \(escaped(old)) in \(place.subject): \(escaped(place.path))"
     }
     if words(in: Self.pcsHosts).contains(where: isOld) {
       tasks.append("authenticate the new name with pcsd: \(PcsCommand.authenticate(name))")
@@ -102,6 +110,13 @@ package struct StaleReferenceFinder {
       Place(subject: "the HA groups", path: "/etc/pve/ha/groups.cfg"),
       Place(subject: "the replication jobs", path: "/etc/pve/replication.cfg"),
       Place(subject: "the backup jobs", path: "/etc/pve/jobs.cfg"),
+      Place(subject: "the older backup jobs", path: "/etc/pve/vzdump.cron"),
+      Place(subject: "the PCI mappings", path: "/etc/pve/mapping/pci.cfg"),
+      Place(subject: "the USB mappings", path: "/etc/pve/mapping/usb.cfg"),
+      Place(subject: "the directory mappings", path: "/etc/pve/mapping/directory.cfg"),
+      Place(subject: "the SDN zones, and apply them", path: "/etc/pve/sdn/zones.cfg"),
+      Place(subject: "the SDN controllers, and apply them", path: "/etc/pve/sdn/controllers.cfg"),
+      Place(subject: "the SDN fabrics, and apply them", path: Self.fabrics),
       Place(subject: "the storage configuration", path: "/etc/pve/storage.cfg"),
       Place(subject: "the datacenter options", path: "/etc/pve/datacenter.cfg"),
       Place(subject: "the Ceph configuration", path: ceph),
