@@ -184,17 +184,18 @@ struct ManualNodeStepsPrinter {
   /// `found` is the host name of its machine, and nil if that is not known.
   func printAfterRenaming(_ old: String, to name: String, hostName found: String?) {
     let isNamed = found.map { isName(name, of: $0) } ?? false
-    var steps: [String] = []
-    if !isNamed {
-      steps.append(
-        "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")")
+    let naming =
+      isNamed
+      ? nil : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
+    if isForProxmox {
+      let rename = ProxmoxRename(from: old, to: name, isOnCluster: target.store.isOfProxmox)
+      return print(rename.tasks(hostNameTask: naming), at: " on \(escaped(name)), in this order")
     }
+    var steps = [naming].compactMap(\.self)
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
     let old = escaped(old)
     let name = escaped(name)
-    if isForProxmox {
-      steps.append("move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)")
-    } else if PacemakerFacts.here() != nil {
+    if PacemakerFacts.here() != nil {
       steps.append(
         "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
