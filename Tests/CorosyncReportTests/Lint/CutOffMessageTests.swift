@@ -24,12 +24,14 @@ struct CutOffMessageTests {
       message.pattern.lowercased().split(separator: "*").first?.drop { $0 == " " }
     }
     let short = beginnings.filter { $0.count < 30 }
-    let endings = beginnings.filter { $0.count > 20 }.shuffled(using: &random)
-      .map { $0.prefix(Int.random(in: 17..<min($0.count - 1, 30), using: &random)) }
+    var lines: [String] = []
+    for beginning in beginnings.shuffled(using: &random) where beginning.count > 20 {
+      let length = Int.random(in: 17..<min(beginning.count - 1, 30), using: &random)
+      let ending = beginning.prefix(length)
       // The beginning of one message can be the whole of another.
-      .prefix(300).filter { ending in !short.contains { ending.contains($0) } }
-    let lines = endings.prefix(200).enumerated().map { number, ending in
-      Self.foreignStarts[number % Self.foreignStarts.count] + ending
+      if short.contains(where: { ending.contains($0) }) { continue }
+      lines.append(Self.foreignStarts[lines.count % Self.foreignStarts.count] + ending)
+      if lines.count == 200 { break }
     }
     #expect(lines.count == 200)
     #expect(lines.filter(isRecognized) == [])
