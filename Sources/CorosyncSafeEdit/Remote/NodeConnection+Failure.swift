@@ -4,13 +4,16 @@ extension NodeConnection {
   /// The reason why there is no connection to a machine.
   struct Failure: Error {
     /// The causes of a failure; the first that occurs at any address of a machine is reported.
+    ///
+    /// A machine that has shown a trusted host key at one address says more than an unknown key at
+    /// another one.
     enum Kind: CaseIterable {
-      /// ssh does not trust the key of the host.
-      case hostKey
       /// sshd refused the login; a password may help.
       case login
       /// ssh has logged in, but the program can't work there.
       case machine
+      /// ssh does not trust the key of the host.
+      case hostKey
       /// Another machine answers at the address.
       case stranger
       /// sshd accepted the connection, but did not finish the login in time.

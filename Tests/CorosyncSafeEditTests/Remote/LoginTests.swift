@@ -111,6 +111,12 @@ struct LoginTests {
     #expect(node.reason.hasSuffix("; to log in as another user, add --ssh dos=USER@10.0.1.2"))
   }
 
+  @Test func aRefusedLoginSaysMoreThanAnUnknownHostKeyAtAnotherAddress() {
+    var plan = plan(.optionalAtOnce)
+    _ = fail(&plan) { $0 == "dos" ? Self.refused : "Host key verification failed." }
+    #expect(UnreachableNode(Self.dos, plan.failure).refusedLogin?.host == "dos")
+  }
+
   @Test func aSlowLoginGetsMoreTimeOnceAfterTheOtherAddresses() {
     var plan = plan()
     let rounds = fail(&plan) { $0 == "10.0.0.2" ? Self.slow : Self.noRoute }
