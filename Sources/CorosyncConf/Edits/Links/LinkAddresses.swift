@@ -61,6 +61,16 @@ public struct LinkAddresses: Sendable, Hashable {
 
   // MARK: Host parts
 
+  /// Returns the nodes whose addresses must be made from ``network``, if no link provides host
+  /// parts for them; otherwise none.
+  package func nodesWithoutHostPart(in configuration: Configuration) -> [Node] {
+    guard let network, let nodes = try? EditableNodes(configuration.index),
+      let given = try? givenAddresses(in: nodes)
+    else { return [] }
+    let rest = configuration.nodes(notIn: Set(given.keys))
+    return (try? source(for: rest, network, configuration)) == nil ? rest : []
+  }
+
   private func addresses(
     of rest: [Node], in network: IPNetwork, _ nodes: EditableNodes
   ) throws(EditError) -> [NodeID: String] {

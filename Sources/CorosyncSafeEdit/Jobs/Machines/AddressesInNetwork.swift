@@ -10,6 +10,9 @@ package struct AddressesInNetwork {
   /// The names of the nodes without any address in the network, sorted.
   package private(set) var lacking: [String] = []
 
+  /// The members that could not be asked.
+  package private(set) var unreachable: [UnreachableNode] = []
+
   /// The networks of the same size in which all machines have an address, and which no link uses.
   package private(set) var alternatives: [IPNetwork] = []
 
@@ -20,9 +23,9 @@ package struct AddressesInNetwork {
     let own = editor.localMachine.addresses
     var machines = [state.localNode: own]
     if state.joined.count > 1 {
-      for node in try editor.otherNodes(seesCluster: false).nodes {
-        machines[node.id] = node.addresses
-      }
+      let others = try editor.otherNodes(seesCluster: false)
+      for node in others.nodes { machines[node.id] = node.addresses }
+      unreachable = others.missing
     }
     let offline = live.nodes(awayFrom: state)
     if !offline.isEmpty, var reach = editor.options.reach {

@@ -61,6 +61,10 @@ struct AddressOptions: ParsableArguments {
         for (id, address) in found.addresses where !ids.contains(id) {
           given["\(id)"] = "\(address)"
         }
+        let source = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
+        let unknown = Set(source.nodesWithoutHostPart(in: configuration).map(\.label))
+        try Self.refuse(
+          found.unreachable.filter { unknown.contains($0.label) }, in: network, target.console)
       } else {
         notes = [
           "note: the other nodes were not asked for their addresses in "
@@ -69,6 +73,21 @@ struct AddressOptions: ParsableArguments {
       }
     }
     return (LinkAddresses(given: given, network: network, hostPartLink: hostPartOf), notes)
+  }
+
+  /// Throws if there are nodes whose addresses in a network only ssh could have found.
+  private static func refuse(
+    _ nodes: [UnreachableNode], in network: IPNetwork, _ console: Console
+  ) throws {
+    if nodes.isEmpty { return }
+    console.complain(nodes.map { Objection(unreachable: $0) }.lines)
+    let options = ShellCommand(
+      words: nodes.flatMap { ["--addr", "\($0.label.trimmingPrefix("nodeid "))=ADDRESS"] })
+    throw CommandError(
+      .refused,
+      "--network needs ssh to ask \(list(nodes.map { escaped($0.label) })) for an address in "
+        + "\(network)",
+      hints: ["or give the addresses yourself: \(options)"])
   }
 
   /// Names the machines without an address in a network, and the unused networks that all have.
