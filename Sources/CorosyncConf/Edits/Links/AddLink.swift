@@ -74,18 +74,10 @@ public struct AddLink: EditOperation {
         instead: EditAdvice.moveLink(link).following(advice))
     }
     guard !present.isEmpty || link != .lowest else { return }
-    if nodes.configuration.totem.transport != .knet {
-      throw .refused(
-        "transport \(nodes.configuration.totem.transportName?.value ?? "") supports only link 0",
-        instead: "convert the cluster to knet first")
+    if let lacking = LinkPrerequisites(for: link, in: nodes) {
+      throw .refused(lacking.problem, instead: lacking.advice)
     }
-    let reason =
-      if present.isEmpty {
-        "without link 0 corosync identifies the local node only by name"
-      } else {
-        "corosync refuses a second link without one"
-      }
-    try nodes.requireNames(because: reason)
+    try nodes.refuseEmptySections()
   }
 
   private func checkAddresses(in nodes: EditableNodes) throws(EditError) {

@@ -3,13 +3,13 @@ extension LazyEditOperation {
   /// Adds a link; without a number, the lowest free one.
   ///
   /// With `ifNeeded`, nothing changes if the file has a link with these addresses and settings.
+  /// `advice` words the advice for a file that can't have another link yet.
   package static func addLink(
     _ link: LinkNumber?, addresses source: LinkAddresses, settings: LinkSettings,
-    allowsHostNames: Bool, knownNetworks: [IPNetwork], ifNeeded: Bool
+    allowsHostNames: Bool, knownNetworks: [IPNetwork], ifNeeded: Bool,
+    advice: @escaping @Sendable (LinkPrerequisites) -> String = { $0.advice }
   ) -> LazyEditOperation {
-    LazyEditOperation { index throws(EditError) in
-      try settings.checkPings()
-      try settings.checkTimers(over: nil)
+    let addition = LazyEditOperation { index throws(EditError) in
       let configuration = Configuration(index.document)
       let addresses = try source.addresses(in: configuration)
       func adding(_ number: LinkNumber) -> AddLink {
@@ -21,6 +21,19 @@ extension LazyEditOperation {
       if ifNeeded, candidates.contains(where: { adding($0).isMade(in: index) }) { return [] }
       let number = if let link { link } else { try configuration.freeLink() }
       return try adding(number).edits(in: index)
+    }
+    return LazyEditOperation { index throws(EditError) in
+      try settings.checkPings()
+      try settings.checkTimers(over: nil)
+      do throws(EditError) {
+        return try addition.edits(in: index)
+      } catch {
+        // These come first, because the addresses may be given for names that the file lacks.
+        guard let nodes = try? EditableNodes(index),
+          let lacking = LinkPrerequisites(for: link, in: nodes)
+        else { throw error }
+        throw .refused(lacking.problem, instead: advice(lacking))
+      }
     }
   }
 

@@ -80,20 +80,22 @@ struct EditableNodes {
 
   /// Throws if a node has no name; `reason` is a clause that says why it needs one.
   func requireNames(because reason: String) throws(EditError) {
-    for (place, node) in nodes.enumerated() {
-      if node.position != place {
-        throw .refused(
-          "an empty node section counts as a node without a name", instead: "remove it")
-      }
-      if node.name?.value.isEmpty ?? true {
-        throw .refused(
-          "\(node.mention) has no name, and \(reason)",
-          advising: .nameAllNodes(firstPath: "\(path(of: node)).name"))
-      }
+    try refuseEmptySections()
+    guard let node = nodes.first(where: { $0.name?.value.isEmpty ?? true }) else { return }
+    throw .refused(
+      "\(node.mention) has no name, and \(reason)",
+      advising: .nameAllNodes(firstPath: "\(path(of: node)).name"))
+  }
+
+  /// Throws if a section `node` has no keys; corosync takes it for a node without a name.
+  func refuseEmptySections() throws(EditError) {
+    for (place, node) in nodes.enumerated() where node.position != place {
+      throw .refused("an empty node section counts as a node without a name", instead: "remove it")
     }
   }
 
-  private func path(of node: Node) -> String {
+  /// Returns the path of a node's section.
+  func path(of node: Node) -> String {
     node.id.map { "nodelist.node[nodeid=\($0.value)]" } ?? "nodelist.node[\(node.position)]"
   }
 

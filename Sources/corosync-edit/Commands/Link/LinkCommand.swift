@@ -76,9 +76,12 @@ struct LinkAddCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(target, change)
     let (source, notes) = try addresses.source(target, by: runner.reach)
+    let file = files.file
+    let isRunning = target.cluster != nil
     let addition = LazyEditOperation.addLink(
       link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
-      knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven)
+      knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven,
+      advice: { $0.advice(for: file, isRunning: isRunning) })
     runner.beforehand = notes
     try runner.run(.operations([addition]))
   }

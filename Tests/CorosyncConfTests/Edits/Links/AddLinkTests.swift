@@ -229,7 +229,7 @@ struct AddLinkTests {
       "transport udpu supports only link 0; convert"),
     RefusalCase(
       "no names", adding("10.0.1.1", "10.0.1.2"), SmallCluster.file(names: false),
-      "node 1 has no name, and corosync refuses a second link without one"),
+      "nodes 1 and 2 have no name, and corosync refuses a second link without one"),
     RefusalCase(
       "an empty node", adding("10.0.1.1", "10.0.1.2"),
       SmallCluster.file().replacing("nodelist {\n", with: "nodelist {\n  node {\n  }\n"),

@@ -1,0 +1,23 @@
+import CorosyncConf
+
+extension LinkPrerequisites {
+  /// Returns the advice with the one command that provides all that is lacking.
+  ///
+  /// `file` is the path that the user gave, and `isRunning` is true if a cluster runs that file.
+  func advice(for file: String?, isRunning: Bool) -> String {
+    let placeholder = "HOST"
+    var words: [String]
+    if otherTransport == nil {
+      words = ["set"] + unnamedNodes.map { "\($0.path)=\($0.name ?? placeholder)" }
+    } else {
+      words = ["convert", "--in-place"] + (isRunning ? ["--restart"] : [])
+      words += unnamedNodes.flatMap { node in
+        ["--name", "\(node.address ?? "ADDRESS")=\(node.name ?? placeholder)"]
+      }
+    }
+    if let file { words += ["--file", file] }
+    let needsNames = unnamedNodes.contains { $0.name == nil }
+    let lead = needsNames ? "with each node's host name for \(placeholder), first" : "first"
+    return "\(lead) run: \(here: "corosync-edit \(words)")"
+  }
+}
