@@ -18,6 +18,17 @@ package struct LocalMachine: Sendable {
 
   package func workloads() -> Workloads { environment.workloads() }
 
+  /// True if pcs is known to manage this machine.
+  package var runsPcsd: Bool {
+    (try? environment.state(of: SystemService("pcsd")))?.isRunning == true
+  }
+
+  /// Returns the command that starts a new node, and enables there what this member has enabled.
+  package func commandToStartNewNode(withPacemaker: Bool) -> ShellCommand {
+    let enabled = try? ServicesAtBoot.candidates.filter { try environment.state(of: $0).isEnabled }
+    return ServicesAtBoot.commandToStart(withPacemaker: withPacemaker, enabledOnMembers: enabled)
+  }
+
   /// Returns new ssh settings, without open connections.
   package func reach() -> NodeReach {
     var reach = NodeReach()

@@ -3,9 +3,10 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Adds a node to the file, copies the file and the key to its machine, and enables and starts
+  /// Adds a node to the file, copies the file and the key to its machine, and starts
   /// corosync there, as well as Pacemaker if the members run it.
   ///
+  /// Each of the two is enabled at boot if a member has it enabled.
   /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
   /// id, it gets one that the running cluster has never seen.
   public static func addNode(_ node: AddNode) -> ClusterJob {
@@ -193,12 +194,13 @@ extension JoinClusterJob {
       }
       if state.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
     }
-    let names = context.outsiders.map { escaped($0.name) }
-    notes.append(
-      "\(list(names)) will get the file and the key, and corosync will be enabled and started there"
-    )
-    let isCarried = try context.states(of: context.members, services: [.pacemaker])
-      .contains { $0.state[.pacemaker].isRunning }
+    let members = try context.states(of: context.members, services: ServicesAtBoot.candidates)
+    let boot = newcomer == nil ? nil : ServicesAtBoot(for: states, like: members)
+    job.servicesAtBoot = boot?.services
+    let names = list(context.outsiders.map { escaped($0.name) })
+    let start = boot?.services.contains(.corosync) == false ? "started" : "enabled and started"
+    notes.append("\(names) will get the file and the key, and corosync will be \(start) there")
+    let isCarried = members.contains { $0.state[.pacemaker].isRunning }
     // In a new cluster, the job only starts again what it has stopped.
     let wanted = states.filter { newcomer == nil ? $0.state[.pacemaker].isRunning : isCarried }
     for (machine, state) in wanted {
@@ -210,7 +212,10 @@ extension JoinClusterJob {
         notes.append("warning: the members run Pacemaker, but it is not installed on \(name)")
       }
     }
-    try context.requireSBD(on: job.pacemakerMachines(context))
+    notes += states.compactMap { boot?.note(for: $0) }
+    let enablesPacemaker = boot?.services.contains(.pacemaker) == true
+    try context.requireSBD(
+      on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))
     return JobPlan(job: job, notes: notes)
   }
 }

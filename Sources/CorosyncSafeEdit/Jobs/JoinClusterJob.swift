@@ -17,26 +17,35 @@ struct JoinClusterJob: Job {
   /// The names of the new machines on which Pacemaker is started in the end; nil for none.
   var pacemakers: [String]?
 
+  /// The services that the newcomer starts at boot, like the members; nil for a new cluster, and in
+  /// the records of earlier releases, which enable all that they start.
+  var servicesAtBoot: [SystemService]?
+
   var steps: [any JobStep] {
     let joining: [any JobStep] = [
       StopServicesOnNewcomers(job: self), SendFilesToNewcomers(job: self), StartCorosync(),
     ]
-    let enabling = EnableService(service: .corosync, machines: \.outsiders, former: former)
+    let enabling = stepsToEnable(.corosync, if: true)
     guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
-      return joining + [enabling]
+      return joining + enabling
     }
     // If this program dies, the members don't keep the vote of a machine that has not joined.
     let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
-    return [adding] + joining + [ConfirmChangeStep(title: "keep \(name) in the file"), enabling]
+    let keeping: [any JobStep] = [ConfirmChangeStep(title: "keep \(name) in the file")]
+    return [adding] + joining + keeping + enabling
   }
 
   // Once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
-    guard let names = pacemakers, !names.isEmpty else { return [] }
-    let machines = pacemakerMachines
-    let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
-    let starting = StartPacemaker(machines: machines)
-    return newcomer == nil ? [starting] : [starting, enabling]
+    let starts = pacemakers?.isEmpty == false
+    let starting: [any JobStep] = starts ? [StartPacemaker(machines: pacemakerMachines)] : []
+    return starting + stepsToEnable(.pacemaker, if: starts && newcomer != nil)
+  }
+
+  /// Returns the step that enables a service, or none; `isDefault` counts without ``servicesAtBoot``.
+  private func stepsToEnable(_ service: SystemService, if isDefault: Bool) -> [any JobStep] {
+    guard servicesAtBoot?.contains(service) ?? isDefault else { return [] }
+    return [EnableService(service: service, machines: \.outsiders, former: former)]
   }
 
   /// Returns the new machines on which Pacemaker is started.

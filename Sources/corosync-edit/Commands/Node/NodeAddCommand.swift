@@ -40,10 +40,7 @@ struct NodeAddCommand: ChangingCommand {
       """)
   var withKey = false
 
-  @Flag(
-    help:
-      "Copy the file and key, enable and start corosync there, and wait until the node joins."
-  )
+  @Flag(help: "Copy the file and key, start corosync there, and wait until the node joins.")
   var start = false
 
   @Flag(help: "Write host names to the file, not their addresses.")

@@ -8,7 +8,7 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     discussion: """
       The new machine must have the host name of the old one. It gets the same name, nodeid and \
       votes, and the same addresses unless you give others with --addr. The file and the key are \
-      copied to it, and corosync is enabled and started there. If the node does not join, \
+      copied to it, and corosync is started there. If the node does not join, \
       everything is rolled back.
 
         corosync-edit node replace tres

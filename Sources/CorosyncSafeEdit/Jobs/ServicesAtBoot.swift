@@ -1,0 +1,50 @@
+package import CorosyncConf
+
+/// The services to enable on a new node, so that it starts at boot if the members do.
+///
+/// pcs enables nothing by default, and crmsh only Pacemaker, whose unit starts corosync.
+package struct ServicesAtBoot {
+  /// The services that decide whether a machine joins its cluster at boot.
+  static let candidates: [SystemService] = [.corosync, .pacemaker]
+
+  /// The services to enable; empty if no member starts at boot.
+  let services: [SystemService]
+
+  /// Follows the services that any member has enabled, as far as the new machine has them.
+  init(enabledOnMembers enabled: [SystemService], hasPacemaker: Bool) {
+    services = hasPacemaker || enabled.isEmpty ? enabled : [.corosync]
+  }
+
+  /// Takes the states of the ``candidates`` on all machines.
+  init(for newcomers: [ParticipantState], like members: [ParticipantState]) {
+    self.init(
+      enabledOnMembers: Self.candidates.filter { service in
+        members.contains { $0.state[service].isEnabled }
+      }, hasPacemaker: newcomers.allSatisfy { $0.state[.pacemaker].isInstalled })
+  }
+
+  /// Returns the command that starts a new node, and enables its services.
+  ///
+  /// If the members' services are not known, it enables all that it starts.
+  package static func commandToStart(
+    withPacemaker: Bool, enabledOnMembers enabled: [SystemService]? = nil
+  ) -> ShellCommand {
+    let started = withPacemaker ? candidates : [.corosync]
+    let boot = ServicesAtBoot(enabledOnMembers: enabled ?? started, hasPacemaker: withPacemaker)
+    let names = boot.services.map(\.name)
+    if names == started.map(\.name) { return "systemctl enable --now \(names)" }
+    let start: ShellCommand = "systemctl start \(started.map(\.name))"
+    return names.isEmpty ? start : ShellCommand(inOrder: ["systemctl enable \(names)", start])
+  }
+
+  /// Returns the line of the plan about the next boot; nil if only corosync is enabled.
+  func note(for newcomer: ParticipantState) -> String? {
+    let name = escaped(newcomer.machine.name)
+    if services.contains(.pacemaker) { return "Pacemaker will be enabled at boot on \(name)" }
+    guard services.isEmpty else { return nil }
+    let own = Self.candidates.filter { newcomer.state[$0].isEnabled }.map(\.name)
+    if own.isEmpty { return "no member starts corosync at boot, so \(name) won't either" }
+    return "no member starts corosync at boot, but \(name) will; to prevent that, run there: "
+      + "\(newcomer.state.line("systemctl disable \(own)"))"
+  }
+}
