@@ -69,9 +69,10 @@ enum ServiceCheck: MachineCheck {
 }
 
 extension MachineDiagnostics {
-  /// True if corosync is enabled, or pve-cluster, which starts even a disabled corosync.
+  /// True if corosync is enabled, or Pacemaker or pve-cluster, which start even a disabled corosync.
   var startsCorosyncAtBoot: Bool {
     guard let services, services["corosync"]?.load != "masked" else { return false }
-    return [SystemService.corosync, .pveCluster].contains { services[$0.name]?.file == "enabled" }
+    let starters: [SystemService] = [.corosync, .pacemaker, .pveCluster]
+    return starters.contains { services[$0.name]?.file == "enabled" }
   }
 }
