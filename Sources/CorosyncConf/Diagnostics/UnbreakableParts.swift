@@ -9,7 +9,7 @@ package struct UnbreakableParts {
     "corosync-qdevice-net-certutil", "cp", "crm_attribute", "crm_mon", "crm_node", "crm_simulate",
     "df", "firewall-cmd", "ha-manager", "hostnamectl", "ip", "journalctl", "mkdir", "mv", "nft",
     "pcs", "pvecm", "pvesm", "pvesr", "rm", "ss", "ssh-copy-id", "sudo", "systemctl", "touch",
-    "ufw", "vi",
+    "ufw", "vi", "crm",
   ]
 
   /// The programs whose names are also words of sentences; their commands follow a colon.

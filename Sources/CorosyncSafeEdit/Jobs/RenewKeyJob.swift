@@ -121,6 +121,7 @@ extension RenewKeyJob {
       notes.append("traffic is not encrypted now: aes256 and sha256 will be enabled")
     }
     if begun == nil { notes += try checkWatchdog(for: job, live, state, context) }
+    notes += csync2Warnings(of: states, in: live)
     return JobPlan(job: job, notes: notes + away.map(\.note), isPastReturn: begun != nil)
   }
 

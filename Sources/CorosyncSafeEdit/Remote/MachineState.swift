@@ -108,6 +108,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// Those of the packages' log directories that exist; nil if they are unknown.
   var logDirectories: [String]?
 
+  /// The groups of csync2 that copy the file or the key; nil if there are none.
+  var csync2: [Csync2Group]?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -128,7 +131,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories
+    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2
   }
 }
 
@@ -164,6 +167,7 @@ extension MachineState {
     } catch {
       jobFault = Objection(error)
     }
+    let csync2 = Csync2Group.all(copying: path, configuration, in: WorkloadFileReader())
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -182,7 +186,7 @@ extension MachineState {
       fileFault: fileFault, jobFault: jobFault,
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
-      logDirectories: NewConfiguration.logDirectoriesHere)
+      logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2)
   }
 
   private static func runningCluster() -> CurrentCluster? {
