@@ -100,6 +100,8 @@ package struct Cause: Sendable, Hashable {
     case deviceLeftOver = "device-left-over"
     case pacemakerInMaintenance = "pacemaker-in-maintenance"
     case keyExposed = "key-exposed"
+    case csync2HostNotNode = "csync2-host-not-node"
+    case csync2HostMissing = "csync2-host-missing"
     case clockWrong = "clock-wrong"
     case releaseOld = "release-old"
     case notAtBoot = "not-at-boot"
@@ -130,6 +132,7 @@ package struct Cause: Sendable, Hashable {
         .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate,
         .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
         .pacemakerInMaintenance, .knetMTUTooHigh, .deviceLeftOver,
+        .csync2HostNotNode, .csync2HostMissing,
       ].contains(self)
     }
 

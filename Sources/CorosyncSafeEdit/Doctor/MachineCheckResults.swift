@@ -10,7 +10,7 @@ package struct MachineCheckResults: Sendable {
     LastLogErrorCheck.self,
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
     MTUCheck.self, KeysOfNewerReleaseCheck.self, PendingRestartCheck.self,
-    FixedMTUCheck.self, PmxcfsNameCheck.self,
+    FixedMTUCheck.self, PmxcfsNameCheck.self, Csync2Check.self,
   ]
 
   /// The problems, the most important first; empty if there are none.
