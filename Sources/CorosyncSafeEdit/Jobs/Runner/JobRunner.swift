@@ -13,7 +13,7 @@ public struct JobRunner: Sendable {
   let state: StateDirectory
   let options: EditOptions
   var observer: any EditObserver
-  let reach: NodeReach
+  package let reach: NodeReach
 
   /// The path of the file; nil for the one that the running corosync uses.
   let path: String?

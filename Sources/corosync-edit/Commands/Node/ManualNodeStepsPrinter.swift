@@ -12,6 +12,13 @@ struct ManualNodeStepsPrinter {
   /// True also for a file that is kept away from its Proxmox VE cluster.
   private var isForProxmox: Bool { target.store.isOfProxmox || target.profile == .proxmox }
 
+  private var isManagedByPcs: Bool { target.cluster != nil && Invocation.machine.runsPcsd }
+
+  /// Nil if the file is not that of this machine's cluster.
+  private var hostLists: HostListTasks? {
+    target.cluster == nil ? nil : HostListTasks(for: configuration, at: target.path)
+  }
+
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private var occasion: String?
 
@@ -91,8 +98,14 @@ struct ManualNodeStepsPrinter {
     if target.cluster != nil, Invocation.machine.workloads().hasSBD {
       steps.append(Workloads.sbdSetup)
     }
-    let services = PacemakerFacts.mayBeRunning ? "corosync pacemaker" : "corosync"
-    print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
+    print(steps + ["start it: \(startCommand)"], at: " on \(escaped(node.name))")
+    print(tasksInOtherTools(afterAdding: node.name), at: " for \(escaped(node.name))")
+  }
+
+  private var startCommand: ShellCommand {
+    let withPacemaker = PacemakerFacts.mayBeRunning
+    if target.cluster == nil { return ServicesAtBoot.commandToStart(withPacemaker: withPacemaker) }
+    return Invocation.machine.commandToStartNewNode(withPacemaker: withPacemaker)
   }
 
   /// Returns the step after which the cluster has the same entry for the node as the file.
@@ -134,15 +147,37 @@ struct ManualNodeStepsPrinter {
 
   /// Prints the steps in other programs after a node has joined.
   func printAfterJoining(_ name: String) {
-    let runsPcsd = (try? SystemService("pcsd").state())?.isRunning ?? false
     let device = configuration.quorum.device?.net.host.map {
       "set up the quorum device for it, on this node: \(here: "corosync-edit qdevice setup \($0.value)")"
     }
-    let pcs = "authenticate it to pcsd, on this node: \(PcsCommand.authenticate(name))"
-    print([device, runsPcsd ? pcs : nil].compactMap(\.self), at: " for \(escaped(name))")
+    let steps = [device].compactMap(\.self) + tasksInOtherTools(afterAdding: name)
+    print(steps, at: " for \(escaped(name))")
+  }
+
+  private func tasksInOtherTools(afterAdding name: String) -> [String] {
+    let pcs = "authenticate it to pcsd, on this node: \(here: PcsCommand.authenticate(name))"
+    return (isManagedByPcs ? [pcs] : []) + (hostLists?.afterAdding(name) ?? [])
   }
 
   // MARK: Removing
+
+  /// Prints the steps in pcs, crmsh and csync2 after nodes were removed; `reach` leads to them.
+  func printAfterRemoving(_ nodes: [Node], reachedBy reach: NodeReach) {
+    let steps = (hostLists?.afterRemoving(nodes) ?? []) + cleanupsForPcs(on: nodes, reach)
+    print(steps, at: " in other tools")
+  }
+
+  /// Returns the steps after which pcs accepts the machines again; none for one that is a member.
+  private func cleanupsForPcs(on nodes: [Node], _ reach: NodeReach) -> [String] {
+    guard isManagedByPcs, let members = try? target.clusterState()?.joinedIDs else { return [] }
+    return nodes.compactMap { node in
+      guard let id = node.id?.value, !members.contains(id),
+        let command = reach.line(toRun: PcsCommand.destroy, on: node)
+      else { return nil }
+      return "\(escaped(node.label)) keeps its CIB and Pacemaker's authkey, so pcs won't add it "
+        + "again; to delete them, run: \(command)"
+    }
+  }
 
   /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
   func printAfterRemoving(_ label: String, hasFiles: Bool) {
@@ -190,6 +225,7 @@ struct ManualNodeStepsPrinter {
         "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")")
     }
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
+    let listTasks = hostLists?.afterRenaming(old, to: name) ?? []
     let old = escaped(old)
     let name = escaped(name)
     if isForProxmox {
@@ -198,7 +234,7 @@ struct ManualNodeStepsPrinter {
       steps.append(
         "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
-    print(steps + references, at: " for \(name)")
+    print(steps + references + listTasks, at: " for \(name)")
   }
 
   /// Prints what else has the addresses that a link had in `old`.

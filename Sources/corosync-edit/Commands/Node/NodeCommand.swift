@@ -66,9 +66,12 @@ struct NodeRemoveCommand: ChangingCommand {
     let live = try target.configuration()
     let isOptional = ifNeeded.isGiven
     let present = node.filter { !isOptional || !live.lacksNode($0) }
+    let removed = live.nodes(in: Set(present.compactMap(steps.id)))
     if stop, !present.isEmpty {
-      return try JobReporter(change, target).perform(
+      let reporter = try JobReporter(change, target)
+      try reporter.perform(
         .removeNodes(present, puttingFilesAside: withFiles), asking: "Stop and remove?")
+      return steps.printAfterRemoving(removed, reachedBy: reporter.runner.reach)
     }
     let labels = present.map { steps.label(of: $0) }
     var runner = ChangeRunner(target, change)
@@ -83,6 +86,7 @@ struct NodeRemoveCommand: ChangingCommand {
     try runner.run(.operations(removals))
     let withoutFiles = archiver.map(putFilesAside) ?? []
     for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
+    steps.printAfterRemoving(removed, reachedBy: change.ssh.reach(for: console))
   }
 
   /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.
