@@ -173,6 +173,7 @@ struct ChangeRunner {
       return
     case .unreachable:
       console.complain(error.lines(for: source) + error.adviceWithoutSSH(inFull: console.isVerbose))
+      console.complain(error.adviceWithPcs)
       return
     case .edit(.notWellFormed):
       let document = try target.configuration().document

@@ -94,11 +94,13 @@ struct PreparedChangeText {
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { return false }
       return !edit.objections.hazards.contains(hazard)
     }
-    return remaining.map { hazard in
+    let lines = remaining.map { hazard in
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       let word = hazard.kind == .notice && !hazard.isWarning ? "note" : "warning"
       return "\(word): \(hazard.message)\(remedy) [\(hazard.id)]"
     }
+    guard edit.addsConfigVersion else { return lines }
+    return lines + ["note: config_version will be added, to verify which file each node runs"]
   }
 
   /// The findings that don't stop the change.
