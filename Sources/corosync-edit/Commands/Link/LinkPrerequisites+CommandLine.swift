@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncSafeEdit
 
 extension LinkPrerequisites {
   /// Returns the advice with the one command that provides all that is lacking.
