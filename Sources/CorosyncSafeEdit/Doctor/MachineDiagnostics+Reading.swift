@@ -26,7 +26,7 @@ extension MachineDiagnostics {
     let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
     var machine = MachineState.here(askingDaemon: false)
     let file = machine.configuration
-    let names = names(in: file, besides: machine.hostName)
+    let names = names(in: file, besides: [machine.hostName, machine.shortHostName])
     let isRunning = process != nil && !isStopped
     let loaded = isRunning ? loadedConfiguration(insteadOf: file) : file
 
@@ -242,11 +242,11 @@ extension MachineDiagnostics {
     }
   }
 
-  private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
+  private static func names(in file: Configuration?, besides own: [String]) -> [String: [String]]? {
     guard let resolver = Resolver.system else { return nil }
     let written = file?.nodes.flatMap(\.addresses.texts) ?? []
     let host = file?.quorum.device?.net.host?.value
-    let names = Set(written + [own] + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
+    let names = Set(written + own + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
     return NameLookups(of: Array(names.prefix(64)), by: resolver).addresses
   }
 
