@@ -63,8 +63,8 @@ enum Help {
 
       \(commands.joined(separator: "\n"))
 
-      Options and examples: corosync-edit COMMAND --help. The version: --version.
-      Exit codes, files and shell completion: man corosync-edit
+      Supports Proxmox VE and Pacemaker. Run as root; it reaches other nodes by ssh.
+      More: corosync-edit COMMAND --help, corosync-edit --version, man corosync-edit
       """
   }
 
