@@ -23,7 +23,7 @@ import Testing
   /// With COROSYNC_EDIT_REWRITE=1 the test writes the signatures anew, and fails.
   @Test func `the page has the signatures of the module`() throws {
     let options = getenv("COROSYNC_EDIT_REWRITE") == nil ? [] : ["--rewrite"]
-    try library.python("signatures.py", [Repository.path("Documentation/libraries.md")] + options)
+    try library.python("signatures.py", [Repository.path("Documentation/python.md")] + options)
   }
 
   @Test func `the module has the version of the program`() throws {
