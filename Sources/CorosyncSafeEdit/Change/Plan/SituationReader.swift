@@ -41,9 +41,10 @@ struct SituationReader: UsesEditContext {
     return (try situation.get(), change)
   }
 
-  /// True if the verdict on this node's file may be wrong, because only this node has loaded it.
+  /// True if the other members may run another file than this node, and have to be asked.
   ///
-  /// A change that goes on would notice that when it compares the members' files.
+  /// After a hand edit that only this node has loaded, a change can look unnecessary or be refused
+  /// for the wrong reason. An accepted change notices the edit when it compares the members' files.
   private func suggestsOtherFile(_ result: Result<Situation, SafeEditError>) -> Bool {
     switch result {
     case .success(let situation) where situation.work == .nothing:

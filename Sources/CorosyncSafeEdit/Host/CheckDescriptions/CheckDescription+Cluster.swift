@@ -93,7 +93,7 @@ extension CheckDescription {
     CheckDescription(
       "knet-mtu-too-high",
       """
-      totem.knet_mtu is above the MTU of a path between two members, also on a new link. The paths \
+      totem.knet_mtu is above the MTU of a path between two members, on any link. The paths \
       are measured with pings. Large messages would be lost, and a restarted node could not \
       rejoin.
       """),
