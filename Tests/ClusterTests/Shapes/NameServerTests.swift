@@ -92,7 +92,8 @@ final class NameServerTests: Sendable {
   /// A pause of 10 s is too long for the check, but short of this token timeout.
   @Test func recoverIsNotRefused() throws {
     try lab.require("corosync-edit set totem.token 11500 --yes")
-    try lab.killJob("link move 0 --network 10.10.1.0/24", atStep: 1)
+    try lab.require("corosync-edit link add 1 --network 10.10.2.0/24 --yes")
+    try lab.killJob("link move 1 --network 10.10.1.0/24", atStep: 1)
     try slowDownOtherNames(on: "tres")
     try lab.require("corosync-edit recover")
     #expect(try lab.commonFile().contains("10.10.1.3"))
