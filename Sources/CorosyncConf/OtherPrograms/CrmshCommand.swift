@@ -8,6 +8,7 @@ package enum CrmshCommand {
 
   /// Returns the command that sets these logins, each `USER@HOST`; it changes only its own node.
   package static func setHosts(_ logins: [String]) -> ShellCommand {
-    "crm options set core.hosts \(logins.joined(separator: ","))"
+    // crmsh splits the value at blanks, and fails to parse a list that has only commas.
+    "crm options set core.hosts \(logins.joined(separator: ", "))"
   }
 }

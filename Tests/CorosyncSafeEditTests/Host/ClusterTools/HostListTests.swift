@@ -87,7 +87,7 @@ struct HostListTests {
     try #require(tasks.count == 3)
     #expect(tasks[0] == #"add "host cuatro;" to /etc/csync2/csync2.cfg on every node"#)
     #expect(tasks[1].contains("/etc/csync2/key_hagroup"))
-    #expect(tasks[2].hasSuffix("core.hosts root@arbiter,ann@dos,ann@tres,ann@uno,ann@cuatro"))
+    #expect(tasks[2].hasSuffix("hosts 'root@arbiter, ann@dos, ann@tres, ann@uno, ann@cuatro'"))
   }
 
   @Test func `a replaced machine only needs csync2`() throws {
@@ -99,14 +99,14 @@ struct HostListTests {
     let tasks = try tasks().afterRemoving(Self.file.nodes.filter { $0.label == "tres" })
     try #require(tasks.count == 2)
     #expect(tasks[0].hasPrefix(#"remove "host tres;" from /etc/csync2/csync2.cfg"#))
-    #expect(tasks[1].hasSuffix("core.hosts root@arbiter,ann@dos,ann@uno"))
+    #expect(tasks[1].hasSuffix("hosts 'root@arbiter, ann@dos, ann@uno'"))
   }
 
   @Test func `a renamed node is renamed in both lists`() throws {
     let tasks = try tasks().afterRenaming("dos", to: "zwei")
     try #require(tasks.count == 2)
     #expect(tasks[0].hasPrefix(#"replace "host dos;" with "host zwei;" in "#))
-    #expect(tasks[1].hasSuffix("core.hosts root@arbiter,ann@zwei,ann@tres,ann@uno"))
+    #expect(tasks[1].hasSuffix("hosts 'root@arbiter, ann@zwei, ann@tres, ann@uno'"))
   }
 
   @Test func `without these tools nothing is left to do`() throws {
