@@ -17,8 +17,6 @@ extension LinkPrerequisites {
       }
     }
     if let file { words += ["--file", file] }
-    let needsNames = unnamedNodes.contains { $0.name == nil }
-    let lead = needsNames ? "with each node's host name for \(placeholder), first" : "first"
-    return "\(lead) run: \(here: "corosync-edit \(words)")"
+    return "\(advice); run: \(here: "corosync-edit \(words)")"
   }
 }
