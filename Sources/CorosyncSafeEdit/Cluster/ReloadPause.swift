@@ -8,19 +8,15 @@ struct ReloadPause {
   /// The name with which `--force` overrides the check.
   static let checkName = "slow-name-lookup"
 
-  /// A member, with the lookups that it has just made.
-  struct Member {
-    let node: NodeID?
-    let place: CommandPlace
-    let lookups: NameLookups
-  }
+  /// The name that skips the whole check, for work that has begun; `--force` does not accept it.
+  static let waiver = "name-lookups-checked"
 
   /// The share of the token timeout from which corosync itself warns of a pause.
   ///
   /// Source: the daemon's `timer_function_scheduler_timeout`.
   private static let dangerousShare = 0.8
 
-  private let member: Member
+  private let member: MemberLookups
   private let file: Configuration
 
   /// The names that the daemon resolves; its own are there twice.
@@ -30,7 +26,7 @@ struct ReloadPause {
 
   /// Returns the longest pause of a member among the contents that it will load; nil unless that
   /// can cost it the token, or a lookup gets no answer.
-  init?(of member: Member, loading contents: [Configuration], over running: Configuration) {
+  init?(of member: MemberLookups, loading contents: [Configuration], over running: Configuration) {
     // A rollback is loaded while the new timers are in effect.
     let token = (contents + [running]).map(\.timers.token).min() ?? running.timers.token
     let pauses = contents.map { Self(of: member, loading: $0, token: token) }
@@ -40,7 +36,7 @@ struct ReloadPause {
     self = worst
   }
 
-  private init(of member: Member, loading file: Configuration, token: Milliseconds) {
+  private init(of member: MemberLookups, loading file: Configuration, token: Milliseconds) {
     self.member = member
     self.file = file
     names = file.namesResolved(by: member.node)
@@ -85,39 +81,11 @@ struct ReloadPause {
   }
 
   /// Returns the objection, with the lines for `/etc/hosts`.
-  ///
-  /// `inUse` has the addresses that the daemons use for names, and `members` are all that were asked.
-  func objection(inUse: [String: IPAddress], among members: [Member]) -> Objection {
-    let lines = slowNames.map { name in
-      let address = address(of: name, inUse: inUse[name], among: members)
-      return "\(address?.description ?? "ADDRESS") \(name)"
-    }
-    // The empty line ends a last line that has no line end.
-    let append: ShellCommand = #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
+  func objection(_ hosts: HostsFileAdvice) -> Objection {
     var objection = Objection(
       node: member.place.name, id: Self.checkName, message: problem,
-      advice: "repair DNS, or \(member.place.advice(toRun: append))",
-      isForcible: unanswered.isEmpty)
+      advice: hosts.advice(toAdd: slowNames, of: file, on: member), isForcible: unanswered.isEmpty)
     objection.risk = "the node drops out of the cluster at each reload, and may be fenced"
     return objection
-  }
-
-  /// Returns the address in use, unless all answers show that the name has been moved on purpose.
-  private func address(of name: String, inUse: IPAddress?, among members: [Member]) -> IPAddress? {
-    let answers = members.compactMap { file.address(of: name, $0.lookups.addresses.resolver) }
-      .filter { !$0.isLoopback }
-    if let inUse, answers.isEmpty || answers.contains(inUse) { return inUse }
-    return answers.first
-  }
-}
-
-extension [NodeLocation] {
-  /// The addresses that daemons use for host names, by these names.
-  var addressesInUseByName: [String: IPAddress] {
-    var addresses: [String: IPAddress] = [:]
-    for location in self where location.isName {
-      addresses[location.written] = location.inUse.first
-    }
-    return addresses
   }
 }

@@ -12,7 +12,7 @@ struct ReloadPauseTests {
   }
 
   /// The third node, whose lookups of `ringN` take the given milliseconds; nil is no answer.
-  private func member(_ times: [Int?], network: Int = 0) -> ReloadPause.Member {
+  private func member(_ times: [Int?], network: Int = 0) -> MemberLookups {
     var resolver = Resolver(timed: { _, _ in
       var lookups: [String: HostLookup] = [:]
       for (id, time) in zip(1..., times) {
@@ -24,16 +24,17 @@ struct ReloadPauseTests {
       return lookups
     })
     resolver.nameServers = { ["10.0.0.54", "10.0.0.53"] }
-    return ReloadPause.Member(
+    return MemberLookups(
       node: NodeID(rawValue: 3), place: CommandPlace(name: "n3", shell: .plain),
       lookups: NameLookups(of: file().hostNames, by: resolver))
   }
 
-  private func objection(of member: ReloadPause.Member, inUse: [String: String] = [:]) throws
-    -> Objection
-  {
-    try #require(ReloadPause(of: member, loading: [file()], over: file()))
-      .objection(inUse: inUse.compactMapValues { IPAddress($0) }, among: [member])
+  /// `inUse` is the address with which the daemons run the first node.
+  private func objection(of member: MemberLookups, inUse: String = "") throws -> Objection {
+    let table = IPAddress(inUse).map { [NodeID(rawValue: 1): [LinkNumber.lowest: $0]] } ?? [:]
+    let locations = file().locations(seenFrom: [.init(node: nil, inUse: table, resolver: nil)])
+    return try #require(ReloadPause(of: member, loading: [file()], over: file()))
+      .objection(HostsFileAdvice(for: locations, among: [member]))
   }
 
   @Test(arguments: [
@@ -67,7 +68,7 @@ struct ReloadPauseTests {
   }
 
   @Test func `a lookup without an answer gets the address in use, and no override`() throws {
-    let objection = try objection(of: member([nil, 1, 1]), inUse: ["ring1": "10.0.7.1"])
+    let objection = try objection(of: member([nil, 1, 1]), inUse: "10.0.7.1")
     #expect(objection.message.hasPrefix("the lookup of \"ring1\" gets no answer"))
     #expect(objection.advice.hasSuffix("'' '10.0.7.1 ring1' >>/etc/hosts"))
     #expect(!objection.isForcible)
@@ -76,7 +77,7 @@ struct ReloadPauseTests {
   @Test func `a name that has moved everywhere keeps its new address`() throws {
     let moved = member([5000, 1, 1], network: 1)
     #expect(
-      try objection(of: moved, inUse: ["ring1": "10.0.0.1"]).advice.contains("10.0.1.1 ring1"))
+      try objection(of: moved, inUse: "10.0.0.1").advice.contains("10.0.1.1 ring1"))
   }
 
   @Test func `the rules tell no answer from an unknown name`() {

@@ -53,6 +53,36 @@ import Testing
     }
   }
 
+  @Test func `the override does not send a reload that a member would refuse`() {
+    NamedCluster.run { cluster in
+      cluster.set(.dead, on: [2])
+      let reply = cluster.type("reload --force slow-name-lookup")
+      #expect(reply.status == 1 && reply.output.contains("gets no answer"), "\(reply.output)")
+    }
+  }
+
+  @Test func `a name that only one member does not know is refused`() {
+    NamedCluster.run { cluster in
+      cluster.change { $0.site?.machines[2].hosts["ring0-2"] = nil }
+      let refusal = cluster.type("reload")
+      #expect(refusal.output.contains("node3: the host name \"ring0-2\""), "\(refusal.output)")
+      cluster.addToHostsFiles(asAdvisedIn: refusal.output)
+      let second = cluster.type("reload")
+      #expect(second.status == 0, "\(second.output)")
+    }
+  }
+
+  @Test func `the reload that discards an edit before a full stop is checked`() {
+    NamedCluster.run { cluster in
+      let edit = String(decoding: cluster.files[0], as: UTF8.self)
+        .replacing("cluster_name: demo", with: "cluster_name: other")
+      cluster.change { $0.nodes[0].files.put(Node.file, Array(edit.utf8)) }
+      cluster.set(.slow, on: [2])
+      let refusal = cluster.type("apply \(Node.file) --restart")
+      #expect(refusal.output.contains("[slow-name-lookup]"), "\(refusal.output)")
+    }
+  }
+
   @Test(arguments: [Site.NameServer.slow, .dead])
   func `replacing the names with their addresses only gets a warning`(nameServer: Site.NameServer) {
     NamedCluster.run { cluster in

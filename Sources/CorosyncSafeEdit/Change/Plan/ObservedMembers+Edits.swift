@@ -37,7 +37,7 @@ extension ObservedMembers {
   private func write(_ edit: PreparedEdit, over file: Configuration) -> FileOutcome {
     // Nobody is asked again, so the change must be as safe as the user was told.
     let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
-      .waiving([ReloadPause.checkName])
+      .waiving([ReloadPause.waiver])
     let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
     do {
       return try UnattendedChange(context: context, methods: methods.subtracting(.restart))

@@ -38,7 +38,11 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
     var plan = draft
     plan.warnings += change.warningsOfCopies
-    if role.isPreview || !plan.changesFile || plan.phases.contains(.stopAll) { return plan }
+    if role.isPreview || !plan.changesFile { return plan }
+    if plan.phases.contains(.stopAll) {
+      plan.warnings += try checkNameLookups(for: plan)
+      return plan
+    }
     if plan.phases.contains(.reload) {
       if options.isDryRun { plan.warnings += try reloader.check()?.warningsOfChecks ?? [] }
       return plan
@@ -54,18 +58,22 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     }
     plan.nodes = files.nodes
     // This comes first, because slow lookups also hold up the nodes' own checks.
-    var warnings = try change.context.nameLookupCheck
-      .run(loading: contents(loadedIn: plan), over: plan.edit.live)
+    var warnings = try checkNameLookups(for: plan)
     warnings += try change.check(&plan.edit, on: files)
     plan.edit.warningsOfChecks = warnings
     plan.warnings += warnings
     return plan
   }
 
-  /// Returns the contents that the daemons load if a plan succeeds, in their order.
-  private func contents(loadedIn plan: ChangePlan) -> [Configuration] {
-    let restored = plan.phases.contains(.restoreRunningFile) ? [plan.edit.live] : []
-    return restored + plan.edit.intermediateContents.map(configuration) + [plan.edit.candidate]
+  /// Throws if a member can't safely reload the contents of a plan; returns warnings.
+  private func checkNameLookups(for plan: ChangePlan) throws(SafeEditError) -> [String] {
+    let edit = plan.edit
+    var contents = plan.phases.contains(.restoreRunningFile) ? [edit.live] : []
+    // Daemons that are stopped for a change don't reload it.
+    if !plan.phases.contains(.stopAll) {
+      contents += edit.intermediateContents.map(configuration) + [edit.candidate]
+    }
+    return try change.context.nameLookupCheck.run(loading: contents, over: edit.live)
   }
 
   /// Plans again if the other nodes know more than this one; returns false if their files differ.

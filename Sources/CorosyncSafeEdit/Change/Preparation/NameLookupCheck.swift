@@ -10,7 +10,7 @@ struct NameLookupCheck: ReadsLocalNode {
   let reach: NodeReach?
   let forced: Set<String>
 
-  /// Throws if a member's ``ReloadPause`` is dangerous for one of the contents that it will load.
+  /// Throws if a member can't resolve the contents that it will load, or takes too long for that.
   ///
   /// - Returns: Warnings about members that can't be asked, and about a rollback to `running`.
   func run(loading contents: [Configuration], over running: Configuration, hasRollback: Bool = true)
@@ -18,19 +18,21 @@ struct NameLookupCheck: ReadsLocalNode {
   {
     let rollback = hasRollback ? [running] : []
     let request = NameLookups.Request(for: rollback + contents)
-    guard !request.names.isEmpty, !forced.contains(ReloadPause.checkName),
+    guard !request.names.isEmpty, !forced.contains(ReloadPause.waiver),
       let last = contents.last, let state = try clusterState()
     else { return [] }
 
     // A node that leaves may be the one whose lookups are slow.
     let nodes = running.nodes(in: state.joinedIDs.intersection(last.nodeIDs))
     let members = ask(nodes, request, from: state.localNode)
-    let pauses = members.compactMap { ReloadPause(of: $0, loading: contents, over: running) }
-    guard pauses.isEmpty else {
-      let known = state.addingOfflineNodes(of: running, from: cluster)
-      let inUse = running.locations(in: known, nil).addressesInUseByName
-      throw .objected(pauses.map { $0.objection(inUse: inUse, among: members) })
+    let known = state.addingOfflineNodes(of: running, from: cluster)
+    let hosts = HostsFileAdvice(for: running.locations(in: known, nil), among: members)
+    let objections = members.flatMap { member in
+      let pause = ReloadPause(of: member, loading: contents, over: running)
+      return [pause?.objection(hosts), objection(toUnknownNamesOf: member, in: contents, hosts)]
+        .compactMap(\.self).filter { !$0.isOverridden(by: forced) }
     }
+    guard objections.isEmpty else { throw .objected(objections) }
 
     var warnings = members.compactMap { member in
       ReloadPause(of: member, loading: rollback, over: last).map { pause in
@@ -57,17 +59,29 @@ struct NameLookupCheck: ReadsLocalNode {
     _ = try run(loading: [new], over: running)
   }
 
+  /// Returns the objection if a member's daemon would refuse a content, and so damage its map.
+  private func objection(
+    toUnknownNamesOf member: MemberLookups, in contents: [Configuration], _ hosts: HostsFileAdvice
+  ) -> Objection? {
+    let names = contents.flatMap(\.hostNames).uniqued().filter(member.lookups.isUnknown)
+    guard let name = names.first, let file = contents.last else { return nil }
+    return Objection(
+      node: member.place.name, id: "address-invalid",
+      message: "the host name \"\(redacted(name))\" does not resolve, so corosync can't reload",
+      advice: hosts.advice(toAdd: names, of: file, on: member))
+  }
+
   /// Returns those of the nodes that could be asked, with their lookups.
   private func ask(_ nodes: [Node], _ request: NameLookups.Request, from local: NodeID)
-    -> [ReloadPause.Member]
+    -> [MemberLookups]
   {
-    var members: [ReloadPause.Member] = []
+    var members: [MemberLookups] = []
     // The resolver of the rules may remember answers from before the user opened the editor.
     if let resolver = localNode.setup.machine?.resolver ?? localNode.host?.resolver,
       let own = nodes.first(where: { $0.id?.value == local })
     {
       members.append(
-        ReloadPause.Member(
+        MemberLookups(
           node: local, place: CommandPlace(name: own.label, shell: .here),
           lookups: NameLookups(answering: request, by: resolver)))
     }
@@ -83,7 +97,7 @@ struct NameLookupCheck: ReadsLocalNode {
     let answers = reached.map(\.machine).values(NameLookups.self, of: .lookUp(request), in: nil)
     for case (let (node, machine), .success(let lookups)) in zip(reached, answers) {
       let place = CommandPlace(name: machine.label, shell: machine.report.shell)
-      members.append(ReloadPause.Member(node: node, place: place, lookups: lookups))
+      members.append(MemberLookups(node: node, place: place, lookups: lookups))
     }
     return members
   }

@@ -109,13 +109,13 @@ struct RepairRisks {
     let reloads =
       plan.machines.contains { $0.daemon == .reload } || !plan.mayReloadKey.isEmpty
       || plan.sharedFile != nil
-    guard reloads, let working = target.working, !goal.forced.contains(ReloadPause.checkName) else {
+    guard reloads, let working = target.working, !goal.forced.contains(ReloadPause.waiver) else {
       return
     }
     let staying = working.machines.filter { plan[$0.label]?.daemon != .restart }
     let members = staying.compactMap { machine in
       machine.facts.lookups.map { lookups in
-        ReloadPause.Member(
+        MemberLookups(
           node: machine.state.nodeID,
           place: CommandPlace(name: machine.label, shell: machine.state.shell), lookups: lookups)
       }
@@ -123,8 +123,9 @@ struct RepairRisks {
     let running = staying.first?.running?.configuration ?? target.file
     let pauses = members.compactMap { ReloadPause(of: $0, loading: [target.file], over: running) }
     if pauses.isEmpty { return }
-    let inUse = survey.locations(in: target.file, runBy: working).addressesInUseByName
-    plan.objections += pauses.map { $0.objection(inUse: inUse, among: members) }
+    let locations = survey.locations(in: target.file, runBy: working)
+    let hosts = HostsFileAdvice(for: locations, among: members)
+    plan.objections += pauses.map { $0.objection(hosts) }
   }
 
   /// A daemon that starts may fail to reach the others, and form a second quorate partition.

@@ -48,6 +48,9 @@ struct NameLookups: Codable, Hashable, Sendable {
   /// True if no name server has answered the lookup of a name.
   func isUnanswered(_ name: String) -> Bool { byName[name].map { $0.addresses == nil } ?? false }
 
+  /// True if the machine was told that a name does not exist.
+  func isUnknown(_ name: String) -> Bool { byName[name]?.addresses == [] }
+
   /// Returns the time that the lookup of a name took; zero if it was not looked up.
   func duration(of name: String) -> Duration { .milliseconds(byName[name]?.milliseconds ?? 0) }
 }

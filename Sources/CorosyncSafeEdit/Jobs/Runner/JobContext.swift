@@ -93,7 +93,7 @@ final class JobContext {
     options.forced.formUnion(forced)
     if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
     // ``checkNameLookups(of:)`` has checked the job as a whole.
-    options.forced.insert(ReloadPause.checkName)
+    options.forced.insert(ReloadPause.waiver)
     adjust(&options)
     let observer = ConfirmedObserver(
       base: runner.observer, isInterruptible: isInterruptible,

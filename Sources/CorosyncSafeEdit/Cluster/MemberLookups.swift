@@ -1,0 +1,40 @@
+import CorosyncConf
+
+/// A member, with the lookups of host names that it has just made.
+struct MemberLookups {
+  let node: NodeID?
+  let place: CommandPlace
+  let lookups: NameLookups
+}
+
+/// The advice that makes a member independent of DNS: lines for its `/etc/hosts`.
+struct HostsFileAdvice {
+  /// The addresses that daemons use for host names, by these names.
+  private var inUse: [String: IPAddress] = [:]
+
+  /// All members that were asked.
+  private let members: [MemberLookups]
+
+  init(for locations: [NodeLocation], among members: [MemberLookups]) {
+    self.members = members
+    for location in locations where location.isName {
+      inUse[location.written] = location.inUse.first
+    }
+  }
+
+  /// Returns the advice to add names of a file on a member; it must end its line.
+  func advice(toAdd names: [String], of file: Configuration, on member: MemberLookups) -> String {
+    let lines = names.map { "\(address(of: $0, in: file)?.description ?? "ADDRESS") \($0)" }
+    // The empty line ends a last line that has no line end.
+    let append: ShellCommand = #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
+    return "repair DNS, or \(member.place.advice(toRun: append))"
+  }
+
+  /// Returns the address in use, unless all answers show that the name has been moved on purpose.
+  private func address(of name: String, in file: Configuration) -> IPAddress? {
+    let answers = members.compactMap { file.address(of: name, $0.lookups.addresses.resolver) }
+      .filter { !$0.isLoopback }
+    if let used = inUse[name], answers.isEmpty || answers.contains(used) { return used }
+    return answers.first
+  }
+}
