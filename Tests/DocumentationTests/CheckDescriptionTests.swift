@@ -12,7 +12,7 @@ struct CheckDescriptionTests {
 
   /// Texts that look like the name of a check, in files that make objections.
   private static let otherNames: Set = [
-    "corosync-qdevice-tool", "dry-run", "maintenance-mode", "needs-choice",
+    "corosync-qdevice-tool", "dry-run", "maintenance-mode", "name-lookups-checked", "needs-choice",
   ]
 
   /// Returns the matches of a Perl pattern in the sources that print objections, or in some of them.
