@@ -178,6 +178,9 @@ final class Loaded: Sendable {
   /// The other keys of `runtime.config.totem`, which no refused reload deletes.
   let settingsInUse: [CmapKey: CmapValue]
 
+  /// False if a host name did not resolve.
+  var hasAllAddresses: Bool { links.values.allSatisfy { $0.addresses.count == votes.count } }
+
   init?(_ bytes: [UInt8], hosts: [String: String] = [:]) {
     let document = Document(bytes)
     let configuration = Configuration(document)
@@ -353,7 +356,8 @@ extension World.State {
   mutating func startCorosync(_ node: Int) {
     guard nodes[node].isUp, !nodes[node].corosync.isRunning,
       let loaded = load(nodes[node].content, on: node),
-      let place = place(of: node, in: loaded), key(of: node, for: loaded) != []
+      let place = place(of: node, in: loaded), key(of: node, for: loaded) != [],
+      site?.machines[node].nameServer != .dead || loaded.hasAllAddresses
     else { return }
     var corosync = Corosync()
     corosync.place = place

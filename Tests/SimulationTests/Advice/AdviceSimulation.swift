@@ -25,8 +25,8 @@ struct AdviceSimulation: AdvisedCluster {
 
   func canRun(_ command: TypedCommand) -> Bool {
     guard machine(of: command) != nil else { return false }
-    if command.isOurs { return Self.onlyInLabs.isDisjoint(with: command.words) }
-    return SimulatedSystemctl(command.words) != nil
+    if command.isOurs, Self.onlyInLabs.isDisjoint(with: command.words) { return true }
+    return command.words.starts(with: ["pvecm", "delnode"]) || otherProgram(command) != nil
   }
 
   func run(_ command: TypedCommand) -> AdviceFollower.Reply {
@@ -34,7 +34,7 @@ struct AdviceSimulation: AdvisedCluster {
     let before = now
     // To finish a job or to undo it may stop nodes, which the job has announced.
     let endsJob = command.words.contains("recover") && before.nodes.contains(where: \.hasJobRecord)
-    var reply = command.isOurs ? runProgram(command) : runSystemctl(command)
+    var reply = reply(to: command)
     // A key that a reload has changed takes effect only after the token timeout.
     if !command.isInquiry { pause(seconds: 12) }
     if !endsJob, !command.isInquiry { reply.losses = now.losses(since: before) }
@@ -57,14 +57,30 @@ struct AdviceSimulation: AdvisedCluster {
     return .init(to: command, status: shell.status, output: garble(shell.output))
   }
 
-  private func runSystemctl(_ command: TypedCommand) -> AdviceFollower.Reply {
-    let node = machine(of: command) ?? 0
+  private func reply(to command: TypedCommand) -> AdviceFollower.Reply {
+    if command.words.starts(with: ["pvecm", "delnode"]) {
+      // Both make the same change of the shared file.
+      let removal = "corosync-edit node remove \(command.words[2])"
+      return runProgram(TypedCommand(removal, on: command.node))
+    }
+    guard let program = otherProgram(command) else { return runProgram(command) }
     do {
-      try world.state.withLock { try SimulatedSystemctl(command.words)?.run(on: node, &$0) }
+      try world.state.withLock { state in
+        try program.run(&state)
+        state.noteChange()
+      }
       return .init(to: command, status: 0, output: "")
     } catch {
       return .init(to: command, status: 1, output: "\(error)")
     }
+  }
+
+  private func otherProgram(_ command: TypedCommand) -> OtherProgram? {
+    machine(of: command).flatMap { OtherProgram(command.words, on: $0, in: now) }
+  }
+
+  private func machine(named name: String) -> Int {
+    now.nodes.indices.first { Site.name(of: $0) == name } ?? 0
   }
 
   /// Returns the machine with a host name; that is a clone if only the clone answers.
@@ -81,19 +97,21 @@ struct AdviceSimulation: AdvisedCluster {
 
   func state() -> AnyHashable {
     let state = now
-    return state.nodes.map { node -> [AnyHashable] in
-      let daemon = node.corosync
-      let files = [node.content, node.pmxcfs?.content, node.files.bytes(at: Node.key)]
-      let running = daemon.isRunning ? [daemon.loaded?.bytes, daemon.key] : []
-      let services = [
-        node.isEnabled, node.device.isRunning, node.device.isEnabled, node.pacemaker?.isRunning,
-        node.pacemaker?.isEnabled, node.pacemaker?.isInMaintenance,
-      ]
-      return [
-        files, running, daemon.members, daemon.deletedKeys, daemon.pings?.pings, services,
-        state.hasQuorum(node.number), node.hasJobRecord, node.hasOpenChange, node.hasSeriesRecord,
-      ]
-    }
+    let site = state.site.map { "\($0.machines) \($0.filters) \($0.isDeviceHostDown)" }
+    return [[site]]
+      + state.nodes.map { node -> [AnyHashable] in
+        let daemon = node.corosync
+        let files = [node.content, node.pmxcfs?.content, node.files.bytes(at: Node.key)]
+        let running = daemon.isRunning ? [daemon.loaded?.bytes, daemon.key] : []
+        let services = [
+          node.isEnabled, node.device.isRunning, node.device.isEnabled, node.pacemaker?.isRunning,
+          node.pacemaker?.isEnabled, node.pacemaker?.isInMaintenance,
+        ]
+        return [
+          files, running, daemon.members, daemon.deletedKeys, daemon.pings?.pings, services,
+          state.hasQuorum(node.number), node.hasJobRecord, node.hasOpenChange, node.hasSeriesRecord,
+        ]
+      }
   }
 
   func faults() -> [String] {
@@ -108,6 +126,29 @@ struct AdviceSimulation: AdvisedCluster {
       return node.hasJobRecord ? "\(name) has an unfinished job" : nil
     }
   }
+
+  func shortfalls() -> [String] { now.shortfallsOfLivingNodes }
+
+  func presence(of cause: NamedCause, seenFrom desk: String) -> CausePresence {
+    now.presence(of: cause, seenFrom: machine(named: desk))
+  }
+
+  func fix(_ causes: [NamedCause], seenFrom desk: String) {
+    let desk = machine(named: desk)
+    world.state.withLock { $0.fix(causes, seenFrom: desk) }
+    pause(seconds: 15)
+  }
+
+  /// The operator knows the names of the nodes, and logs in on one that has a file of the cluster.
+  func fillingPlaceholders(in output: String, on desk: String) -> String {
+    let state = now
+    let informed = state.nodes.indices.first { node in
+      Site.name(of: node) != desk && !state.isDead(node) && state.knowsCluster(node)
+        && state.site?.machines[node].isRemoved == false
+    }
+    guard let informed else { return output }
+    return output.replacing("--from NODE", with: "--from \(Site.name(of: informed))")
+  }
 }
 
 extension World.State {
@@ -118,29 +159,5 @@ extension World.State {
     return members.sorted().map { "\(Site.name(of: $0)) is no longer quorate" }
       + witness.lost.map { "\($0.sorted().map(Site.name(of:))) lost quorum" }
       + witness.disrupted.sorted().map { "a resource was stopped on \(Site.name(of: $0))" }
-  }
-}
-
-/// A line of `systemctl` that starts, stops or enables simulated services.
-private struct SimulatedSystemctl {
-  private let actions: [SystemService.Action]
-  private let services: [SystemService]
-
-  init?(_ words: [String]) {
-    let known: [SystemService.Action] = [.start, .stop, .restart, .enable, .disable]
-    guard let action = known.first(where: { words.starts(with: ["systemctl", "\($0)"]) }) else {
-      return nil
-    }
-    let names = words.dropFirst(2).filter { $0 != "--now" }
-    services = [.corosync, .device, .pacemaker].filter { names.contains($0.name) }
-    guard services.count == names.count else { return nil }
-    actions = words.contains("--now") ? [action, action == .enable ? .start : .stop] : [action]
-  }
-
-  func run(on node: Int, _ state: inout World.State) throws {
-    for service in services {
-      for action in actions { try state.perform(action, service, on: node) }
-    }
-    state.noteChange()
   }
 }

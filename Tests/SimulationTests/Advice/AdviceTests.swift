@@ -6,18 +6,18 @@ import Testing
   private static let name = "advice"
 
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
-  private static func trouble(_ seed: UInt64) -> any Trouble {
-    if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, .unfriendly) }
+  private static func trouble(_ seed: UInt64, _ variety: BrokenCluster.Variety) -> any Trouble {
+    if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, variety) }
     return InterruptedCommand(seed: seed)
   }
 
   @Test(arguments: SimulatedRuns.starts)
-  func everyPrintedCommandWorks(from start: UInt64) throws {
+  func theOperatorArrives(from start: UInt64) throws {
     guard SimulatedRuns.includes(Self.name) else { return }
     let results = KnownResults()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200)) {
-      try follow(seed, results)
-    }
+    let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200))
+    let arrivals = try seeds.count { try arrives(from: Self.trouble($0, .wide), results) }
+    if SimulatedRuns.wanted != nil { print("advice: \(arrivals) of \(seeds.count) runs arrive") }
   }
 
   private static let formerFailures: [UInt64] = [
@@ -56,23 +56,28 @@ import Testing
   ]
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))
-  func adviceThatOnceFailed(seed: UInt64) throws { try follow(seed, KnownResults()) }
+  func adviceThatOnceFailed(seed: UInt64) throws {
+    try arrives(from: Self.trouble(seed, .unfriendly), KnownResults())
+  }
 
-  private func follow(_ seed: UInt64, _ results: KnownResults) throws {
-    let trouble = Self.trouble(seed)
+  /// Follows the advice, and records an issue unless it arrives.
+  @discardableResult
+  private func arrives(from trouble: any Trouble, _ results: KnownResults) throws -> Bool {
     do {
       let transcripts = try trouble.followAdvice(results: results)
       if SimulatedRuns.chosen != nil {
         print((["\(trouble)"] + transcripts.joined(separator: [""])).joined(separator: "\n"))
       }
+      return true
     } catch let failure as AdviceFollower.Failure {
       Issue.record(
         """
         \(failure.flaw.rawValue)
-          to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+          to run it again: COROSYNC_EDIT_SEED=\(trouble.seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
         \(trouble)
         \(failure.transcript.joined(separator: "\n"))
         """)
+      return false
     }
   }
 

@@ -41,6 +41,9 @@ struct InterruptedCommand: Trouble {
     "\(work) on \(machineCount) machines\(isOnPmxcfs ? " with pmxcfs" : ""); \(fault.rawValue)"
   }
 
+  /// The change that was begun counts too, if the machines already need it.
+  var faultCount: Int { work == .moveRenumberedNode ? 2 : 1 }
+
   private var lastName: String { Site.name(of: machineCount - 1) }
 
   /// The arguments, and roughly the calls that they lead to on each machine.

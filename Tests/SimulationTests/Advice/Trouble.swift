@@ -6,6 +6,9 @@ protocol Trouble: CustomStringConvertible {
   var seed: UInt64 { get }
   var machineCount: Int { get }
 
+  /// The number of things that have gone wrong.
+  var faultCount: Int { get }
+
   /// Causes the trouble; returns the first output that the user sees, or nil if there is no user.
   func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply?
 }
@@ -16,7 +19,7 @@ extension Trouble {
   func followAdvice(
     results: KnownResults = KnownResults(), garbledBy garble: @escaping (String) -> String = { $0 }
   ) throws -> [[String]] {
-    var follower = AdviceFollower()
+    var follower = AdviceFollower(faultCount: faultCount)
     var transcripts: [[String]] = []
     while follower.needsSession {
       let world = World(
@@ -38,6 +41,7 @@ extension Trouble {
 
 extension BrokenCluster: Trouble {
   var machineCount: Int { machines.count }
+  var faultCount: Int { history.count }
 
   func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply? {
     simulation.world.suffer(self, director: 0)
@@ -45,7 +49,7 @@ extension BrokenCluster: Trouble {
       state.oversleep = .seconds(2)
       state.isPunctual = true
       let own = machines.indices.filter {
-        state.allegiance(of: $0) == .own && !machines[$0].isRemoved
+        state.allegiance(of: $0) == .own && !machines[$0].isRemoved && !machines[$0].isDead
       }
       return own.isEmpty ? nil : state.random.pick(own)
     }

@@ -35,7 +35,7 @@ extension World.State {
     var diagnostics = MachineDiagnostics(
       time: 0, manager: .systemd, services: units(of: own), interfaces: interfaces(of: node),
       refusal: refusal(of: own.content, on: node), isStopped: false, folderFaults: [],
-      portHolders: [], hasDeviceCertificates: true, logged: [:],
+      portHolders: [], hasDeviceCertificates: hasCertificates(node), logged: [:],
       proxmox: own.pmxcfs.map {
         PmxcfsState(isMounted: true, localProcess: nil, file: Data($0.content))
       })
@@ -80,8 +80,8 @@ extension World.State {
     (site?.machines[node].nics ?? []).enumerated().map { number, nic in
       NetworkInterface(
         name: "eth\(number)",
-        addresses: nic.addresses.map { .init(text: $0.description, prefixLength: 24) }, isUp: true,
-        hasCable: nic.hasCable, mtu: 1500)
+        addresses: nic.addresses.map { .init(text: $0.description, prefixLength: 24) },
+        isUp: nic.isUp, hasCable: nic.hasCable && nic.isUp, mtu: 1500)
     }
   }
 
@@ -116,6 +116,9 @@ extension World.State {
       localAddress: link.addresses[node]?.description,
       remoteAddress: link.addresses[peer]?.description, isConnected: false,
       echo: ICMPPingStatistics(sent: 60))
+    if let remote = link.addresses[peer], !site.machines[node].hasRoute(to: remote) {
+      path.echo?.refusal = .noRoute
+    }
     guard nodes.indices.contains(peer), nodes[peer].isUp else { return path }
     let dropsPings = site.filters.contains {
       !$0.passesPings && Set([$0.source, $0.target]) == [node, peer]

@@ -43,7 +43,8 @@ extension SimulatedProgram {
     let hostName = identity.host
     return world.state.withLock { world in
       let own = world.nodes[node]
-      let unplugged = world.site?.machines[node].nics.filter { !$0.hasCable }.flatMap(\.addresses)
+      let unplugged = world.site?.machines[node].nics.filter { !$0.hasCable || !$0.isUp }
+        .flatMap(\.addresses)
       return MachineState(
         hostName: hostName,
         addresses: addresses.map(\.description),

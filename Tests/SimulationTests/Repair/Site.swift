@@ -15,9 +15,18 @@ struct Site {
   static let nameServerAddress = "192.168.0.53"
 
   /// The interface of a machine in the network of one link.
-  struct NIC {
+  struct NIC: Equatable {
     var addresses: [IPAddress]
     var hasCable = true
+    var isUp = true
+
+    /// False if the machine has no route to the network of its addresses.
+    var hasRoute = true
+
+    /// The addresses that it should have, and has lost.
+    var lostAddresses: [IPAddress] = []
+
+    var passesPackets: Bool { hasCable && isUp && hasRoute }
   }
 
   enum NameServer {
@@ -52,6 +61,21 @@ struct Site {
 
     /// True if its node was removed from the cluster.
     var isRemoved = false
+
+    /// True if nobody can bring it back.
+    var isDead = false
+
+    /// False if corosync-qdevice has lost the certificates with which the cluster began.
+    var hasCertificates = true
+
+    /// True if an interface that is up leads to the network of an address, whose prefix has 24 bits.
+    func hasRoute(to address: IPAddress) -> Bool {
+      let routed = nics.filter { $0.isUp && $0.hasRoute }.flatMap(\.addresses)
+      let network = IPNetwork(containing: address, prefixLength: 24)
+      return (routed + [managementAddress].compactMap(\.self)).contains {
+        network?.contains($0) == true
+      }
+    }
 
     var addresses: [IPAddress] {
       [IPAddress("127.0.0.1"), managementAddress].compactMap(\.self) + nics.flatMap(\.addresses)
@@ -93,10 +117,10 @@ struct Site {
     drops(from: first, to: second) || drops(from: second, to: first)
   }
 
-  /// True if a machine has an address on a NIC with a cable.
+  /// True if a machine has an address on a NIC that passes packets.
   func carries(_ address: IPAddress?, at machine: Int) -> Bool {
     guard let address else { return false }
-    return machines[machine].nics.contains { $0.hasCable && $0.addresses.contains(address) }
+    return machines[machine].nics.contains { $0.passesPackets && $0.addresses.contains(address) }
   }
 
   /// Returns the machine that answers at a name or an address; nil if none does.
@@ -108,7 +132,7 @@ struct Site {
     return machines.indices.first { target in
       machines[target].managementAddress == address
         || zip(machines[source].nics, machines[target].nics).contains { own, other in
-          own.hasCable && !own.addresses.isEmpty && other.hasCable
+          own.passesPackets && !own.addresses.isEmpty && other.passesPackets
             && other.addresses.contains(address)
         }
     }
@@ -119,6 +143,10 @@ extension World.State {
   func hasSSH(from source: Int, to target: Int) -> Bool {
     nodes[target].isUp
       && [source, target].allSatisfy { nodes[$0].hasSSH && site?.machines[$0].hasSSH != false }
+  }
+
+  func hasCertificates(_ node: Int) -> Bool {
+    site?.machines[node].hasCertificates != false || nodes[node].device.certificates != nil
   }
 
   /// The nodeid minus one of the daemon on a machine.

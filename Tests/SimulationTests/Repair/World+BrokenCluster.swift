@@ -148,6 +148,8 @@ extension World.State {
     for (node, machine) in cluster.machines.enumerated() {
       site?.machines[node].hasSSH = machine.hasSSH
       site?.machines[node].cloneOf = machine.cloneOf
+      site?.machines[node].isDead = machine.isDead
+      site?.machines[node].hasCertificates = machine.hasCertificates
       if machine.disabledService == .corosync || machine.cloneOf != nil || machine.isRemoved {
         nodes[node].isEnabled = false
       }
@@ -155,9 +157,11 @@ extension World.State {
         nodes[node].pacemaker?.isEnabled = false
       }
       for (link, state) in machine.links.enumerated() {
+        let addresses: [IPAddress] = .of(node, on: link, state == .moved ? .new : cluster.addresses)
         site?.machines[node].nics[link] = Site.NIC(
-          addresses: state == .addressLost ? [] : .of(node, on: link, cluster.addresses),
-          hasCable: state != .cableCut)
+          addresses: state == .addressLost ? [] : addresses, hasCable: state != .cableCut,
+          isUp: state != .interfaceDown, hasRoute: state != .routeLost,
+          lostAddresses: state == .addressLost ? addresses : [])
       }
       if !machine.keepsRunning { stopCorosync(node, "a mishap") }
     }
@@ -181,7 +185,13 @@ extension World.State {
       if cluster.areKeysTouched, let key = nodes[node].files.bytes(at: Node.key) {
         nodes[node].files.put(Node.key, key, permissions: 0o400)
       }
-      if machine.isDeviceStopped { nodes[node].device.isRunning = false }
+      if machine.isDeviceStopped || !machine.hasCertificates {
+        nodes[node].device.isRunning = false
+      }
+      if cluster.isNameServerDead {
+        site?.machines[node].namesInDNS = Set(files.texts.hosts.keys)
+        site?.machines[node].nameServer = .dead
+      }
       var shared = machine.isRemoved ? .ancestor : cluster.sharedFile
       if allegiance(of: node) == .stranger { shared = .foreign }
       if cluster.isOnPmxcfs, let shared = files.bytes(of: shared, on: node) {

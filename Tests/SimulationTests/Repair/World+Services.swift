@@ -64,7 +64,7 @@ extension World.State {
     }
     if service == .pacemaker { startPacemaker(node) }
     guard service == .device else { return }
-    guard nodes[node].corosync.loaded?.deviceVotes != 0 else {
+    guard nodes[node].corosync.loaded?.deviceVotes != 0, hasCertificates(node) else {
       throw NodeRefusal("the service \(service) did not start")
     }
     nodes[node].device.isRunning = true

@@ -45,6 +45,14 @@ extension BrokenCluster {
     case cloned
     case deviceHostDown
 
+    // Only in the wide variety.
+    case routeLost
+    case interfaceDown
+    case addressChanged
+    case nameServerDead
+    case diskWiped
+    case removedByOtherTool
+
     /// The relative frequency in a cluster; 0 if it can't happen there.
     func weight(in cluster: BrokenCluster) -> Int {
       switch self {
@@ -72,6 +80,11 @@ extension BrokenCluster {
       case .serviceDisabled: cluster.machines.contains { $0.disabledService != nil } ? 0 : 4
       case .cloned: cluster.isOnPmxcfs || cluster.machines.contains { $0.cloneOf != nil } ? 0 : 2
       case .deviceHostDown: cluster.hasDevice ? 8 : 0
+      case _ where cluster.variety != .wide: 0
+      case .routeLost, .interfaceDown, .addressChanged, .nameServerDead: 6
+      case .diskWiped: cluster.isOnPmxcfs ? 0 : 6
+      case .removedByOtherTool:
+        cluster.isOnPmxcfs || cluster.hasDevice || cluster.past == .nodeRemoved ? 0 : 6
       }
     }
 
@@ -79,6 +92,7 @@ extension BrokenCluster {
       [
         .editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated,
         .structureCopiedToAll, .keysTouched, .portFilteredEverywhere, .deviceHostDown,
+        .nameServerDead, .removedByOtherTool,
       ]
       .contains(self)
     }
@@ -131,9 +145,22 @@ extension BrokenCluster {
       machines[index].runs = nil
     case .deviceHostDown:
       isDeviceHostDown = true
+    case .nameServerDead:
+      isNameServerDead = true
+    case .removedByOtherTool:
+      removeLastNode(using: &random)
     default:
       machines[index].suffer(mishap, using: &random)
     }
+  }
+
+  /// Takes the last node out of the files of some others while it reboots.
+  private mutating func removeLastNode(using random: inout SplitMix64) {
+    for index in machines.indices.dropLast() where index == 0 || random.chance(75) {
+      machines[index].file = .fewerNodes
+      if machines[index].keepsRunning { machines[index].runs = .fewerNodes }
+    }
+    machines[machines.count - 1].restart()
   }
 
   /// The valid contents with other nodes, votes or links.
@@ -215,10 +242,16 @@ extension BrokenCluster.Machine {
       file = .foreign
       key = .other
       restart()
-    case .addressLost, .cableCut:
-      let state: BrokenCluster.Link = mishap == .cableCut ? .cableCut : .addressLost
-      let struck = random.chance(50) ? Array(links.indices) : [random.pick(Array(links.indices))]
-      for link in struck { links[link] = state }
+    case .diskWiped:
+      file = nil
+      key = .missing
+      hasCertificates = false
+      runs = nil
+    case .addressLost: damageLinks(to: .addressLost, using: &random)
+    case .cableCut: damageLinks(to: .cableCut, using: &random)
+    case .interfaceDown: damageLinks(to: .interfaceDown, using: &random)
+    case .routeLost: damageLinks(to: .routeLost, using: &random)
+    case .addressChanged: links[random.pick(Array(links.indices))] = .moved
     case .sshLost:
       hasSSH = false
     case .poweredOff:
@@ -235,6 +268,12 @@ extension BrokenCluster.Machine {
     default:
       preconditionFailure("\(mishap) concerns more than one machine")
     }
+  }
+
+  /// Puts one link, or all, into a state.
+  private mutating func damageLinks(to state: BrokenCluster.Link, using random: inout SplitMix64) {
+    let struck = random.chance(50) ? Array(links.indices) : [random.pick(Array(links.indices))]
+    for link in struck { links[link] = state }
   }
 
   private mutating func damageFiles(by mishap: BrokenCluster.Mishap, using random: inout SplitMix64)

@@ -95,6 +95,7 @@ extension BrokenCluster {
         case .renumbered: renumbered
         case .ancestor: stamped(formerLines, version: 1, settings: ["token: 3000"])
         case .moreNodes: moreNodes
+        case .fewerNodes: fewerNodes
         case .moreVotes:
           version(6, token: 3000).replacingLine(of: "nodeid") { id in
             ["nodeid: \(id)"] + (id == "1" ? ["quorum_votes: 3"] : [])
@@ -142,6 +143,12 @@ extension BrokenCluster {
         node = node.replacingLine(of: key) { ["\(key): \($0.dropLast())9"] }
       }
       lines.insert(contentsOf: node, at: block.upperBound)
+      return lines
+    }
+
+    private var fewerNodes: [String] {
+      var lines = version(6, token: 3000).replacingLine(of: "two_node") { _ in [] }
+      lines.removeSubrange(lines.block(ofNode: cluster.machines.count))
       return lines
     }
 

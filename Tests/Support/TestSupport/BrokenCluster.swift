@@ -20,6 +20,9 @@ public struct BrokenCluster: Sendable, Equatable {
     case full
     /// The same states, some of them with host names in `ringX_addr`, or with a dead machine.
     case unfriendly
+    /// Also missing routes, interfaces that are down, a dead name server, a new address on one
+    /// machine, an empty disk, and a node that another tool has removed. Only the simulation has these.
+    case wide
   }
 
   /// A command that was run before the mishaps, and that is in the journals.
@@ -60,6 +63,8 @@ public struct BrokenCluster: Sendable, Equatable {
     case moreNodes
     /// Version 6, in which the first node has three votes.
     case moreVotes
+    /// Version 6, without the last node, and without `two_node`.
+    case fewerNodes
     /// Version 6, without link 1.
     case fewerLinks
     /// The current content without `config_version`.
@@ -89,6 +94,11 @@ public struct BrokenCluster: Sendable, Equatable {
     /// The NIC has no address of the cluster, neither old nor new.
     case addressLost
     case cableCut
+    case interfaceDown
+    /// The NIC has its address, but the machine has no route to the network.
+    case routeLost
+    /// The NIC has the address of ``Texts/newAddress(for:)`` in place of the old one.
+    case moved
   }
 
   /// The addresses that all machines have; ``Texts/newAddress(for:)`` gives the new ones.
@@ -132,6 +142,12 @@ public struct BrokenCluster: Sendable, Equatable {
     /// True for the machine of ``Past/nodeRemoved``.
     public var isRemoved = false
 
+    /// True if the machine never comes back.
+    public var isDead = false
+
+    /// False if corosync-qdevice has lost its certificates.
+    public var hasCertificates = true
+
     /// True if the daemon from before the mishaps still runs.
     public var keepsRunning: Bool { runs != nil && !wasRestarted }
 
@@ -159,7 +175,10 @@ public struct BrokenCluster: Sendable, Equatable {
   public private(set) var hasVersions = true
 
   /// True if the files have host names for the old addresses; ``Texts/hosts`` resolves them.
-  public private(set) var usesHostNames = false
+  public internal(set) var usesHostNames = false
+
+  /// True if those names are only in DNS, and the name server does not answer.
+  public internal(set) var isNameServerDead = false
 
   /// True for udpu, which has no encryption.
   public private(set) var usesUdpu = false
@@ -204,8 +223,8 @@ public struct BrokenCluster: Sendable, Equatable {
       let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
       suffer(random.pick(choices), on: random.number(0...count - 1), using: &random)
     }
-    if variety == .unfriendly {
-      usesHostNames = random.chance(40)
+    if variety == .unfriendly || variety == .wide {
+      usesHostNames = random.chance(40) || isNameServerDead
       if random.chance(15) { switchOff(random.number(0...count - 1)) }
     }
     if past == .nodeRemoved {
@@ -220,6 +239,7 @@ public struct BrokenCluster: Sendable, Equatable {
   /// Leaves a machine of which nothing answers.
   private mutating func switchOff(_ index: Int) {
     history.append("dead \(index + 1)")
+    machines[index].isDead = true
     machines[index].runs = nil
     machines[index].hasSSH = false
     machines[index].links = Array(repeating: .cableCut, count: linkCount)

@@ -84,7 +84,7 @@ extension BrokenCluster {
     reachableNodes.flatMap { [$0.machine.file, sharedFile] }.contains { content in
       switch content {
       case .current, .older, .newer, .edited, .unversioned, .ancestor, .moreNodes, .moreVotes,
-        .fewerLinks:
+        .fewerNodes, .fewerLinks:
         addresses != .new
       case .renumbered: addresses != .old
       case .broken, .foreign, .example, nil: false

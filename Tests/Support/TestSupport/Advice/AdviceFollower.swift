@@ -1,6 +1,8 @@
 /// An operator who types what the program prints, and asks `doctor` if it prints no command.
 ///
-/// If an output offers several commands, one session follows the first. Each of the others gets a
+/// The operator fixes an outside cause only if the output names it, and then asks `doctor` again.
+///
+/// If an output offers several things to do, one session follows the first. Each of the others gets a
 /// session of its own, on a cluster that is set up again in the same way.
 public struct AdviceFollower {
   /// What a command has printed and done.
@@ -34,6 +36,9 @@ public struct AdviceFollower {
     case unexplained = "a fault remains without a command or a cause"
     case unannouncedLoss = "something is lost without a warning"
     case repeatedError = "an error is printed twice"
+    case falseCause = "an outside cause is named that is absent"
+    case stranded = "the advice ends before the cluster is whole"
+    case detour = "the cluster is whole only after too many rounds"
   }
 
   /// A flaw, and the session that has ended with it.
@@ -46,7 +51,10 @@ public struct AdviceFollower {
     let state: AnyHashable
     let offer: PrintedAdvice.Offer
 
-    var isInquiry: Bool { offer.allSatisfy(\.isInquiry) }
+    /// The causes that are fixed before the commands.
+    var causes: [NamedCause] = []
+
+    var isInquiry: Bool { causes.isEmpty && offer.allSatisfy(\.isInquiry) }
 
     /// The attempt without its state if it is for `systemctl`, whose lines could come in any order.
     var alternative: Attempt {
@@ -57,6 +65,9 @@ public struct AdviceFollower {
   /// The number of offers after which a session counts as endless.
   private static let patience = 16
 
+  /// The most commands and fixes by hand that a session may need.
+  private let roundLimit: Int
+
   /// The sessions to come, each as the positions of the offers with which it begins.
   private var pending: [[Int]] = [[]]
 
@@ -66,7 +77,8 @@ public struct AdviceFollower {
   /// The commands and outputs of the latest session.
   public private(set) var transcript: [String] = []
 
-  public init() {}
+  /// Creates an operator who expects to arrive after at most two more rounds than there are faults.
+  public init(faultCount: Int) { roundLimit = faultCount + 2 }
 
   /// True if an offer has not been followed yet.
   public var needsSession: Bool { !pending.isEmpty }
@@ -78,6 +90,7 @@ public struct AdviceFollower {
     var choices: [Int] = []
     var made: Set<Attempt> = []
     var last = first
+    var rounds = 0
     transcript = []
     try read(first)
     if first.command == doctor { made = [Attempt(state: try cluster.state(), offer: [doctor])] }
@@ -85,13 +98,15 @@ public struct AdviceFollower {
     while choices.count < Self.patience {
       if last.isDiagnosis { try requireCause(in: last, on: cluster) }
       let attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
-      if attempts.isEmpty { return }
+      if attempts.isEmpty { return try requireArrival(after: rounds, on: cluster) }
       let repeated = attempts.filter { !$0.isInquiry && made.contains($0) }
       guard repeated.isEmpty else { throw failure(.circle) }
       let planned = beginning.dropFirst(choices.count).first
       guard let choice = planned ?? choose(among: attempts, after: choices) else { return }
       choices.append(choice)
       if !last.isOutdated { made.insert(attempts[choice]) }
+      if !attempts[choice].isInquiry { rounds += 1 }
+      fix(attempts[choice].causes, namedIn: last, on: cluster)
       last = try follow(attempts[choice].offer, from: last, on: cluster)
     }
     throw failure(.circle)
@@ -103,14 +118,47 @@ public struct AdviceFollower {
     on cluster: some AdvisedCluster
   ) throws -> [Attempt] {
     let state = try cluster.state()
-    let printed = PrintedAdvice.offers(
-      in: reply.output, of: reply.command, isCauseFixed: reply.isCauseFixed
+    let output = cluster.fillingPlaceholders(in: reply.output, on: reply.command.node)
+    var attempts = PrintedAdvice.offers(
+      in: output, of: reply.command, isCauseFixed: reply.isCauseFixed
     )
     .filter { $0.allSatisfy(cluster.canRun) }
     .map { Attempt(state: state, offer: $0) }
     .filter { !($0.isInquiry && made.contains($0)) }
-    return printed.isEmpty && !reply.isDiagnosis
-      ? [Attempt(state: state, offer: [doctor])] : printed
+    let causes = reply.isDiagnosis ? try fixableCauses(namedIn: reply, on: cluster) : []
+    if !causes.isEmpty {
+      // To ask again is what the fix by hand ends with.
+      attempts.removeAll(where: \.isInquiry)
+      attempts.insert(Attempt(state: state, offer: [doctor], causes: causes), at: 0)
+    }
+    return attempts.isEmpty && reply.command != doctor
+      ? [Attempt(state: state, offer: [doctor])] : attempts
+  }
+
+  private func fixableCauses(namedIn report: Reply, on cluster: some AdvisedCluster) throws
+    -> [NamedCause]
+  {
+    let desk = report.command.node
+    let named = NamedCause.all(in: report.output, on: desk)
+    let absent = named.filter { cluster.presence(of: $0, seenFrom: desk) == .absent }
+    guard absent.isEmpty else { throw failure(.falseCause, absent.map { "there is no \($0)" }) }
+    return named.filter { cluster.presence(of: $0, seenFrom: desk) == .fixable }
+  }
+
+  private mutating func fix(
+    _ causes: [NamedCause], namedIn report: Reply, on cluster: some AdvisedCluster
+  ) {
+    if causes.isEmpty { return }
+    transcript.append("(fixed by hand: \(causes))")
+    cluster.fix(causes, seenFrom: report.command.node)
+  }
+
+  private func requireArrival(after rounds: Int, on cluster: some AdvisedCluster) throws {
+    let shortfalls = try cluster.shortfalls()
+    guard shortfalls.isEmpty else { throw failure(.stranded, shortfalls) }
+    guard rounds <= roundLimit else {
+      throw failure(.detour, ["it took \(rounds) rounds, and \(roundLimit) are allowed"])
+    }
   }
 
   /// Returns the first attempt that is new, and plans a session for each other one.

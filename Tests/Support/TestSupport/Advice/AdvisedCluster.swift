@@ -11,4 +11,24 @@ public protocol AdvisedCluster {
 
   /// Returns what is wrong, as the machines themselves show it; empty for a healthy cluster.
   func faults() throws -> [String]
+
+  /// Returns the reasons why the living nodes are not a whole cluster; empty if they are.
+  func shortfalls() throws -> [String]
+
+  /// Looks at the machines; `desk` is the one on which the cause was printed.
+  func presence(of cause: NamedCause, seenFrom desk: String) -> CausePresence
+
+  /// Fixes outside causes by hand, and waits until the cluster has settled.
+  func fix(_ causes: [NamedCause], seenFrom desk: String)
+
+  /// Replaces the placeholders in an output for which the operator knows a value.
+  func fillingPlaceholders(in output: String, on desk: String) -> String
+}
+
+/// What an operator finds who goes to look for a ``NamedCause``.
+public enum CausePresence: Sendable {
+  case absent, fixable
+
+  /// It is true, but is meant to be so, or can't be changed, such as a machine that is dead for good.
+  case permanent
 }

@@ -23,8 +23,10 @@ public enum PrintedAdvice {
   }
 
   private static func offers(inLine line: Substring, on desk: String) -> [Offer] {
-    guard line.contains("corosync-edit ") || line.contains("systemctl ") else { return [] }
-    let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl) [^;,"(#]*)/
+    guard ["corosync-edit ", "systemctl ", "pvecm ", "scp "].contains(where: line.contains) else {
+      return []
+    }
+    let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl|pvecm|scp) [^;,"(#]*)/
     return line.matches(of: pattern).compactMap { match in
       let lead = line[..<match.line.startIndex]
       let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))

@@ -1,0 +1,137 @@
+import CorosyncConf
+import MemoryFiles
+import TestSupport
+
+/// What an operator finds at the machines of a ``Site``, and fixes there by hand.
+extension World.State {
+  func presence(of cause: NamedCause, seenFrom desk: Int) -> CausePresence {
+    var fixed = self
+    if fixed.correct(cause, seenFrom: desk) { return .fixable }
+    return isPermanent(cause) ? .permanent : .absent
+  }
+
+  mutating func fix(_ causes: [NamedCause], seenFrom desk: Int) {
+    for cause in causes {
+      let suspects = machines(of: cause)
+      guard cause.kind == .lastKey else {
+        correct(cause, seenFrom: desk)
+        continue
+      }
+      if correct(cause, seenFrom: desk), let node = suspects.first {
+        nodes[node].files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)
+      }
+    }
+    schedule(.gather, after: .seconds(2))
+    observeQuorum()
+    noteChange()
+  }
+
+  /// The living machines that a cause is blamed on.
+  private func machines(of cause: NamedCause) -> [Int] {
+    nodes.indices.filter { node in
+      (cause.nodes.isEmpty || cause.nodes.contains(Site.name(of: node))) && !isDead(node)
+    }
+  }
+
+  func isDead(_ node: Int) -> Bool { site?.machines[node].isDead == true || !nodes[node].isUp }
+
+  private func isPermanent(_ cause: NamedCause) -> Bool {
+    let suspects = machines(of: cause)
+    let namesDeadNode = suspects.count < (cause.nodes.isEmpty ? nodes.count : cause.nodes.count)
+    let machines = suspects.compactMap { site?.machines[$0] }
+    // A machine that was renumbered keeps its new addresses.
+    func lacks(_ address: String?, _ machine: Site.Machine) -> Bool {
+      !machine.addresses.contains { $0.description == address }
+    }
+    switch cause.kind {
+    case .ssh: return namesDeadNode
+    case .silence, .path:
+      return namesDeadNode || suspects.contains { isRenumbered($0) }
+    case .address: return machines.contains { lacks(cause.address, $0) }
+    case .route:
+      guard let address = cause.address.flatMap({ IPAddress($0) }) else { return false }
+      return machines.contains { !$0.hasRoute(to: address) }
+    // Only a machine that was not asked has a key, and the hint says to copy that first.
+    case .lastKey: return true
+    case .cable, .interface, .nameServer, .hostName, .deviceHost: return false
+    }
+  }
+
+  private func isRenumbered(_ node: Int) -> Bool {
+    (site?.machines[node].nics ?? []).contains { nic in
+      !nic.addresses.isEmpty && !nic.addresses.contains { $0.description.hasSuffix(".\(node + 1)") }
+    }
+  }
+
+  /// Removes a cause from the site; returns true if there was one.
+  @discardableResult
+  private mutating func correct(_ cause: NamedCause, seenFrom desk: Int) -> Bool {
+    guard var site else { return false }
+    defer { self.site = site }
+    let suspects = machines(of: cause)
+    switch cause.kind {
+    case .cable: return site.correctNICs(of: suspects) { $0.hasCable = true }
+    case .interface: return site.correctNICs(of: suspects) { $0.isUp = true }
+    case .route: return site.correctNICs(of: suspects) { $0.hasRoute = true }
+    case .address: return site.correctNICs(of: suspects) { $0.restoreAddresses() }
+    case .path: return site.openPaths(of: suspects)
+    case .silence:
+      // The hint has the machine checked at its console, where a broken sshd shows too.
+      guard site.openPaths(of: suspects) else { return false }
+      for node in suspects { site.machines[node].hasSSH = true }
+      return true
+    case .ssh:
+      let ends = (suspects.isEmpty ? [] : suspects + [desk]).filter { !site.machines[$0].hasSSH }
+      for node in ends { site.machines[node].hasSSH = true }
+      return !ends.isEmpty
+    case .nameServer:
+      guard suspects.contains(where: { site.machines[$0].nameServer != .working }) else {
+        return false
+      }
+      for node in site.machines.indices { site.machines[node].nameServer = .working }
+      return true
+    case .hostName:
+      let clones = site.machines.indices.filter { site.machines[$0].cloneOf != nil && !isDead($0) }
+      for node in clones { site.machines[node].cloneOf = nil }
+      return !clones.isEmpty
+    case .deviceHost: return exchange(&site.isDeviceHostDown, with: false)
+    case .lastKey:
+      return nodes.allSatisfy { node in
+        isDead(node.number) || allegiance(of: node.number) == .stranger
+          || node.files.bytes(at: Node.key) == nil
+      }
+    }
+  }
+}
+
+extension Site {
+  /// Changes the NICs of machines; returns true if that has made a difference.
+  fileprivate mutating func correctNICs(of suspects: [Int], _ correct: (inout NIC) -> Void) -> Bool
+  {
+    let before = machines.map(\.nics)
+    for node in suspects {
+      for index in machines[node].nics.indices { correct(&machines[node].nics[index]) }
+    }
+    return machines.map(\.nics) != before
+  }
+
+  /// Repairs the NICs of machines, and removes the filters between them, or all of a single one.
+  fileprivate mutating func openPaths(of suspects: [Int]) -> Bool {
+    let before = filters
+    filters.removeAll { filter in
+      [filter.source, filter.target].count(where: suspects.contains) == min(2, suspects.count)
+        && !suspects.isEmpty
+    }
+    let hasRepairedNIC = correctNICs(of: suspects) { nic in
+      (nic.hasCable, nic.isUp, nic.hasRoute) = (true, true, true)
+      nic.restoreAddresses()
+    }
+    return hasRepairedNIC || filters != before
+  }
+}
+
+extension Site.NIC {
+  fileprivate mutating func restoreAddresses() {
+    addresses += exchange(&lostAddresses, with: [])
+  }
+}

@@ -1,0 +1,71 @@
+/// A fault outside of corosync's files that an output names, as a person reads it.
+public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
+  public enum Kind: String, Sendable {
+    case cable, interface, address, route, nameServer
+
+    /// Packets don't pass to a machine, or between some.
+    case path
+    case ssh
+
+    /// Nothing answers at the addresses of a machine.
+    case silence
+    case hostName, deviceHost
+
+    /// No machine has a key file any more.
+    case lastKey
+  }
+
+  public let kind: Kind
+
+  /// The names of the machines that it is blamed on; empty for all.
+  public let nodes: [String]
+
+  /// The address that the message is about; nil if it has none.
+  public let address: String?
+
+  public var description: String { "\(kind) of \(nodes.isEmpty ? ["all"] : nodes)" }
+
+  /// The words by which each kind is recognized; the first match counts.
+  private static let signs: [(words: String, kind: Kind)] = [
+    ("has no carrier", .cable), (") is down", .interface), ("no interface has", .address),
+    ("no route to", .route), ("name server", .nameServer),
+    ("corosync-qnetd is not running", .deviceHost),
+    ("its address leads to", .hostName), ("host name or address of another node", .hostName),
+    ("matches the host name", .hostName), ("nor its host name", .hostName),
+    (" blocked ", .path), ("reaches no other node", .path), ("can't reach each other", .path),
+    ("are lost on link", .path), ("receives nothing", .path), ("nothing that ", .path),
+    (" is split, ", .path), ("no node can reach", .path), ("reaches some members", .path),
+    ("no response from", .silence), ("ssh failed", .ssh), ("corosync-keygen", .lastKey),
+  ]
+
+  /// Returns the causes in the errors and warnings of an output, and the nodes that were not checked.
+  public static func all(in output: String, on desk: String) -> [NamedCause] {
+    let finding = /(?m)^(?:error:|warning:|note:(?=.* could not be checked)) (.*)(\n  hint: .*)?/
+    return output.matches(of: finding).flatMap { match in
+      causes(in: match.1, hint: match.2 ?? "", on: desk)
+    }
+  }
+
+  private static func causes(in message: Substring, hint: Substring, on desk: String)
+    -> [NamedCause]
+  {
+    let sign = signs.first { message.contains($0.words) } ?? signs.last { hint.contains($0.words) }
+    guard let kind = sign?.kind, kind == .lastKey || message.contains(sign?.words ?? "") else {
+      return []
+    }
+    let machine = /node\d|spare/
+    let mentioned = message.matches(of: machine).map { String($0.output) }
+    var nodes = [message.prefixMatch(of: machine).map { String($0.output) } ?? desk]
+    if kind == .path || kind == .nameServer {
+      // What follows a semicolon is about ssh.
+      let clause = message.prefix { $0 != ";" }.split(separator: ", neither ")[0]
+      nodes = clause.matches(of: machine).map { String($0.output) }
+      if clause.contains("this machine") { nodes.append(desk) }
+    }
+    let address = message.firstMatch(of: /\d+\.\d+\.\d+\.\d+/).map { String($0.output) }
+    let cause = NamedCause(kind: kind, nodes: Set(nodes).sorted(), address: address)
+    guard kind != .ssh, message.contains(/ssh failed|ssh reached no node/) else { return [cause] }
+    let unreached = kind == .path ? mentioned.filter { $0 != desk } : nodes
+    return [cause] + unreached.map { NamedCause(kind: .ssh, nodes: [$0], address: nil) }
+  }
+}
