@@ -108,7 +108,11 @@ extension MachineRepairer {
     facts.lookups = resolver.map { NameLookups(of: names, by: $0) }
     facts.names = facts.lookups?.addresses ?? [:]
     if let file = running?.configuration, file.hasHostNames, let cluster {
+      resolver?.prefetch(file.hostNames)
       addAddresses(cluster.addressesInUse(for: file, by: daemon), of: file, resolver, to: &facts)
+    }
+    facts.unroutable = request.routeTargets?.sorted().filter { target in
+      IPAddress(target).map { !machine.hasRoute(to: $0) } ?? false
     }
     facts.probes = request.paths.map(machine.probe)
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)

@@ -24,10 +24,13 @@ struct HostsFileAdvice {
 
   /// Returns the advice to add names of a file on a member; it must end its line.
   func advice(toAdd names: [String], of file: Configuration, on member: MemberLookups) -> String {
+    "repair DNS, or \(member.place.advice(toRun: command(toAdd: names, of: file)))"
+  }
+
+  func command(toAdd names: [String], of file: Configuration) -> ShellCommand {
     let lines = names.map { "\(address(of: $0, in: file)?.description ?? "ADDRESS") \($0)" }
     // The empty line ends a last line that has no line end.
-    let append: ShellCommand = #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
-    return "repair DNS, or \(member.place.advice(toRun: append))"
+    return #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
   }
 
   /// Returns the address in use, unless all answers show that the name has been moved on purpose.

@@ -7,8 +7,13 @@ import CorosyncConf
 struct NewNetworkVerdict {
   typealias Probe = (path: NewPath, result: PathProbe.Result)
 
-  let probes: [Probe]
-  let configuration: Configuration
+  private let probes: [Probe]
+  private let configuration: Configuration
+
+  init(probes: [Probe], configuration: Configuration) {
+    self.probes = probes.filter { !$0.path.leadsToOfflineNode || $0.result == .noRoute }
+    self.configuration = configuration
+  }
 
   /// One objection for each node or group of nodes that is cut off, by link.
   var objections: [Objection] {
@@ -75,6 +80,12 @@ struct NewNetworkVerdict {
     }
   }
 
+  /// True if a node was asked to probe a link, and could not use its own address for that.
+  private func cannotSend(from node: NodeID, on link: LinkNumber) -> Bool {
+    let own = probes.filter { $0.path.from == node && $0.path.link == link }
+    return !own.isEmpty && own.allSatisfy { $0.result == .untested }
+  }
+
   private func objection(to fault: FaultyPairs, shownBy probe: Probe) -> Objection {
     let path = probe.path
     let cause: String
@@ -83,6 +94,10 @@ struct NewNetworkVerdict {
     case .noRoute:
       cause = "no route from \(path.local) to \(path.remote)"
       advice = "check the state, the netmask and the routes of the interface with \(path.local)"
+    case .unresolved where cannotSend(from: path.to, on: path.link):
+      let name = configuration.node(path.to)?.nameOrID ?? "\(path.to)"
+      cause = "\(configuration.label(of: path.to)) no longer has \(path.remote)"
+      advice = "give its new address too: \(command: "--addr \(name + "=ADDRESS")")"
     case .unresolved:
       let request = if case .v4 = path.remote { "ARP" } else { "neighbor discovery" }
       cause = "\(path.remote) does not answer \(request)"

@@ -8,6 +8,9 @@ struct NewPath: Hashable, Sendable {
   let local: IPAddress
   let remote: IPAddress
 
+  /// True if the other node is not expected to answer, so that only a missing route counts.
+  var leadsToOfflineNode = false
+
   var ends: PathProbe.Ends { PathProbe.Ends(local: "\(local)", remote: "\(remote)") }
   var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
 
@@ -33,6 +36,30 @@ struct NewPath: Hashable, Sendable {
           NewPath(
             link: link, from: near.end.node, to: far.end.node, local: near.address,
             remote: far.address)
+        }
+      }
+    }
+  }
+
+  /// Returns the paths from some nodes to the new addresses of the others, which are offline.
+  static func toOfflineNodes(
+    from online: Set<NodeID>, changing old: Configuration, to new: Configuration
+  ) -> [NewPath] {
+    old.links(movedIn: new).flatMap { link in
+      let ends = new.nodes.compactMap { node -> (id: NodeID, address: IPAddress)? in
+        guard let id = node.id?.value, let text = node.addresses[link]?.value else { return nil }
+        return IPAddress(text).map { (id, $0.unmapped) }
+      }
+      let moved = ends.filter { end in
+        let former = old.node(end.id)?.addresses[link]?.value
+        return !online.contains(end.id) && former != nil
+          && former != new.node(end.id)?.addresses[link]?.value
+      }
+      return ends.filter { online.contains($0.id) }.flatMap { near in
+        moved.map { far in
+          NewPath(
+            link: link, from: near.id, to: far.id, local: near.address, remote: far.address,
+            leadsToOfflineNode: true)
         }
       }
     }

@@ -74,8 +74,13 @@ public enum Preflight {
     -> Finding?
   {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
-    let (condition, command) = ExpectedVotesPreflight.advice(
-      for: state, configuration, manager: host?.resourceManager())
+    var advice = "to find the cause: \(here: "corosync-edit doctor")"
+    let absent = configuration.nodes(awayFrom: state).flatMap(\.addresses.texts)
+    if isNeeded, host?.isAnyAnswering(absent) != true {
+      let (condition, command) = ExpectedVotesPreflight.advice(
+        for: state, configuration, manager: host?.resourceManager())
+      advice += "; or, \(condition): \(command)"
+    }
     let reason =
       if quorum.isWaitingForAll {
         "wait_for_all requires all nodes to join first"
@@ -86,7 +91,7 @@ public enum Preflight {
     return Finding(
       check: .quorum, message: "the cluster is not quorate: \(reason)",
       risk: "another partition may be running with the old configuration",
-      advice: isNeeded ? "\(condition): \(command)" : nil, isForcible: !isNeeded)
+      advice: advice, isForcible: !isNeeded)
   }
 
   private static func members(

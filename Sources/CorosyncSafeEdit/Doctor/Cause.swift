@@ -7,11 +7,12 @@ package struct Cause: Sendable, Hashable {
   /// While an earlier problem exists, later ones either can't be corrected or are only its results.
   package enum Kind: String, Sendable, Hashable, CaseIterable {
     // The machine and the program.
-    case networkRenumbered = "network-renumbered"
+    case nameServerDown = "name-server-down"
     case addressTaken = "address-taken"
     case machineAway = "machine-away"
     case corosyncNotAsked = "corosync-not-asked"
     case corosyncMissing = "corosync-missing"
+    case pluginMissing = "plugin-missing"
     case serviceMasked = "service-masked"
     case serviceSkipped = "service-skipped"
     case corosyncStopped = "corosync-stopped"
@@ -37,6 +38,8 @@ package struct Cause: Sendable, Hashable {
     case pacemakerOfOtherCluster = "pacemaker-of-other-cluster"
 
     // The network interfaces of the machine.
+    case noRoute = "no-route"
+    case networkRenumbered = "network-renumbered"
     case addressMissing = "address-missing"
     case interfaceDown = "interface-down"
     case cableOut = "cable-out"
@@ -53,9 +56,11 @@ package struct Cause: Sendable, Hashable {
     // The network between the machines.
     case addressOutdated = "address-outdated"
     case portFiltered = "port-filtered"
+    case multicastLost = "multicast-lost"
     case networkCut = "network-cut"
 
     // Problems with which the cluster works badly.
+    case nameServerSlow = "name-server-slow"
     case nodePaused = "node-paused"
     case knetMTUTooHigh = "knet-mtu-too-high"
     case mtuDiffers = "mtu-differs"
@@ -97,6 +102,7 @@ package struct Cause: Sendable, Hashable {
     case runningFileLost = "running-file-lost"
     case versionNotLoaded = "version-not-loaded"
     case restartNeeded = "restart-needed"
+    case pingTimersOutdated = "ping-timers-outdated"
     case deviceLeftOver = "device-left-over"
     case pacemakerInMaintenance = "pacemaker-in-maintenance"
     case keyExposed = "key-exposed"
@@ -108,14 +114,34 @@ package struct Cause: Sendable, Hashable {
     case pastLoss = "past-loss"
 
     /// True if corosync can't run, or can't join the others, while the problem exists.
-    package var isBlocking: Bool { self < .nodePaused }
+    package var isBlocking: Bool { self < .nameServerSlow }
 
     /// True if the problem is that corosync has ended, which another problem may explain.
     var isEnding: Bool { [.corosyncCrashed, .corosyncFailed, .startFailed].contains(self) }
 
+    /// True if the problem is that corosync does not run.
+    var isOfStoppedDaemon: Bool { isEnding || self == .corosyncNotStarted }
+
+    /// True if a start of corosync fails, whatever file and key a repair gives the machine.
+    var preventsStart: Bool {
+      [
+        .nameServerDown, .corosyncMissing, .pluginMissing, .serviceMasked, .serviceSkipped,
+        .folderMissing, .folderReadOnly, .diskFull, .nameUnknown, .nameIsLoopback, .nodeUnknown,
+        .portTaken, .startLimit,
+      ].contains(self)
+    }
+
+    /// True if the problem explains why corosync does not run.
+    var endsDaemon: Bool {
+      preventsStart || isOfAddresses || (Self.exampleRuns.rank...Self.fileRefused.rank) ~= rank
+    }
+
+    /// True if one machine can't use a link.
+    var isOfOwnLink: Bool { [.noRoute, .addressMissing, .interfaceDown, .cableOut].contains(self) }
+
     /// True if the problem is that packets don't pass.
     var isOfNetwork: Bool {
-      [.addressMissing, .interfaceDown, .cableOut, .portFiltered, .networkCut].contains(self)
+      isOfOwnLink || [.portFiltered, .multicastLost, .networkCut].contains(self)
     }
 
     /// True if the problem is that a machine lacks the address that the file gives it.
@@ -132,7 +158,7 @@ package struct Cause: Sendable, Hashable {
         .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate,
         .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
         .pacemakerInMaintenance, .knetMTUTooHigh, .deviceLeftOver,
-        .csync2HostNotNode, .csync2HostMissing,
+        .csync2HostNotNode, .csync2HostMissing, .pingTimersOutdated,
       ].contains(self)
     }
 
@@ -141,45 +167,65 @@ package struct Cause: Sendable, Hashable {
     private var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
   }
 
+  /// The kind of work that corrects a problem; ``NextStepChooser`` decides when it is advised.
+  enum Cure: Sendable, Hashable {
+    case byHand
+    case repair
+
+    /// A repair, once the user has said that the nodes which can't be asked are down.
+    case repairWithoutAbsentNodes
+    case move
+
+    /// The edit is applied, corrected or discarded.
+    case unloadedEdit
+
+    /// One of these steps.
+    case steps([Step])
+  }
+
   package let kind: Kind
 
   /// The problem, as one clause.
   package let message: String
 
-  /// The commands that solve the problem, in this order; empty if none does.
+  /// The commands of other programs that fix this cause and nothing else, in this order.
   package var commands: [ShellCommand] = []
 
-  /// The solution if no command helps, as one clause.
+  /// The way to fix it by hand if no command does, as one clause.
   package var advice: String?
-
-  /// The ``advice`` while other nodes have faults, which would get its change refused; nil if it
-  /// names no change.
-  var deferredAdvice: String?
 
   /// The node on which to run the commands; nil for the machine itself.
   package var place: String?
+  var cure = Cure.byHand
+
+  /// The link that it concerns; nil if it concerns none, or several.
+  var link: LinkNumber?
+
+  /// The lines that show the problem, such as those of an edit.
+  var details: [String] = []
 
   /// True if the user should know of it, but it is no fault.
   var isNote = false
 
-  /// True if corosync must be stopped before the commands and started after them, unless it is a
-  /// working member.
-  var needsRestart = false
-
-  /// True if a repair corrects the problem; that can be started on any node.
-  var isRepairable = false
-
-  /// The repair with which the ``advice`` ends; nil if it names none.
-  var advisedRepair: RepairCommand?
-
-  /// The risks of the `--force` options in the commands or the advice, one clause each.
-  var risks: [String] = []
+  /// The way to force quorum; nil unless the problem is a lack of it, and no peer is known to be up.
+  var lastResort: Step?
 
   /// The other nodes whose failed ssh logins the message reports.
   var unreachedNodes: [String] = []
 
+  /// True if the problem is a node of which nothing answers.
+  var isOfDeadNode = false
+
   /// True if the problem is a move that is on record, which that move need not report itself.
   var isOfRecordedMove = false
+
+  /// True if a repair corrects the problem; that can be started on any node.
+  var isRepairable: Bool { cure == .repair }
+
+  /// True if the user can fix the problem by hand; the ``steps`` are then alternatives.
+  var isOutside: Bool { cure == .byHand || advice != nil || !commands.isEmpty }
+
+  var steps: [Step] { if case .steps(let steps) = cure { steps } else { [] } }
 }
 
 extension Cause {
@@ -197,8 +243,6 @@ extension Cause {
 
   /// Returns a problem that `doctor --fix` corrects.
   static func repairable(_ kind: Kind, _ message: String) -> Cause {
-    Cause(
-      kind: kind, message: message, commands: [ShellCommandPrefix.here.line(repair)],
-      isRepairable: true)
+    Cause(kind: kind, message: message, cure: .repair)
   }
 }

@@ -2,79 +2,60 @@ import CorosyncConf
 
 /// The report of `doctor`.
 extension Diagnosis {
-  /// Returns the report on one machine, or on the whole cluster.
+  /// Returns the report on the ``named`` machine, or on the whole cluster.
   ///
-  /// `since` is the time from which on the user wants to know the history.
-  func report(on named: String? = nil, since: LocalDateTime? = nil) -> DoctorReport {
+  /// `since` is the time from which on the user wants to know the history, and `edits` has the
+  /// advice for the ``edits``.
+  func report(since: LocalDateTime? = nil, advising edits: [UnloadedEdit] = []) -> DoctorReport {
     if named == nil || named == here, let cause = renameOfStoppedNode {
       return report(only: cause, since: since)
     }
-    let shown = named.map { [$0] } ?? labelsToShow
-    var findings = named == nil ? findings(onClusterWith: shown) : findings(on: shown)
-    // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
-    if shown.count == 1, let label = shown.first, var cause = plan.exclusions[label] {
-      cause.isNote = false
-      findings = [Finding(node: label == here ? nil : label, cause: cause)]
+    let shown = named.map { [$0] } ?? labels
+    let chooser = NextStepChooser(diagnosis: self, desk: here, advisedEdits: edits)
+    let faults = faults(on: named.map { [$0] })
+    let next = faults.allSatisfy(\.cause.isNote) ? NextStep() : chooser.choose()
+    var findings = faults.map { fault in
+      guard fault.cause.isNote else { return fault.solved(by: next) }
+      var note = fault
+      note.steps = fault.cause.steps.compactMap {
+        chooser.accepted($0, for: fault)?.seen(from: here)
+      }
+      note.usualStep = note.steps.first { $0.purpose == nil }
+      return note
     }
-    if let change = plan.awaitedChange, filesDiffer,
-      !findings.contains(where: { $0.id == change.id })
-    {
-      findings.append(change)
-    }
-    let isExplainedByEdit = explainEdits(in: &findings)
-    findings = advised(findings)
-    findings += network.notes.filter { !$0.concerned.isDisjoint(with: shown) }
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(
-      findings, notAsked: missing.compactMap(\.failure),
-      soundSubjects: soundSubjects(on: named.map { [$0] } ?? labels),
-      machineCount: shown.count { results[$0] != nil }, history: since == nil ? nil : history)
+      findings.map { $0.seen(from: here) }, next: next, notAsked: missing.compactMap(\.failure),
+      soundSubjects: soundSubjects(on: shown), machineCount: shown.count { results[$0] != nil },
+      history: since == nil ? nil : history)
     if !plan.cutOff.isEmpty {
       let causes = report.causes
       report.causes =
         causes.filter(\.cause.kind.isOfNetwork) + causes.filter { !$0.cause.kind.isOfNetwork }
     }
-    // Without asking the other nodes, nobody knows what a repair would do.
-    let isPlanKnown = renumbering == nil && missing.allSatisfy { $0.failure != nil }
-    if !report.causes.isEmpty, isPlanKnown, plan.hasWork || plan.question != nil {
+    let isReplacedByMove = (!moves.isEmpty || hasRecordedMove) && next.usualStep?.work != .repair
+    if !report.causes.isEmpty, isPlanKnown, !isReplacedByMove, plan.hasWork || plan.question != nil
+    {
       report.plan = plan
-      if plan.question != nil {
-        report.causes = report.causes.map(\.withoutRepair)
-      }
-      if isExplainedByEdit, plan.hasWork { report.repairToDiscardEdit = checkedRepair }
-    }
-    let hasOtherFaults = report.causes.contains { !$0.cause.isRepairable }
-    if isPlanKnown, plan.isBlocked, hasOtherFaults {
-      report.causes = report.causes.map(\.deferringRepair)
     }
     return report
   }
 
   /// Returns the report on a machine whose whole state has one explanation.
   func report(only cause: Cause, since: LocalDateTime?) -> DoctorReport {
-    DoctorReport(
-      [Finding(node: nil, cause: cause)], notAsked: [], soundSubjects: [], machineCount: 1,
+    let steps = cause.steps.map { $0.seen(from: here) }
+    let next = steps.isEmpty ? NextStep() : NextStep(action: .offering(steps), solved: [cause])
+    return DoctorReport(
+      [Finding(node: nil, cause: cause).solved(by: next)], next: next, notAsked: [],
+      soundSubjects: [], machineCount: 1,
       history: since.map { history(since: $0) })
   }
 
   /// The cause if this machine is a renamed cluster of one, whose node would seem to be missing.
   private var renameOfStoppedNode: Cause? {
     guard let here, let machine = survey[here], !machine.state.isRunning else { return nil }
-    return RenamedOnlyNode.cause(machine.state, names: machine.names)
-  }
-
-  /// All machines, unless this one can't take part, and has to be repaired first.
-  private var labelsToShow: [String] {
-    guard let here, !plan.cutOff.contains(here) || results[here]?.hasOutsideCause == true,
-      causes(on: here).contains(where: \.kind.isBlocking)
-    else { return labels }
-    return [here]
-  }
-
-  private var filesDiffer: Bool {
-    Set(machines.map(\.state.file)).count > 1
-      || machines.contains { $0.runsOwnCluster && $0.runningVersion != $0.file?.version }
+    return RenamedOnlyNode.cause(on: here, machine.state, names: machine.names)
   }
 
   private func history(since: LocalDateTime?) -> PastIncidentsReport {
@@ -94,15 +75,19 @@ extension Diagnosis {
     var subjects = MachineCheckResults.checks.map { $0.subject }.filter { subject in
       checked.allSatisfy { results[$0.label]?.sound.contains(subject) == true }
     }
-    if renumbering != nil {
+    if !moves.isEmpty || hasRecordedMove
+      || faults.contains(where: { $0.cause.kind == .nameServerDown })
+    {
       subjects.removeAll(where: [AddressCheck.subject, HostNameCheck.subject].contains)
     }
-    if renumbering?.cause.isOfRecordedMove == true {
+    if hasRecordedMove {
       subjects.removeAll { $0 == UnfinishedChangeCheck.subject }
     }
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }
-    let isQuiet = network.findings.isEmpty && paths.allSatisfy(\.works)
+    let isQuiet =
+      network.findings.isEmpty && paths.allSatisfy(\.works)
+      && !faults.contains { $0.cause.kind == .pingTimersOutdated }
     // Equal settings say nothing about the switches, which only an answered ping of that size does.
     let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }
     if !isQuiet || hasUnansweredPath || paths.isEmpty {

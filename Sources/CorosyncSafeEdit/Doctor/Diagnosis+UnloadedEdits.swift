@@ -4,14 +4,23 @@ import SystemPackage
 
 /// The edits that the members have on disk, and have not loaded.
 extension Diagnosis {
-  /// The kinds of cause that such an edit leads to.
-  private static let symptoms: Set<Cause.Kind> = [
-    .fileNotLoaded, .versionNotLoaded, .fileRefused, .copyOutdated,
-  ]
+  /// The member from which the edits are seen: this machine if it is one.
+  private var observer: SurveyedMachine? {
+    var members = plan.target?.working?.machines ?? here.flatMap { survey[$0] }.map { [$0] } ?? []
+    members.prefer { $0.label == here }
+    return members.first
+  }
 
-  /// The file that this machine's partition runs, as a change would find it; nil if there is no edit.
-  var runningFile: RunningFile? {
-    guard plan.hasWork || plan.target == nil, let machine = here.flatMap({ survey[$0] }),
+  /// True if a change on this machine would start from the ``runningFile``.
+  var canApplyEdits: Bool {
+    guard let observer, observer.label == here else { return false }
+    let running = plan.target?.original ?? plan.target?.file
+    return observer.runningVersion <= running?.version ?? .max
+  }
+
+  /// Returns the file that the members run, as a change would find it; nil if there is no edit.
+  func findRunningFile() -> RunningFile? {
+    guard plan.hasWork || plan.incomplete != nil, let machine = observer,
       let daemon = machine.daemon, let own = machine.sharedFile ?? machine.file
     else { return nil }
     let partition = survey.partition(of: machine)
@@ -36,48 +45,32 @@ extension Diagnosis {
     return RunningFile(files, contents, isVerified: known.isVerified)
   }
 
-  /// Adds the command that finishes each of the ``unloadedEdits``; returns true if an edit is a cause.
-  ///
-  /// An edit that all members have was meant to be loaded, so it is reported in place of its symptoms.
-  /// An edit on some of them may be a mistake, and only gets a note.
-  func explainEdits(in findings: inout [Finding]) -> Bool {
-    // Every change is refused while the key files differ.
-    if plan.machines.contains(where: \.replacesKey) { return false }
-    // A change would start from what this node runs, and not from what the cluster does.
-    if let here, let running = plan.target?.original ?? plan.target?.file,
-      survey[here]?.runningVersion ?? 0 > running.version
-    {
-      return false
-    }
-    let symptoms = findings.filter { Self.symptoms.contains($0.cause.kind) && !$0.cause.isNote }
-    if unloadedEdits.count == 1, let edit = unloadedEdits.first, edit.isEverywhere,
-      let symptom = symptoms.map(\.cause.kind).min(by: <), let cause = edit.cause(kind: symptom)
-    {
-      findings.removeAll { Self.symptoms.contains($0.cause.kind) && !$0.cause.isNote }
-      findings.insert(Finding(node: nil, cause: cause), at: 0)
-      return true
-    }
-    guard !symptoms.isEmpty || plan.incomplete != nil else { return false }
-    for var cause in unloadedEdits.compactMap({ $0.cause(kind: .fileNotLoaded) }) {
-      cause.isNote = true
-      findings.append(Finding(node: nil, cause: cause))
-    }
-    return false
-  }
-}
+  /// The contents that somebody has written on members, and that have never been in effect.
+  var edits: [UnloadedEdit] { runningFile?.edits.filter { !$0.isOutdated } ?? [] }
 
-extension UnloadedEdit {
-  /// Returns nil if no command on this node finishes the edit; `kind` is for an applicable one.
-  fileprivate func cause(kind: Cause.Kind) -> Cause? {
-    switch verdict {
-    case .applicable(let command, _):
-      let message = isEverywhere ? summary : "to apply the edit of \(place) instead"
-      return Cause(kind: kind, message: message, commands: [command])
-    case .wrong(let reason, let correction?):
-      return Cause(
-        kind: .fileRefused, message: "\(place) has an edit that can't be loaded: \(reason)",
-        commands: [correction])
-    case .wrong, .blocked, nil: return nil
+  /// The only edit, if all members that were asked have it; it was then meant to be loaded.
+  var editOfAllMembers: UnloadedEdit? {
+    guard edits.count == 1, let edit = edits.first, edit.isEverywhere, let observer else {
+      return nil
     }
+    let others = survey.partition(of: observer).machines.filter { $0.sharedFile == nil }
+    return others.allSatisfy { $0.state.bytes == edit.bytes } ? edit : nil
+  }
+
+  /// Returns the finding that stands for the symptoms of the ``editOfAllMembers``; nil for none.
+  func findingOfEdit(explaining findings: [Finding]) -> Finding? {
+    guard let edit = editOfAllMembers, let observer else { return nil }
+    let members = Set(survey.partition(of: observer).machines.map(\.label))
+    let symptoms = findings.filter { $0.cause.isSymptomOfEdit && $0.machines.isSubset(of: members) }
+    guard let kind = symptoms.map(\.cause.kind).min(by: <) else { return nil }
+    let cause =
+      if edit.file.isUsable {
+        Cause(kind: kind, message: edit.summary, cure: .unloadedEdit, details: edit.difference)
+      } else {
+        Cause(
+          kind: .fileRefused, message: "\(edit.place) has an edit that can't be loaded",
+          cure: .unloadedEdit, details: edit.difference)
+      }
+    return Finding(node: nil, cause: cause, concerned: members)
   }
 }

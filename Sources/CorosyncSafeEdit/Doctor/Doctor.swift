@@ -41,8 +41,7 @@ public struct Doctor: Sendable {
 
   /// Looks for the problems of a node, or of the whole cluster.
   ///
-  /// - Parameter name: The node's name, nodeid or ssh target. Nil examines this machine, and the
-  ///   other nodes too if this machine is a member.
+  /// - Parameter name: The node's name, nodeid or ssh target. Nil examines all nodes.
   /// - Returns: The problems, and the machines that could not be asked.
   /// - Throws: ``Failure`` if no machine can be examined.
   public func examine(_ name: String? = nil) throws(Failure) -> DoctorReport {
@@ -59,13 +58,13 @@ public struct Doctor: Sendable {
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
     let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
-    var diagnosis = Diagnosis(survey, here: here, named: named)
+    let diagnosis = Diagnosis(survey, here: here, named: named)
     if diagnosis.labels == [here], let separation = FinishedSeparation.here() {
       let note = Cause(kind: .nodeSeparated, message: separation.message, isNote: true)
       return diagnosis.report(only: note, since: since)
     }
-    diagnosis.unloadedEdits = diagnosis.runningFile.map(advisedEdits) ?? []
-    return diagnosis.report(on: named, since: since)
+    let edits = diagnosis.canApplyEdits ? diagnosis.runningFile.map(advisedEdits) : nil
+    return diagnosis.report(since: since, advising: edits ?? [])
   }
 
   /// Returns the edits besides a running file, with the commands that this node would accept for them.

@@ -5,11 +5,18 @@ public struct DoctorReport: Sendable, Encodable {
   /// A problem of one machine, with its solution.
   public struct Finding: Sendable, Encodable, CustomStringConvertible {
     /// The node with the problem; nil for this machine, and for a problem between nodes.
-    public let node: String?
+    public fileprivate(set) var node: String?
     var cause: Cause
 
     /// The names of the nodes that a problem of the network hits; empty for other problems.
     var concerned: Set<String> = []
+
+    /// The commands of the next step if that solves the problem, and the one that needs no choice.
+    var steps: [Step] = []
+    var usualStep: Step?
+
+    /// The labels of the machines that have the problem; empty if it is one of the whole cluster.
+    var machines: Set<String> { concerned.union([node].compactMap(\.self)) }
 
     /// The name of the kind of problem, such as `key-differs`; `cause` in JSON.
     public var id: String { cause.kind.rawValue }
@@ -18,10 +25,15 @@ public struct DoctorReport: Sendable, Encodable {
     public var isBlocking: Bool { cause.kind.isBlocking }
 
     /// The command lines that solve the problem, in this order; empty if none does.
-    public var commands: [String] { cause.commands.map(\.description) }
+    public var commands: [String] {
+      (usualStep.map { [$0.line] } ?? cause.commands).map(\.description)
+    }
 
     /// The machine on which to run the commands; nil for this one.
-    public var commandsOn: String? { cause.isRepairable ? nil : cause.place ?? node }
+    public var commandsOn: String? {
+      if let usualStep { return usualStep.node }
+      return cause.isRepairable ? nil : cause.place ?? node
+    }
 
     /// True if the problem is that a member can't be checked.
     package var isNotChecked: Bool { cause.kind == .notAsked }
@@ -39,11 +51,25 @@ public struct DoctorReport: Sendable, Encodable {
       return isBlocking ? "error" : "warning"
     }
 
-    /// The commands or the advice, as one clause; nil if there is neither.
-    var remedy: String? {
-      if commands.isEmpty { return cause.advice }
-      let place = commandsOn.map { " on \(escaped($0))" } ?? ""
+    /// The solution if there are no ``commands``, as one clause.
+    private var advice: String {
+      let clauses = [cause.advice].compactMap(\.self) + steps.map(\.clause)
+      guard clauses.isEmpty else { return clauses.joined(separator: "; or, ") }
+      return "deal with the other faults first, and then run: \(here: "corosync-edit doctor")"
+    }
+
+    /// The way to fix the problem by hand, as a line below it; nil if there is none.
+    private var hint: String? {
+      if cause.commands.isEmpty { return cause.advice.map { "hint: \($0)" } }
+      let place = (cause.place ?? node).map { " on \(escaped($0))" } ?? ""
       return "run\(place): \(ShellCommand(inOrder: cause.commands))"
+    }
+
+    /// The commands or the advice, as one clause; nil for a note that has neither.
+    var remedy: String? {
+      if let usualStep { return usualStep.clause }
+      if !cause.commands.isEmpty { return hint }
+      return cause.isNote && cause.advice == nil && steps.isEmpty ? nil : advice
     }
 
     private var headline: String { "\(severity): \(problem)" }
@@ -58,19 +84,37 @@ public struct DoctorReport: Sendable, Encodable {
     /// The problem and what to do about it, as one line.
     public var description: String { headline + (remedy.map { "; \($0)" } ?? "") }
 
-    /// The problem, and below it what to do.
+    /// The problem, and below it what to do by hand; only a note has its steps there too.
     package var lines: [String] {
-      guard let remedy else { return [headline] }
-      return [headline, commands.isEmpty ? "  hint: \(remedy)" : "  \(remedy)"]
+      let offers = cause.isNote ? steps.flatMap(\.lines) : []
+      return [headline] + (cause.details + [hint].compactMap(\.self) + offers).map { "  \($0)" }
+    }
+
+    /// Returns this finding with the commands of the next step, if that solves it.
+    func solved(by next: NextStep) -> Finding {
+      guard next.solved.contains(cause) else { return self }
+      var finding = self
+      finding.steps = next.steps
+      finding.usualStep = next.usualStep
+      return finding
+    }
+
+    /// Returns this finding as it is printed on a machine.
+    func seen(from here: String?) -> Finding {
+      var finding = self
+      // What Pacemaker says about the cluster names its own nodes.
+      if node == here || cause.kind == .pacemakerUnsettled { finding.node = nil }
+      if node == here, cause.place == here { finding.cause.place = nil }
+      return finding
     }
 
     /// Encodes the finding as an element of `causes`.
     public func encode(to encoder: any Encoder) throws {
+      let risks = (usualStep.map { [$0] } ?? steps).flatMap(\.risks)
       let json: JSONObject = [
         "node": node, "cause": id, "severity": severity, "message": cause.message,
         "commands": commands, "commandsOn": commandsOn,
-        "advice": commands.isEmpty ? cause.advice : nil,
-        "risks": cause.risks.isEmpty ? nil : cause.risks,
+        "advice": commands.isEmpty ? remedy : nil, "risks": risks.isEmpty ? nil : risks,
         "nodes": concerned.isEmpty ? nil : concerned.sorted(),
       ]
       try json.encode(to: encoder)
@@ -106,22 +150,19 @@ public struct DoctorReport: Sendable, Encodable {
   /// What `doctor --fix` would do; nil if it has nothing to do or to ask.
   package internal(set) var plan: RepairPlan?
 
-  /// The repair if the ``plan`` discards an edit that a command of the ``causes`` would finish.
-  var repairToDiscardEdit: RepairCommand?
+  /// The one thing to do now.
+  package let next: NextStep
 
-  /// The advice to discard that edit; empty if the ``plan`` discards none.
-  package var linesToDiscardEdit: [String] {
-    guard let repair = repairToDiscardEdit else { return [] }
-    return ["to discard the edit instead: \(repair.line)"] + repair.risks.map { "  \($0)" }
+  /// True if the ``next`` step is to carry out the ``plan``, or to answer its question.
+  package var isPlanNext: Bool {
+    next.steps.contains { $0.work == .repair } && !next.steps.contains { $0.work == .edit }
   }
 
-  /// The risks of the `--force` options in the ``causes``, one line each.
-  package var risks: [String] { causes.flatMap(\.cause.risks).uniqued() }
-
   init(
-    _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,
-    history: PastIncidentsReport?
+    _ findings: [Finding], next: NextStep, notAsked: [UnreachableNode], soundSubjects: [String],
+    machineCount: Int, history: PastIncidentsReport?
   ) {
+    self.next = next
     causes = findings.filter { !$0.cause.isNote }.sorted { $0.cause.kind < $1.cause.kind }
     notes = findings.filter(\.cause.isNote)
     let away = Set(findings.filter { $0.cause.kind == .machineAway }.map(\.node))
@@ -131,12 +172,12 @@ public struct DoctorReport: Sendable, Encodable {
     self.history = history
   }
 
-  /// Encodes the report with the fields `healthy`, `causes`, `notes`, `right`, `notAsked` and `plan`.
+  /// Encodes the report as `corosync-edit-json(8)` describes it.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [
       "healthy": causes.isEmpty, "causes": causes, "notes": notes, "right": soundSubjects,
       "notAsked": notAsked.map { ["node": $0.label, "reason": $0.reason] }, "history": history,
-      "plan": plan,
+      "plan": plan, "next": next,
     ]
     try json.encode(to: encoder)
   }

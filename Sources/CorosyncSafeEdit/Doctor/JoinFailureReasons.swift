@@ -25,11 +25,17 @@ package struct JoinFailureReasons: Sendable {
       return nil
     }
     notAsked = diagnosis.missing.compactMap(\.failure)
-    let causes = diagnosis.causes(on: label).filter(\.kind.isBlocking)
+    let causes = diagnosis.faults(on: [label]).map(\.cause).filter(\.kind.isBlocking)
+      .sorted { $0.kind < $1.kind }
     problems = causes.map(\.message)
-    let own = causes.filter { $0.place == nil && !$0.isRepairable }.flatMap(\.commands)
-    commands = own + (causes.first(where: \.isRepairable)?.commands ?? [])
-    isRepairable = own.isEmpty && !commands.isEmpty
+    commands = causes.filter { $0.place == nil }.flatMap(\.commands)
+    let plan = diagnosis.plan
+    if commands.isEmpty, causes.contains(where: \.isRepairable), plan.hasWork || plan.target == nil
+    {
+      let source = diagnosis.sourceToName.map { ["--from", $0] } ?? []
+      commands = [ShellCommandPrefix.here.line(Cause.repair.appending(source))]
+      isRepairable = true
+    }
     guard problems.isEmpty else { return }
     let reached = (machine.cluster?.members.count ?? 0) - 1
     let nodes = reached > 0 ? "only \(counted(reached, "other node"))" : "no other node"

@@ -21,6 +21,9 @@ struct MachineCheckInput {
   /// What the plan does on this machine.
   let steps: RepairPlan.MachineSteps
 
+  /// The faults of its file and key that a repair corrects only once the machine can take part.
+  let postponed: [Cause]
+
   /// True if the plan starts a stopped corosync on this machine or another one.
   let startsAnyDaemon: Bool
 
@@ -72,9 +75,10 @@ struct MachineCheckInput {
     let target = isPlanned ? plan.target : nil
     self.target = target
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
+    postponed = plan.postponed[machine.label] ?? []
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
-    awaitsGuards = plan.awaitedChange?.commands.isEmpty == true
-    awaitsRecovery = plan.awaitedChange?.commands.isEmpty == false
+    awaitsGuards = plan.awaitedChange?.cause.steps.isEmpty == true
+    awaitsRecovery = plan.awaitedChange?.cause.steps.isEmpty == false
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
@@ -105,9 +109,20 @@ struct MachineCheckInput {
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
-    if cause.isRepairable { return cause.commands }
     let place = cause.place.map { place in others.first { $0.label == place }?.state } ?? state
     return cause.commands.map { place?.line($0) ?? $0 }
+  }
+
+  /// Returns a step to be taken on this machine.
+  func step(_ work: Step.Work, _ command: ShellCommand, purpose: String? = nil) -> Step {
+    Step(work, command, purpose: purpose).on(place.name, state)
+  }
+
+  /// Returns the cause for a daemon that has ended; the advice is left out if a repair starts it.
+  func ending(_ kind: Cause.Kind, _ message: String, advice: String? = nil) -> Cause {
+    if awaitsGuards { return Cause(kind: kind, message: message, advice: Cause.waitForGuards) }
+    let isStarted = steps.startsCorosync || isChoiceOpen
+    return Cause(kind: kind, message: message, advice: isStarted ? nil : advice, cure: .repair)
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
@@ -123,7 +138,7 @@ struct MachineCheckInput {
 
   /// True if the machine is a member that may run services: with other nodes, or with quorum.
   var isWorkingMember: Bool {
-    guard !state.runsExample, let cluster = state.cluster else { return false }
+    guard !runsExample, let cluster = state.cluster else { return false }
     return cluster.members.count > 1 || cluster.isQuorate == true
   }
 }

@@ -26,7 +26,8 @@ extension MachineDiagnostics {
     let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
     var machine = MachineState.here(askingDaemon: false)
     let file = machine.configuration
-    let names = names(in: file, besides: [machine.hostName, machine.shortHostName])
+    let lookups = lookups(in: file, besides: [machine.hostName, machine.shortHostName])
+    let names = lookups?.addresses
     let isRunning = process != nil && !isStopped
     let loaded = isRunning ? loadedConfiguration(insteadOf: file) : file
 
@@ -41,7 +42,7 @@ extension MachineDiagnostics {
     diagnostics.packetFilter = .here(lookingFor: loaded?.portsAndAddresses ?? [])
     let live = diagnostics.openStore()
     if let live { diagnostics.readRecords(of: live) }
-    if let file { diagnostics.test(file) }
+    if let file { diagnostics.test(file, after: lookups) }
     diagnostics.watch = watch.value
 
     // corosync is asked last, because the members may have found each other meanwhile.
@@ -50,6 +51,9 @@ extension MachineDiagnostics {
       diagnostics.readQuorum(loaded)
       machine.workloads = .known(.here())
       diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
+      if let loaded, let daemon = RealMachineEnvironment().daemon {
+        diagnostics.readPingTimers(of: loaded, on: daemon)
+      }
       diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
       diagnostics.proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
     }
@@ -103,7 +107,22 @@ extension MachineDiagnostics {
     unreadableRecords = Self.unreadableRecords(in: live.store)
   }
 
-  private mutating func test(_ file: Configuration) {
+  mutating func readPingTimers(of file: Configuration, on daemon: any ClusterRuntime) {
+    // Another check reports a daemon that does not answer.
+    let failures = try? PingTimerVerifier.failures(
+      of: file, on: daemon, toleratingOneNode: true, within: LocalDaemonProcess.askLimit)
+    let links: [UInt8] = (failures ?? []).compactMap { failure in
+      if case .pingsDiffer(let link) = failure { link.rawValue } else { nil }
+    }
+    linksWithOutdatedPings = links.isEmpty ? nil : links
+  }
+
+  private mutating func test(_ file: Configuration, after lookups: NameLookups?) {
+    // corosync would wait for a slow name server once for each name.
+    guard file.hostNames.allSatisfy({ lookups?.duration(of: $0) ?? .zero < .seconds(1) }) else {
+      isFileUntested = true
+      return
+    }
     do {
       refusal = try CorosyncTestModeRun.refusal(of: file.document.bytes, in: "/run")
     } catch {
@@ -242,12 +261,12 @@ extension MachineDiagnostics {
     }
   }
 
-  private static func names(in file: Configuration?, besides own: [String]) -> [String: [String]]? {
+  private static func lookups(in file: Configuration?, besides own: [String]) -> NameLookups? {
     guard let resolver = Resolver.system else { return nil }
     let written = file?.nodes.flatMap(\.addresses.texts) ?? []
     let host = file?.quorum.device?.net.host?.value
     let names = Set(written + own + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
-    return NameLookups(of: Array(names.prefix(64)), by: resolver).addresses
+    return NameLookups(of: Array(names.prefix(64)), by: resolver)
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {

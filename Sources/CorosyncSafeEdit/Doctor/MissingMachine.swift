@@ -63,7 +63,8 @@ struct MissingMachine {
       kind: .machineAway,
       message: "no response from \(list(tried, "or")): the machine is down or unreachable",
       advice: "check its console, power, NIC, cable and switch port; if it has another address, "
-        + "run doctor there, or add \(command: "--ssh \(label + "=HOST")")")
+        + "run doctor there, or add \(command: "--ssh \(label + "=HOST")")",
+      isOfDeadNode: true)
   }
 }
 

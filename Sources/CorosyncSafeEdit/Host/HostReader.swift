@@ -37,6 +37,9 @@ public struct HostReader: Sendable {
 
   /// Returns the program that starts the workloads of lost nodes; nil if there is none.
   var resourceManager: @Sendable () -> String? = { nil }
+
+  /// Returns true if a machine answers at one of some addresses or host names.
+  var isAnyAnswering: @Sendable (_ hosts: [String]) -> Bool = { _ in false }
 }
 
 extension HostReader {
@@ -107,7 +110,8 @@ extension HostReader {
       hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
       knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
       isVolatile: { VolatilePathCheck().isVolatile($0) },
-      resourceManager: { Workloads.manager(in: WorkloadFileReader()) })
+      resourceManager: { Workloads.manager(in: WorkloadFileReader()) },
+      isAnyAnswering: { ReachabilityProbe.isAnyAnswering($0, within: .seconds(1)) })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

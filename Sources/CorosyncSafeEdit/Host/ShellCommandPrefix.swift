@@ -23,9 +23,9 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
 
   /// The subcommands that appear in advice and take `--ssh`.
   static let commandsWithSSH = [
-    "apply", "confirm", "doctor", "edit", "key renew", "node add", "node remove", "node replace",
-    "qdevice remove", "qdevice setup", "recover", "reload", "restart", "rollback", "status", "sync",
-    "verify",
+    "apply", "confirm", "convert", "doctor", "edit", "key renew", "link move", "node add",
+    "node remove", "node rename", "node replace", "qdevice remove", "qdevice set", "qdevice setup",
+    "recover", "reload", "restart", "rollback", "set", "status", "sync", "verify",
   ]
 
   private static let givenTargets = Mutex<[String: SSHTarget]>([:])

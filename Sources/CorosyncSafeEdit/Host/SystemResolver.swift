@@ -37,6 +37,10 @@ private final class SystemResolver: Sendable {
   /// The number of lookups that run at the same time, each on a thread of its own.
   private static let atOnce = 128
 
+  /// The time for which a name whose lookup has timed out is not waited for again.
+  private static let retryInterval = Duration.seconds(20)
+  private static let timeouts = Mutex<[String: ContinuousClock.Instant]>([:])
+
   private let known = Mutex<[Question: HostLookup]>([:])
 
   /// The name servers in resolv.conf(5), which glibc asks in this order.
@@ -68,12 +72,18 @@ private final class SystemResolver: Sendable {
   }
 
   private static func lookUp(_ question: Question) -> HostLookup {
+    let timeout = HostLookup(.noAnswer, after: timeLimit)
+    // A command reads a machine several times, each time with a new resolver.
+    if let last = timeouts.withLock({ $0[question.name] }), .now - last < retryInterval {
+      return timeout
+    }
     let lookup = TimeLimitedCall.run(within: timeLimit) {
       let start = ContinuousClock.now
       let answer = answer(to: question)
       return HostLookup(answer, after: ContinuousClock.now - start)
     }
-    return lookup ?? HostLookup(.noAnswer, after: timeLimit)
+    if lookup == nil { timeouts.withLock { $0[question.name] = .now } }
+    return lookup ?? timeout
   }
 
   private static func answer(to question: Question) -> HostLookup.Answer {

@@ -117,7 +117,7 @@ package struct NewcomerPreflight {
   private mutating func addCluster() {
     let report = machine.report
     let stop = machine.line("systemctl stop corosync")
-    if report.runsExample {
+    if report.hasAndRunsExample {
       add(
         Self.otherCluster,
         "corosync is running there with the package's example configuration: \(report.clusterText)",
@@ -160,7 +160,7 @@ package struct NewcomerPreflight {
 extension MachineState {
   /// True if corosync runs a cluster that no other machine can join.
   fileprivate var isAloneInCluster: Bool {
-    cluster?.members.count == 1 && (runsExample || configuration?.nodes.count == 1)
+    cluster?.members.count == 1 && (hasAndRunsExample || configuration?.nodes.count == 1)
   }
 
   /// True if corosync runs alone and without quorum, and its key file has this checksum.

@@ -131,6 +131,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
 
+  /// The links whose pings use other timers than the loaded file gives; nil if there are none.
+  var linksWithOutdatedPings: [UInt8]?
+
   /// The UDP ports that corosync has bound; nil if they were not looked at.
   var boundPorts: Set<Int>?
 
@@ -152,7 +155,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
-    case outdatedDeviceSettings, resourceManager
+    case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
   }
 }

@@ -258,8 +258,8 @@ extension MachineState {
     return "\(name) with \(counted(cluster.members.count, "member"))"
   }
 
-  /// True if corosync runs with the example file of its package, which no other machine can join.
-  var runsExample: Bool {
+  /// True if the file is the example of the package, and corosync runs it alone.
+  var hasAndRunsExample: Bool {
     guard let cluster, let configuration, configuration.isExample else { return false }
     // A file that was emptied has no nodes either.
     return cluster.members.count == 1 && cluster.name == configuration.totem.clusterName?.value

@@ -72,7 +72,7 @@ package enum SSHCommand {
   }
 
   private static func isReadable(_ path: String) -> Bool {
-    TimeLimitedCall.run(within: .seconds(5)) { access(path, R_OK) == 0 } == true
+    TimeLimitedCall.read(below: Pmxcfs().root) { access(path, R_OK) == 0 } == true
   }
 
   /// Returns a command that runs a script of `sh` as root on another machine, for any login shell.

@@ -18,6 +18,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The address at which sshd has refused the login; nil for other failures.
   package var refusedLogin: SSHTarget?
 
+  /// True if ssh has logged in on a machine that is not the node.
+  var isOtherMachine = false
+
   /// True if the machine answers, but nothing listens on its ssh port.
   var isPortClosed = false
 
@@ -37,6 +40,7 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
 
   /// What has failed and why, for a line that begins with the node's name and a colon.
   package var failure: String {
+    if isOtherMachine { return escaped(reason) }
     if isReached { return "it \(problem): \(escaped(reason))" }
     return "ssh failed: \(escaped(String(fullReason.trimmingPrefix("ssh: "))))"
   }

@@ -47,8 +47,11 @@ public struct BoundedFileSystem: FileSystem {
     switch policy {
     case .giveUp(let root, let looking, let changing):
       guard path.starts(with: root) else { return try body() }
-      let limit = changes ? changing : looking
-      guard let result = TimeLimitedCall.run(within: limit, { Result(catching: body) }) else {
+      let result =
+        changes
+        ? TimeLimitedCall.run(within: changing) { Result(catching: body) }
+        : TimeLimitedCall.read(below: root, within: looking) { Result(catching: body) }
+      guard let result else {
         throw FileSystemError(call: name, path: path, destination: destination, errno: .timedOut)
       }
       return try result.get()

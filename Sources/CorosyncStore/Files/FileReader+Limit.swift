@@ -9,7 +9,7 @@ extension FileReader {
   /// is over.
   package static func readInTime(_ path: String) throws -> [UInt8] {
     guard isOnPmxcfs(path) else { return try read(path) }
-    guard let result = TimeLimitedCall.run(within: .seconds(5), { Result { try read(path) } })
+    guard let result = TimeLimitedCall.read(below: Pmxcfs().root, { Result { try read(path) } })
     else {
       throw FileSystemError(call: "read", path: FilePath(path), errno: .timedOut)
     }

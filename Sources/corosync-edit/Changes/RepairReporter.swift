@@ -34,7 +34,7 @@ extension RepairOutcome {
   }
 
   fileprivate var lines: [String] {
-    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines) + risks
+    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines)
     for (node, paths) in backups.sorted(by: { $0.key < $1.key }) {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }
     }
@@ -43,6 +43,6 @@ extension RepairOutcome {
       lines.append("note: an edit that the cluster had not loaded is saved. If you still want it,")
       lines.append("  \(condition)run on \(escaped(edit.node)): \(edit.command)")
     }
-    return lines + [summary]
+    return lines + next.lines + [summary]
   }
 }

@@ -38,10 +38,16 @@ final class TargetFile: Sendable {
       live = try Invocation.machine.live(
         path: files.file, state: state, command: CurrentUser.command)
     } catch {
-      guard files.file == nil, let separation = FinishedSeparation.here(state: state) else {
-        throw error
+      guard files.file == nil else { throw error }
+      if let separation = FinishedSeparation.here(state: state) {
+        throw CommandError(.files, separation.message)
       }
-      throw CommandError(.files, separation.message)
+      guard case .call(let failure)? = error as any Error as? StoreError,
+        failure.errno == .noSuchFileOrDirectory
+      else { throw error }
+      let repair = ShellCommandPrefix.here.line("corosync-edit doctor --fix --from NODE")
+      throw CommandError(
+        .files, failure.description, hints: ["if this machine belongs to a cluster: \(repair)"])
     }
     release = files.target.corosync ?? live.release()
     if let change, let file = files.file, !live.isLiveFile {

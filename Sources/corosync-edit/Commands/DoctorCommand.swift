@@ -7,7 +7,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     commandName: "doctor",
     abstract: "Diagnose why corosync fails or a node is offline; --fix repairs.",
     discussion: """
-      Prints the most likely cause first, with the command that fixes it. This works on any node, \
+      Lists every fault, the most important first, and one next step. This works on any node, \
       even if corosync is not running there, and checks the other nodes over ssh. Without --fix it \
       changes nothing, apart from copying this program to nodes that lack it.
 
@@ -23,7 +23,7 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @Argument(
     help: ArgumentHelp(
       "The node: its name, its nodeid, or its address for ssh.",
-      discussion: "Default: this machine, and all other nodes if this machine is a member.",
+      discussion: "Default: all nodes.",
       valueName: "node"))
   var node: String?
 
@@ -99,8 +99,8 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
       case .invalidNode: throw ValidationError(error.description)
       }
     }
-    try console.print(report, report.lines)
     if console.format == .text { console.note(report.unmentioned.notCheckedLines) }
+    try console.print(report, report.lines)
     if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }
 }

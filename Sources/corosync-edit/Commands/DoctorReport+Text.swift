@@ -16,15 +16,13 @@ extension DoctorReport {
       let verdict = history == nil ? "no problems found" : "no current problems found"
       lines.append("\(verdict) on \(counted(machineCount, "node"))")
     }
-    lines += causeLines + risks
-    lines += notes.flatMap(\.lines)
-    if linesToDiscardEdit.isEmpty { lines += plan?.lines(showsDifferences: false) ?? [] }
-    lines += linesToDiscardEdit
+    lines += causeLines + notes.flatMap(\.lines)
+    if isPlanNext { lines += plan?.lines(showsDifferences: false) ?? [] }
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
       lines.append("checks passed: \(subjects.joined(separator: ", "))")
     }
-    return lines
+    return lines + next.lines
   }
 
   /// The causes; the nodes whose only known problem is a refused ssh login share one text.

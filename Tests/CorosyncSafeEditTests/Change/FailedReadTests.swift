@@ -33,10 +33,10 @@ struct FailedReadTests {
     var machine = DoctorTests.state(3, file: nil)
     machine.report.fileFault = fault
     machine.hasRemovedFile = true
-    let causes = Diagnosis(of: [DoctorTests.state(1).state, machine.state], here: "tres").causes(
-      on: "tres")
+    let causes = Diagnosis(of: [DoctorTests.state(1).state, machine.state], here: "tres")
+      .report(on: "tres").causes
     #expect(causes.map(\.kind) == [.fileRefused])
-    #expect(causes.first?.message.hasSuffix("can't be read: Is a directory") == true)
+    #expect(causes.first?.problem.hasSuffix("can't be read: Is a directory") == true)
   }
 
   @Test func aTruncatedJobRecordIsReportedWithoutAFile() throws {
@@ -49,6 +49,7 @@ struct FailedReadTests {
     var machine = DoctorTests.state(3, file: nil).state
     machine.jobFault = state(in: bench, file: "absent").jobFault
     #expect(
-      Diagnosis(of: [machine], here: "tres").causes(on: "tres").first?.kind == .changeUnfinished)
+      Diagnosis(of: [machine], here: "tres").report(on: "tres").causes.first?.kind
+        == .changeUnfinished)
   }
 }

@@ -234,7 +234,7 @@ struct DiagnosisTests {
       if !answer { answers.states[peer] = nil }
     }
     answers.members(of: 1, [1])
-    let text = answers.report.causes.map(\.description).joined()
+    let text = answers.report.next.lines.joined()
     #expect(text.contains("quorum expected") == !answer, "\(text)")
     #expect(text.contains("quorum expected 1 --force other-partition") == !answer, "\(text)")
     #expect(answers.report.risks.contains { $0.contains("split brain") } == !answer)
@@ -311,7 +311,7 @@ struct DiagnosisTests {
     answers.path(1, 3) { $0.echo?.refusal = hasRoute ? nil : .noRoute }
     let first = try #require(answers.report.causes.first)
     #expect(first.commands == (hasRoute ? ["corosync-edit recover"] : []))
-    #expect(first.problem.hasPrefix("uno has no route to 10.0.0.3") == !hasRoute)
+    #expect(first.problem.hasPrefix("there is no route to 10.0.0.3") == !hasRoute)
     #expect(!answers.report.soundSubjects.contains("changes"))
   }
 

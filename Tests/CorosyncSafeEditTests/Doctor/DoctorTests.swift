@@ -43,10 +43,10 @@ struct DoctorTests {
     return ExaminedMachine(report: machine, diagnostics: diagnostics)
   }
 
-  private static func causes(_ machine: ExaminedMachine) -> [Cause] {
+  private static func causes(_ machine: ExaminedMachine) -> [DoctorReport.Finding] {
     let others = (1...2).map { Self.state($0, file: machine.report.file).state }
     let report = Diagnosis(of: others + [machine.state], here: "tres").report(on: "tres")
-    return report.causes.map(\.cause)
+    return report.causes
   }
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
@@ -55,23 +55,23 @@ struct DoctorTests {
       quorum: .init(
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
-    #expect(cause?.message == "this machine's partition has 1 vote of 3, and needs 2")
-    #expect(cause?.advice == "get it to rejoin the quorate partition (uno and dos)")
+    #expect(cause?.cause.message == "this machine's partition has 1 vote of 3, and needs 2")
+    #expect(cause?.cause.advice == "get it to rejoin the quorate partition (uno and dos)")
     // The others have quorum, but in another cluster.
     machine.report = Self.state(3, cluster: "other").report
     let stranger = Self.causes(machine).first { $0.kind == .notQuorate }
-    #expect(stranger?.advice?.hasPrefix("bring the other nodes back") == true)
+    #expect(stranger?.cause.advice?.hasPrefix("bring the other nodes back") == true)
   }
 
   struct Case: CustomTestStringConvertible {
     let kind: Cause.Kind
-    var commands: [ShellCommand] = []
+    var commands: [String] = []
     let change: @Sendable (inout ExaminedMachine) -> Void
 
     var testDescription: String { kind.rawValue }
   }
 
-  private static let start: ShellCommand = "systemctl start corosync"
+  private static let repair = "corosync-edit doctor --fix"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
   static func stop(_ machine: inout ExaminedMachine, isSilent: Bool = false) {
@@ -87,7 +87,7 @@ struct DoctorTests {
     Case(kind: .pmxcfsDead, commands: ["systemctl restart pve-cluster"]) {
       $0.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
     },
-    Case(kind: .versionNotLoaded, commands: ["corosync-edit doctor --fix"]) {
+    Case(kind: .versionNotLoaded, commands: [repair]) {
       $0.report = state(3, running: 6).report
     },
     Case(kind: .clockWrong, commands: ["timedatectl set-ntp true"]) { $0.requestTime = 2000 },
@@ -147,7 +147,9 @@ struct DoctorTests {
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
-    Case(kind: .noQuorumProvider) { $0.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil) },
+    Case(kind: .noQuorumProvider, commands: ["corosync-edit restart --if-needed"]) {
+      $0.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    },
     Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
       $0.openSeries = .init(description: "\"move link 0\" stopped after step 1 of 4")
@@ -158,16 +160,16 @@ struct DoctorTests {
       $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "core-dump", status: 11, hasFailedToStart: true)
     },
-    Case(kind: .corosyncCrashed, commands: [Cause.repair]) {
+    Case(kind: .corosyncCrashed, commands: [repair]) {
       stop(&$0)
       $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "signal", status: 6)
     },
-    Case(kind: .corosyncCrashed, commands: [Cause.repair]) {
+    Case(kind: .corosyncCrashed, commands: [repair]) {
       stop(&$0)
       $0.hasEndedAbruptly = true
     },
-    Case(kind: .corosyncFailed, commands: [Cause.repair]) {
+    Case(kind: .corosyncFailed, commands: [repair]) {
       stop(&$0)
       $0.logged["corosync"] = [
         "Couldn't write ringid file: no space"
@@ -204,8 +206,8 @@ struct DoctorTests {
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
       $0.names = [$0.report.hostName: ["192.0.2.3"]]
     },
-    Case(kind: .corosyncNotStarted, commands: ["corosync-edit doctor --fix"]) { stop(&$0) },
-    Case(kind: .startLimit, commands: ["systemctl reset-failed corosync", start]) {
+    Case(kind: .corosyncNotStarted, commands: [repair]) { stop(&$0) },
+    Case(kind: .startLimit, commands: ["systemctl reset-failed corosync"]) {
       stop(&$0)
       $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", file: "enabled", result: "start-limit-hit")
@@ -224,7 +226,7 @@ struct DoctorTests {
     var machine = Self.state(3)
     machine.services?["corosync"]?.file = "disabled"
     machine.services?["pve-cluster"] = .init(load: "loaded", active: "active", file: "enabled")
-    #expect(Self.causes(machine) == [])
+    #expect(Self.causes(machine).isEmpty)
   }
 
   /// Only from 3.1.10 on corosync reads this key, and refuses such a value.
@@ -235,10 +237,10 @@ struct DoctorTests {
 
   /// Else the device's vote would be missing after the next start of the machine.
   @Test(arguments: [
-    ("cast", Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice" as ShellCommand),
+    ("cast", Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice"),
     ("missing", .deviceStopped, "systemctl enable --now corosync-qdevice"),
   ])
-  func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: ShellCommand) {
+  func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: String) {
     let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
     let file = TwinBench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
     var machine = Self.state(3, file: Data(file.utf8))
@@ -297,7 +299,7 @@ struct DoctorTests {
     machine.names = ["tres": []]
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [isMounted ? .managementAddressMissing : .pmxcfsStopped])
-    #expect(causes.allSatisfy { $0.message.contains("does not resolve") && $0.commands.isEmpty })
+    #expect(causes.allSatisfy { $0.problem.contains("does not resolve") && $0.commands.isEmpty })
   }
 
   @Test func anOutdatedSharedFileIsAFaultOfTheCluster() {
@@ -310,11 +312,12 @@ struct DoctorTests {
   }
 
   /// The only interface has the usual name, and no address, one of that network, or one of another.
-  @Test(arguments: [(nil, true), ("10.0.0.33", true), ("192.168.0.3", false)] as [(String?, Bool)])
-  func anAddressIsAddedOnlyInItsNetwork(present: String?, isAdvised: Bool) {
+  @Test(arguments: [nil, "10.0.0.33", "192.168.0.3"])
+  func anAddressIsAddedOnlyIfTheNodeHasNoOther(present: String?) {
     let causes = Self.causesWithoutAddress(having: present, isAnswered: false)
-    #expect(causes.map(\.kind) == [.addressMissing])
-    #expect(causes.first?.commands.first == (isAdvised ? "ip addr add 10.0.0.3/24 dev eth0" : nil))
+    let move = present.map { "corosync-edit link move 0 --addr tres=\($0)" }
+    #expect(causes.map(\.kind) == [present == nil ? .addressMissing : .networkRenumbered])
+    #expect(causes.first?.commands == [move ?? "ip addr add 10.0.0.3/24 dev eth0"])
   }
 
   @Test func anAddressAtWhichAStrangerAnswersIsNotAdded() {
@@ -322,7 +325,9 @@ struct DoctorTests {
     #expect(causes.map(\.kind) == [.addressTaken] && causes[0].commands.isEmpty)
   }
 
-  private static func causesWithoutAddress(having other: String?, isAnswered: Bool) -> [Cause] {
+  private static func causesWithoutAddress(having other: String?, isAnswered: Bool) -> [DoctorReport
+    .Finding]
+  {
     let addresses = [other].compactMap(\.self)
     var tres = state(3)
     stop(&tres)
@@ -334,7 +339,7 @@ struct DoctorTests {
       needsSudo: false)
     var uno = state(1)
     if !isAnswered { uno.watch = nil }
-    return Diagnosis(of: [uno.state, tres.state], here: "tres").causes(on: "tres")
+    return Diagnosis(of: [uno.state, tres.state], here: "tres").report(on: "tres").causes
   }
 
   @Test func theSendersOfUndecryptablePacketsAreRead() {
@@ -347,20 +352,20 @@ struct DoctorTests {
     #expect(errors == DecryptionErrors(count: 3, senders: ["10.10.0.2", "fd00::3"]))
   }
 
-  @Test func aHealthyMachineHasNone() { #expect(Self.causes(Self.state(3)) == []) }
+  @Test func aHealthyMachineHasNone() { #expect(Self.causes(Self.state(3)).isEmpty) }
 
   /// Only the member with the other key file needs a new one; none has to leave the cluster.
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
     let members = zip(1..., ["a", "b", "a"]).map { Self.state($0, key: $1).report }
     let name = members[index].hostName
-    let causes = Diagnosis(of: members, here: name).causes(on: name)
+    let causes = Diagnosis(of: members, here: name).report(on: name).causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit doctor --fix"] : []))
   }
 
   /// Diagnoses tres beside two members with the usual file.
-  private static func causes(besideMembers machine: MachineState) -> [Cause] {
-    Diagnosis(of: [state(1).state, state(2).state, machine], here: "tres").causes(on: "tres")
+  private static func causes(besideMembers machine: MachineState) -> [DoctorReport.Finding] {
+    Diagnosis(of: [state(1).state, state(2).state, machine], here: "tres").report(on: "tres").causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
@@ -371,7 +376,7 @@ struct DoctorTests {
     let behind = Self.causes(besideMembers: member(6))
     #expect(behind.flatMap(\.commands) == ["corosync-edit doctor --fix"], "\(behind)")
     // The later content is the right one, and the cause is reported for uno.
-    #expect(Self.causes(besideMembers: member(8)) == [])
+    #expect(Self.causes(besideMembers: member(8)).isEmpty)
   }
 
   @Test(arguments: ["demo", "other"])
@@ -382,12 +387,11 @@ struct DoctorTests {
     Self.stop(&machine)
     let causes = Self.causes(besideMembers: machine.report)
     #expect(causes.map(\.kind) == [.nodeSeparated] && causes[0].commands == [], "\(causes)")
-    #expect(causes.first?.advice?.hasSuffix("corosync-edit node remove tres") == true)
+    #expect(causes.first?.cause.steps.map(\.command) == ["corosync-edit node remove tres"])
   }
 
-  /// Both problems prevent the start of corosync, so the start follows the commands for the second
-  /// one.
-  @Test func ofTwoCausesTheLastOneStartsCorosync() {
+  /// Both problems prevent the start of corosync, which is the next step once they are fixed.
+  @Test func theCommandsOfOutsideCausesStartNothing() {
     var machine = Self.state(3)
     Self.stop(&machine)
     machine.services?["corosync"]?.load = "masked"
@@ -396,7 +400,7 @@ struct DoctorTests {
     #expect(causes.map(\.kind) == [.serviceMasked, .folderMissing])
     #expect(
       causes.map(\.commands) == [
-        ["systemctl unmask corosync"], ["mkdir -p /var/log/corosync", Self.start],
+        ["systemctl unmask corosync"], ["mkdir -p /var/log/corosync"],
       ])
   }
 

@@ -36,6 +36,20 @@ extension Diagnosis {
     self.init(
       Survey(machines: machines, unreachable: unreachable), RepairGoal(choice: choice), here: here)
   }
+
+  /// Returns the report of `doctor NODE`.
+  func report(on node: String) -> DoctorReport {
+    Diagnosis(survey, here: here, named: node).report()
+  }
+}
+
+extension DoctorReport {
+  /// The risks of the options in the next step.
+  var risks: [String] { (next.steps + [next.lastResort].compactMap(\.self)).flatMap(\.risks) }
+}
+
+extension DoctorReport.Finding {
+  var kind: Cause.Kind { cause.kind }
 }
 
 extension SurveyedMachine {

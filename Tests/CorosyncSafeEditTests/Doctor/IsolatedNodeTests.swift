@@ -30,14 +30,14 @@ struct IsolatedNodeTests {
     }
   }
 
-  @Test func `forcing quorum comes after other ssh addresses`() throws {
-    let text = try #require(report().causes.last).description
+  @Test func `forcing quorum comes after other ssh addresses`() {
+    let text = (report().causes.flatMap(\.lines) + report().next.lines).joined()
     #expect(text.contains(/--ssh tres=HOST.*quorum expected/), "\(text)")
   }
 
   @Test func `forcing quorum is not offered beside a machine that is up`() {
     for report in [report(answeringARP: Self.cards), report(showsLife: true)] {
-      #expect(!"\(report.causes)".contains("quorum expected") && report.risks.isEmpty)
+      #expect(!"\(report.causes)".contains("quorum expected") && report.next.lastResort == nil)
     }
   }
 

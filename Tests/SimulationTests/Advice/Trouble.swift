@@ -44,15 +44,21 @@ extension BrokenCluster: Trouble {
   var faultCount: Int { history.count }
 
   func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply? {
+    let desks = breakDown(in: simulation)
+    if desks.isEmpty { return nil }
+    let desk = simulation.world.state.withLock { $0.random.pick(desks) }
+    return simulation.run(TypedCommand("corosync-edit doctor", on: Site.name(of: desk)))
+  }
+
+  /// Causes the mishaps; returns the machines on which the cluster's operator could log in.
+  func breakDown(in simulation: AdviceSimulation) -> [Int] {
     simulation.world.suffer(self, director: 0)
-    let desk = simulation.world.state.withLock { state -> Int? in
+    return simulation.world.state.withLock { state in
       state.oversleep = .seconds(2)
       state.isPunctual = true
-      let own = machines.indices.filter {
+      return machines.indices.filter {
         state.allegiance(of: $0) == .own && !machines[$0].isRemoved && !machines[$0].isDead
       }
-      return own.isEmpty ? nil : state.random.pick(own)
     }
-    return desk.map { simulation.run(TypedCommand("corosync-edit doctor", on: Site.name(of: $0))) }
   }
 }

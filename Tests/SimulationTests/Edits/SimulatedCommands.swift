@@ -118,8 +118,9 @@ struct SimulatedCommands {
 
   private func diagnose(_ options: EditOptions) throws -> Reply {
     let surveyor = Surveyor(withoutPasswords: options.reach, state: Node.state)
-    let causes = Diagnosis(try surveyor.survey(), here: surveyor.here).report().causes
-    let lines = causes.flatMap { [$0.problem, $0.remedy ?? ""] }
+    let report = Diagnosis(try surveyor.survey(), here: surveyor.here).report()
+    let causes = report.causes
+    let lines = causes.map(\.problem) + report.next.lines
     return Reply(
       kind: causes.isEmpty ? .verified : .notWritten, output: lines.joined(separator: "\n"))
   }

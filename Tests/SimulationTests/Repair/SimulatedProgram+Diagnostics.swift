@@ -24,6 +24,9 @@ extension SimulatedProgram {
     {
       diagnostics.readRecords(of: live)
     }
+    if own.corosync.isRunning, let loaded = own.corosync.loaded {
+      diagnostics.readPingTimers(of: Configuration(Document(loaded.bytes)), on: self)
+    }
     state.diagnostics = .known(diagnostics)
     return state
   }

@@ -24,6 +24,10 @@ extension SimulatedProgram {
     try? world.state.withLock { $0.nodes[node].files }.status(at: FilePath(path)).modified
   }
 
+  func hasRoute(to address: IPAddress) -> Bool {
+    world.state.withLock { $0.site?.machines[node].hasRoute(to: address) } ?? true
+  }
+
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
     let site = world.state.withLock { $0.site }
     return Set(addresses.filter { site?.machine(at: $0.description, from: node) != nil })

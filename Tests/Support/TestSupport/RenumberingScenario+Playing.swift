@@ -39,7 +39,9 @@ extension RenumberingScenario {
     var node: Int
   }
 
-  /// Runs the first command, and at most two that are advised; returns the violated conditions.
+  /// Runs the first command, and those that are advised; returns the violated conditions.
+  ///
+  /// Each moved link may take one command, and two more are allowed.
   public func play(on cluster: some RenumberedCluster) throws -> [String] {
     let wanted = renumbering(cluster.formerFile, cluster.prefix)
     var transcript: [String] = []
@@ -51,7 +53,8 @@ extension RenumberingScenario {
     var line = try firstLine(cluster, wanted, &transcript)
     var kill = killedStep
     var failures: [String] = []
-    for count in 0...2 {
+    let commandLimit = max(links.count, 1) + 2
+    for count in 1...commandLimit {
       var reply: (isSuccess: Bool?, output: String) = (true, "")
       for words in line.commands where reply.isSuccess == true {
         reply = try cluster.run(words, on: line.node, killedInStep: kill)
@@ -60,7 +63,7 @@ extension RenumberingScenario {
         // A refused command has no steps.
         if reply.isSuccess != false { kill = nil }
       }
-      if try differences(of: cluster, from: wanted).isEmpty || count == 2 { break }
+      if try differences(of: cluster, from: wanted).isEmpty || count == commandLimit { break }
       if reply.isSuccess == nil, repeatsCommand { continue }
       line = try lineAfter(reply.output, line) ?? advice(cluster, &transcript)
     }
@@ -121,15 +124,14 @@ extension RenumberingScenario {
     }
   }
 
-  /// Returns the commands in the first line of `doctor` that has any.
+  /// Returns the first commands in the next step of `doctor`.
   private func advice(_ cluster: some RenumberedCluster, _ transcript: inout [String]) throws
     -> Line
   {
     let output = try cluster.run(["doctor"], on: desk, killedInStep: nil).output
     transcript.append("doctor: \(output)")
-    let text = output.split(separator: "\n").first {
-      $0.contains("corosync-edit ") && !$0.contains("\"")
-    }
+    let step = output.split(separator: "\n").drop { !$0.hasPrefix("next step") }
+    let text = step.first { $0.contains("corosync-edit ") }
     // If the machines have several unused networks in common, only the user knows the right one.
     let line = (text ?? "").replacing("NETWORK", with: otherNetwork(cluster.prefix))
     let commands = line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)

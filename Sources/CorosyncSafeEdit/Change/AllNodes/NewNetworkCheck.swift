@@ -5,14 +5,15 @@ struct NewNetworkCheck {
   private let paths: [NewPath]
   private let configuration: Configuration
 
-  /// Returns nil if the change has no new addresses of members, or if the user overrides the check.
+  /// Returns nil if the change has no new addresses, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
     // A series was checked as a whole, and its rollback must not depend on the network.
     guard perChange.role.step == nil, !perChange.forced.contains(Preflight.Check.links.rawValue),
       let state = edit.state
     else { return nil }
-    paths = NewPath.all(
-      from: edit.live, to: edit.candidate, in: state, resolver: options.host?.resolver)
+    paths =
+      NewPath.all(from: edit.live, to: edit.candidate, in: state, resolver: options.host?.resolver)
+      + NewPath.toOfflineNodes(from: state.joinedIDs, changing: edit.live, to: edit.candidate)
     if paths.isEmpty { return nil }
     configuration = edit.candidate
   }

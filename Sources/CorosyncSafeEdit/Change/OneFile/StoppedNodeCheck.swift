@@ -20,7 +20,8 @@ struct StoppedNodeCheck {
     var stopped: [String] = []
     for (node, answer) in zip(others, reach.reports(of: others.map { reach.destination(of: $0) })) {
       switch answer {
-      case .success(let report) where report.bytes == edit.bytes || report.runsExample: continue
+      case .success(let report) where report.bytes == edit.bytes || report.hasAndRunsExample:
+        continue
       case .success(let report) where report.isRunning: running.append(escaped(node.label))
       case .success: stopped.append(escaped(node.label))
       case .failure(let failure): objections.append(Objection(unreachable: failure))

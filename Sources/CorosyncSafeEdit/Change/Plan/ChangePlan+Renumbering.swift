@@ -14,10 +14,10 @@ extension ChangePlan {
         "the old network is gone, so this change can't be rolled back",
         instead: "make it without --confirm-within")
     }
-    if !renumbering.rivals.isEmpty,
-      !options.perChange.forcedByCaller.contains(Preflight.Check.quorum.rawValue)
+    if let objection = renumbering.objectionToRestartingRivals,
+      !objection.isOverridden(by: options.perChange.forcedByCaller)
     {
-      throw .objected([objectionToRestartingRivals(in: renumbering)])
+      throw .objected([objection])
     }
     var edit = situation.edit
     let restartsAll =
@@ -48,16 +48,18 @@ extension ChangePlan {
     .linkAddressChanged, .refusedByReload,
     "the cluster has fallen apart on its old addresses, so no reload can change them",
     advice: "restart corosync on all nodes with the new addresses")
+}
 
-  private static func objectionToRestartingRivals(in renumbering: Situation.Renumbering)
-    -> Objection
-  {
-    let rivals = list(renumbering.rivals.map { escaped($0) })
-    let members = list(renumbering.members.map { escaped($0) })
+extension Situation.Renumbering {
+  /// Nil if there are no ``rivals``.
+  var objectionToRestartingRivals: Objection? {
+    if rivals.isEmpty { return nil }
+    let rivals = list(rivals.map { escaped($0) })
+    let members = list(members.map { escaped($0) })
     var message = "corosync has quorum on \(rivals), and has to restart there"
     if !members.isEmpty { message = "split brain: \(message); \(members) would keep running" }
     let advice =
-      renumbering.hasChoice
+      hasChoice
       ? "run the command on a node that should keep running"
       : "make sure that nothing there still depends on its quorum"
     var objection = Objection(forcedBy: Preflight.Check.quorum, message, advice: advice)

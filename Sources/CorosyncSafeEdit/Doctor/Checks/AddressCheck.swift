@@ -6,53 +6,72 @@ enum AddressCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let node = machine.node else { return .skipped }
-    // Only knet uses an address that is added later.
-    let needsRestart = machine.configuration?.totem.transport != .knet
     let causes: [Cause] = node.addresses.compactMap { link, text in
       guard let address = machine.address(text.value), !address.isLoopback,
-        var cause = fault(of: address, on: link, machine.state)
+        let fault = fault(of: address, on: link, machine.state)
       else { return nil }
-      if cause.kind == .addressMissing {
-        // The addresses of a file that may be wrong are no reason to change the machine.
-        if machine.isChoiceOpen || machine.target == nil && machine.hasOtherVersion { return nil }
-        if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
-          return Cause(
-            kind: .addressTaken,
-            message: "the link \(link) address \(address) is in use on \(escaped(other.label))",
-            advice: "give each node its own address, in corosync.conf and on its interface")
+      var cause: Cause? =
+        if fault.kind == .addressMissing {
+          explaining(fault, withoutAddress: address, on: link, machine)
+        } else {
+          faultOfInterface(with: address, on: link, machine) ?? fault
         }
-        if machine.others.contains(where: { $0.getsAnswer(from: address) }) {
-          return Cause(
-            kind: .addressTaken,
-            message: "the link \(link) address \(address) is in use on another machine",
-            advice: "assign a different address to that machine, then restore it here")
-        }
-        var advice = "assign the address to an interface in the network configuration"
-        if machine.others.isEmpty || machine.target?.working == nil {
-          advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
-        } else if let name = node.nameOrID {
-          let move: ShellCommand = "corosync-edit link move \(link) --addr \(name + "=ADDRESS")"
-          advice += "; if the node has a new address: \(command: move)"
-        }
-        cause.advice = advice
-        cause.commands = addition(of: address, to: machine)
-        cause.needsRestart = needsRestart
-        return cause
-      }
-      guard let interface = machine.diagnostics?.interfaces.first(with: address) else {
-        return cause
-      }
-      let name = "\(escaped(interface.name)) (\(address), link \(link))"
-      if interface.isUp {
-        return Cause(
-          kind: .cableOut, message: "\(name) has no carrier",
-          advice: "check the cable and the switch port")
-      }
-      return Cause(
-        kind: .interfaceDown, message: "\(name) is down",
-        commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
+      cause?.link = link
+      return cause
     }
     return causes.isEmpty && !hasAllAddresses(machine) ? .skipped : .found(causes)
+  }
+
+  /// Returns the fault with its solutions; nil if the file may be what is wrong.
+  private static func explaining(
+    _ fault: Cause, withoutAddress address: IPAddress, on link: LinkNumber,
+    _ machine: MachineCheckInput
+  ) -> Cause? {
+    if machine.isChoiceOpen || machine.target == nil && machine.hasOtherVersion { return nil }
+    if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
+      return Cause(
+        kind: .addressTaken,
+        message: "the link \(link) address \(address) is in use on \(escaped(other.label))",
+        advice: "give each node its own address, in corosync.conf and on its interface")
+    }
+    if machine.others.contains(where: { $0.getsAnswer(from: address) }) {
+      return Cause(
+        kind: .addressTaken,
+        message: "the link \(link) address \(address) is in use on another machine",
+        advice: "assign a different address to that machine, then restore it here")
+    }
+    var cause = fault
+    cause.commands = addition(of: address, to: machine)
+    let down = (machine.diagnostics?.interfaces ?? []).filter { !$0.isUp }.map { escaped($0.name) }
+    cause.advice =
+      (down.isEmpty ? "" : "bring \(list(down, "or")) up, or ")
+      + "assign the address to an interface in the network configuration"
+    // An interface that waits for its address shows that the node has not moved.
+    guard cause.commands.isEmpty, let name = machine.node?.nameOrID else { return cause }
+    let move: ShellCommand = "corosync-edit link move \(link)"
+    var steps = [
+      Step(.move, "\(move) --addr \(name + "=ADDRESS")", purpose: "if the node has a new address")
+    ]
+    if machine.others.isEmpty || machine.target?.working == nil {
+      steps.append(Step(.move, "\(move) --network NETWORK", purpose: "if all nodes have moved"))
+    }
+    cause.cure = .steps(steps)
+    return cause
+  }
+
+  private static func faultOfInterface(
+    with address: IPAddress, on link: LinkNumber, _ machine: MachineCheckInput
+  ) -> Cause? {
+    guard let interface = machine.diagnostics?.interfaces.first(with: address) else { return nil }
+    let name = "\(escaped(interface.name)) (\(address), link \(link))"
+    if interface.isUp {
+      return Cause(
+        kind: .cableOut, message: "\(name) has no carrier",
+        advice: "check the cable and the switch port")
+    }
+    return Cause(
+      kind: .interfaceDown, message: "\(name) is down",
+      commands: ["ip link set \(interface.name) up"])
   }
 
   /// True if the machine has the addresses of its node, in the chosen file and in its own.

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncReport
 
 /// The check of the file with which corosync starts.
 enum ConfigurationFileCheck: MachineCheck {
@@ -20,16 +19,19 @@ enum ConfigurationFileCheck: MachineCheck {
         .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
         advice: "replace it with a copy from another node")
     }
-    let fromNode = "if it belongs to a cluster: \(here: "corosync-edit doctor --fix --from NODE")"
+    let repair = machine.step(
+      .standalone, "corosync-edit doctor --fix --from NODE", purpose: "if it belongs to a cluster")
     guard let file = machine.configuration else {
-      return .problem(.fileMissing, "\(escaped(machine.state.path)) is missing", advice: fromNode)
+      return .problem(.fileMissing, "\(escaped(machine.state.path)) is missing", steps: [repair])
     }
     if file.isExample, !file.nodes.isEmpty {
-      let state = machine.state.runsExample ? "is running standalone, with" : "has only"
+      let state = machine.state.hasAndRunsExample ? "is running standalone, with" : "has only"
+      let addition = Step(
+        .standalone, "corosync-edit node add NAME --addr ADDRESS",
+        purpose: "to join a cluster, run on one of its nodes")
       return .problem(
         .exampleRuns, "corosync \(state) the package's example configuration",
-        advice: "\(fromNode); to join a cluster, run on one of its nodes: "
-          + "corosync-edit node add NAME --addr ADDRESS")
+        steps: [repair, addition])
     }
     // Problems that have their own check are reported there.
     let hasBadNames = HostNameCheck.check(machine).hasProblems
@@ -45,8 +47,7 @@ enum ConfigurationFileCheck: MachineCheck {
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       return .problem(
-        .fileRefused, "corosync refuses \(machine.own) file\(reason)", commands: machine.ownEdit,
-        advice: DaemonMessage.advice(for: refusal))
+        .fileRefused, "corosync refuses \(machine.own) file\(reason)", steps: [machine.ownEdit])
     }
     if findings.isEmpty { return machine.diagnostics?.isFileUntested == true ? .skipped : .sound }
     let causes: [Cause] = findings.prefix(3).map { finding in
@@ -57,7 +58,7 @@ enum ConfigurationFileCheck: MachineCheck {
       return Cause(
         kind: .fileRefused,
         message: "line \(line) of \(escaped(machine.state.path)): \(finding.message)",
-        commands: canBeFixed ? [fix] : machine.ownEdit)
+        cure: .steps([canBeFixed ? machine.step(.standalone, fix) : machine.ownEdit]))
     }
     return .found(causes)
   }
@@ -81,5 +82,5 @@ enum ConfigurationFileCheck: MachineCheck {
 }
 
 extension MachineCheckInput {
-  fileprivate var ownEdit: [ShellCommand] { ["corosync-edit edit --here"] }
+  fileprivate var ownEdit: Step { step(.standalone, "corosync-edit edit --here") }
 }

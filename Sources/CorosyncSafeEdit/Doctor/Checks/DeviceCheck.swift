@@ -8,8 +8,15 @@ enum DeviceCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let note = leftover(on: machine) { return .found([note]) }
-    guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics,
-      let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
+    guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics
+    else { return .skipped }
+    let setup = machine.step(.device, device.setupCommand)
+    if diagnostics.lacksCertificates(for: device) {
+      return .problem(
+        .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
+        steps: [setup])
+    }
+    guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
     else { return .skipped }
     let service = "corosync-qdevice"
@@ -20,7 +27,7 @@ enum DeviceCheck: MachineCheck {
         isVoting ? .restartNeeded : .deviceHostAway,
         "\(service) needs a restart: it still uses \(list(settings))"
           + (isVoting ? "" : ", and the device is not voting"),
-        commands: ["corosync-edit restart --if-needed"])
+        steps: [machine.step(.restart, "corosync-edit restart --if-needed")])
     }
     if vote == "cast" {
       guard isDisabled, diagnostics.startsCorosyncAtBoot else { return .sound }
@@ -28,14 +35,7 @@ enum DeviceCheck: MachineCheck {
         .notAtBoot, "\(service) is not enabled at boot, although corosync is",
         commands: ["systemctl enable \(service)"])
     }
-    let usesTLS = !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
-    let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
     if vote == "missing" {
-      if !diagnostics.hasDeviceCertificates, usesTLS {
-        return .problem(
-          .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
-          commands: [setup])
-      }
       let message = "corosync-qdevice is not running, so the device is not voting"
       if machine.steps.startedServices.contains(.device), !isDisabled {
         return .found([.repairable(.deviceStopped, message)])
@@ -57,12 +57,12 @@ enum DeviceCheck: MachineCheck {
       let logged = diagnostics.lastKnownError(of: service)
       // corosync-qnetd answers wrong settings with an error, but a wrong certificate only hangs up.
       let isRefused = diagnostics.logged[service]?.suffix(5).contains { $0.contains("Received") }
-      if usesTLS, diagnostics.isDeviceConnected == false, isRefused != true {
+      if device.usesTLS, diagnostics.isDeviceConnected == false, isRefused != true {
         return .problem(
           .deviceSilent,
           "corosync-qnetd is reachable, but corosync-qdevice can't connect: probably the "
             + "certificates don't match, or it still holds old ones",
-          commands: [setup])
+          steps: [setup])
       }
       return .problem(
         .deviceSilent,
@@ -83,23 +83,38 @@ enum DeviceCheck: MachineCheck {
       kind: .deviceLeftOver,
       message:
         "a quorum device is still registered, although corosync.conf has none; it gives no vote",
-      commands: [LeftoverDevice.removal], isNote: true)
+      cure: .steps([machine.step(.standalone, LeftoverDevice.removal)]), isNote: true)
   }
 
   private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)
     -> CausesOrSkipped
   {
     let message = "the qnetd host \(redacted(host)) does not respond"
-    let move = machine.state.line("corosync-edit qdevice set --host ADDRESS --restart")
+    let move: ShellCommand = "corosync-edit qdevice set --host ADDRESS --restart"
     if let network = machine.address(host).flatMap(machine.formerNetwork) {
       return .problem(
         .deviceHostAway, "\(message): its address is in \(network), which the node has left",
-        advice: "give its new address: \(move)")
+        steps: [machine.step(.standalone, move, purpose: "to give its new address")])
     }
     return .problem(
       .deviceHostAway, message,
-      advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node; if "
-        + "it has a new address: \(move)")
+      advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node",
+      steps: [machine.step(.standalone, move, purpose: "if the qnetd host has a new address")])
+  }
+}
+
+extension QuorumDevice {
+  fileprivate var usesTLS: Bool { !["off", "no", "0"].contains(net.tls?.value.lowercased()) }
+
+  /// The command that gives all nodes certificates.
+  var setupCommand: ShellCommand { "corosync-edit qdevice setup \(net.host?.value ?? "HOST")" }
+}
+
+extension MachineDiagnostics {
+  /// True if corosync-qdevice does not run, and has no certificates with which it could start.
+  func lacksCertificates(for device: QuorumDevice) -> Bool {
+    let isStopped = ["missing", nil].contains(daemon?.quorum?.device)
+    return isStopped && device.usesTLS && !hasDeviceCertificates
   }
 }
 

@@ -22,6 +22,10 @@ enum FixedMTUCheck: MachineCheck {
     return .problem(
       .knetMTUTooHigh,
       "knet_mtu is \(size), but \(lowest.text), so large messages are lost and nodes can't join",
-      advice: "remove knet_mtu from the file on every node, then restart corosync on all of them")
+      advice: "raise the MTU, or remove knet_mtu from the file on every node",
+      steps: [
+        machine.step(
+          .standalone, "corosync-edit restart --all", purpose: "if you have removed knet_mtu")
+      ])
   }
 }

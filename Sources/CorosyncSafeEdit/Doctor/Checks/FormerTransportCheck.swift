@@ -5,16 +5,16 @@ import CorosyncConf
 /// A reload changes neither. To a node that has restarted since, they look like a firewall.
 enum FormerTransportCheck {
   /// Returns nil unless some of the machines use what their file says, and others don't.
-  static func cause(_ machines: [(label: String, input: MachineCheckInput)]) -> Cause? {
+  static func finding(_ machines: [RenumberingCheck.Machine]) -> DoctorReport.Finding? {
     let running = machines.filter { $0.input.state.cluster != nil }
     let outdated = running.filter { isOutdated($0.input) }
     guard let first = outdated.first, outdated.count < running.count else { return nil }
     let names = list(outdated.map { escaped($0.label) })
-    return Cause(
-      kind: .addressOutdated,
-      message: "corosync on \(names) still uses the old port or transport",
-      commands: [first.input.state.line("corosync-edit restart --all --force members")],
-      place: first.input.isHere ? nil : first.label)
+    let restart = first.input.step(.standalone, "corosync-edit restart --all --force members")
+    let cause = Cause(
+      kind: .addressOutdated, message: "corosync on \(names) still uses the old port or transport",
+      cure: .steps([restart]))
+    return DoctorReport.Finding(node: nil, cause: cause, concerned: Set(running.map(\.label)))
   }
 
   private static func isOutdated(_ machine: MachineCheckInput) -> Bool {

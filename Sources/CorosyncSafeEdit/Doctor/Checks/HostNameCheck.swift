@@ -23,7 +23,7 @@ enum HostNameCheck: MachineCheck {
         return Cause(
           kind: .nameUnknown, message: "the host name \(quoted) does not resolve",
           commands: elsewhere.map { ["echo \($0) \(name) >>/etc/hosts"] } ?? [],
-          advice: "add it to /etc/hosts", needsRestart: true)
+          advice: "add it to /etc/hosts")
       }
       guard isOwn, address.isLoopback, machine.others.count + file.nodes.count > 1 else {
         return difference(of: name, known[name] ?? [], machine)
@@ -39,7 +39,7 @@ enum HostNameCheck: MachineCheck {
         kind: .nameIsLoopback,
         message: "the host name \(quoted) resolves to the loopback address \(address)",
         commands: commands,
-        advice: "map it to the node's real address in /etc/hosts", needsRestart: true)
+        advice: "map it to the node's real address in /etc/hosts")
     }
     return .found(causes)
   }
@@ -71,6 +71,6 @@ enum HostNameCheck: MachineCheck {
       kind: .nameDiffers,
       message: "the host name \"\(redacted(name))\" resolves to \(escaped(wrong)) on \(place), "
         + "but to \(escaped(right.address)) on \(escaped(right.other.label))",
-      advice: "correct /etc/hosts or DNS, then run doctor again")
+      advice: "correct /etc/hosts or DNS")
   }
 }

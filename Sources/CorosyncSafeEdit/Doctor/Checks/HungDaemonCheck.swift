@@ -30,7 +30,7 @@ enum HungDaemonCheck: MachineCheck {
       return .skipped
     }
     return .problem(
-      .corosyncSilent, "corosync does not respond",
+      .corosyncSilent, "corosync does not respond" + ManualStop.hungDaemon.cost(on: machine.state),
       commands: [machine.diagnostics.flatMap { $0.manager.restart("corosync", $0.process) }]
         .compactMap(\.self))
   }

@@ -31,6 +31,6 @@ enum KeyFileCheck: MachineCheck {
     return Cause(
       kind: .keyMissing, message: "the key file \(redacted(path)) \(fault)",
       advice: "copy it from another node or a backup, with mode 0400; if no copy is left, run "
-        + "corosync-keygen on one node, and then: \(here: Cause.repair)")
+        + "corosync-keygen on one node")
   }
 }

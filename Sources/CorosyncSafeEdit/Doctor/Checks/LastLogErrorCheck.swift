@@ -10,14 +10,13 @@ enum LastLogErrorCheck: MachineCheck {
     guard let diagnostics = machine.diagnostics, !machine.state.isRunning else { return .skipped }
     if let (line, advice) = diagnostics.lastKnownError(of: "corosync") {
       let clause = line.hasSuffix(".") ? String(line.dropLast()) : line
-      return .problem(
-        .corosyncFailed, "corosync exited, and logged: \(escaped(clause))", advice: advice)
+      let message = "corosync exited, and logged: \(escaped(clause))"
+      return .found([machine.ending(.corosyncFailed, message, advice: advice)])
     }
     // systemd knows more about the end of its services.
     guard diagnostics.hasEndedAbruptly,
       ["success", "", nil].contains(diagnostics.services?["corosync"]?.result)
     else { return .sound }
-    return .problem(
-      .corosyncCrashed, "corosync crashed or was killed")
+    return .found([machine.ending(.corosyncCrashed, "corosync crashed or was killed")])
   }
 }

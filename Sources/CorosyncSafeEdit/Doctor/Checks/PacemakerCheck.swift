@@ -16,7 +16,8 @@ enum PacemakerCheck: MachineCheck {
     if machine.isPacemakerHeldBack, machine.state.cluster != nil {
       return .problem(
         .pacemakerStopped, "Pacemaker is stopped, because it would fence absent nodes",
-        advice: "repair again when they are back, or else run there: systemctl start pacemaker")
+        advice: "bring them back, or else "
+          + machine.place.advice(toRun: "systemctl start pacemaker"))
     }
     guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
@@ -36,7 +37,7 @@ enum PacemakerCheck: MachineCheck {
       let objection = own.missingSBD(comparedTo: others)
     else { return nil }
     return Cause(
-      kind: .sbdMissing, message: objection.message,
+      kind: .sbdMissing, message: objection.message + ManualStop.missingSBD.cost(on: machine.state),
       advice: "\(Workloads.sbdSetup) && \(machine.state.systemctl(.stop)) && "
         + "systemctl start corosync pacemaker")
   }

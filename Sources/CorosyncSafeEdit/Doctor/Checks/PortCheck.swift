@@ -13,8 +13,37 @@ enum PortCheck: MachineCheck {
         kind: .portTaken,
         message: "UDP port \(holder.port) is already in use by \(program)\(process)",
         commands: holder.process.map { ["kill \($0)"] } ?? [],
-        advice: "find it with \"ss -ulpn\" as root, and stop it", needsRestart: true)
+        advice: "find it with \"ss -ulpn\" as root, and stop it")
     }
-    return .found(causes)
+    return .found(causes.isEmpty ? unboundPorts(machine) : causes)
+  }
+
+  /// knet does not try again to bind a port that another program held when corosync started.
+  private static func unboundPorts(_ machine: MachineCheckInput) -> [Cause] {
+    guard let file = machine.configuration, !machine.hasOtherVersion, !machine.hasOtherFile else {
+      return []
+    }
+    let risk = "the nodes rely on their other links while they restart"
+    let restart = machine.step(.restart, "corosync-edit restart")
+      .overriding([Objection(forcedBy: Preflight.Check.links, risk, advice: "")])
+    return (machine.diagnostics?.unboundLinks(of: file) ?? []).map { link in
+      Cause(
+        kind: .portTaken,
+        message: "corosync could not bind UDP port \(file.port(of: link)) when it started",
+        cure: machine.steps.startsCorosync ? .repair : .steps([restart]), link: link)
+    }
+  }
+}
+
+extension MachineDiagnostics {
+  /// Returns the knet links of a loaded file for which corosync has no socket, although it could.
+  func unboundLinks(of file: Configuration) -> [LinkNumber] {
+    // A daemon with other ports has not restarted since they were changed.
+    guard file.totem.transport == .knet, let boundPorts, portHolders.isEmpty,
+      boundPorts.isSubset(of: file.links.map(file.port)), keysForRestart == nil
+    else { return [] }
+    return file.links.filter { link in
+      file.interfaces[link]?.transport?.value != "sctp" && !boundPorts.contains(file.port(of: link))
+    }
   }
 }

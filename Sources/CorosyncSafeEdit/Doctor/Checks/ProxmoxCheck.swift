@@ -40,7 +40,7 @@ enum ProxmoxCheck: MachineCheck {
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
-      if proxmox.file != nil, machine.runsWithoutClusterName { return .found([namelessCluster]) }
+      if proxmox.file != nil, machine.runsWithoutClusterName { return namelessCluster(machine) }
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
       return .found([standalone(machine, stop: stop, start: start)])
     case .notJoined:
@@ -51,18 +51,19 @@ enum ProxmoxCheck: MachineCheck {
   }
 
   /// The cause for a pmxcfs that only looks standalone, and whose database is that of the cluster.
-  private static let namelessCluster = Cause(
-    kind: .pmxcfsNotJoined,
-    message: "corosync runs without a cluster_name, so pmxcfs lists no cluster",
-    advice: "make sure that corosync.conf has totem.cluster_name, then run: "
-      + "\(here: "corosync-edit restart")")
+  private static func namelessCluster(_ machine: MachineCheckInput) -> CausesOrSkipped {
+    let hasName = machine.configuration?.totem.clusterName != nil
+    return .problem(
+      .pmxcfsNotJoined, "corosync runs without a cluster_name, so pmxcfs lists no cluster",
+      advice: hasName ? nil : "add totem.cluster_name to corosync.conf",
+      steps: hasName ? [machine.step(.restart, "corosync-edit restart")] : [])
+  }
 
   /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
   private static func waiting(
     _ kind: Cause.Kind, _ absence: PmxcfsState.Absence, for unusableName: Cause
   ) -> [Cause] {
-    let advice = "correct /etc/hosts first, then run: \(here: "corosync-edit doctor")"
-    return [Cause(kind: kind, message: absence.message, advice: advice), unusableName]
+    [Cause(kind: kind, message: absence.message, advice: "correct /etc/hosts first"), unusableName]
   }
 
   /// Returns the cause for a node whose pmxcfs has a database of its own.
@@ -75,8 +76,7 @@ enum ProxmoxCheck: MachineCheck {
   ) -> Cause {
     var cause = Cause(kind: .pmxcfsLocal, message: PmxcfsState.Absence.standalone.message)
     if machine.hasOtherFile || machine.isChoiceOpen {
-      cause.advice = "corosync.conf must be repaired first: \(RepairCommand().line)"
-      cause.advisedRepair = RepairCommand()
+      cause.advice = "corosync.conf must be repaired first"
       return cause
     }
     let database = Pmxcfs.database.string
@@ -106,7 +106,9 @@ enum ProxmoxCheck: MachineCheck {
       return []
     }
     return Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
-      Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
+      Cause(
+        kind: .sharedFileUnreadable, message: $0,
+        cure: .steps([machine.step(.setting, "corosync-edit edit")]))
     }
   }
 
@@ -131,7 +133,11 @@ enum ProxmoxCheck: MachineCheck {
   /// corosync works in spite of that, but the web interface and migrations do not.
   private static func wrongName(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> Cause? {
     guard proxmox.file != nil else { return nil }
-    if let cause = RenamedOnlyNode.cause(machine.state, names: machine.names) { return cause }
+    if let cause = RenamedOnlyNode.cause(
+      on: machine.place.name, machine.state, names: machine.names)
+    {
+      return cause
+    }
     let shortName = machine.state.shortHostName
     guard let name = machine.node?.name?.value, name != shortName else { return nil }
     return Cause(

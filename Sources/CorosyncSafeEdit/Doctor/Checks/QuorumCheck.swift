@@ -10,22 +10,22 @@ enum QuorumCheck: MachineCheck {
     if quorum.isQuorate { return staleMembership(machine).map { .found([$0]) } ?? .sound }
     let reunion = adviceAgainstForcing(machine)
     let unasked = machine.unreachableAbsentNodes
-    let search =
-      unasked.isEmpty
-      ? ""
-      : "if the other nodes may be up, first add \(unasked.optionsForOtherAddresses); otherwise "
+    let search = unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
     let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
-      return .problem(
-        .waitsForAll,
-        "not quorate until all nodes have joined (wait_for_all)\(ending)",
-        advice: reunion
-          ?? "\(search)start the other nodes, or if they are powered off: "
-          + "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
-      )
+      let cancellation = machine.step(
+        .standalone, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
+        purpose: "only if the other nodes are powered off, stop waiting for them")
+      return .found([
+        Cause(
+          kind: .waitsForAll,
+          message: "not quorate until all nodes have joined (wait_for_all)\(ending)",
+          advice: reunion ?? "start the other nodes\(search)",
+          lastResort: reunion == nil ? cancellation : nil)
+      ])
     }
     let working = machine.others.filter { other in
-      other.state.cluster?.isQuorate == true && !other.state.runsExample
+      other.state.cluster?.isQuorate == true && !other.runsExample
         && other.state.cluster?.name == machine.state.cluster?.name
     }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
@@ -35,26 +35,27 @@ enum QuorumCheck: MachineCheck {
         advice:
           "get it to rejoin the quorate partition (\(list(working.map { escaped($0.label) })))")
     }
+    return .found([
+      Cause(
+        kind: .notQuorate, message: "the cluster has \(votes)\(ending)",
+        advice: reunion ?? "bring the other nodes back online\(search)",
+        lastResort: reunion == nil ? lowering(quorum, on: machine) : nil)
+    ])
+  }
+
+  /// Returns the step that gives quorum to the members alone.
+  private static func lowering(_ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput)
+    -> Step
+  {
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
     let rescue = WayToRegainQuorum(
       votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
-    let preparation =
-      if rescue.isBlockedByDevice(isWaiting: false) {
-        "on each surviving node: \(WayToRegainQuorum.silencingDevice); then: "
-      } else {
-        ""
-      }
-    var cause = Cause(
-      kind: .notQuorate, message: "the cluster has \(votes)\(ending)", advice: reunion)
-    if reunion == nil {
-      let objections = objectionsToLowerVotes(machine)
-      let command = rescue.command.appending(objections.flatMap { ["--force", $0.id] })
-      cause.advice =
-        "\(search)bring the other nodes back online, or if they are permanently lost: "
-        + "\(preparation)\(command)"
-      cause.risks = objections.map { "risk of --force \($0.id): \($0.message)" }
+    var purpose = "only if the other nodes are permanently lost"
+    if rescue.isBlockedByDevice(isWaiting: false) {
+      purpose += ", on each surviving node: \(WayToRegainQuorum.silencingDevice); then"
     }
-    return .found([cause])
+    return machine.step(.standalone, rescue.command, purpose: purpose)
+      .overriding(objectionsToLowerVotes(machine))
   }
 
   /// Returns the advice if an absent node shows signs of life, and so may have quorum itself.
@@ -96,13 +97,17 @@ enum QuorumCheck: MachineCheck {
       } else {
         "corosync was started without a quorum provider"
       }
-    let setting = machine.state.line("corosync-edit set quorum.provider \(name)")
-    let preparation = written == name ? "" : "run \"\(setting)\", then "
+    let step =
+      if written == name {
+        machine.step(.restart, "corosync-edit restart --if-needed")
+      } else {
+        machine.step(.setting, "corosync-edit set quorum.provider \(name)")
+      }
     return Cause(
       kind: .noQuorumProvider,
       message:
         "\(problem), so every partition acts as if it were quorate, and Pacemaker does not start",
-      advice: preparation + "restart corosync on all nodes")
+      cure: .steps([step]))
   }
 }
 

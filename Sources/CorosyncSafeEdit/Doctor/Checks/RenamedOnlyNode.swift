@@ -5,7 +5,7 @@ import CorosyncConf
 /// With no other node to consider, the machine can keep its new name.
 enum RenamedOnlyNode {
   /// Returns nil if the machine is in another state.
-  static func cause(_ state: MachineState, names: [String: [String]]?) -> Cause? {
+  static func cause(on label: String, _ state: MachineState, names: [String: [String]]?) -> Cause? {
     guard let proxmox = state.diagnostics.value?.proxmox, proxmox.absence == nil,
       let file = proxmox.file.map(state.configuration(of:)), file.nodes.count == 1
     else { return nil }
@@ -16,14 +16,18 @@ enum RenamedOnlyNode {
     ) { text in names?[text]?.compactMap { IPAddress($0) } }
     guard let host else { return nil }
     let old = escaped(host.node.label)
+    let steps = [
+      Step(.standalone, renaming(host, state), purpose: "to finish the rename"),
+      Step(.standalone, Cause.separation(of: name), purpose: "to stand alone instead"),
+    ]
     return Cause(
       kind: state.isRunning ? .hostNameDiffers : .nodeUnknown,
       message: "the host name is now \"\(escaped(name))\", but the cluster's only node is still "
         + "\"\(old)\", and any guests are in /etc/pve/nodes/\(old)",
-      advice: "restore the host name, or finish the rename: "
-        + "\(state.line(renaming(host, state))); to stand alone "
-        + "instead: \(state.line(Cause.separation(of: name))); after either, move the guests' "
-        + "files to /etc/pve/nodes/\(escaped(name))")
+      advice:
+        "restore the host name; to keep it instead, take one of the other steps, and move the "
+        + "guests' files to /etc/pve/nodes/\(escaped(name))",
+      cure: .steps(steps.map { $0.on(label, state) }))
   }
 
   private static func renaming(_ host: RenamedHost, _ state: MachineState) -> ShellCommand {

@@ -27,12 +27,13 @@ enum ServiceCheck: MachineCheck {
         .startLimit, "corosync failed repeatedly, and hit systemd's start limit",
         commands: ["systemctl reset-failed corosync"])
     }
-    if !isRunning, let cause = failure(of: service) { return .found([cause]) }
+    if !isRunning, let cause = failure(of: service, machine) { return .found([cause]) }
     if let process = machine.diagnostics?.process, ["inactive", "failed"].contains(service.active) {
       return .problem(
         .outsideService,
         "corosync (PID \(process)) was started outside of systemd, so corosync.service and "
-          + "its dependent units can't start",
+          + "its dependent units can't start"
+          + ManualStop.daemonOutsideSystemd.cost(on: machine.state),
         advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
@@ -46,7 +47,8 @@ enum ServiceCheck: MachineCheck {
   }
 
   /// Returns the way in which the last run failed; nil if it did not.
-  private static func failure(of service: SystemdUnitState) -> Cause? {
+  private static func failure(of service: SystemdUnitState, _ machine: MachineCheckInput) -> Cause?
+  {
     let signals = [4: "SIGILL", 6: "SIGABRT", 7: "SIGBUS", 8: "SIGFPE", 11: "SIGSEGV"]
     let ending: String
     switch service.result {
@@ -59,12 +61,17 @@ enum ServiceCheck: MachineCheck {
     case "timeout", "watchdog": ending = "hung, and systemd killed it"
     default: return nil
     }
-    let kind: Cause.Kind = service.hasFailedToStart ? .startFailed : .corosyncCrashed
-    return Cause(
-      // The reason that corosync has logged says more than its status.
-      kind: service.result == "exit-code" ? .startFailed : kind,
-      message: "corosync \(ending)\(service.hasFailedToStart ? " during startup" : "")",
-      advice: "to see why: journalctl -b -u corosync | corosync-edit explain -")
+    let message = "corosync \(ending)\(service.hasFailedToStart ? " during startup" : "")"
+    let advice = "to see why: journalctl -b -u corosync | corosync-edit explain -"
+    // The reason that corosync has logged says more than its status.
+    if service.result == "exit-code" {
+      return machine.ending(.startFailed, message, advice: advice)
+    }
+    // Another start would only crash again.
+    if service.hasFailedToStart {
+      return Cause(kind: .startFailed, message: message, advice: advice)
+    }
+    return machine.ending(.corosyncCrashed, message, advice: advice)
   }
 }
 

@@ -23,12 +23,12 @@ enum UnfinishedChangeCheck: MachineCheck {
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
-      commands: ["corosync-edit recover"], place: open.node)
+      steps: [machine.recovery(on: open.node)])
   }
 
   /// Puts the start of stopped daemons before `recover`, since only they can tell how a step has ended.
   private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
-    if cause.commands.isEmpty { return cause }
+    if cause.steps.isEmpty { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
     let stopped = machine.states.first { _, state in !state.isRunning && state.isMemberInJob }
     guard let (node, state) = stopped else { return cause }
@@ -45,7 +45,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     }
     return Cause(
       kind: cause.kind, message: "\(cause.message), and needs corosync on all members",
-      commands: commands, place: node)
+      cure: .steps([machine.step(.recovery, ShellCommand(inOrder: commands), on: node)]))
   }
 
   /// Returns the cause for a job that is unfinished on one of the machines.
@@ -58,9 +58,7 @@ enum UnfinishedChangeCheck: MachineCheck {
         kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished")
     }
     return (jobs.first(where: \.canResume) ?? jobs.first).map { node, job, _ in
-      Cause(
-        kind: .changeUnfinished, message: "\(job)", commands: ["corosync-edit recover"], place: node
-      )
+      Cause(kind: .changeUnfinished, message: "\(job)", cure: .steps([machine.recovery(on: node)]))
     }
   }
 
@@ -75,8 +73,8 @@ enum UnfinishedChangeCheck: MachineCheck {
     else { return nil }
     return Cause(
       kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
-      commands: series.isWorkedOn ? [] : ["corosync-edit recover"],
-      advice: "try again when it has finished", place: series.isWorkedOn ? nil : node)
+      advice: series.isWorkedOn ? "try again when it has finished" : nil,
+      cure: series.isWorkedOn ? .byHand : .steps([machine.recovery(on: node)]))
   }
 }
 
@@ -95,6 +93,15 @@ extension MachineCheckInput {
   /// The states, each with the name of its machine; the name is nil for the examined one.
   fileprivate var states: [(node: String?, state: MachineState)] {
     [(nil, state)] + others.filter { $0.kinship != .foreign }.map { ($0.label, $0.state) }
+  }
+
+  /// Returns a step for another machine, or with nil for the examined one.
+  fileprivate func step(_ work: Step.Work, _ command: ShellCommand, on node: String?) -> Step {
+    others.first { $0.label == node }.map(Step(work, command).on) ?? step(work, command)
+  }
+
+  fileprivate func recovery(on node: String?) -> Step {
+    step(.recovery, "corosync-edit recover", on: node)
   }
 
   /// The unfinished changes of the machines whose corosync runs.

@@ -68,6 +68,11 @@ extension IncidentAnalyzer {
   }
 
   private func text(ofPause pause: Entry, among causes: [Entry]) -> String {
+    if causes.contains(where: { $0.kind == .reload && abs($0.time - pause.time) < 3 }) {
+      return
+        "corosync on \(name(pause.node)) stood still for \(secondsText(pause.event.amount)) in "
+        + "a reload, as it does while a name server is slow"
+    }
     let text =
       "\(name(pause.node)) was paused or starved of CPU: corosync was not scheduled for "
       + secondsText(pause.event.amount)
@@ -140,7 +145,8 @@ extension IncidentAnalyzer {
           + "it crashed or hangs")
     }
     let isLostToAllOthers = scope == .node(node) || names.count == 2
-    guard isLostToAllOthers, !asked.contains(node) else { return nil }
+    // A node that is still a member on another link has not lost its power.
+    guard isLostToAllOthers, departure != nil, !asked.contains(node) else { return nil }
     return Beginning(
       .silence, on: node, at: start,
       "\(name(node)) stopped responding: it lost power or its network")

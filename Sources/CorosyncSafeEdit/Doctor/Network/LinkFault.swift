@@ -126,7 +126,9 @@ struct LinkFault {
     let down = samples.filter { !$0.works }
     let isDead = down.contains { $0.pongsReceived == 0 || !$0.isToldByDaemon }
     guard isDead else { return nil }
-    return down.allSatisfy(\.passesOtherPackets) ? .blocked : .cut
+    // If several devices have the address, the wrong one may be what answers.
+    let isBlocked = down.allSatisfy { $0.passesOtherPackets && $0.remoteDevices.count < 2 }
+    return isBlocked ? .blocked : .cut
   }
 
   /// The traffic in megabits a second from which on it may be the reason for slow answers.

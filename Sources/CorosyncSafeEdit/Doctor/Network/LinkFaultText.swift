@@ -167,6 +167,11 @@ struct LinkFaultText {
     }
     let walled =
       naming.isEmpty ? candidates.filter { $0.firewall != nil || $0.packetFilter.drops } : naming
+    if picture.usesMulticast, walled.isEmpty {
+      return .multicastLost(
+        "multicast does not pass \(way), while unicast does",
+        isSplit: picture.nodes.allSatisfy { $0.members?.count == 1 })
+    }
     let numbers = list(ports.map { "\($0)" })
     let listing = PacketFilterEvidence.commandsToShowRules(of: walled.map(\.packetFilter))
     let single = walled.count == 1 ? walled.first : nil

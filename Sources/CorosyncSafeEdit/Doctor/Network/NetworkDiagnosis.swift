@@ -50,8 +50,10 @@ struct NetworkDiagnosis {
     // A machine with two NICs in one network answers with both. So a second answer for a node whose
     // NICs are unknown is a proof only if it comes from another node.
     let known = Set(picture.nodes.flatMap(\.interfaces).compactMap(\.hardwareAddress))
-    let seenByOthers = picture.pathsWithSeveralAnswers(to: node).map {
-      (path: $0, address: $0.remoteAddress, devices: $0.remoteDevices.intersection(known))
+    let seenByOthers = picture.pathsWithSeveralAnswers(to: node).map { path in
+      let devices =
+        own.isEmpty ? path.remoteDevices.intersection(known) : path.remoteDevices.subtracting(own)
+      return (path: path, address: path.remoteAddress, devices: devices)
     }
     let seenByItself = (node.watch?.paths ?? []).map {
       (path: $0, address: $0.localAddress, devices: $0.localDevices.subtracting(own))
@@ -107,6 +109,11 @@ struct NetworkDiagnosis {
       } else {
         "for \(longest), until \(secondsText(last.age)) ago"
       }
+    if node.reloadAges.contains(where: { abs($0 - last.age - last.seconds) < 3 }) {
+      return Cause(
+        kind: .nodePaused, message: "corosync on \(subject) stood still in a reload \(when)",
+        advice: "it resolves host names there, so check how fast DNS answers on that machine")
+    }
     return Cause(
       kind: .nodePaused,
       message: "\(subject) is paused or starved of CPU: corosync was not scheduled \(when)",
@@ -126,7 +133,7 @@ struct NetworkDiagnosis {
         message:
           "corosync on \(node.name) sends to \(escaped(used)) on link \(path.link), but \(peer.name) uses "
           + escaped(real),
-        advice: "make corosync.conf, /etc/hosts and DNS agree on all nodes, then run doctor again")
+        advice: "make corosync.conf, /etc/hosts and DNS agree on all nodes")
     }
     return nil
   }
@@ -155,6 +162,11 @@ struct NetworkDiagnosis {
     let incident = picture.incidents.last { $0.isOfNetwork && picture.now - $0.end < 20 }
     let isLogged = (incident?.retransmits ?? 0) >= 10
     guard count >= 5 || (count > 0 && isLogged) else { return nil }
+    if picture.usesMulticast {
+      return .multicastLost(
+        "corosync messages are being lost while unicast passes, so multicast probably does not",
+        isSplit: false)
+    }
     let suspect = incident?.missingNode.flatMap(picture.node)
     return Cause(
       kind: .messagesLost,
@@ -194,6 +206,27 @@ struct NetworkDiagnosis {
           + "shows how it began")
     }
     return nil
+  }
+}
+
+extension Cause {
+  /// Returns the cause for the transport udp on a network that does not pass its multicast.
+  static func multicastLost(_ message: String, isSplit: Bool) -> Cause {
+    let conversion = Step(
+      .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast")
+    let risks = [
+      Objection(
+        forcedBy: Preflight.Check.quorum, "the cluster is changed without quorum", advice: ""),
+      Objection(
+        forcedBy: Preflight.Check.members,
+        "only this node is converted; doctor then repairs the others",
+        advice: ""),
+    ]
+    return Cause(
+      kind: .multicastLost, message: message,
+      advice:
+        "check IGMP snooping and the querier on the switches, and any filter between the nodes",
+      cure: .steps([conversion.overriding(isSplit ? risks : [])]))
   }
 }
 

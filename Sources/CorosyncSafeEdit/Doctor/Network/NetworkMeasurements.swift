@@ -19,6 +19,9 @@ struct NetworkMeasurements {
     var packetFilter = PacketFilterEvidence()
     var firewall: FirewallTool?
 
+    /// The seconds since each reload that it has logged.
+    var reloadAges: [Double] = []
+
     /// True if it could not be asked, and may be the sender of packets that can't be decrypted.
     var mayHaveOtherKey = false
 
@@ -62,6 +65,7 @@ struct NetworkMeasurements {
 
   /// False for udp and udpu, with which corosync knows only its members, and no links.
   var isKnet = true
+  var usesMulticast = false
 
   /// The highest good time for an answer, in milliseconds.
   var latencyLimit = 5.0
@@ -87,10 +91,13 @@ struct NetworkMeasurements {
     }.filter { !$0.samples.isEmpty }
   }
 
-  /// Returns the dead paths to a node with unknown NICs on which several devices answer ARP.
+  /// Returns the dead paths to a node on which several devices answer ARP, and not all are its own.
   func pathsWithSeveralAnswers(to node: Node) -> [PathSample] {
-    guard node.interfaces.allSatisfy({ $0.hardwareAddress == nil }) else { return [] }
-    return paths.filter { $0.peer == node.id && !$0.works && $0.remoteDevices.count > 1 }
+    let own = node.interfaces.compactMap(\.hardwareAddress)
+    return paths.filter { path in
+      path.peer == node.id && !path.works && path.remoteDevices.count > 1
+        && !path.remoteDevices.isSubset(of: own)
+    }
   }
 
   /// True if a node could not be asked, and no other node hears its corosync.

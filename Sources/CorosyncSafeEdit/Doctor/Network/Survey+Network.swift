@@ -3,14 +3,16 @@ import CorosyncConf
 extension Survey {
   /// Returns the network between some machines and the nodes of a file that were not found.
   ///
-  /// A path that is dead because its daemons have different files or keys is left out. `here` is the
-  /// label of the machine that messages call "this machine".
+  /// A path that is dead because its daemons have different files or keys is left out, and so are the
+  /// `unusable` links of each machine. `here` is the label of the one that messages call "this machine".
   func network(
-    of machines: [SurveyedMachine], with file: Configuration?, here: String? = nil
+    of machines: [SurveyedMachine], with file: Configuration?,
+    besides unusable: [String: Set<LinkNumber>] = [:], here: String? = nil
   ) -> NetworkMeasurements {
     guard let file else { return NetworkMeasurements(nodes: []) }
     var byID: [UInt32: SurveyedMachine] = [:]
     for machine in machines where machine.state.isRunning && !machine.runsExample {
+      if unusable[machine.label]?.isSuperset(of: file.links) == true { continue }
       let id = machine.state.nodeID ?? machine.node(in: file)?.id?.value
       if let id, byID[id.rawValue] == nil { byID[id.rawValue] = machine }
     }
@@ -19,6 +21,8 @@ extension Survey {
       var watch = diagnostics?.watch
       watch?.paths.removeAll { path in
         let link = LinkNumber(rawValue: path.link)
+        let ends = [machine, byID[path.peer]].compactMap { $0?.label }
+        if ends.contains(where: { unusable[$0]?.contains(link) == true }) { return true }
         // Nobody needs a path at addresses that the file does not have.
         guard file.links.contains(link), path.works || machine.hasLoaded(link, of: file) else {
           return true
@@ -31,7 +35,7 @@ extension Survey {
         id: id, label: machine.label, isHere: machine.label == here, watch: watch,
         members: machine.state.cluster?.members, interfaces: diagnostics?.interfaces ?? [],
         packetFilter: diagnostics?.packetFilter ?? PacketFilterEvidence(),
-        firewall: diagnostics?.firewall)
+        firewall: diagnostics?.firewall, reloadAges: diagnostics?.reloadAges ?? [])
     }
     let unmeasured = unseenNodes(of: file).compactMap { node in
       node.id.map { id in
@@ -43,6 +47,7 @@ extension Survey {
     var network = NetworkMeasurements(nodes: (measured + unmeasured).sorted { $0.id < $1.id })
     for link in file.links { network.ports[link.rawValue] = file.port(of: link) }
     network.isKnet = file.totem.transport == .knet
+    network.usesMulticast = file.totem.transport == .udp
     network.latencyLimit = file.latencyLimit(
       isProxmox: machines.contains { $0.diagnostics?.proxmox != nil })
     return network
@@ -51,6 +56,13 @@ extension Survey {
   /// Returns the nodes of a file of whose machines nothing was read.
   func unseenNodes(of file: Configuration) -> [Node] {
     absentNodes(of: file).filter { node in !partlyRead.contains { $0.label == node.label } }
+  }
+}
+
+extension MachineDiagnostics {
+  /// The seconds since each reload in the log.
+  fileprivate var reloadAges: [Double] {
+    eventLog.events.filter { $0.kind == .reload }.map { time - $0.time }
   }
 }
 

@@ -37,6 +37,9 @@ struct DaemonPlanner {
     }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
+    if machine.runs(file), machine.diagnostics?.unboundLinks(of: file).isEmpty == false {
+      return .restart()
+    }
     if isStuckBehindNetworkFault(machine) { return .cutOff }
     if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
     if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }

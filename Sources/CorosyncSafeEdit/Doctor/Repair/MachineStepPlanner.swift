@@ -25,7 +25,7 @@ struct MachineStepPlanner {
       steps.daemon = decision.action
       switch decision {
       case .cutOff: plan.cutOff.insert(machine.label)
-      case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine, after: steps)
+      case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
       case .reload(let objections), .restart(let objections): plan.objections += objections
       case .keep where membersReload && target.hasMember(machine): steps.daemon = .reload
       case .keep where startsDaemons && daemons.canReloadUnknownKey(on: machine):
@@ -37,7 +37,9 @@ struct MachineStepPlanner {
       if decision.joins {
         plan.expectedMembers.append(machine.label)
         addServices(to: &steps, on: machine)
-        if steps.startsCorosync { plan.warnings += warningsOfDisabledPacemaker(on: machine) }
+        if steps.startsCorosync {
+          plan.warnings += warningsOfDisabledPacemaker(on: machine) + warningsOfDevice(on: machine)
+        }
         // Unless nodes join, the reason for which Pacemaker was held back may still apply.
         if !touchesDaemons, isStillHeldBack(on: machine) {
           steps.startedServices.removeAll { $0 != .device }
@@ -48,6 +50,12 @@ struct MachineStepPlanner {
         .causes
       if !steps.isEmpty { plan.machines.append(steps) }
     }
+  }
+
+  /// Returns what is wrong with the file and the key of a machine that gets no steps.
+  func faultsOfFiles(on machine: SurveyedMachine) -> [Cause] {
+    RepairedFaults(machine: machine, steps: fileSteps(for: machine), action: nil, target: target)
+      .causes
   }
 
   private func fileSteps(for machine: SurveyedMachine) -> Steps {
@@ -80,7 +88,11 @@ struct MachineStepPlanner {
     }
     let pending = machine.pendingServices
     var services: [SystemService] = []
-    if file.quorum.device != nil, canStart(.device) { services.append(.device) }
+    if let device = file.quorum.device, canStart(.device),
+      machine.diagnostics?.lacksCertificates(for: device) != true
+    {
+      services.append(.device)
+    }
     let needsPacemaker =
       steps.startsCorosync && usesPacemaker(machine) || pending.contains(.pacemaker)
     if needsPacemaker, canStart(.pacemaker) { services.append(.pacemaker) }
@@ -110,6 +122,16 @@ struct MachineStepPlanner {
     ]
   }
 
+  private func warningsOfDevice(on machine: SurveyedMachine) -> [String] {
+    guard let device = file.quorum.device,
+      machine.diagnostics?.lacksCertificates(for: device) == true
+    else { return [] }
+    return [
+      "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped; "
+        + "afterwards, run: \(here: device.setupCommand)"
+    ]
+  }
+
   /// True if an earlier repair has held Pacemaker back, and it would still fence an absent node.
   private func isStillHeldBack(on machine: SurveyedMachine) -> Bool {
     guard machine.isPacemakerHeldBack else { return false }
@@ -128,17 +150,11 @@ struct MachineStepPlanner {
     }
   }
 
-  private func disabledCorosync(on machine: SurveyedMachine, after steps: Steps) -> Cause {
-    var cause = Cause(
+  private func disabledCorosync(on machine: SurveyedMachine) -> Cause {
+    Cause(
       kind: .corosyncNotStarted,
-      message: "corosync is not running, and is disabled, so a repair does not start it")
-    let start = machine.state.systemctl(.start)
-    if steps.replacedFile != nil || steps.replacesKey {
-      cause.advice = "once its files are repaired, \(machine.place.advice(toRun: start))"
-    } else {
-      cause.commands = [start]
-    }
-    return cause
+      message: "corosync is not running, and is disabled, so a repair does not start it",
+      commands: [machine.state.systemctl(.start)])
   }
 }
 

@@ -1,58 +1,58 @@
 import CorosyncConf
 
-/// A `doctor --fix` for advice, with the `--force` options without which it would be refused.
-struct RepairCommand: Hashable, Sendable {
+/// A `doctor --fix` for advice, with the answer of ``RepairPlanner`` to it.
+struct RepairCommand {
   /// The node that `--from` names; nil for none.
-  var source: String?
+  private let source: String?
 
   /// The checks that the advice overrides in any case, because its own words say when to.
-  var forced: Set<String> = []
+  private let forced: Set<String>
+
+  /// The words that tell it from other choices; nil for none.
+  var purpose: String?
 
   /// The objections to the plan; the command overrides those that can be overridden.
   private(set) var objections: [Objection] = []
 
-  /// True if other faults leave the repair nothing to do, or rule it out.
-  private(set) var isBlocked = false
+  /// The plan once they are overridden.
+  private(set) var plan: RepairPlan
 
-  init(source: String? = nil, forced: Set<String> = []) {
+  init(source: String? = nil, forced: Set<String> = [], in survey: Survey) {
     self.source = source
     self.forced = forced
-  }
-
-  /// Returns this command with the objections that a repair of these machines would raise.
-  func checked(against survey: Survey) -> RepairCommand {
-    var command = self
     var goal = RepairGoal(choice: source, forced: forced)
+    plan = RepairPlanner.plan(for: survey, goal)
     // An overridden check can let the plan reach more machines, and so meet more objections.
     while true {
-      let plan = RepairPlanner.plan(for: survey, goal)
-      let found = plan.objections
-      command.isBlocked = plan.isBlocked
-      command.objections = (command.objections + found).uniqued()
-      let names = Set(found.filter(\.isForcible).map(\.id))
-      if names.isSubset(of: goal.forced) { return command }
+      objections = (objections + plan.objections).uniqued()
+      let names = Set(plan.objections.filter(\.isForcible).map(\.id))
+      if names.isSubset(of: goal.forced) { return }
       goal.forced.formUnion(names)
+      plan = RepairPlanner.plan(for: survey, goal)
     }
   }
 
-  /// The options that the ``objections`` make necessary.
-  var neededOptions: [String] {
-    objections.filter(\.isForcible).map(\.id).uniqued().flatMap { ["--force", $0] }
+  /// The objections that no option overrides.
+  var refusals: [Objection] {
+    objections.filter { !$0.isForcible }.map { $0.prefixed("the repair has to wait") }
   }
 
-  /// The command as it is typed on this machine.
-  var line: ShellCommand {
+  /// The command, with the `--force` options without which it would be refused.
+  var step: Step {
     let options =
       (source.map { ["--from", $0] } ?? []) + forced.sorted().flatMap { ["--force", $0] }
-    return ShellCommandPrefix.here.line(Cause.repair.appending(options + neededOptions))
+    return Step(.repair, Cause.repair.appending(options), purpose: purpose)
+      .overriding(objections.filter(\.isForcible))
   }
+}
 
-  /// The risk of each option, or the reason why the repair is refused, with the way to avoid it.
-  var risks: [String] {
-    objections.map { objection in
-      let lead = objection.isForcible ? "risk of --force \(objection.id)" : "the repair is refused"
-      return "\(lead): \(objection)"
-        + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")
+extension RepairPlan.Question {
+  /// Returns the command for each of the ``candidates``.
+  func answers(in survey: Survey) -> [RepairCommand] {
+    candidates.map { candidate in
+      var answer = RepairCommand(source: candidate.source, in: survey)
+      answer.purpose = "to keep \(name(of: candidate))"
+      return answer
     }
   }
 }

@@ -38,7 +38,7 @@ extension RepairPlan {
     return lines + warnings.map { "warning: \($0)" }
   }
 
-  private static func name(of target: RepairTarget) -> String {
+  fileprivate static func name(of target: RepairTarget) -> String {
     let kind = target.isRunning ? "running configuration" : "configuration"
     let version = target.file.configVersion.map { version in
       target.isRaised ? ", with config_version raised to \(version)" : ", config_version \(version)"
@@ -48,22 +48,7 @@ extension RepairPlan {
 
   private static func lines(asking question: Question) -> [String] {
     let candidates = question.candidates
-    let isSplit = Set(candidates.map(\.working?.ids)).count > 1
     var lines = ["cannot choose a \(question.subject.rawValue): \(question.reason)"]
-    for candidate in candidates {
-      let command = question.commands[candidate.source] ?? RepairCommand(source: candidate.source)
-      let kept =
-        if question.subject == .key {
-          "the key of \(escaped(candidate.source))"
-        } else if isSplit, let partition = candidate.working {
-          "the partition of \(partition.names)"
-        } else {
-          name(of: candidate)
-        }
-      let condition = command.isBlocked ? " when the other faults are fixed" : ""
-      lines.append("  to keep \(kept)\(condition): \(command.line)")
-      lines += command.risks.map { "    \($0)" }
-    }
     guard let first = candidates.first else { return lines }
     for other in candidates.dropFirst() {
       let difference = LineDifference(
@@ -131,6 +116,16 @@ extension RepairPlan {
     let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
     if !started.isEmpty { titles.append("start \(names(started))") }
     return titles
+  }
+}
+
+extension RepairPlan.Question {
+  /// Returns what the user keeps with one of the ``candidates``, such as "the key of uno".
+  func name(of candidate: RepairTarget) -> String {
+    if subject == .key { return "the key of \(escaped(candidate.source))" }
+    let isSplit = Set(candidates.map(\.working?.ids)).count > 1
+    guard isSplit, let partition = candidate.working else { return RepairPlan.name(of: candidate) }
+    return "the partition of \(partition.names)"
   }
 }
 

@@ -50,9 +50,6 @@ package struct RepairPlan: Sendable {
 
     /// The reason, as one clause.
     let reason: String
-
-    /// The commands that give the answers, by their sources; empty until they have been checked.
-    var commands: [String: RepairCommand] = [:]
   }
 
   /// The file that the cluster should run; nil if there is none, or if the user has to choose.
@@ -96,6 +93,9 @@ package struct RepairPlan: Sendable {
 
   /// The faults of files, keys and daemons that the repair leaves, by the labels of their machines.
   var obstacles: [String: Cause] = [:]
+
+  /// The faults of files and keys on machines that an outside cause keeps out of the repair.
+  var postponed: [String: [Cause]] = [:]
 
   /// The change that has to end before a repair can be planned; nil if there is none.
   var awaitedChange: DoctorReport.Finding?

@@ -152,7 +152,11 @@ struct RepairPlanner {
     let daemons = DaemonPlanner(
       survey: survey, contents: running, target: target, key: key, goal: goal,
       machines: repairable.machines)
-    MachineStepPlanner(daemons: daemons, isSplitBrain: isSplitBrain).addSteps(to: &plan)
+    let steps = MachineStepPlanner(daemons: daemons, isSplitBrain: isSplitBrain)
+    steps.addSteps(to: &plan)
+    for machine in repairable.waiting {
+      plan.postponed[machine.label] = steps.faultsOfFiles(on: machine)
+    }
     planSharedFile(target, plan.expectedMembers.compactMap { survey[$0] })
     plan.edits = unloadedEdits(besides: chosen.file)
     plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)

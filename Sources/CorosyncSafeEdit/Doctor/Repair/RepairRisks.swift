@@ -113,13 +113,7 @@ struct RepairRisks {
       return
     }
     let staying = working.machines.filter { plan[$0.label]?.daemon != .restart }
-    let members = staying.compactMap { machine in
-      machine.facts.lookups.map { lookups in
-        MemberLookups(
-          node: machine.state.nodeID,
-          place: CommandPlace(name: machine.label, shell: machine.state.shell), lookups: lookups)
-      }
-    }
+    let members = staying.compactMap(\.memberLookups)
     let running = staying.first?.running?.configuration ?? target.file
     let pauses = members.compactMap { ReloadPause(of: $0, loading: [target.file], over: running) }
     if pauses.isEmpty { return }
@@ -198,7 +192,7 @@ struct RepairRisks {
       let objection = Objection(
         forcedBy: Preflight.Check.members,
         "it has quorum in a cluster of the same name, so starting the others risks a split brain",
-        advice: "stop corosync there, or leave the other nodes stopped")
+        advice: "leave the other nodes stopped, and add them to its cluster with \"node add\"")
       plan.objections.append(objection.on(machine.label))
     }
   }

@@ -4,6 +4,9 @@ import CorosyncConf
 struct RepairableMachines {
   private(set) var machines: [SurveyedMachine] = []
 
+  /// The nodes of the cluster that have to wait until the user has fixed an outside cause.
+  private(set) var waiting: [SurveyedMachine] = []
+
   /// The reasons, by the labels of the machines; faults that a ``MachineCheck`` explains have none.
   private(set) var exclusions: [String: Cause] = [:]
   private(set) var obstacles: [String: Cause] = [:]
@@ -32,7 +35,8 @@ struct RepairableMachines {
       if let cause = survey.removal(concerning: machine) ?? machine.exclusion(from: target, key) {
         exclusions[machine.label] = cause
       } else if !canRun(on: machine) {
-        continue
+        let isNode = machine.state.fileFault == nil && machine.node(in: file) != nil
+        if isNode { waiting.append(machine) }
       } else if let cause = obstacle(on: machine) ?? doubt(about: machine) {
         obstacles[machine.label] = cause
       } else {
@@ -41,6 +45,7 @@ struct RepairableMachines {
     }
     let core = mostConnected(among: able)
     machines = able.filter { !reachesOnlySome(of: core, from: $0) }
+    waiting += able.filter { reachesOnlySome(of: core, from: $0) }
   }
 
   /// False if the machine has a fault that the user has to correct first.
@@ -58,22 +63,23 @@ struct RepairableMachines {
   /// Returns the reason why the machine can't take the cluster's file.
   private func obstacle(on machine: SurveyedMachine) -> Cause? {
     if let refusal = machine.refusal {
-      var advice = "correct that, then try again"
-      if target.working == nil, machine.state.bytes != file.document.bytes,
+      guard target.working == nil, machine.state.bytes != file.document.bytes,
         machine.file?.isUsable == true
-      {
-        advice =
-          "that is the file of \(escaped(target.source)); correct it there, or keep this node's: "
-          + "\(here: "corosync-edit doctor --fix --from \(machine.label)")"
-      }
-      return Cause(kind: .fileRefused, message: refusal, advice: advice)
+      else { return Cause(kind: .fileRefused, message: refusal, advice: "correct that") }
+      let own = Step(
+        .standalone, "corosync-edit doctor --fix --from \(machine.label)",
+        purpose: "to keep the file of \(escaped(machine.label))")
+      return Cause(
+        kind: .fileRefused, message: refusal,
+        advice: "that is the file of \(escaped(target.source)); correct it there",
+        cure: .steps([own]))
     }
     guard let fault = machine.state.diskFault, machine.state.bytes != file.document.bytes else {
       return nil
     }
     return Cause(
       kind: .folderReadOnly, message: "corosync.conf can't be written: \(escaped(fault))",
-      advice: "correct that, then try again")
+      advice: "correct that")
   }
 
   /// Returns the working members, with the most other machines that one link connects to all of them.
@@ -105,11 +111,10 @@ struct RepairableMachines {
       !ConfigurationDifference(from: own, to: file, in: ["nodelist", "quorum"]).changes.isEmpty
     }
     guard hasOtherKey || hasOtherNodes == true else { return nil }
-    let repair = RepairCommand(forced: [Preflight.Check.members.rawValue])
     return Cause(
       kind: .fileDiffers,
       message: "its nodes, votes or key differ from those of \(escaped(target.source)), and "
         + "\(list(possibleCluster)) may have quorum with either",
-      advice: "if those nodes are down: \(repair.line)", advisedRepair: repair)
+      cure: .repairWithoutAbsentNodes)
   }
 }

@@ -16,7 +16,7 @@ extension Survey {
       case .unconfirmed where machine.isQuorate:
         cause = Cause(
           kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
-          commands: [machine.state.line("corosync-edit recover")])
+          cure: .steps([Step(.recovery, "corosync-edit recover").on(machine)]))
       case .unconfirmed, .stalled, nil: continue
       }
       return DoctorReport.Finding(node: machine.label, cause: cause)
@@ -62,15 +62,13 @@ extension Survey {
     // Members are not pinged.
     let answering = absentNodes(of: target.file).filter { isMember($0) || !isSilent($0) }
       .map(\.label)
-    let repair = RepairCommand(forced: [Preflight.Check.members.rawValue])
     return unreachable.filter { answering.contains($0.label) }.keyed(by: \.label).mapValues {
       node in
       Cause(
         kind: .machineAway,
         message:
           "it may run config_version \(version), which no reachable node has: \(node.failure)",
-        advice: "\(node.solution); to start with an older file anyway: \(repair.line)",
-        advisedRepair: repair)
+        advice: node.solution)
     }
   }
 }

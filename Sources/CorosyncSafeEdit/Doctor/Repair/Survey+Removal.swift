@@ -1,35 +1,69 @@
 import CorosyncConf
 
-/// The nodes of Proxmox VE that their cluster has removed, and whose `/etc/pve` is read-only for good.
+/// The nodes that their cluster has removed while they were away.
+///
+/// On Proxmox VE, their `/etc/pve` is read-only for good.
 extension Survey {
   /// Returns the cause if a machine is such a node, or is the member that shows it; otherwise nil.
   func removal(concerning machine: SurveyedMachine) -> Cause? {
-    let name = machine.state.shortHostName
-    if let member = member(thatHasRemoved: machine) {
-      return Cause(
-        kind: .nodeRemoved,
-        message: "node \"\(escaped(name))\" was removed: \(escaped(member.label)) runs "
-          + "config_version \(member.runningVersion) without it; reinstall it, as Proxmox "
-          + "recommends, or make it stand alone with its guests",
-        commands: [machine.state.line(Cause.separation(of: name))], isNote: true)
-    }
+    if let member = member(thatHasRemoved: machine) { return removal(of: machine, by: member) }
     // The last node of a cluster looks like another cluster to those that it has removed.
     guard machine.kinship == .foreign,
       machines.contains(where: { member(thatHasRemoved: $0)?.label == machine.label })
     else { return nil }
+    let resources = machine.activeResources.sorted().map { escaped($0) }
+    let work = resources.isEmpty ? "" : " and the resources \(list(resources))"
     return Cause(
-      kind: .nodeSeparated, message: "it runs the cluster, and is left alone", isNote: true)
+      kind: .nodeSeparated, message: "it has quorum, runs the cluster\(work), and is left alone",
+      isNote: true)
+  }
+
+  private func removal(of machine: SurveyedMachine, by member: SurveyedMachine) -> Cause {
+    let name = machine.state.shortHostName
+    var message = "node \"\(escaped(name))\" was removed: \(escaped(member.label)) runs "
+    let steps: [Step]
+    if machine.facts.proxmox == nil {
+      message += "the cluster without it"
+      let node = machine.configurations.first.flatMap(machine.node)
+      steps = node.map { [Step(.standalone, $0.additionCommand).on(member)] } ?? []
+    } else {
+      message +=
+        "config_version \(member.runningVersion) without it; reinstall it, as Proxmox recommends, "
+        + "or make it stand alone with its guests"
+      steps = [Step(.standalone, Cause.separation(of: name)).on(machine)]
+    }
+    return Cause(kind: .nodeRemoved, message: message, cure: .steps(steps), isNote: true)
   }
 
   private func member(thatHasRemoved machine: SurveyedMachine) -> SurveyedMachine? {
     // A move may have removed the node, and will add it again.
-    guard machine.repairRecord?.move == nil else { return nil }
-    guard machine.facts.proxmox != nil, machine.state.cluster?.isQuorate != true,
+    guard machine.repairRecord?.move == nil, machine.state.cluster?.isQuorate != true,
       let file = machine.sharedFile ?? machine.file
     else { return nil }
-    return machines.first { other in
-      other.label != machine.label
-        && other.state.hasRemoved(machine.state.shortHostName, whoseFileIs: file)
+    let others = machines.filter { $0.label != machine.label }
+    guard machine.facts.proxmox == nil else {
+      return others.first { $0.state.hasRemoved(machine.state.shortHostName, whoseFileIs: file) }
     }
+    return others.first { $0.kinship == .foreign && $0.hasGoneOn(without: machine, of: file) }
+  }
+}
+
+extension SurveyedMachine {
+  /// True if this machine has quorum with the name and the key of a file's cluster, in a file that
+  /// lacks another node; other tools don't raise `config_version` when they remove one.
+  fileprivate func hasGoneOn(without other: SurveyedMachine, of file: Configuration) -> Bool {
+    guard state.cluster?.isQuorate == true, let own = running?.configuration else { return false }
+    return own.totem.clusterName?.value == file.totem.clusterName?.value
+      && key(for: own)?.checksum == other.key(for: file)?.checksum && own.version >= file.version
+      && node(in: file) != nil && other.node(in: file) != nil && other.node(in: own) == nil
+  }
+}
+
+extension Node {
+  /// The command that adds this node of a former file again, and starts it.
+  var additionCommand: ShellCommand {
+    var options = addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
+    if addresses.texts.contains(where: { IPAddress($0) == nil }) { options.append("--keep-names") }
+    return "corosync-edit node add \(label) \(options) --start"
   }
 }

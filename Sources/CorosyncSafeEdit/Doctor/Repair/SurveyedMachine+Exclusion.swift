@@ -50,15 +50,29 @@ extension SurveyedMachine {
     let name = node.nameOrID ?? node.label
     let removal: ShellCommand =
       isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
-    let alternative =
-      switch (kinship, isProxmox) {
-      case (.foreign, false):
-        "to bring it back, stop corosync there, move its corosync.conf away, and repair again; "
-      case (.separated, true): "it can come back with \"pvecm add\" only after its removal; "
-      default: ""
-      }
-    return Cause(kind: .nodeSeparated, message: "\(sign), but is still in the nodelist")
-      .advising(removal, on: target.member, after: "\(alternative)to leave it out")
+    var cause = Cause(
+      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist",
+      cure: target.step(removal, purpose: "to leave it out"))
+    switch (kinship, isProxmox) {
+    case (.foreign, false): cause.advice = adviceToReturn(to: target.file)
+    case (.separated, true):
+      cause.details = ["it can come back with \"pvecm add\" only after its removal"]
+    default: break
+    }
+    return cause
+  }
+
+  /// Returns the way to make a machine that runs a cluster of its own a node of a file again.
+  private func adviceToReturn(to file: Configuration) -> String {
+    let advice =
+      "to bring it back, stop corosync there, and move its corosync.conf away"
+      + ManualStop.otherCluster.cost(on: state)
+    let hasClusterName = state.cluster?.name == file.totem.clusterName?.value
+    guard state.cluster?.isQuorate == true, hasClusterName || !activeResources.isEmpty else {
+      return advice
+    }
+    return
+      "to keep what runs there, add the other nodes to its cluster with \"node add\"; \(advice)"
   }
 
   /// Returns the reason why a file has no node for the machine; nil if its own file has none either,
@@ -74,20 +88,14 @@ extension SurveyedMachine {
       return Cause(
         kind: .nodeUnknown,
         message: "it is a node only in an edit that the members have not loaded",
-        advice: "apply that edit on a member, then repair again")
-    }
-    var options = node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
-    if node.addresses.texts.contains(where: { IPAddress($0) == nil }) {
-      options.append("--keep-names")
+        advice: "apply that edit on a member")
     }
     let name = escaped(node.nameOrID ?? node.label)
-    let cause = Cause(
+    let purpose = adviceToRenameKey(for: target.file, key) + "to add it again"
+    return Cause(
       kind: .nodeRemoved,
       message: "node \"\(name)\" is no longer in the nodelist, and is left alone",
-      isNote: true)
-    return cause.advising(
-      "corosync-edit node add \(node.label) \(options) --start", on: target.member,
-      after: adviceToRenameKey(for: target.file, key) + "to add it again")
+      cure: target.step(node.additionCommand, purpose: purpose), isNote: true)
   }
 
   /// Returns the step that comes before `node add`, which replaces no key; empty if none is needed.
@@ -99,22 +107,9 @@ extension SurveyedMachine {
   }
 }
 
-extension Cause {
-  /// Returns this cause with the advice to change the nodelist, which begins with its purpose.
-  fileprivate func advising(_ command: ShellCommand, on member: CommandPlace, after purpose: String)
-    -> Cause
-  {
-    var cause = self
-    cause.advice = "\(purpose), \(member.advice(toRun: command))"
-    cause.deferredAdvice =
-      "\(purpose) once the other nodes are healthy, \(member.advice(toRun: command))"
-    return cause
-  }
-}
-
 extension RepairTarget {
-  /// A node on which the nodelist can be changed.
-  fileprivate var member: CommandPlace {
-    working?.machines.first?.place ?? CommandPlace(name: "a member", shell: nil)
+  /// Returns a change of the nodelist; it has no step while no partition could make it.
+  fileprivate func step(_ command: ShellCommand, purpose: String) -> Cause.Cure {
+    .steps(working?.machines.prefix(1).map(Step(.nodelist, command, purpose: purpose).on) ?? [])
   }
 }

@@ -58,6 +58,9 @@ final class Surveyor {
   private static let parts = MachineState.Request(
     services: SystemService.stack, extras: [.workloads, .dependents])
 
+  /// The most addresses of one machine to which the routes are looked up.
+  private static let addressLimit = 32
+
   /// The time that the daemons get to agree on their members.
   static let settleLimit = Duration.seconds(15)
 
@@ -202,6 +205,8 @@ final class Surveyor {
     let (machines, missing) = reach.machines(at: [destination], from: id, state: state)
     if let failure = missing.first { throw Objection(message: escaped(failure.reason)) }
     contacts = machines.map { Contact(connection: $0) }
+    // If these don't resolve, the other nodes are looked for at the addresses in use.
+    request.hostNames.formUnion(machines[0].report.configuration?.hostNames ?? [])
     let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(request)), in: nil)
     // A failure shows again when the machine is read in full.
     contacts[0].machine = SurveyedMachine(
@@ -246,7 +251,7 @@ final class Surveyor {
     }
   }
 
-  /// Adds the key files and host names of the cluster's files; returns true if some are new.
+  /// Adds the key files, host names and addresses of the cluster; returns true if some are new.
   @discardableResult
   private func extendRequest() -> Bool {
     let before = request
@@ -255,7 +260,20 @@ final class Surveyor {
       request.hostNames.formUnion(
         file.nodes.flatMap(\.addresses.texts).filter { IPAddress($0) == nil })
     }
+    request.routeTargets = (request.routeTargets ?? []).union(routeTargets)
     return request != before
+  }
+
+  /// The addresses that nodes have in the files, and those to which machines may have moved.
+  private var routeTargets: [String] {
+    let machines = contacts.compactMap(\.machine)
+    let written = files.flatMap(\.nodes).flatMap(\.addresses.texts)
+    let listed = written.compactMap((machines.first?.facts.names ?? [:]).address)
+    let present = machines.flatMap { machine in
+      machine.state.ipAddresses.filter { !$0.isLoopback && !$0.isLinkLocal }.prefix(
+        Self.addressLimit)
+    }
+    return (listed + present).map(\.description)
   }
 
   // MARK: Who is who
@@ -413,7 +431,8 @@ final class Surveyor {
       let report = connection.report
       // This counts only if the machine turns out not to be the node.
       failures[label] = UnreachableNode(
-        label: label, reason: "its address leads to \(report.hostName)", advice: nil)
+        label: label, reason: "its address leads to \(report.hostName)", advice: nil,
+        isOtherMachine: true)
       if let position = contacts.firstIndex(where: { $0.isSameMachine(as: report) }) {
         contacts[position].names.append(label)
       } else {

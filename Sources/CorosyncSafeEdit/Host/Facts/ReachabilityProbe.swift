@@ -34,14 +34,20 @@ enum ReachabilityProbe {
   ///
   /// The lookup of each host name has the same limit.
   static func areSilent(_ targets: [SSHTarget], within limit: Duration) -> Bool {
-    func addresses(of host: String) -> [IPAddress] {
-      if let address = IPAddress(host) { return [address] }
-      return TimeLimitedCall.run(within: limit) { Resolver.system?.addresses(of: host) ?? [] } ?? []
-    }
     let places = targets.flatMap { target in
-      addresses(of: target.host).map { (address: $0, port: target.port ?? port) }
+      addresses(of: target.host, within: limit).map { (address: $0, port: target.port ?? port) }
     }.uniqued(on: \.address)
     return !places.isEmpty && answers(of: places, within: limit).allSatisfy { $0 == .none }
+  }
+
+  /// True if a machine answers at one of some addresses or host names within the limit.
+  static func isAnyAnswering(_ hosts: [String], within limit: Duration) -> Bool {
+    !answering(hosts.flatMap { addresses(of: $0, within: limit) }, within: limit).isEmpty
+  }
+
+  private static func addresses(of host: String, within limit: Duration) -> [IPAddress] {
+    if let address = IPAddress(host) { return [address] }
+    return TimeLimitedCall.run(within: limit) { Resolver.system?.addresses(of: host) ?? [] } ?? []
   }
 
   /// Returns the results of connections to ports, in their order.

@@ -69,7 +69,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     guard let renumbering = situation.renumbering,
       !perChange.forcedByCaller.contains(Preflight.Check.links.rawValue)
     else { return }
-    let check = RenumberedPathCheck(file: file, renumbering: renumbering, survey: survey)
+    let check = RenumberedPathCheck(
+      former: situation.edit.live, file: file, renumbering: renumbering, survey: survey)
     let objections = check.objections(surveyor)
     guard objections.isEmpty else { throw .objected(objections) }
   }
@@ -249,7 +250,10 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 extension PreparedRepair {
   /// Returns at least one reason why the plan has no steps for some machines.
   fileprivate func reasons(forLeavingOut labels: [String]) -> [Objection] {
-    let findings = plan.awaitedChange.map { [$0] } ?? diagnosis.faults(on: labels)
+    // The move itself corrects the addresses.
+    let findings =
+      plan.awaitedChange.map { [$0] }
+      ?? diagnosis.faults(on: labels).filter { $0.cause.cure != .move }
     guard findings.isEmpty else { return findings.map { Objection($0) } }
     return [
       Objection(

@@ -2,6 +2,8 @@ import CorosyncConf
 
 /// Tests if the machines of a renumbering reach each other at their new addresses.
 struct RenumberedPathCheck {
+  /// The files before and after the move.
+  let former: Configuration
   let file: Configuration
   let renumbering: Situation.Renumbering
   let survey: Survey
@@ -24,16 +26,20 @@ struct RenumberedPathCheck {
   }
 
   private var paths: [NewPath] {
-    let found = Set(file.nodes.filter { renumbering.nodes.contains($0.label) }.map(\.id?.value))
+    let found = Set(
+      file.nodes.filter { renumbering.nodes.contains($0.label) }.compactMap(\.id?.value))
     let ends = survey.locations(in: file)
       .filter { renumbering.links.contains($0.link) && found.contains($0.node) }
-    return ends.flatMap { near in
-      ends.compactMap { far in
-        guard far.link == near.link, far.node != near.node, let local = near.agreedAddress,
-          let remote = far.agreedAddress
-        else { return nil }
-        return NewPath(link: near.link, from: near.node, to: far.node, local: local, remote: remote)
+    let toAbsentNodes = NewPath.toOfflineNodes(from: found, changing: former, to: file)
+    return toAbsentNodes
+      + ends.flatMap { near in
+        ends.compactMap { far in
+          guard far.link == near.link, far.node != near.node, let local = near.agreedAddress,
+            let remote = far.agreedAddress
+          else { return nil }
+          return NewPath(
+            link: near.link, from: near.node, to: far.node, local: local, remote: remote)
+        }
       }
-    }
   }
 }

@@ -113,150 +113,33 @@ struct RenumberingReader: UsesEditContext {
   private func situation(_ suspicion: Suspicion, in survey: Survey, here: String)
     throws(SafeEditError) -> (Situation, RepairRecord.Move)?
   {
-    let isResumed = suspicion.move != nil
-    let choice = PartitionChoice(in: survey, preferring: suspicion.move?.member ?? here)
-    let kept = choice.kept
-    guard let base = base(for: suspicion, kept, survey, here: here),
-      let (nodes, file) = try renumbering(suspicion, of: base, kept, in: survey, here: here)
-    else { return nil }
-    if let objection = choice.objection { throw .objected([objection]) }
+    let wish = RenumberingPlan.Request(
+      wanted: suspicion.wanted, resumed: suspicion.move,
+      former: suspicion.move.map { configuration(Array($0.former)) },
+      forced: perChange.forcedByCaller, isTimed: perChange.confirmWithin != nil,
+      hasDaemon: cluster != nil)
+    guard let plan = try RenumberingPlan(for: wish, in: survey, here: here) else { return nil }
 
-    let content = document(file.configuration.document.bytes)
-    let running = survey.pinningOutdatedNames(in: base, runBy: kept)
+    let (base, running) = (plan.base, plan.running)
+    let content = document(plan.file.configuration.document.bytes)
     let isRunByMembers =
-      kept != nil && content.unversionedBytes == base.document.unversionedBytes
+      plan.kept != nil && content.unversionedBytes == base.document.unversionedBytes
       && running.document.bytes == base.document.bytes
     if isRunByMembers, methods.isEmpty { return nil }
     let candidate = isRunByMembers ? base : try raisingVersion(of: content, above: survey)
-    if kept == nil, !isResumed { try refuseNewerFiles(nodes.found, candidate) }
 
     var situation = Situation(
-      request: request, edit: try edit(from: base, runAs: running, to: candidate, kept),
-      warnings: file.notes)
+      request: request, edit: try edit(from: base, runAs: running, to: candidate, plan.kept),
+      warnings: plan.file.notes)
     // An interrupted last step may still be rolled back, which only a member can tell.
     if isRunByMembers, suspicion.move?.member == nil { situation.work = .nothing }
-    situation.renumbering = Situation.Renumbering(
-      nodes: nodes.found.map(\.label), members: kept?.machines.map(\.label) ?? [],
-      rivals: isResumed ? [] : choice.rivals, hasChoice: choice.candidates.count > 1,
-      links: Set(nodes.links + running.links(movedIn: candidate)).sorted(),
-      disputedNodes: kept?.disputedNodes(in: base, survey) ?? [])
-    let absent = nodes.absent.map(\.node.label)
+    situation.renumbering = plan.renumbering
+    let absent = plan.nodes.absent.map(\.node.label)
     let move = RepairRecord.Move(
       former: suspicion.move?.former ?? Data(base.document.bytes),
-      wanted: Data(candidate.document.bytes),
-      member: kept?.member(toChange: base, to: candidate, preferring: choice.member),
+      wanted: Data(candidate.document.bytes), member: plan.member,
       absent: absent.isEmpty ? nil : absent)
     return (situation, move)
-  }
-
-  /// Returns the nodes with their new file; nil for an ordinary change.
-  ///
-  /// Throws if the move can't include a node, and may not leave it out.
-  private func renumbering(
-    _ suspicion: Suspicion, of base: Configuration, _ kept: Partition?, in survey: Survey,
-    here: String
-  ) throws(SafeEditError) -> (RenumberedNodes, RenumberedFile)? {
-    let nodes = RenumberedNodes(
-      suspicion.wanted, over: base, resuming: suspicion.move, in: survey, here: here)
-    let isResumed = suspicion.move != nil
-    let file: RenumberedFile
-    do {
-      file = try RenumberedFile(suspicion.wanted, over: base, for: nodes.found, in: survey, kept)
-    } catch {
-      guard nodes.haveMoved else { return nil }
-      throw .edit(error)
-    }
-    guard isResumed || nodes.haveMoved || isCutOff(nodes, kept, from: base, to: file) else {
-      return nil
-    }
-    let objections =
-      nodes.unusable + nodes.objections(to: file) + objectionsToLeavingOut(nodes, of: base, kept)
-    if isResumed {
-      guard !objections.isEmpty else { return (nodes, file) }
-      let end = Objection(
-        message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
-      throw .objected(objections + [end])
-    }
-    // An ordinary change can be rolled back, and on Proxmox VE it needs no ssh.
-    if let kept, survey[here].map(kept.contains) == true {
-      let isTimed = perChange.confirmWithin != nil
-      if kept.ids.isSuperset(of: base.nodeIDs), isTimed || !objections.isEmpty { return nil }
-      if leavesNodesOut, kept.ids.count > 1, isTimed || !nodes.unusable.isEmpty { return nil }
-    }
-    guard !objections.isEmpty else { return (nodes, file) }
-    // Without a running corosync, the command can still change this node's file alone.
-    if cluster == nil, kept == nil, !leavesNodesOut, !objections.allSatisfy(\.isForcible) {
-      return nil
-    }
-    throw .objected(objections)
-  }
-
-  private var leavesNodesOut: Bool {
-    perChange.forcedByCaller.contains(Preflight.Check.members.rawValue)
-  }
-
-  /// True if nodes have to restart with the file, although no machine is seen to lack an address.
-  private func isCutOff(
-    _ nodes: RenumberedNodes, _ kept: Partition?, from base: Configuration, to file: RenumberedFile
-  ) -> Bool {
-    guard nodes.objections(to: file).isEmpty else { return false }
-    if nodes.areAllApart {
-      // A single node with quorum, or one whose user does without it, can make the change itself.
-      let needsOthers =
-        kept == nil && !perChange.forcedByCaller.contains(Preflight.Check.quorum.rawValue)
-      if nodes.absent.isEmpty || needsOthers { return true }
-    }
-    // The host names have their new addresses, and no daemon is left that uses the old ones.
-    let isDoneByNames =
-      request.move != nil && base.hasHostNames && base.links(movedIn: file.configuration).isEmpty
-    return isDoneByNames && kept == nil && nodes.found.contains { !$0.machine.state.isRunning }
-  }
-
-  private func objectionsToLeavingOut(
-    _ nodes: RenumberedNodes, of base: Configuration, _ kept: Partition?
-  ) -> [Objection] {
-    if nodes.absent.isEmpty { return [] }
-    let absent = AbsentNodes(nodes.absent.map(\.node), of: base, kept: kept)
-    if absent.canBeLeftOut, leavesNodesOut { return [] }
-    return nodes.absent.map { _, reason in
-      var objection: Objection
-      if absent.canBeLeftOut {
-        objection = Objection(
-          forcedBy: Preflight.Check.members, reason.message, advice: reason.advice)
-        objection.risk = absent.risk
-      } else {
-        objection = Objection(
-          id: reason.id, message: "\(reason.message); \(absent.lackOfMajority)",
-          advice: reason.advice)
-      }
-      objection.refusedLogin = reason.refusedLogin
-      return objection.on(reason.node)
-    }
-  }
-
-  /// Returns the file whose addresses change: the one that the members run, or else this node's.
-  ///
-  /// Nil if that is not known, or if the request would change more than its addresses.
-  private func base(for suspicion: Suspicion, _ kept: Partition?, _ survey: Survey, here: String)
-    -> Configuration?
-  {
-    var base = survey[here]?.file
-    if let kept {
-      let labels = Set(kept.machines.map(\.label))
-      let running = KnownContents(survey).running().filter { labels.contains($0.label) }
-      guard let content = running.winner(among: kept.ids.count)?.content, content.isComplete else {
-        return nil
-      }
-      base = content.file
-    }
-    // Between two steps the file has temporary links, or lacks the link or the node that moves.
-    if let former = suspicion.move.map({ configuration(Array($0.former)) }),
-      base?.links != former.links || base?.nodeIDs != former.nodeIDs
-    {
-      return former
-    }
-    guard let base else { return nil }
-    return kept == nil || suspicion.wanted.changesOnlyAddresses(of: base) ? base : nil
   }
 
   private func raisingVersion(of content: Document, above survey: Survey) throws(SafeEditError)
@@ -266,23 +149,6 @@ struct RenumberingReader: UsesEditContext {
     let inUse = try versions + context.copies().versions(in: [])
     let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
     return Configuration(try rethrowing(raise.apply(to: content), as: SafeEditError.edit))
-  }
-
-  /// Throws if a restart of all nodes with this node's file would undo a later change.
-  private func refuseNewerFiles(
-    _ nodes: [RenumberedNode], _ candidate: Configuration
-  ) throws(SafeEditError) {
-    let own = nodes.first?.file.version ?? 0
-    let objections = nodes.filter { node in
-      node.file.version > own
-        && !WantedAddresses.file(candidate).changesOnlyAddresses(of: node.file)
-    }.map { node in
-      Objection(
-        node: node.label,
-        message: "its file is newer than that of this node, and has other changes",
-        advice: "run this command there")
-    }
-    guard objections.isEmpty else { throw .objected(objections) }
   }
 
   /// Checks the new file by itself; what it means for running daemons, their nodes check later.

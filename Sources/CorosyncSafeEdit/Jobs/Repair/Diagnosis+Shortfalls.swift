@@ -40,7 +40,7 @@ extension Diagnosis {
     if unlisted.isEmpty { return nil }
     return Cause(
       kind: .membersDiffer, message: "its membership has \(list(unlisted)), which the file lacks",
-      advice: "stop corosync on that machine, or add it to the nodelist")
+      advice: "add that machine to the nodelist again, or finish its removal")
   }
 }
 

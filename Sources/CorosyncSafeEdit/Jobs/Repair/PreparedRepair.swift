@@ -118,16 +118,26 @@ package struct PreparedRepair {
 
   /// Carries the plan out; throws if the cluster has changed since, and nothing was done.
   package func run() throws(SafeEditError) -> RepairOutcome {
-    let findings = diagnosis.advised(diagnosis.repairFindings)
+    var outcome = try result()
+    outcome.causes = diagnosis.faults().filter { !$0.cause.isNote }
+    return outcome
+  }
+
+  private func result() throws(SafeEditError) -> RepairOutcome {
+    let findings = diagnosis.repairFindings
     if plan.question != nil || plan.hasWork && runner.options.isDryRun {
       let left = findings.filter { !$0.cause.isRepairable }
-      return RepairOutcome(plan.question == nil ? .dryRun : .needsChoice, plan, left, survey)
+      guard let question = plan.question else { return RepairOutcome(.dryRun, plan, left, survey) }
+      let answers = question.answers(in: survey).map(\.step)
+      return RepairOutcome(.needsChoice, plan, left, survey)
+        .followed(by: NextStep(action: .choose(answers, usual: nil)))
     }
     guard plan.hasWork else {
-      let left = findings.map(\.deferringRepair) + diagnosis.shortfalls(besides: findings)
+      let left = findings + diagnosis.shortfalls(besides: findings)
       var outcome = RepairOutcome(diagnosis.isHealthy ? .healthy : .incomplete, plan, left, survey)
       outcome.isWhole = diagnosis.isWhole(without: goal.move?.absent ?? [])
-      return outcome
+      return outcome.followed(
+        by: NextStepChooser(diagnosis: diagnosis, desk: surveyor.here).choose())
     }
     return outcome(of: try execute { $0.run() })
   }
@@ -170,15 +180,6 @@ package struct PreparedRepair {
     return RepairExecution(current, before, surveyor, runner, finishing: goal.move)
   }
 
-  /// True if the next repair can't do anything, or would repeat a question or a failed step.
-  private func wouldFailAgain(in state: Diagnosis, after execution: RepairExecution) -> Bool {
-    let next = state.plan
-    if next.isBlocked || execution.failures != execution.deferredStarts { return true }
-    // The user's choice has not reached all nodes.
-    if next.hasWork, RepairPlanner.plan(for: state.survey).question != nil { return true }
-    return next.machines.contains { $0.daemon == .start && plan[$0.label]?.startsCorosync == true }
-  }
-
   /// The repair has worked if a fresh survey shows a whole cluster, which has lost nothing.
   private func outcome(of execution: RepairExecution) -> RepairOutcome {
     var outcome: RepairOutcome
@@ -189,12 +190,11 @@ package struct PreparedRepair {
       let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
       var findings = execution.causesOfFailedJoins + after.repairFindings
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
-      findings = after.advised(findings + after.shortfalls(besides: findings))
-      if wouldFailAgain(in: after, after: execution) {
-        findings = findings.map(\.deferringRepair)
-      }
+      findings += after.shortfalls(besides: findings)
+      let chooser = NextStepChooser(diagnosis: after, desk: surveyor.here, failed: [.repair])
       outcome = RepairOutcome(
-        isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.description), survey)
+        isRepaired ? .repaired : .incomplete, plan, findings.uniqued(on: \.problem), survey
+      ).followed(by: chooser.choose())
       outcome.losses = losses
       outcome.isWhole = after.isWhole(without: goal.move?.absent ?? [])
       if let file = plan.target?.file {
@@ -244,13 +244,8 @@ extension Survey {
 }
 
 extension Diagnosis {
-  /// The findings about all machines; a lack of quorum is left out if another one explains it.
-  fileprivate var repairFindings: [Finding] {
-    if let change = plan.awaitedChange { return [change] }
-    let findings = findings(onClusterWith: labels)
-    let isExplained = findings.contains { $0.isBlocking && !$0.cause.isNote }
-    return findings.filter { !(isExplained && $0.cause.kind.isLackOfQuorum) }
-  }
+  /// The faults and notes; only the change that the repair has to wait for, if there is one.
+  fileprivate var repairFindings: [Finding] { plan.awaitedChange.map { [$0] } ?? faults() }
 
   /// True if no fault remains that costs a member or a vote.
   fileprivate var isHealthy: Bool {

@@ -64,14 +64,17 @@ public struct RepairOutcome: Sendable {
 
   package let plan: RepairPlan
 
+  /// The faults before the repair, as `doctor` lists them.
+  var causes: [DoctorReport.Finding] = []
+
+  /// The one thing to do about the ``remaining`` faults.
+  package private(set) var next = NextStep()
+
   /// The machines as they were seen last.
   var machines: [JobOutcome.Machine] = []
 
   /// The nodes between whose configurations the caller has to choose; empty if there is no choice.
   public var choices: [String] { plan.choices }
-
-  /// The risks of the `--force` options in the ``remaining`` faults, one line each.
-  package var risks: [String] { remaining.flatMap(\.cause.risks).uniqued() }
 
   /// True if the plan stops nodes that have quorum, or costs them their quorum for a while.
   public var interruptsQuorum: Bool { plan.interruptsQuorum }
@@ -98,6 +101,19 @@ public struct RepairOutcome: Sendable {
     }
   }
 
+  /// Returns this outcome with a next step, unless nothing is left to do.
+  func followed(by next: NextStep) -> RepairOutcome {
+    guard result == .needsChoice || remaining.contains(where: { !$0.cause.isNote }) else {
+      return self
+    }
+    var outcome = self
+    outcome.next = next
+    // A failure of the repair may have a cause that the survey afterwards does not show.
+    if case .nothing = next.action { outcome.next.action = .byHand(obstacles: []) }
+    outcome.remaining = remaining.map { $0.solved(by: next) }
+    return outcome
+  }
+
   /// What an incomplete repair has lost, has achieved and has left, one clause each.
   private var balance: [String] {
     var clauses = losses + gains
@@ -118,7 +134,7 @@ extension RepairOutcome: Encodable {
     let json: JSONObject = [
       "result": result, "summary": summary, "plan": plan, "choices": choices,
       "remaining": remaining, "reasons": reasons.map(\.description), "savedEdits": savedEdits,
-      "backups": backups, "losses": losses,
+      "backups": backups, "losses": losses, "causes": causes, "next": next,
     ]
     try json.encode(to: encoder)
   }

@@ -132,7 +132,9 @@ struct RestartPreflight {
   /// Returns the reasons why Pacemaker could stop resources or fence a node.
   private func objectionsOfPacemaker() throws(StepFailure) -> [Objection] {
     let states = try context.states(of: context.members, services: [.pacemaker])
-    var objections = pacemaker?.objections ?? []
+    // Pacemaker can't settle until this restart has given corosync a quorum provider.
+    let addsProvider = state.quorum == nil && change.new.quorum.provider != nil
+    var objections = addsProvider ? [] : pacemaker?.objections ?? []
     for (member, own) in zip(states, workloads) {
       let answers = own.value.pacemaker != nil
       if member.state[.pacemaker].isRunning == answers { continue }

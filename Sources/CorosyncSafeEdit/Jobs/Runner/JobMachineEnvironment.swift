@@ -23,6 +23,9 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
   /// not; empty if it does not say so at once.
   func connectedPeers(in file: Configuration) -> [NodeID]
 
+  /// Returns false only if the kernel has no route to an address from any address of this machine.
+  func hasRoute(to address: IPAddress) -> Bool
+
   /// Returns the ctime of a file, which `cp -p` can't preserve; nil if it can't be read.
   func changeTime(of path: String) -> Duration?
 
@@ -59,6 +62,8 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     let links = daemon?.linkCounters(of: file, waiting: .seconds(1)).map(\.link) ?? []
     return links.filter(\.isConnected).map(\.peer)
   }
+
+  func hasRoute(to address: IPAddress) -> Bool { RouteLookup.succeeds(to: address) }
 
   func changeTime(of path: String) -> Duration? { statusChangeTime(of: path) }
 

@@ -7,6 +7,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
     var keyPaths: Set<String> = []
     var hostNames: Set<String> = []
 
+    /// The addresses to which the machine may need a route; nil for none.
+    var routeTargets: Set<String>?
+
     /// The paths to test; nil for none.
     var paths: [PathProbe.Ends]?
   }
@@ -99,6 +102,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// The results of the requested paths, in their order; nil from earlier programs.
   var probes: [PathProbe.Result]?
+
+  /// Those of the requested addresses to which it has no route; nil from earlier programs.
+  var unroutable: [String]?
 
   /// The last changes of the file, newest first.
   var changes: [Change] = []

@@ -8,7 +8,7 @@ import Testing
 struct LateFaultCheckTests {
   private func causes(_ machine: ExaminedMachine) -> [Cause.Kind] {
     let name = machine.report.hostName
-    return Diagnosis(of: [machine.state], here: name).causes(on: name).map(\.kind)
+    return Diagnosis(of: [machine.state], here: name).faults(on: [name]).map(\.kind)
   }
 
   @Test(arguments: [(9000, true), (1500, false), (0, false)])

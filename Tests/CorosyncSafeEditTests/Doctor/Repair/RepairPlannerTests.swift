@@ -178,7 +178,7 @@ struct RepairPlannerTests {
   }
 
   @Test func anEmptiedFileIsNotTakenForTheExample() {
-    #expect(!Machine(file: "", members: [1]).surveyed(as: 1).state.runsExample)
+    #expect(!Machine(file: "", members: [1]).surveyed(as: 1).state.hasAndRunsExample)
   }
 
   @Test func aNodeThatIsOnlyInAnEditIsNotCalledRemoved() {
@@ -278,7 +278,7 @@ struct RepairPlannerTests {
     let member = Machine(file: edit, running: damaged, observed: observed)
     let diagnosis = diagnosis([member, member, member])
     #expect(!diagnosis.plan.hasWork && diagnosis.plan.target == nil)
-    let findings = diagnosis.findings(onClusterWith: diagnosis.labels)
+    let findings = diagnosis.report().causes
     #expect(findings.map(\.id) == ["running-file-lost"])
     #expect(findings.first?.commands == ["corosync-edit edit"])
   }
@@ -293,7 +293,7 @@ struct RepairPlannerTests {
     #expect(plan(alone, stopped, stopped).question?.reason.contains("crypto_cipher") == true)
     let chosen = plan(alone, stopped, stopped, from: "uno")
     #expect(chosen.objections.map(\.id).contains("encryption-switched-off"))
-    let question = plan(alone, stopped, stopped).lines(showsDifferences: false).joined()
+    let question = diagnosis([alone, stopped, stopped]).report().next.lines.joined()
     #expect(question.contains(" --force encryption-switched-off"), "\(question)")
     #expect(question.contains("risk of --force encryption-switched-off: "), "\(question)")
   }

@@ -143,6 +143,12 @@ struct RenumberedNodes {
   {
     let state = machine.state
     if let unreadable = state.unreadableFile { throw unreadable }
+    if machine.kinship == .own, machine.key(for: base)?.checksum != key {
+      let canBeRepaired = !machine.links(in: base).isEmpty
+      throw Objection(
+        message: "its key file is missing, or differs from this node's",
+        advice: "to correct that: \(here: canBeRepaired ? Cause.repair : "corosync-edit doctor")")
+    }
     guard let id = node.id?.value, let file = machine.file,
       machine.hasFiles(of: id, in: base, key: key)
     else {

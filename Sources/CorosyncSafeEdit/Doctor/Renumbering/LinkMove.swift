@@ -10,10 +10,13 @@ struct LinkMove {
   /// What is wrong, as one clause.
   let problem: String
 
-  /// The new addresses as the command takes them; nil if the user has to choose a network.
-  let addresses: LinkAddresses?
+  /// The new addresses as the command takes them, in the first network if there is a choice.
+  let addresses: LinkAddresses
 
-  /// The new addresses of the machines that were found, in the first network if there is a choice.
+  /// The networks between which the user has to choose, if there are several.
+  var networks: [IPNetwork] = []
+
+  /// The new addresses of the machines that were found.
   let targets: [NodeID: IPAddress]
 
   /// True if the host names in the file resolve to the new addresses on all machines.
@@ -22,8 +25,8 @@ struct LinkMove {
   /// The command, without the options that it needs besides the addresses.
   var command: ShellCommand {
     let command: ShellCommand = "corosync-edit link move \(link)"
-    guard let addresses, addresses.network == nil else {
-      return command.appending(["--network", addresses?.network?.description ?? "NETWORK"])
+    if let network = addresses.network {
+      return command.appending(["--network", networks.count > 1 ? "NETWORK" : "\(network)"])
     }
     let pairs = addresses.given.map { "\($0.key)=\($0.value)" }.sorted()
     return command.appending(pairs.flatMap { ["--addr", $0] })

@@ -113,8 +113,21 @@ struct LinkMoveFinder {
   /// Returns the machine's address in the link's network, if it has exactly one that is free.
   private func addressOnInterface(of entry: MovedNode, besides taken: Set<IPAddress>) -> IPAddress?
   {
-    let candidates = addressesInNetwork(of: entry).filter { !taken.contains($0) }
+    let inNetwork = addressesInNetwork(of: entry)
+    let candidates = (inNetwork.isEmpty ? addressesInOtherSubnet(of: entry) : inNetwork)
+      .filter { !taken.contains($0) }
     return candidates.count == 1 ? candidates[0] : nil
+  }
+
+  /// Returns a machine's addresses on the interface that the other nodes use for the link.
+  ///
+  /// A network in which those have an address too may have been there all along.
+  private func addressesInOtherSubnet(of entry: MovedNode) -> [IPAddress] {
+    let usual = unmoved.compactMap(\.interface)
+    let known = Set(usual.flatMap(\.addresses).compactMap(\.network))
+    return entry.interfaces.filter { own in usual.contains { $0.name == own.name } }
+      .flatMap(\.addresses).filter { !($0.network.map(known.contains) ?? true) }
+      .compactMap(\.address).filter { $0.family == entry.oldAddress.family && !$0.isLinkLocal }
   }
 
   private func state(of entry: MovedNode, at new: IPAddress) -> String {
@@ -144,7 +157,7 @@ struct LinkMoveFinder {
     return LinkMove(
       link: link, labels: labels,
       problem: problem("\(subject) \(verb) now in \(list(networks.map(\.description)))"),
-      addresses: networks.count == 1 ? LinkAddresses(network: first) : nil, targets: targets)
+      addresses: LinkAddresses(network: first), networks: networks, targets: targets)
   }
 
   /// True if the machines are in another network on the interface that the others use for the link.

@@ -1,0 +1,132 @@
+import CorosyncConf
+
+/// A rule by which a fault is left out of a report, because a listed one explains it.
+struct Consequence: Sendable {
+  /// Where the explaining fault has to be.
+  enum Scope {
+    case sameLink, sameMachine, anywhere
+
+    /// Each link of each machine that has answered, so that none of them can reach anything.
+    case everyLink
+  }
+
+  let symptom: @Sendable (Cause) -> Bool
+  let reason: @Sendable (Cause) -> Bool
+  let scope: Scope
+
+  private init(
+    _ symptom: @escaping @Sendable (Cause) -> Bool,
+    of reason: @escaping @Sendable (Cause) -> Bool, _ scope: Scope
+  ) {
+    self.symptom = symptom
+    self.reason = reason
+    self.scope = scope
+  }
+
+  private static func kind(_ kinds: Cause.Kind...) -> @Sendable (Cause) -> Bool {
+    { kinds.contains($0.kind) }
+  }
+
+  /// All rules; no fault is left out for any other reason.
+  static let table: [Consequence] = [
+    // The way in which corosync has ended matters only if nothing else explains it.
+    .init({ $0.kind.isOfStoppedDaemon }, of: { $0.kind.endsDaemon }, .sameMachine),
+    .init(kind(.corosyncFailed, .startFailed), of: kind(.corosyncCrashed), .sameMachine),
+    .init(kind(.startFailed), of: kind(.corosyncFailed), .sameMachine),
+    .init(kind(.corosyncNotStarted), of: { $0.kind.isEnding }, .sameMachine),
+
+    // Until a change has ended and pmxcfs answers, the files are expected to differ.
+    .init({ $0.isOfFiles }, of: kind(.changeUnfinished, .pmxcfsDead), .sameMachine),
+    .init({ $0.isSymptomOfEdit }, of: { $0.cure == .unloadedEdit }, .sameMachine),
+    .init({ $0.isSymptomOfMove }, of: { $0.isOfRecordedMove }, .anywhere),
+
+    // A move replaces the files, and writes addresses for the names on which machines disagree.
+    .init(kind(.addressMissing, .addressTaken), of: kind(.networkRenumbered), .sameLink),
+    .init({ $0.isReplacedByMove }, of: kind(.networkRenumbered), .sameMachine),
+    .init(kind(.nameDiffers), of: kind(.networkRenumbered), .anywhere),
+
+    .init(kind(.nameUnknown, .fileRefused, .nodeUnknown), of: kind(.nameServerDown), .sameMachine),
+    .init(kind(.nodePaused), of: kind(.nameServerDown, .nameServerSlow), .sameMachine),
+    .init(kind(.noRoute), of: kind(.interfaceDown, .cableOut), .sameLink),
+    .init({ $0.isOfDeadNode }, of: { $0.kind.isOfOwnLink }, .everyLink),
+    .init(kind(.portFiltered), of: kind(.addressOutdated), .sameMachine),
+    .init(kind(.bigFramesLost), of: kind(.mtuDiffers), .anywhere),
+
+    .init({ $0.kind.isLackOfQuorum }, of: { $0.bringsNodesBack }, .anywhere),
+    .init({ $0.waitsForAbsentNodes }, of: { $0.kind.isOfNetwork }, .anywhere),
+    .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
+  ]
+
+  /// Returns the findings that no other one explains.
+  ///
+  /// `machines` are the labels of those that have answered, and `links` those of the cluster.
+  static func removing(from findings: [Diagnosis.Finding], machines: [String], links: [LinkNumber])
+    -> [Diagnosis.Finding]
+  {
+    let faults = findings.filter { !$0.cause.isNote }
+    let rules = table.map { rule in (rule: rule, reasons: faults.filter { rule.reason($0.cause) }) }
+    return findings.filter { finding in
+      !rules.contains { rule, reasons in
+        guard !reasons.isEmpty, rule.symptom(finding.cause) else { return false }
+        guard rule.scope == .everyLink else {
+          return reasons.contains { rule.scope.connects($0, to: finding) }
+        }
+        return machines.allSatisfy { label in
+          Set(reasons.filter { $0.node == label }.compactMap(\.cause.link)).isSuperset(of: links)
+        }
+      }
+    }
+  }
+}
+
+extension Consequence.Scope {
+  fileprivate func connects(_ reason: Diagnosis.Finding, to symptom: Diagnosis.Finding) -> Bool {
+    // A fault of the whole cluster is one of each machine.
+    let shareMachine =
+      symptom.machines.isEmpty || !symptom.machines.isDisjoint(with: reason.machines)
+    return switch self {
+    case .anywhere, .everyLink: true
+    case .sameMachine: shareMachine
+    case .sameLink: shareMachine && symptom.cause.link == reason.cause.link
+    }
+  }
+}
+
+extension Cause {
+  /// True if a repair would replace a file or key, or load one.
+  fileprivate var isOfFiles: Bool {
+    let kinds: [Kind] = [
+      .exampleRuns, .fileMissing, .fileOutdated, .fileDiffers, .keyMissing, .keyDiffers,
+      .copyOutdated, .fileNotLoaded, .versionNotLoaded,
+    ]
+    return (isRepairable || cure == .unloadedEdit) && kinds.contains(kind)
+  }
+
+  var isSymptomOfEdit: Bool {
+    let kinds: [Kind] = [.fileNotLoaded, .versionNotLoaded, .fileRefused, .copyOutdated]
+    return cure != .unloadedEdit && kinds.contains(kind)
+  }
+
+  fileprivate var isReplacedByMove: Bool {
+    let ofContent: [Kind] = [
+      .fileOutdated, .fileDiffers, .copyOutdated, .fileNotLoaded, .versionNotLoaded,
+    ]
+    return isOfFiles && ofContent.contains(kind)
+      || [.addressOutdated, .membersDiffer].contains(kind)
+  }
+
+  /// True for what the machines show between two steps of a move.
+  fileprivate var isSymptomOfMove: Bool {
+    let kinds: [Kind] = [
+      .changeUnfinished, .addressMissing, .addressTaken, .nameDiffers, .nodeRemoved,
+      .pacemakerStopped, .deviceStopped, .pingTimersOutdated,
+    ]
+    return !isOfRecordedMove
+      && (isReplacedByMove || kind.isOfStoppedDaemon || kind.isLackOfQuorum || kinds.contains(kind))
+  }
+
+  /// True if Pacemaker is kept stopped on purpose.
+  fileprivate var waitsForAbsentNodes: Bool { kind == .pacemakerStopped && advice != nil }
+
+  fileprivate var bringsNodesBack: Bool { cure == .move || isRepairable && kind.isBlocking }
+}

@@ -1,0 +1,103 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The list of all that is wrong.
+extension Diagnosis {
+  /// Returns the findings about the whole cluster and about each machine, with their consequences.
+  func findings(ofChecks others: [Finding]) -> [Finding] {
+    var findings = causesOfCluster.map { Finding(node: nil, cause: $0) } + others
+    if isNetworkJudged { findings += network.findings + network.notes }
+    findings += labels.flatMap { label in causes(on: label).map { Finding(node: label, cause: $0) }
+    }
+    if let change = plan.awaitedChange, !findings.contains(where: { $0.id == change.id }),
+      filesDiffer || here == nil
+    {
+      findings.append(change)
+    }
+    return findings + [findingOfEdit(explaining: findings)].compactMap(\.self)
+  }
+
+  /// Returns the ``faults`` that concern some machines, or all; one that several see is listed once.
+  func faults(on labels: [String]? = nil) -> [Finding] {
+    var shared: Set<Cause.Kind> = []
+    return faults.filter { finding in
+      if let labels, finding.machines.isDisjoint(with: labels), !finding.cause.isOfRecordedMove {
+        return false
+      }
+      return !finding.cause.kind.isShared || shared.insert(finding.cause.kind).inserted
+    }
+  }
+
+  private func causes(on label: String) -> [Cause] {
+    guard var causes = results[label]?.causes else {
+      let cause = plan.obstacles[label] ?? missing.first { $0.label == label }?.cause(in: network)
+      return cause.map { [$0] } ?? []
+    }
+    // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
+    if plan.exclusions[label] != nil, label == named ?? here {
+      for index in causes.indices { causes[index].isNote = false }
+    }
+    guard moves.contains(where: { $0.labels.contains(label) }), let machine = survey[label],
+      let copy = commandToCopyFiles(to: machine)
+    else { return causes }
+    return causes.map { cause in
+      guard plan.postponed[label]?.contains(cause) == true else { return cause }
+      return Cause(
+        kind: cause.kind, message: cause.message, commands: [copy.line], place: copy.node)
+    }
+  }
+
+  /// Returns the way to give a renumbered machine the files without which the move refuses it.
+  ///
+  /// No repair does that, because the key goes only to machines that have a node's address.
+  private func commandToCopyFiles(to machine: SurveyedMachine) -> Step? {
+    guard let target = plan.target, let id = machine.node(in: target.file)?.id?.value,
+      let source = survey[plan.keyHolder ?? target.source], source.label != machine.label
+    else { return nil }
+    let key = source.key(for: target.file)?.checksum
+    let hasFile = machine.file?.isUsable == true && machine.file?.describesCluster == true
+    if hasFile, machine.hasFiles(of: id, in: target.file, key: key) { return nil }
+    let lacksKey = machine.key(for: target.file)?.checksum != key
+    let paths = [hasFile ? nil : source.state.path, lacksKey ? target.file.keyPath : nil]
+    let copies: [ShellCommand] = paths.compactMap(\.self).map { path in
+      "scp -p \(path) \(machine.label + ":" + path)"
+    }
+    return copies.isEmpty ? nil : Step(.standalone, ShellCommand(inOrder: copies)).on(source)
+  }
+
+  private var causesOfCluster: [Cause] {
+    if let question = plan.question {
+      return [.repairable(question.subject == .key ? .keyDiffers : .fileDiffers, question.reason)]
+    }
+    if let (label, file) = plan.incomplete, let member = survey[label] {
+      let desk = here.flatMap { survey[$0] }.flatMap { $0.isQuorate ? $0 : nil }
+      return [
+        Cause(
+          kind: .runningFileLost, message: "\(file.problem); add that to the rebuilt file",
+          cure: .steps([Step(.edit, Reconstruction.completion).on(desk ?? member)]))
+      ]
+    }
+    guard plan.sharedFile != nil else { return [] }
+    let path = Pmxcfs().sharedFile.string
+    let message =
+      if plan.keepsEditOfCopies {
+        "\(UnloadedEdit.summary(ofLeftBehind: path)); a repair keeps the edit, and updates that file"
+      } else {
+        "\(path) is not the configuration that the cluster should run"
+      }
+    return [.repairable(.copyOutdated, message)]
+  }
+
+  private var filesDiffer: Bool {
+    Set(machines.map(\.state.file)).count > 1
+      || machines.contains { $0.runsOwnCluster && $0.runningVersion != $0.file?.version }
+  }
+
+  /// False in the middle of a move, whose links are down on purpose until all nodes run its file.
+  private var isNetworkJudged: Bool {
+    guard hasRecordedMove else { return true }
+    return !filesDiffer && machines.allSatisfy(\.runsOwnCluster)
+      && Set(machines.map(\.memberIDs)).count > 1
+  }
+}

@@ -1,0 +1,53 @@
+import CorosyncConf
+
+/// The check that each machine has a route to the addresses that the other nodes have now.
+struct RouteCheck {
+  /// The cluster's file, with the new addresses of the machines that have moved.
+  let file: Configuration
+  let machines: [RenumberingCheck.Machine]
+  let moves: [LinkMove]
+  let survey: Survey
+
+  var findings: [DoctorReport.Finding] {
+    machines.flatMap { label, machine in
+      file.links.compactMap { link in
+        cause(on: link, of: label, machine).map { DoctorReport.Finding(node: label, cause: $0) }
+      }
+    }
+  }
+
+  private func cause(on link: LinkNumber, of label: String, _ machine: MachineCheckInput) -> Cause?
+  {
+    guard let own = file.nodes.first(where: { $0.label == label }) else { return nil }
+    let ownAddress = own.addresses[link].flatMap { machine.address($0.value) }
+    // The route returns with the address, unless the interface has got another one.
+    if ownAddress.map(machine.state.ipAddresses.contains) != true, machine.hasBareInterface {
+      return nil
+    }
+    let hasMoved = moves.contains { $0.link == link && $0.labels.contains(label) }
+    let targets: [IPAddress] = file.nodes.compactMap { node in
+      guard node !== own, let address = node.addresses[link].flatMap({ machine.address($0.value) })
+      else { return nil }
+      // Nobody needs a route to an address that its machine has lost, or may have left with the others.
+      let peer = machines.first { $0.label == node.label }?.input
+      return peer?.state.ipAddresses.contains(address) ?? !hasMoved ? address : nil
+    }
+    let refused = (machine.diagnostics?.watch?.paths ?? []).filter { $0.echo?.refusal == .noRoute }
+    let unroutable = (survey[label]?.facts.unroutable ?? []) + refused.compactMap(\.remoteAddress)
+    let missing = targets.map(\.description).filter(unroutable.contains)
+    if missing.isEmpty { return nil }
+    return Cause(
+      kind: .noRoute, message: "there is no route to \(list(missing, "or")), on link \(link)",
+      advice: "add the route in the network configuration; \"ip route\" shows those that exist",
+      link: link)
+  }
+}
+
+extension MachineCheckInput {
+  /// True if an interface has no address that a link could use, or if the interfaces are unknown.
+  fileprivate var hasBareInterface: Bool {
+    diagnostics?.interfaces.contains { interface in
+      !interface.isLoopback && interface.addresses.compactMap(\.address).allSatisfy(\.isLinkLocal)
+    } ?? true
+  }
+}

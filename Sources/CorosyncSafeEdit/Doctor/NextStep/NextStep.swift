@@ -1,0 +1,79 @@
+import CorosyncConf
+
+/// The one thing to do now about the faults of a cluster; encodes as the field `next` of `doctor`.
+package struct NextStep: Sendable {
+  enum Action: Sendable {
+    case nothing
+
+    /// The user fixes the outside causes; the obstacles say why a command has to wait for that.
+    case byHand(obstacles: [Objection])
+
+    /// The command's own planner accepts it now.
+    case run(Step)
+
+    /// Only the user knows which step is right; scripts get the `usual` one, if there is one.
+    case choose([Step], usual: Step?)
+  }
+
+  var action = Action.nothing
+
+  /// The faults that the steps correct.
+  var solved: [Cause] = []
+
+  /// True if other faults remain afterwards.
+  var leavesFaults = false
+
+  /// The way to force quorum; nil if there is quorum, or a better way to get it.
+  var lastResort: Step?
+
+  var steps: [Step] {
+    switch action {
+    case .nothing, .byHand: []
+    case .run(let step): [step]
+    case .choose(let steps, _): steps
+    }
+  }
+
+  /// The step that needs no choice, or the usual one of a choice.
+  var usualStep: Step? {
+    if case .choose(_, let usual) = action { usual } else { steps.first }
+  }
+
+  /// The step as text; empty if there is nothing to do.
+  package var lines: [String] { linesOfAction + (lastResort?.lines ?? []) }
+
+  private var linesOfAction: [String] {
+    let doctor = ShellCommandPrefix.here.line("corosync-edit doctor")
+    let byHand = "fix the causes above, then run: \(doctor)"
+    var offers = steps.map(\.lines)
+    switch action {
+    case .nothing: return []
+    case .byHand(let obstacles):
+      let reasons = obstacles.flatMap { obstacle in
+        ["note: \(obstacle)"] + (obstacle.advice.isEmpty ? [] : ["  hint: \(obstacle.advice)"])
+      }
+      return reasons + ["next step:", "  \(byHand)"]
+    case .choose where solved.allSatisfy(\.isOutside): offers.insert([byHand], at: 0)
+    case .run, .choose: break
+    }
+    let heading = offers.count > 1 ? "next step, one of:" : "next step:"
+    let ending = leavesFaults ? ["other faults remain; afterwards, run: \(doctor)"] : []
+    return [heading] + offers.joined().map { "  \($0)" } + ending
+  }
+}
+
+extension NextStep: Encodable {
+  private var actionName: String {
+    switch action {
+    case .nothing: "nothing"
+    case .byHand: "by-hand"
+    case .run: "run"
+    case .choose: "choose"
+    }
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    let json: JSONObject = ["action": actionName, "steps": steps, "lastResort": lastResort]
+    try json.encode(to: encoder)
+  }
+}

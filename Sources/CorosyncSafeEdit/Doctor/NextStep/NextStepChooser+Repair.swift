@@ -1,0 +1,96 @@
+import CorosyncConf
+
+/// The steps that are a `doctor --fix`, or that keep an edit which it would discard.
+extension NextStepChooser {
+  private var repairable: [Cause] { causes { $0.isRepairable || $0.cure == .unloadedEdit } }
+
+  func repair() -> Verdict {
+    if repairable.isEmpty, plan.machines.isEmpty { return .noWork }
+    if failed.contains(.repair) { return .heldBack() }
+    // Without asking the other nodes, nobody knows what a repair would do.
+    guard diagnosis.isPlanKnown else {
+      return .accepted(.run(Step(.repair, Cause.repair)), solving: repairable)
+    }
+    if let question = plan.question { return choice(for: question) }
+    guard plan.hasWork else { return .heldBack() }
+
+    let answer = RepairCommand(source: diagnosis.sourceToName, in: survey)
+    let step = isHeldBack(answer) ? nil : answer.step
+    if !diagnosis.edits.isEmpty { return choice(ofKeepingEditOr: step) }
+    return step.map { .accepted(.run($0), solving: repairable) } ?? .heldBack(answer.refusals)
+  }
+
+  /// The repair of machines that are left alone because absent nodes may have quorum.
+  func repairWithoutAbsentNodes() -> Verdict {
+    let waiting = causes { $0.cure == .repairWithoutAbsentNodes }
+    if waiting.isEmpty { return .noWork }
+    var answer = RepairCommand(forced: [Preflight.Check.members.rawValue], in: survey)
+    answer.purpose = "if the absent nodes are down"
+    guard !failed.contains(.repair), !lacksSSH, !isHeldBack(answer) else { return .heldBack() }
+    return .accepted(.choose([answer.step], usual: nil), solving: waiting + repairable)
+  }
+
+  private func isHeldBack(_ repair: RepairCommand) -> Bool {
+    let wouldFail = repair.plan.machines.contains { machine in
+      machine.startsCorosync && failsToStart(on: machine.label) || isCutOff(machine.label)
+    }
+    let ofSSH = [Preflight.Check.members, .quorum].map(\.rawValue)
+    let isForcedByCause = repair.objections.contains { objection in
+      objection.id == ReloadPause.checkName || lacksSSH && ofSSH.contains(objection.id)
+    }
+    return repair.plan.isBlocked || wouldFail || isForcedByCause
+  }
+
+  /// True if a listed fault of the network would keep a machine from joining after its repair.
+  private func isCutOff(_ label: String) -> Bool {
+    let own = faults.filter { $0.machines.contains(label) && $0.cause.kind.isOfNetwork }
+    if own.isEmpty { return false }
+    let lost = Set(own.filter(\.cause.kind.isOfOwnLink).compactMap(\.cause.link))
+    return plan.cutOff.contains(label)
+      || lost.isSuperset(of: survey[label]?.configurations.first?.links ?? Array(lost))
+  }
+
+  private func choice(for question: RepairPlan.Question) -> Verdict {
+    let answers = question.answers(in: survey)
+    let steps = answers.filter { !isHeldBack($0) }.map(\.step)
+    // A choice that an outside cause narrows would not be the user's.
+    let hasFixableCause = !causes { $0.isOutside && $0.kind.isBlocking && !$0.isOfDeadNode }.isEmpty
+    if steps.isEmpty || steps.count < answers.count && hasFixableCause {
+      return .heldBack(answers.flatMap(\.refusals).uniqued())
+    }
+    return .accepted(.choose(steps, usual: nil), solving: repairable)
+  }
+
+  /// Offers to apply the members' edits, or else to discard them with a repair.
+  private func choice(ofKeepingEditOr repair: Step?) -> Verdict {
+    // Every change is refused while the key files differ.
+    let keeping =
+      plan.machines.contains(where: \.replacesKey) ? [] : advisedEdits.compactMap(\.step)
+    // The members that can't be asked may have the edit too.
+    let isKnown = plan.target?.working?.unreachedMembers.isEmpty != false
+    let isValid = diagnosis.edits.contains(where: \.file.isUsable)
+    guard var discard = repair, isKnown || !isValid else {
+      return keeping.isEmpty
+        ? .heldBack() : .accepted(.choose(keeping, usual: keeping.first), solving: repairable)
+    }
+    if keeping.isEmpty { return .accepted(.run(discard), solving: repairable) }
+    discard.purpose = "to discard the edit instead"
+    // An edit that all members have was meant to be loaded; one on some of them may be a mistake.
+    let usual = diagnosis.editOfAllMembers == nil ? discard : keeping[0]
+    return .accepted(.choose(keeping + [discard], usual: usual), solving: repairable)
+  }
+}
+
+extension UnloadedEdit {
+  /// The step that applies or corrects the edit; nil if this node has none.
+  fileprivate var step: Step? {
+    switch verdict {
+    case .applicable(let command, _):
+      Step(.edit, typed: command, purpose: "to apply the edit of \(place)")
+    case .wrong(let reason, let correction?):
+      Step(
+        .edit, typed: correction, purpose: "to correct the edit, which can't be loaded (\(reason))")
+    case .wrong, .blocked, nil: nil
+    }
+  }
+}

@@ -1,0 +1,162 @@
+import CorosyncConf
+
+/// Finds the first kind of work that has something to do, and that its planner accepts.
+///
+/// An outside cause holds back a step that would be refused for it, fail on it, or need `--force`
+/// because of it. A dead node does not.
+struct NextStepChooser {
+  /// The answer for one kind of work.
+  enum Verdict {
+    case noWork
+    case accepted(NextStep.Action, solving: [Cause])
+
+    /// The work has to wait; without objections, the listed faults are the reason.
+    case heldBack([Objection] = [])
+  }
+
+  let diagnosis: Diagnosis
+
+  /// The label of the machine on which the user types the command.
+  let desk: String?
+
+  /// The ``Diagnosis/edits`` with their advice; empty if this machine can't apply them.
+  var advisedEdits: [UnloadedEdit] = []
+
+  /// The work that has just been tried, which is not advised again without a new diagnosis.
+  var failed: Set<Step.Work> = []
+
+  var survey: Survey { diagnosis.survey }
+  var plan: RepairPlan { diagnosis.plan }
+  var faults: [Diagnosis.Finding] { diagnosis.faults.filter { !$0.cause.isNote } }
+
+  func choose() -> NextStep {
+    if faults.isEmpty { return NextStep() }
+    var obstacles: [Objection] = []
+    for verdict in order {
+      switch verdict() {
+      case .noWork: continue
+      case .heldBack(let objections): obstacles += objections
+      case .accepted(let action, let solved):
+        let leavesFaults = faults.contains { !solved.contains($0.cause) }
+        return NextStep(action: action.seen(from: desk), solved: solved, leavesFaults: leavesFaults)
+      }
+    }
+    return NextStep(action: .byHand(obstacles: obstacles), lastResort: lastResort)
+  }
+
+  private var order: [() -> Verdict] {
+    let unfinished = causes { $0.kind == .changeUnfinished }
+    // `recover` needs the daemons that a repair starts, and nothing else is accepted before it.
+    if !unfinished.isEmpty {
+      return unfinished.contains(where: \.isRepairable) ? [repair] : [recovery]
+    }
+    // A move goes first if the repair would only ask, or would restart daemons in vain.
+    let movesFirst = plan.machines.isEmpty || survey.hasNamesBeyondRepair(in: plan.target)
+    return (movesFirst ? [move, repair] : [repair, move]) + [repairWithoutAbsentNodes, otherWork]
+  }
+
+  func causes(where condition: (Cause) -> Bool) -> [Cause] { faults.map(\.cause).filter(condition) }
+
+  /// True if ssh fails on a machine that is not known to be down.
+  var lacksSSH: Bool {
+    faults.contains { [.notAsked, .machineAway].contains($0.cause.kind) && !$0.cause.isOfDeadNode }
+  }
+
+  /// True if an outside cause would make a start of corosync fail on a machine.
+  func failsToStart(on label: String) -> Bool {
+    faults.contains { fault in
+      fault.machines.contains(label) && fault.cause.isOutside && fault.cause.kind.preventsStart
+    }
+  }
+
+  // MARK: Unfinished changes
+
+  private func recovery() -> Verdict {
+    let unfinished = causes { $0.kind == .changeUnfinished }
+    guard let step = unfinished.flatMap(\.steps).first else { return .heldBack() }
+    // A move only goes forward, and would fail just as it did.
+    if unfinished.contains(where: \.isOfRecordedMove), !causes(where: \.kind.isOfNetwork).isEmpty {
+      return .heldBack()
+    }
+    return .accepted(.run(step), solving: unfinished)
+  }
+
+  // MARK: Moves
+
+  private func move() -> Verdict {
+    guard let move = diagnosis.moves.first, let desk = desk ?? diagnosis.labels.first else {
+      return .noWork
+    }
+    let link = causes { $0.link == move.link }
+    if lacksSSH || link.contains(where: \.kind.isOfNetwork)
+      || move.labels.contains(where: failsToStart)
+    {
+      return .heldBack()
+    }
+    do {
+      let steps = try MoveAdvisor(move: move, survey: survey).steps(at: desk)
+      return .accepted(.offering(steps), solving: link.filter { $0.cure == .move })
+    } catch {
+      return .heldBack(error.reasons)
+    }
+  }
+
+  // MARK: Steps that the checks have named
+
+  private func otherWork() -> Verdict {
+    // A fault that can also be fixed by hand only has alternatives, which come last.
+    let candidates = faults.filter { !$0.cause.steps.isEmpty }.sorted { first, second in
+      first.cause.isOutside == second.cause.isOutside
+        ? first.cause.steps[0].work < second.cause.steps[0].work : second.cause.isOutside
+    }
+    for fault in candidates {
+      let steps = fault.cause.steps.compactMap { accepted($0, for: fault) }
+      if steps.isEmpty { continue }
+      let commands = fault.cause.steps.map(\.command)
+      return .accepted(.offering(steps), solving: causes { $0.steps.map(\.command) == commands })
+    }
+    return .noWork
+  }
+
+  /// Returns a step with the options that it needs; nil if the state of the cluster rules it out.
+  func accepted(_ step: Step, for fault: Diagnosis.Finding) -> Step? {
+    if step.work <= .standalone { return step }
+    let absent = faults.filter { $0.cause.isOfDeadNode || $0.cause.kind == .nodeSeparated }
+      .compactMap(\.node).filter { $0 != fault.node }
+    let excused = absent + (step.work == .nodelist ? [fault.node].compactMap(\.self) : [])
+    let isBlocked = faults.contains { other in
+      other.isBlocking && other.cause.kind != fault.cause.kind
+        && !(other.node.map(excused.contains) ?? false)
+    }
+    guard !isBlocked, !lacksSSH, diagnosis.isWhole(without: excused) else { return nil }
+    if absent.isEmpty { return step }
+    // All nodes need the certificates of a device.
+    guard step.work != .device else { return nil }
+    let risk = "\(list(absent.map { escaped($0) })) will miss the change"
+    return step.overriding([Objection(forcedBy: Preflight.Check.members, risk, advice: "")])
+  }
+
+  /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.
+  private var lastResort: Step? {
+    let stranded = faults.first { fault in
+      fault.cause.lastResort != nil && !faults.contains { $0.isBlocking && $0.node == fault.node }
+    }
+    return stranded?.cause.lastResort?.seen(from: desk)
+  }
+}
+
+extension NextStep.Action {
+  /// A single step without a purpose needs no choice.
+  static func offering(_ steps: [Step]) -> Self {
+    steps.count == 1 && steps[0].purpose == nil ? .run(steps[0]) : .choose(steps, usual: nil)
+  }
+
+  fileprivate func seen(from desk: String?) -> Self {
+    switch self {
+    case .nothing, .byHand: self
+    case .run(let step): .run(step.seen(from: desk))
+    case .choose(let steps, let usual):
+      .choose(steps.map { $0.seen(from: desk) }, usual: usual?.seen(from: desk))
+    }
+  }
+}

@@ -1,0 +1,97 @@
+import CorosyncConf
+
+/// A command that corrects faults: one of ours, or the vendor's command for the same job.
+struct Step: Hashable, Sendable {
+  /// The kinds of work, in the order in which they are advised.
+  enum Work: Comparable {
+    case recovery, repair, move, edit
+
+    /// It concerns one machine, or mends a split itself, and so needs nothing of the other nodes.
+    case standalone
+
+    // The cluster has to be whole for these.
+    case nodelist, setting, restart, device
+  }
+
+  let work: Work
+
+  /// The command without `sudo`, the program's path and `--ssh`, which ``line`` adds.
+  private(set) var command: ShellCommand
+
+  /// The label of the machine on which to run it; nil for this one.
+  private(set) var node: String?
+  private var shell: ShellCommandPrefix? = .here
+
+  /// The words that tell it from other choices, such as "to discard the edit"; nil for none.
+  var purpose: String?
+
+  /// The risk of each option that overrides a check, one line each.
+  var risks: [String] = []
+
+  init(_ work: Work, _ command: ShellCommand, purpose: String? = nil) {
+    self.work = work
+    self.command = command
+    self.purpose = purpose
+  }
+
+  /// Creates a step from a command line that is ready to be typed on this machine.
+  init(_ work: Work, typed line: ShellCommand, purpose: String) {
+    self.init(work, line, purpose: purpose)
+    shell = nil
+  }
+
+  /// Returns this step for another machine.
+  func on(_ label: String, _ state: MachineState) -> Step {
+    var step = self
+    step.node = label
+    step.shell = state.shell
+    return step
+  }
+
+  func on(_ machine: SurveyedMachine) -> Step { on(machine.label, machine.state) }
+
+  /// Returns this step as it is printed on a machine.
+  func seen(from desk: String?) -> Step {
+    var step = self
+    if node == desk { step.node = nil }
+    return step
+  }
+
+  /// Returns this step with the `--force` options for some objections, and with their risks.
+  func overriding(_ objections: [Objection]) -> Step {
+    var step = self
+    step.command = command.appending(objections.map(\.id).uniqued().flatMap { ["--force", $0] })
+    step.risks += objections.map { objection in
+      "risk of --force \(objection.id): \(objection)"
+        + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")
+    }
+    return step
+  }
+
+  func appending(_ option: String, risk: String) -> Step {
+    var step = self
+    step.command = command.appending([option])
+    step.risks.append("risk of \(option): \(risk)")
+    return step
+  }
+
+  /// The command as the user has to type it.
+  var line: ShellCommand { shell?.line(command) ?? command }
+
+  /// The purpose, the place and the command, as one clause that must end its line.
+  var clause: String {
+    let place = node.map { "run on \(escaped($0))" }
+    let lead = [purpose, place].compactMap(\.self).joined(separator: ", ")
+    return "\(lead.isEmpty ? "run" : lead): \(line)"
+  }
+
+  /// The ``clause``, and below it the risks.
+  var lines: [String] { [clause] + risks.map { "  \($0)" } }
+}
+
+extension Step: Encodable {
+  func encode(to encoder: any Encoder) throws {
+    let json: JSONObject = ["command": line, "commandOn": node, "purpose": purpose, "risks": risks]
+    try json.encode(to: encoder)
+  }
+}

@@ -1,0 +1,175 @@
+import CorosyncConf
+
+/// What becomes of a request for addresses that machines have already; it asks no machine.
+///
+/// A move and the advice of `doctor` both follow it, so an advised move is accepted unless a probe
+/// of the new paths fails.
+struct RenumberingPlan {
+  struct Request {
+    let wanted: WantedAddresses
+
+    /// The interrupted move that the request continues; nil if there is none.
+    var resumed: RepairRecord.Move?
+
+    /// The file from before that move.
+    var former: Configuration?
+
+    /// The names of the checks that the user overrides.
+    var forced: Set<String> = []
+
+    /// True if the change is to be rolled back unless it is confirmed.
+    var isTimed = false
+
+    /// False if corosync is stopped here, and the command may change this node's file alone.
+    var hasDaemon = true
+
+    fileprivate var leavesNodesOut: Bool { forced.contains(Preflight.Check.members.rawValue) }
+  }
+
+  private let request: Request
+  private let survey: Survey
+  private let choice: PartitionChoice
+
+  /// The file whose addresses change: the one that the members run, or else this node's.
+  let base: Configuration
+  let nodes: RenumberedNodes
+  let file: RenumberedFile
+
+  /// The quorate partition that keeps running; nil if all nodes restart.
+  var kept: Partition? { choice.kept }
+
+  /// Returns nil for an ordinary change; throws if the move can't include a node, and may not
+  /// leave it out.
+  init?(for request: Request, in survey: Survey, here: String) throws(SafeEditError) {
+    self.request = request
+    self.survey = survey
+    choice = PartitionChoice(in: survey, preferring: request.resumed?.member ?? here)
+    guard let base = Self.base(for: request, choice.kept, survey, here: here) else { return nil }
+    self.base = base
+    let nodes = RenumberedNodes(
+      request.wanted, over: base, resuming: request.resumed, in: survey, here: here)
+    self.nodes = nodes
+    do {
+      file = try RenumberedFile(
+        request.wanted, over: base, for: nodes.found, in: survey, choice.kept)
+    } catch {
+      guard nodes.haveMoved else { return nil }
+      throw .edit(error)
+    }
+    guard request.resumed != nil || nodes.haveMoved || isCutOff else { return nil }
+
+    let objections = nodes.unusable + nodes.objections(to: file) + objectionsToLeavingOut
+    if request.resumed == nil, isLeftToOrdinaryChange(despite: objections, here: here) {
+      return nil
+    }
+    guard objections.isEmpty else {
+      let end = Objection(
+        message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
+      throw .objected(objections + (request.resumed == nil ? [] : [end]))
+    }
+    if let objection = choice.objection { throw .objected([objection]) }
+    if kept == nil, request.resumed == nil { try refuseNewerFiles() }
+  }
+
+  /// The file as the daemons run it, with their addresses in place of the names that have moved.
+  var running: Configuration { survey.pinningOutdatedNames(in: base, runBy: kept) }
+
+  /// The nodes and their roles, for the ``ChangePlan``.
+  var renumbering: Situation.Renumbering {
+    Situation.Renumbering(
+      nodes: nodes.found.map(\.label), members: kept?.machines.map(\.label) ?? [],
+      rivals: request.resumed == nil ? choice.rivals : [], hasChoice: choice.candidates.count > 1,
+      links: Set(nodes.links + running.links(movedIn: file.configuration)).sorted(),
+      disputedNodes: kept?.disputedNodes(in: base, survey) ?? [])
+  }
+
+  /// The label of the member that changes the partition; nil if all nodes restart.
+  var member: String? {
+    kept?.member(toChange: base, to: file.configuration, preferring: choice.member)
+  }
+
+  /// Returns nil if the file is not known, or if the request would change more than its addresses.
+  private static func base(for request: Request, _ kept: Partition?, _ survey: Survey, here: String)
+    -> Configuration?
+  {
+    var base = survey[here]?.file
+    if let kept {
+      let labels = Set(kept.machines.map(\.label))
+      let running = KnownContents(survey).running().filter { labels.contains($0.label) }
+      guard let content = running.winner(among: kept.ids.count)?.content, content.isComplete else {
+        return nil
+      }
+      base = content.file
+    }
+    // Between two steps the file has temporary links, or lacks the link or the node that moves.
+    if let former = request.former, base?.links != former.links || base?.nodeIDs != former.nodeIDs {
+      return former
+    }
+    guard let base else { return nil }
+    return kept == nil || request.wanted.changesOnlyAddresses(of: base) ? base : nil
+  }
+
+  private func isLeftToOrdinaryChange(despite objections: [Objection], here: String) -> Bool {
+    // An ordinary change can be rolled back, and on Proxmox VE it needs no ssh.
+    if let kept, survey[here].map(kept.contains) == true {
+      if kept.ids.isSuperset(of: base.nodeIDs), request.isTimed || !objections.isEmpty {
+        return true
+      }
+      return request.leavesNodesOut && kept.ids.count > 1
+        && (request.isTimed || !nodes.unusable.isEmpty)
+    }
+    // Without a running corosync, the command can still change this node's file alone.
+    return !request.hasDaemon && kept == nil && !request.leavesNodesOut
+      && !objections.allSatisfy(\.isForcible)
+  }
+
+  /// True if nodes have to restart with the file, although no machine is seen to lack an address.
+  private var isCutOff: Bool {
+    guard nodes.objections(to: file).isEmpty else { return false }
+    if nodes.areAllApart {
+      // A single node with quorum, or one whose user does without it, can make the change itself.
+      let needsOthers = kept == nil && !request.forced.contains(Preflight.Check.quorum.rawValue)
+      if nodes.absent.isEmpty || needsOthers { return true }
+    }
+    // The host names have their new addresses, and no daemon is left that uses the old ones.
+    guard case .move = request.wanted, base.hasHostNames,
+      base.links(movedIn: file.configuration).isEmpty
+    else { return false }
+    return kept == nil && nodes.found.contains { !$0.machine.state.isRunning }
+  }
+
+  private var objectionsToLeavingOut: [Objection] {
+    if nodes.absent.isEmpty { return [] }
+    let absent = AbsentNodes(nodes.absent.map(\.node), of: base, kept: kept)
+    if absent.canBeLeftOut, request.leavesNodesOut { return [] }
+    return nodes.absent.map { _, reason in
+      var objection: Objection
+      if absent.canBeLeftOut {
+        objection = Objection(
+          forcedBy: Preflight.Check.members, reason.message, advice: reason.advice)
+        objection.risk = absent.risk
+      } else {
+        objection = Objection(
+          id: reason.id, message: "\(reason.message); \(absent.lackOfMajority)",
+          advice: reason.advice)
+      }
+      objection.refusedLogin = reason.refusedLogin
+      return objection.on(reason.node)
+    }
+  }
+
+  /// Throws if a restart of all nodes with this node's file would undo a later change.
+  private func refuseNewerFiles() throws(SafeEditError) {
+    let own = nodes.found.first?.file.version ?? 0
+    let objections = nodes.found.filter { node in
+      node.file.version > own
+        && !WantedAddresses.file(file.configuration).changesOnlyAddresses(of: node.file)
+    }.map { node in
+      Objection(
+        node: node.label,
+        message: "its file is newer than that of this node, and has other changes",
+        advice: "run this command there")
+    }
+    guard objections.isEmpty else { throw .objected(objections) }
+  }
+}

@@ -1,0 +1,103 @@
+import FoundationEssentials
+import Synchronization
+import TestSupport
+import Testing
+
+/// The faults of a broken cluster don't depend on the node or the command that lists them.
+@Suite(.slowInDebugBuild) struct SameFaultsTests {
+  private static let name = "faults"
+
+  @Test(arguments: SimulatedRuns.starts)
+  func everyNodeListsTheSameFaults(from start: UInt64) {
+    guard SimulatedRuns.includes(Self.name) else { return }
+    let results = KnownResults()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(100)) {
+      let cluster = BrokenCluster(seed: seed, .wide)
+      let world = World(
+        seed: seed, nodes: cluster.machineCount, content: [], tellsStory: false, results: results)
+      let differences = world.run("the simulation") { director in
+        defer { Simulation(world: world).end(director) }
+        return Self.differences(in: cluster, AdviceSimulation(world: world))
+      }
+      #expect(
+        differences.isEmpty,
+        """
+        to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+        \(cluster)
+        """)
+    }
+  }
+
+  private static func differences(in cluster: BrokenCluster, _ simulation: AdviceSimulation)
+    -> [String]
+  {
+    let desks = cluster.breakDown(in: simulation).filter { desk in
+      simulation.world.state.withLock { $0.knowsCluster(desk) }
+    }
+    var differences: [String] = []
+    var lists: [FaultList] = []
+    for desk in desks.map(Site.name(of:)) {
+      func run(_ words: String) -> AdviceFollower.Reply {
+        simulation.runProgram(TypedCommand("corosync-edit \(words)", on: desk))
+      }
+      let diagnosis = run("doctor --format json")
+      guard let list = FaultList(diagnosis) else { return ["no report: \(diagnosis.output)"] }
+      if list.causes.isEmpty, case let verdict = run("verify"), verdict.status != 0 {
+        differences.append("doctor finds nothing on \(desk), but verify says: \(verdict.output)")
+      }
+      // A repair that is refused prints only its objections.
+      let repair = FaultList(run("doctor --fix --dry-run --format json"))
+      let peer = lists.first { $0.unreached == list.unreached }
+      differences += [repair, peer].compactMap { $0?.difference(from: list) }
+      lists.append(list)
+    }
+    return differences
+  }
+}
+
+/// The `causes` in the JSON of a command.
+private struct FaultList {
+  struct Cause: Decodable {
+    let cause: String
+    let node: String?
+    let nodes: [String]?
+  }
+
+  private struct Report: Decodable {
+    struct Machine: Decodable { let node: String }
+
+    let causes: [Cause]
+    let notAsked: [Machine]?
+  }
+
+  let command: TypedCommand
+  let causes: [Cause]
+
+  /// The machines on which ssh has failed.
+  let unreached: Set<String>
+
+  init?(_ reply: AdviceFollower.Reply) {
+    let json = reply.output.drop { $0 != "{" }
+    guard let report = try? JSONDecoder().decode(Report.self, from: Data(json.utf8)) else {
+      return nil
+    }
+    command = reply.command
+    causes = report.causes
+    let away = causes.filter { ["machine-away", "not-asked"].contains($0.cause) }
+    unreached = Set(away.compactMap(\.node) + (report.notAsked ?? []).map(\.node))
+  }
+
+  /// Describes how two lists differ; nil if they don't.
+  func difference(from other: FaultList) -> String? {
+    // A report does not name its own machine.
+    let desks = [command.node, other.command.node]
+    func keys(of list: FaultList) -> [String] {
+      list.causes.map { fault in
+        let machines = fault.nodes ?? [fault.node].compactMap(\.self).filter { !desks.contains($0) }
+        return ([fault.cause] + machines).joined(separator: " ")
+      }.sorted()
+    }
+    let (own, others) = (keys(of: self), keys(of: other))
+    return own == others ? nil : "\(command) lists \(own), but \(other.command) lists \(others)"
+  }
+}
