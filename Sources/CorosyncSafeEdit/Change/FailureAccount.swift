@@ -2,7 +2,8 @@ import CorosyncConf
 
 /// An uncertain outcome as it is told: each cause once, then the state, then one command.
 package struct FailureAccount: Sendable {
-  package enum NextStep: Sendable {
+  /// What the user has to do next.
+  package enum Continuation: Sendable {
     case doctor
     case recover
 
@@ -18,21 +19,22 @@ package struct FailureAccount: Sendable {
 
   /// What the nodes have and will do, one clause each.
   package var state: [String] = []
-  package var nextStep: NextStep
+  package var nextStep: Continuation
 
   /// True if the user has stopped the work, so that nothing has to be fixed first.
   package var isInterruption = false
 }
 
 extension FailureAccount {
-  init(_ reasons: [String], state: [String] = [], nextStep: NextStep) {
+  init(_ reasons: [String], state: [String] = [], nextStep: Continuation) {
     self.init(
       causes: reasons.uniqued().map { Objection(message: $0) }, state: state, nextStep: nextStep)
   }
 
   /// Describes a rollback that has begun for the `reported` reasons, and has failed.
   init(
-    ofRollbackFor reported: [String], failures: [String], state: [String] = [], nextStep: NextStep
+    ofRollbackFor reported: [String], failures: [String], state: [String] = [],
+    nextStep: Continuation
   ) {
     let known = Set(reported.map(ProblemSummary.droppingOtherNodes))
     let new = failures.filter { !known.contains(ProblemSummary.droppingOtherNodes(from: $0)) }

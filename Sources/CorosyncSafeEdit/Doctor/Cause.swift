@@ -180,7 +180,7 @@ package struct Cause: Sendable, Hashable {
     case unloadedEdit
 
     /// One of these steps.
-    case steps([Step])
+    case steps([AdvisedStep])
   }
 
   package let kind: Kind
@@ -208,7 +208,7 @@ package struct Cause: Sendable, Hashable {
   var isNote = false
 
   /// The way to force quorum; nil unless the problem is a lack of it, and no peer is known to be up.
-  var lastResort: Step?
+  var lastResort: AdvisedStep?
 
   /// The other nodes whose failed ssh logins the message reports.
   var unreachedNodes: [String] = []
@@ -225,7 +225,7 @@ package struct Cause: Sendable, Hashable {
   /// True if the user can fix the problem by hand; the ``steps`` are then alternatives.
   var isOutside: Bool { cure == .byHand || advice != nil || !commands.isEmpty }
 
-  var steps: [Step] { if case .steps(let steps) = cure { steps } else { [] } }
+  var steps: [AdvisedStep] { if case .steps(let steps) = cure { steps } else { [] } }
 }
 
 extension Cause {

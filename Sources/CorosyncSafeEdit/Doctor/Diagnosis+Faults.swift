@@ -26,6 +26,9 @@ extension Diagnosis {
         return false
       }
       return !finding.cause.kind.isShared || shared.insert(finding.cause.kind).inserted
+    }.map { finding in
+      // What Pacemaker says about the cluster names its own nodes.
+      finding.cause.kind == .pacemakerUnsettled ? Finding(node: nil, cause: finding.cause) : finding
     }
   }
 
@@ -51,7 +54,7 @@ extension Diagnosis {
   /// Returns the way to give a renumbered machine the files without which the move refuses it.
   ///
   /// No repair does that, because the key goes only to machines that have a node's address.
-  private func commandToCopyFiles(to machine: SurveyedMachine) -> Step? {
+  private func commandToCopyFiles(to machine: SurveyedMachine) -> AdvisedStep? {
     guard let target = plan.target, let id = machine.node(in: target.file)?.id?.value,
       let source = survey[plan.keyHolder ?? target.source], source.label != machine.label
     else { return nil }
@@ -63,7 +66,7 @@ extension Diagnosis {
     let copies: [ShellCommand] = paths.compactMap(\.self).map { path in
       "scp -p \(path) \(machine.label + ":" + path)"
     }
-    return copies.isEmpty ? nil : Step(.standalone, ShellCommand(inOrder: copies)).on(source)
+    return copies.isEmpty ? nil : AdvisedStep(.standalone, ShellCommand(inOrder: copies)).on(source)
   }
 
   private var causesOfCluster: [Cause] {
@@ -75,7 +78,7 @@ extension Diagnosis {
       return [
         Cause(
           kind: .runningFileLost, message: "\(file.problem); add that to the rebuilt file",
-          cure: .steps([Step(.edit, Reconstruction.completion).on(desk ?? member)]))
+          cure: .steps([AdvisedStep(.edit, Reconstruction.completion).on(desk ?? member)]))
       ]
     }
     guard plan.sharedFile != nil else { return [] }

@@ -29,7 +29,8 @@ extension Diagnosis {
       findings.map { $0.seen(from: here) }, next: next, notAsked: missing.compactMap(\.failure),
       soundSubjects: soundSubjects(on: shown), machineCount: shown.count { results[$0] != nil },
       history: since == nil ? nil : history)
-    if !plan.cutOff.isEmpty {
+    // The faults of the network come first if other work has to wait for them.
+    if !plan.cutOff.isEmpty || hasRecordedMove {
       let causes = report.causes
       report.causes =
         causes.filter(\.cause.kind.isOfNetwork) + causes.filter { !$0.cause.kind.isOfNetwork }

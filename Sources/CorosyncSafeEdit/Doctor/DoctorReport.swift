@@ -12,8 +12,8 @@ public struct DoctorReport: Sendable, Encodable {
     var concerned: Set<String> = []
 
     /// The commands of the next step if that solves the problem, and the one that needs no choice.
-    var steps: [Step] = []
-    var usualStep: Step?
+    var steps: [AdvisedStep] = []
+    var usualStep: AdvisedStep?
 
     /// The labels of the machines that have the problem; empty if it is one of the whole cluster.
     var machines: Set<String> { concerned.union([node].compactMap(\.self)) }
@@ -102,8 +102,7 @@ public struct DoctorReport: Sendable, Encodable {
     /// Returns this finding as it is printed on a machine.
     func seen(from here: String?) -> Finding {
       var finding = self
-      // What Pacemaker says about the cluster names its own nodes.
-      if node == here || cause.kind == .pacemakerUnsettled { finding.node = nil }
+      if node == here { finding.node = nil }
       if node == here, cause.place == here { finding.cause.place = nil }
       return finding
     }

@@ -22,7 +22,7 @@ enum CausesOrSkipped {
   /// The check has found one problem; the arguments are those of ``Cause``.
   static func problem(
     _ kind: Cause.Kind, _ message: String, commands: [ShellCommand] = [], advice: String? = nil,
-    place: String? = nil, steps: [Step] = []
+    place: String? = nil, steps: [AdvisedStep] = []
   ) -> CausesOrSkipped {
     let cause = Cause(
       kind: kind, message: message, commands: commands, advice: advice, place: place,

@@ -114,8 +114,10 @@ struct MachineCheckInput {
   }
 
   /// Returns a step to be taken on this machine.
-  func step(_ work: Step.Work, _ command: ShellCommand, purpose: String? = nil) -> Step {
-    Step(work, command, purpose: purpose).on(place.name, state)
+  func step(_ work: AdvisedStep.Work, _ command: ShellCommand, purpose: String? = nil)
+    -> AdvisedStep
+  {
+    AdvisedStep(work, command, purpose: purpose).on(place.name, state)
   }
 
   /// Returns the cause for a daemon that has ended; the advice is left out if a repair starts it.

@@ -14,28 +14,17 @@ extension DeviceTests {
       try lab.require(Self.setup)
     }
 
-    /// Waits until `doctor` prints some words, and returns its output.
-    private func doctor(saying words: String) throws -> String {
-      var output = ""
-      _ = try poll(within: .seconds(60)) { () -> Bool? in
-        output = try lab.edit("doctor").output
-        return output.contains(words) ? true : nil
-      }
-      try #require(output.contains(words), "\(output)")
-      return output
-    }
-
     @Test func aQnetdThatCannotReadItsCertificatesIsNotJustStartedAgain() throws {
       try lab.stopDaemon("qnetd")
       try lab.require(
         #"mkdir -p /run/units; printf 'Result=exit-code\nUser=nobody\n' >/run/units/corosync-qnetd"#,
         on: "qnetd")
       let cause = "nobody can't read /etc/corosync/qnetd/nssdb, which belongs to root:root"
-      let output = try doctor(saying: cause)
+      let output = try lab.doctor(saying: cause).output
       try lab.require(Self.setup, status: 1, prints: cause)
       let command = try #require(output.firstMatch(of: /run on qnetd: (.*)/)).1
       try lab.require(String(command), on: "qnetd")
-      _ = try doctor(saying: "no problems found")
+      try lab.doctor(saying: "no problems found")
     }
 
     @Test(arguments: ["", "--with-service"])
@@ -44,7 +33,7 @@ extension DeviceTests {
       try lab.device("kill", "dos")
       try lab.require("corosync-edit qdevice remove --yes")
       try lab.require("until corosync-quorumtool -s | grep -q NA,NV; do sleep 1; done", on: "dos")
-      _ = try doctor(saying: "dos: a quorum device is still registered")
+      try lab.doctor(saying: "dos: a quorum device is still registered")
       try lab.require("corosync-edit qdevice remove --yes \(option)", prints: "unregistered: dos")
       try lab.require("! corosync-quorumtool -s | grep Qdevice", on: "dos")
     }

@@ -53,14 +53,14 @@ struct DoctorLab {
     let causes: [Cause]
   }
 
-  /// Returns the first finding of the machine itself, and the answer of another node.
-  private func ask() throws -> (line: String, answer: Answer) {
+  /// Returns the report of the machine itself, and the answer of another node.
+  private func ask() throws -> (own: CommandResult, answer: Answer) {
     let command = try LabCluster.program + ["doctor"]
     let own = try lab.start(command, on: "tres")
     let other = try lab.start(command + ["tres", "--format", "json"], on: "uno").wait()
     let answer = try decode(Answer.self, other)
     #expect(other.status == (answer.healthy ? 0 : 1))
-    return (try own.wait().firstFinding, answer)
+    return (try own.wait(), answer)
   }
 
   /// Causes a problem, checks both reports, and runs the printed commands.
@@ -72,13 +72,13 @@ struct DoctorLab {
     try shell(fault.make)
     defer { _ = try? shell(fault.mend) }
     // Some problems show only after a few seconds, when the cluster has noticed them.
-    var seen: (line: String, answer: Answer)?
+    var seen: (own: CommandResult, answer: Answer)?
     let found = try poll(within: .seconds(30)) {
       seen = try ask()
       let isNamed = seen?.answer.causes.first?.cause == fault.cause
-      return isNamed && seen?.line.contains(fault.words) == true ? seen : nil
+      return isNamed && seen?.own.firstFinding.contains(fault.words) == true ? seen : nil
     }
-    guard let (line, answer) = found, let first = answer.causes.first else {
+    guard let (own, answer) = found, let first = answer.causes.first else {
       Issue.record(
         "\(fault.cause): \(String(describing: seen))", sourceLocation: sourceLocation)
       return
@@ -86,8 +86,9 @@ struct DoctorLab {
     #expect(
       first.message.contains(fault.words) && first.node == "tres", sourceLocation: sourceLocation)
     let typed = first.commands.joined(separator: " && ")
-    if !line.contains("--from") {
-      #expect(line.hasSuffix(typed), "\(line)", sourceLocation: sourceLocation)
+    let advice = typed.hasPrefix("corosync-edit ") ? own.nextStep : own.firstFinding
+    if !advice.contains("--from") {
+      #expect(advice.hasSuffix(typed), "\(own)", sourceLocation: sourceLocation)
     }
     guard fault.isFollowed else { return }
     let followed = first.commands.filter { isStarted || !$0.hasPrefix("systemctl start") }
@@ -109,13 +110,5 @@ struct DoctorLab {
     }
     #expect(
       isWell == true, "\(kind): \(String(describing: last))", sourceLocation: sourceLocation)
-  }
-}
-
-extension CommandResult {
-  /// The first line that `doctor` has printed, with the indented remedy below it.
-  var firstFinding: String {
-    let remedy = lines.dropFirst().prefix { $0.hasPrefix("  ") }
-    return (lines.prefix(1) + remedy).joined(separator: "\n")
   }
 }

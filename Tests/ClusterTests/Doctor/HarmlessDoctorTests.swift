@@ -35,7 +35,7 @@ extension PlainClusterTests {
       for node in ["uno", "dos"] {
         let result = try lab.edit("doctor", on: node)
         #expect(result.lines.first?.contains("was left unfinished") == true, "\(result)")
-        #expect(result.firstFinding.hasSuffix("corosync-edit recover"), "\(result)")
+        #expect(result.nextStep.hasSuffix("corosync-edit recover"), "\(result)")
         #expect(!result.output.contains("sync --from"), "\(result)")
       }
       let recovered = try lab.edit("recover", on: "dos")

@@ -50,10 +50,12 @@ enum AddressCheck: MachineCheck {
     guard cause.commands.isEmpty, let name = machine.node?.nameOrID else { return cause }
     let move: ShellCommand = "corosync-edit link move \(link)"
     var steps = [
-      Step(.move, "\(move) --addr \(name + "=ADDRESS")", purpose: "if the node has a new address")
+      AdvisedStep(
+        .move, "\(move) --addr \(name + "=ADDRESS")", purpose: "if the node has a new address")
     ]
     if machine.others.isEmpty || machine.target?.working == nil {
-      steps.append(Step(.move, "\(move) --network NETWORK", purpose: "if all nodes have moved"))
+      steps.append(
+        AdvisedStep(.move, "\(move) --network NETWORK", purpose: "if all nodes have moved"))
     }
     cause.cure = .steps(steps)
     return cause

@@ -26,7 +26,7 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     if file.isExample, !file.nodes.isEmpty {
       let state = machine.state.hasAndRunsExample ? "is running standalone, with" : "has only"
-      let addition = Step(
+      let addition = AdvisedStep(
         .standalone, "corosync-edit node add NAME --addr ADDRESS",
         purpose: "to join a cluster, run on one of its nodes")
       return .problem(
@@ -82,5 +82,5 @@ enum ConfigurationFileCheck: MachineCheck {
 }
 
 extension MachineCheckInput {
-  fileprivate var ownEdit: Step { step(.standalone, "corosync-edit edit --here") }
+  fileprivate var ownEdit: AdvisedStep { step(.standalone, "corosync-edit edit --here") }
 }

@@ -45,7 +45,7 @@ enum QuorumCheck: MachineCheck {
 
   /// Returns the step that gives quorum to the members alone.
   private static func lowering(_ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput)
-    -> Step
+    -> AdvisedStep
   {
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
     let rescue = WayToRegainQuorum(

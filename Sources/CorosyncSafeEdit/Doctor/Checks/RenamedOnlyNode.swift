@@ -17,8 +17,8 @@ enum RenamedOnlyNode {
     guard let host else { return nil }
     let old = escaped(host.node.label)
     let steps = [
-      Step(.standalone, renaming(host, state), purpose: "to finish the rename"),
-      Step(.standalone, Cause.separation(of: name), purpose: "to stand alone instead"),
+      AdvisedStep(.standalone, renaming(host, state), purpose: "to finish the rename"),
+      AdvisedStep(.standalone, Cause.separation(of: name), purpose: "to stand alone instead"),
     ]
     return Cause(
       kind: state.isRunning ? .hostNameDiffers : .nodeUnknown,

@@ -96,11 +96,13 @@ extension MachineCheckInput {
   }
 
   /// Returns a step for another machine, or with nil for the examined one.
-  fileprivate func step(_ work: Step.Work, _ command: ShellCommand, on node: String?) -> Step {
-    others.first { $0.label == node }.map(Step(work, command).on) ?? step(work, command)
+  fileprivate func step(_ work: AdvisedStep.Work, _ command: ShellCommand, on node: String?)
+    -> AdvisedStep
+  {
+    others.first { $0.label == node }.map(AdvisedStep(work, command).on) ?? step(work, command)
   }
 
-  fileprivate func recovery(on node: String?) -> Step {
+  fileprivate func recovery(on node: String?) -> AdvisedStep {
     step(.recovery, "corosync-edit recover", on: node)
   }
 

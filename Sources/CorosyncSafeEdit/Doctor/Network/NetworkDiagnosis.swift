@@ -212,7 +212,7 @@ struct NetworkDiagnosis {
 extension Cause {
   /// Returns the cause for the transport udp on a network that does not pass its multicast.
   static func multicastLost(_ message: String, isSplit: Bool) -> Cause {
-    let conversion = Step(
+    let conversion = AdvisedStep(
       .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast")
     let risks = [
       Objection(

@@ -36,10 +36,11 @@ struct RouteCheck {
     let unroutable = (survey[label]?.facts.unroutable ?? []) + refused.compactMap(\.remoteAddress)
     let missing = targets.map(\.description).filter(unroutable.contains)
     if missing.isEmpty { return nil }
+    let unreached = survey.unreachable.filter { $0.tried.contains { missing.contains($0.host) } }
     return Cause(
       kind: .noRoute, message: "there is no route to \(list(missing, "or")), on link \(link)",
       advice: "add the route in the network configuration; \"ip route\" shows those that exist",
-      link: link)
+      link: link, unreachedNodes: unreached.map(\.label))
   }
 }
 

@@ -6,10 +6,10 @@ struct MoveAdvisor {
   let survey: Survey
 
   /// Returns the step, or one for each partition that could keep running; throws if there is none.
-  func steps(at desk: String) throws(SafeEditError) -> [Step] {
+  func steps(at desk: String) throws(SafeEditError) -> [AdvisedStep] {
     let partitions = PartitionChoice(in: survey, preferring: desk).candidates
     guard partitions.count > 1 else { return [try stepOnAnyMachine(preferring: desk)] }
-    var steps: [Step] = []
+    var steps: [AdvisedStep] = []
     for partition in partitions {
       var members = partition.machines
       members.prefer { $0.label == desk }
@@ -22,7 +22,7 @@ struct MoveAdvisor {
   }
 
   /// Without members, a move starts from the file of its machine, which has to be the newest one.
-  private func stepOnAnyMachine(preferring desk: String) throws(SafeEditError) -> Step {
+  private func stepOnAnyMachine(preferring desk: String) throws(SafeEditError) -> AdvisedStep {
     let nodes = survey.possibleNodes
     let machines = nodes.filter { $0.label == desk } + nodes.filter { $0.label != desk }
     var refusal: SafeEditError?
@@ -36,8 +36,8 @@ struct MoveAdvisor {
     throw refusal ?? .objected([])
   }
 
-  private func step(on machine: SurveyedMachine) throws(SafeEditError) -> Step {
-    var step = Step(.move, move.command).on(machine)
+  private func step(on machine: SurveyedMachine) throws(SafeEditError) -> AdvisedStep {
+    var step = AdvisedStep(.move, move.command).on(machine)
     if move.networks.count > 1 {
       step.purpose = "with one of \(list(move.networks.map(\.description), "or"))"
     }

@@ -9,10 +9,10 @@ package struct NextStep: Sendable {
     case byHand(obstacles: [Objection])
 
     /// The command's own planner accepts it now.
-    case run(Step)
+    case run(AdvisedStep)
 
     /// Only the user knows which step is right; scripts get the `usual` one, if there is one.
-    case choose([Step], usual: Step?)
+    case choose([AdvisedStep], usual: AdvisedStep?)
   }
 
   var action = Action.nothing
@@ -24,9 +24,9 @@ package struct NextStep: Sendable {
   var leavesFaults = false
 
   /// The way to force quorum; nil if there is quorum, or a better way to get it.
-  var lastResort: Step?
+  var lastResort: AdvisedStep?
 
-  var steps: [Step] {
+  var steps: [AdvisedStep] {
     switch action {
     case .nothing, .byHand: []
     case .run(let step): [step]
@@ -35,7 +35,7 @@ package struct NextStep: Sendable {
   }
 
   /// The step that needs no choice, or the usual one of a choice.
-  var usualStep: Step? {
+  var usualStep: AdvisedStep? {
     if case .choose(_, let usual) = action { usual } else { steps.first }
   }
 

@@ -9,7 +9,7 @@ extension NextStepChooser {
     if failed.contains(.repair) { return .heldBack() }
     // Without asking the other nodes, nobody knows what a repair would do.
     guard diagnosis.isPlanKnown else {
-      return .accepted(.run(Step(.repair, Cause.repair)), solving: repairable)
+      return .accepted(.run(AdvisedStep(.repair, Cause.repair)), solving: repairable)
     }
     if let question = plan.question { return choice(for: question) }
     guard plan.hasWork else { return .heldBack() }
@@ -62,7 +62,7 @@ extension NextStepChooser {
   }
 
   /// Offers to apply the members' edits, or else to discard them with a repair.
-  private func choice(ofKeepingEditOr repair: Step?) -> Verdict {
+  private func choice(ofKeepingEditOr repair: AdvisedStep?) -> Verdict {
     // Every change is refused while the key files differ.
     let keeping =
       plan.machines.contains(where: \.replacesKey) ? [] : advisedEdits.compactMap(\.step)
@@ -83,12 +83,12 @@ extension NextStepChooser {
 
 extension UnloadedEdit {
   /// The step that applies or corrects the edit; nil if this node has none.
-  fileprivate var step: Step? {
+  fileprivate var step: AdvisedStep? {
     switch verdict {
     case .applicable(let command, _):
-      Step(.edit, typed: command, purpose: "to apply the edit of \(place)")
+      AdvisedStep(.edit, typed: command, purpose: "to apply the edit of \(place)")
     case .wrong(let reason, let correction?):
-      Step(
+      AdvisedStep(
         .edit, typed: correction, purpose: "to correct the edit, which can't be loaded (\(reason))")
     case .wrong, .blocked, nil: nil
     }

@@ -23,7 +23,7 @@ struct NextStepChooser {
   var advisedEdits: [UnloadedEdit] = []
 
   /// The work that has just been tried, which is not advised again without a new diagnosis.
-  var failed: Set<Step.Work> = []
+  var failed: Set<AdvisedStep.Work> = []
 
   var survey: Survey { diagnosis.survey }
   var plan: RepairPlan { diagnosis.plan }
@@ -119,7 +119,9 @@ struct NextStepChooser {
   }
 
   /// Returns a step with the options that it needs; nil if the state of the cluster rules it out.
-  func accepted(_ step: Step, for fault: Diagnosis.Finding) -> Step? {
+  func accepted(_ step: AdvisedStep, for fault: Diagnosis.Finding) -> AdvisedStep? {
+    let isLinkBroken = !causes { $0.link == fault.cause.link && $0.kind == .noRoute }.isEmpty
+    if step.work == .move, isLinkBroken { return nil }
     if step.work <= .standalone { return step }
     let absent = faults.filter { $0.cause.isOfDeadNode || $0.cause.kind == .nodeSeparated }
       .compactMap(\.node).filter { $0 != fault.node }
@@ -137,7 +139,7 @@ struct NextStepChooser {
   }
 
   /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.
-  private var lastResort: Step? {
+  private var lastResort: AdvisedStep? {
     let stranded = faults.first { fault in
       fault.cause.lastResort != nil && !faults.contains { $0.isBlocking && $0.node == fault.node }
     }
@@ -147,7 +149,7 @@ struct NextStepChooser {
 
 extension NextStep.Action {
   /// A single step without a purpose needs no choice.
-  static func offering(_ steps: [Step]) -> Self {
+  static func offering(_ steps: [AdvisedStep]) -> Self {
     steps.count == 1 && steps[0].purpose == nil ? .run(steps[0]) : .choose(steps, usual: nil)
   }
 

@@ -63,7 +63,7 @@ struct RenumberingCheck {
       cause.advice = "try again when it has finished"
       return cause
     }
-    let recovery = Step(.recovery, "corosync-edit recover")
+    let recovery = AdvisedStep(.recovery, "corosync-edit recover")
     let isOnAllMachines = holders.count == survey.machines.count
     cause.cure = .steps([isOnAllMachines ? recovery : recovery.on(holders[0])])
     return cause

@@ -38,10 +38,10 @@ struct RepairCommand {
   }
 
   /// The command, with the `--force` options without which it would be refused.
-  var step: Step {
+  var step: AdvisedStep {
     let options =
       (source.map { ["--from", $0] } ?? []) + forced.sorted().flatMap { ["--force", $0] }
-    return Step(.repair, Cause.repair.appending(options), purpose: purpose)
+    return AdvisedStep(.repair, Cause.repair.appending(options), purpose: purpose)
       .overriding(objections.filter(\.isForcible))
   }
 }

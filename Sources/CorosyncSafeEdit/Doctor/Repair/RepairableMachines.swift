@@ -66,7 +66,7 @@ struct RepairableMachines {
       guard target.working == nil, machine.state.bytes != file.document.bytes,
         machine.file?.isUsable == true
       else { return Cause(kind: .fileRefused, message: refusal, advice: "correct that") }
-      let own = Step(
+      let own = AdvisedStep(
         .standalone, "corosync-edit doctor --fix --from \(machine.label)",
         purpose: "to keep the file of \(escaped(machine.label))")
       return Cause(

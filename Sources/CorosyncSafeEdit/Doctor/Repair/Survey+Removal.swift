@@ -21,16 +21,16 @@ extension Survey {
   private func removal(of machine: SurveyedMachine, by member: SurveyedMachine) -> Cause {
     let name = machine.state.shortHostName
     var message = "node \"\(escaped(name))\" was removed: \(escaped(member.label)) runs "
-    let steps: [Step]
+    let steps: [AdvisedStep]
     if machine.facts.proxmox == nil {
       message += "the cluster without it"
       let node = machine.configurations.first.flatMap(machine.node)
-      steps = node.map { [Step(.standalone, $0.additionCommand).on(member)] } ?? []
+      steps = node.map { [AdvisedStep(.standalone, $0.additionCommand).on(member)] } ?? []
     } else {
       message +=
         "config_version \(member.runningVersion) without it; reinstall it, as Proxmox recommends, "
         + "or make it stand alone with its guests"
-      steps = [Step(.standalone, Cause.separation(of: name)).on(machine)]
+      steps = [AdvisedStep(.standalone, Cause.separation(of: name)).on(machine)]
     }
     return Cause(kind: .nodeRemoved, message: message, cure: .steps(steps), isNote: true)
   }

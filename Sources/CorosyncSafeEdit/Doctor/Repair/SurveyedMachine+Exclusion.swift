@@ -110,6 +110,7 @@ extension SurveyedMachine {
 extension RepairTarget {
   /// Returns a change of the nodelist; it has no step while no partition could make it.
   fileprivate func step(_ command: ShellCommand, purpose: String) -> Cause.Cure {
-    .steps(working?.machines.prefix(1).map(Step(.nodelist, command, purpose: purpose).on) ?? [])
+    .steps(
+      working?.machines.prefix(1).map(AdvisedStep(.nodelist, command, purpose: purpose).on) ?? [])
   }
 }

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// A command that corrects faults: one of ours, or the vendor's command for the same job.
-struct Step: Hashable, Sendable {
+struct AdvisedStep: Hashable, Sendable {
   /// The kinds of work, in the order in which they are advised.
   enum Work: Comparable {
     case recovery, repair, move, edit
@@ -41,24 +41,24 @@ struct Step: Hashable, Sendable {
   }
 
   /// Returns this step for another machine.
-  func on(_ label: String, _ state: MachineState) -> Step {
+  func on(_ label: String, _ state: MachineState) -> AdvisedStep {
     var step = self
     step.node = label
     step.shell = state.shell
     return step
   }
 
-  func on(_ machine: SurveyedMachine) -> Step { on(machine.label, machine.state) }
+  func on(_ machine: SurveyedMachine) -> AdvisedStep { on(machine.label, machine.state) }
 
   /// Returns this step as it is printed on a machine.
-  func seen(from desk: String?) -> Step {
+  func seen(from desk: String?) -> AdvisedStep {
     var step = self
     if node == desk { step.node = nil }
     return step
   }
 
   /// Returns this step with the `--force` options for some objections, and with their risks.
-  func overriding(_ objections: [Objection]) -> Step {
+  func overriding(_ objections: [Objection]) -> AdvisedStep {
     var step = self
     step.command = command.appending(objections.map(\.id).uniqued().flatMap { ["--force", $0] })
     step.risks += objections.map { objection in
@@ -68,7 +68,7 @@ struct Step: Hashable, Sendable {
     return step
   }
 
-  func appending(_ option: String, risk: String) -> Step {
+  func appending(_ option: String, risk: String) -> AdvisedStep {
     var step = self
     step.command = command.appending([option])
     step.risks.append("risk of \(option): \(risk)")
@@ -89,7 +89,7 @@ struct Step: Hashable, Sendable {
   var lines: [String] { [clause] + risks.map { "  \($0)" } }
 }
 
-extension Step: Encodable {
+extension AdvisedStep: Encodable {
   func encode(to encoder: any Encoder) throws {
     let json: JSONObject = ["command": line, "commandOn": node, "purpose": purpose, "risks": risks]
     try json.encode(to: encoder)

@@ -1,0 +1,49 @@
+import TestSupport
+import Testing
+
+extension LabCluster {
+  /// Asks `doctor` until it prints some words; a fault shows only when the daemons have noticed it.
+  @discardableResult
+  func doctor(
+    on node: String = "uno", saying words: String, sourceLocation: SourceLocation = #_sourceLocation
+  ) throws -> CommandResult {
+    var last: CommandResult?
+    let report = try poll(within: .seconds(90)) {
+      last = try edit("doctor", on: node)
+      return last?.output.contains(words) == true ? last : nil
+    }
+    return try #require(report, "\(String(describing: last))", sourceLocation: sourceLocation)
+  }
+
+  /// Types the first command in the next step of a report, and agrees to its question.
+  ///
+  /// A repair beside other faults may end incomplete.
+  func takeStep(
+    of report: CommandResult, on desk: String = "uno",
+    sourceLocation: SourceLocation = #_sourceLocation
+  ) throws {
+    let step = try #require(
+      report.nextStep.firstMatch(of: /(?:on (\w+))?: (corosync-edit .*)/), "\(report)",
+      sourceLocation: sourceLocation)
+    let result = try run(
+      ["sh", "-c", "\(step.2) --yes"], on: step.1.map(String.init) ?? desk,
+      within: Self.commandLimit)
+    let mayBeIncomplete = report.output.contains("other faults remain")
+    try #require(
+      result.status == 0 || mayBeIncomplete && result.status == 5, "\(report)\n\(result)",
+      sourceLocation: sourceLocation)
+  }
+}
+
+extension CommandResult {
+  /// The first line that `doctor` has printed, with the indented remedy below it.
+  var firstFinding: String { Self.paragraph(startingAt: lines[...]) }
+
+  /// The next step that `doctor` has printed; empty if there is none.
+  var nextStep: String { Self.paragraph(startingAt: lines.drop { !$0.hasPrefix("next step") }) }
+
+  private static func paragraph(startingAt lines: ArraySlice<String>) -> String {
+    let rest = lines.dropFirst().prefix { $0.hasPrefix("  ") }
+    return (Array(lines.prefix(1)) + rest).joined(separator: "\n")
+  }
+}
