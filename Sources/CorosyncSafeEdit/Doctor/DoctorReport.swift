@@ -92,10 +92,13 @@ public struct DoctorReport: Sendable, Encodable {
 
     /// Returns this finding with the commands of the next step, if that solves it.
     func solved(by next: NextStep) -> Finding {
-      guard next.solved.contains(cause) else { return self }
       var finding = self
-      finding.steps = next.steps
-      finding.usualStep = next.usualStep
+      if next.solved.contains(cause) {
+        finding.steps = next.steps
+        finding.usualStep = next.usualStep
+      } else if cause.lastResort != nil, let lastResort = next.lastResort {
+        finding.steps = [lastResort]
+      }
       return finding
     }
 

@@ -141,7 +141,7 @@ extension DeviceTests {
       try lab.cluster.cut("dos", network: 0)
       let doctor = try lab.edit(["doctor"])
       try lab.cluster.mend("dos", network: 0)
-      #expect(doctor.output.contains("\(commands[0]); then, run: \(commands[1])"), "\(doctor)")
+      #expect(doctor.output.contains("\(commands[0]); then: \(commands[1])"), "\(doctor)")
       let words = commands.map { $0.split(separator: " ").map(String.init) }
       #expect(try lab.cluster.run(words[0], on: "uno").status == 0)
       let done = try lab.edit(words[1].dropFirst() + consent)

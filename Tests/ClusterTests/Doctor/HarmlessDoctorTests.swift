@@ -50,7 +50,8 @@ extension PlainClusterTests {
       let removed = try lab.edit("node", "remove", "tres", "--with-files", "--yes")
       try #require(removed.status == 0, "\(removed)")
       let result = try lab.edit("doctor", on: "tres")
-      #expect(result.lines.count == 2 && result.output.contains("is not in a cluster"), "\(result)")
+      #expect(result.firstFinding.contains("is not in a cluster"), "\(result)")
+      #expect(!result.output.contains(/--fix|sync/), "\(result)")
     }
   }
 }

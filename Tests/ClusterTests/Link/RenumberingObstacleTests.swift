@@ -66,7 +66,7 @@ import Testing
     try lab.require("ip address add 10.10.20.100/24 dev net0", on: "qnetd")
     try lab.require(
       "corosync-edit link move 0 --network 10.10.20.0/24 --yes",
-      prints: "has left; give its new address: corosync-edit qdevice set --host ADDRESS --restart")
+      prints: "to give its new address: corosync-edit qdevice set --host ADDRESS --restart")
     try lab.require("corosync-edit qdevice set --host 10.10.20.100 --restart --yes")
     #expect(try lab.partition(of: "uno")?.hasAllVotes == true)
   }

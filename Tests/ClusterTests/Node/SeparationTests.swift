@@ -125,7 +125,7 @@ struct SeparationTests {
     let lab = try renamedNode()
     defer { lab.takeDown() }
     let said = try lab.require("corosync-edit doctor", status: 1, prints: Self.removal(of: "atlas"))
-    let commands = try #require(said.firstMatch(of: /finish the rename, run: (.*)/), "\(said)").1
+    let commands = try #require(said.firstMatch(of: /finish the rename: (.*)/), "\(said)").1
     for command in commands.split(separator: " && ") { try lab.require("\(command) --yes") }
     try lab.require("corosync-edit verify && touch /etc/pve/probe")
   }

@@ -238,6 +238,8 @@ struct DiagnosisTests {
     #expect(text.contains("quorum expected") == !answer, "\(text)")
     #expect(text.contains("quorum expected 1 --force other-partition") == !answer, "\(text)")
     #expect(answers.report.risks.contains { $0.contains("split brain") } == !answer)
+    // Scripts read the same from the cause.
+    #expect(answers.report.causes.last?.remedy?.contains("quorum expected") == !answer)
   }
 
   @Test(arguments: ["cast", "withheld"]) func anOutdatedDeviceIsNotBlamedOnCertificates(

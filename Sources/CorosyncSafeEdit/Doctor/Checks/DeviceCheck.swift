@@ -117,19 +117,3 @@ extension MachineDiagnostics {
     return isStopped && device.usesTLS && !hasDeviceCertificates
   }
 }
-
-extension MachineCheckInput {
-  /// Returns the network of an address if the node had a link in it, and has no address there now.
-  fileprivate func formerNetwork(of host: IPAddress) -> IPNetwork? {
-    let own = (diagnostics?.interfaces ?? []).flatMap(\.addresses)
-    guard let node, !own.contains(where: { $0.network?.contains(host) == true }) else { return nil }
-    // No file has the size of the old network, so it is taken to be that of a link's new one.
-    let current = node.addresses.texts.compactMap(address)
-    guard let length = own.first(where: { $0.address.map(current.contains) == true })?.prefixLength,
-      let network = IPNetwork(containing: host, prefixLength: length)
-    else { return nil }
-    let former = formerFiles.compactMap { state.configuration(of: $0).node(node.id?.value) }
-      .flatMap(\.addresses.texts).compactMap(address)
-    return former.contains(where: network.contains) ? network : nil
-  }
-}

@@ -30,7 +30,8 @@ struct RouteCheck {
       else { return nil }
       // Nobody needs a route to an address that its machine has lost, or may have left with the others.
       let peer = machines.first { $0.label == node.label }?.input
-      return peer?.state.ipAddresses.contains(address) ?? !hasMoved ? address : nil
+      let mayHaveLeft = hasMoved || machine.formerNetwork(of: address) != nil
+      return peer?.state.ipAddresses.contains(address) ?? !mayHaveLeft ? address : nil
     }
     let refused = (machine.diagnostics?.watch?.paths ?? []).filter { $0.echo?.refusal == .noRoute }
     let unroutable = (survey[label]?.facts.unroutable ?? []) + refused.compactMap(\.remoteAddress)

@@ -67,9 +67,11 @@ package struct PreparedRepair {
     }
     self.goal.forced = runner.options.forced
     self.goal.choice = goal.file == nil ? surveyor.named : goal.member ?? surveyor.here
-    diagnosis = Diagnosis(survey, self.goal)
+    diagnosis = Diagnosis(survey, self.goal, named: surveyor.here)
     let refused = testFile()
-    if !refusals.isEmpty { diagnosis = Diagnosis(withRefusals(survey), self.goal) }
+    if !refusals.isEmpty {
+      diagnosis = Diagnosis(withRefusals(survey), self.goal, named: surveyor.here)
+    }
     let objections = plan.objections + refused
     guard objections.isEmpty else { throw .objected(objections) }
   }
@@ -249,7 +251,10 @@ extension Diagnosis {
 
   /// True if no fault remains that costs a member or a vote.
   fileprivate var isHealthy: Bool {
-    isWhole && !repairFindings.contains { $0.isFatal || $0.cause.kind.costsVote }
+    // That the user's own machine has left the cluster does not make the cluster less whole.
+    let left = named.flatMap { plan.exclusions[$0] }.flatMap { $0.isNote ? $0.kind : nil }
+    return isWhole
+      && !repairFindings.contains { $0.isFatal && $0.cause.kind != left || $0.cause.kind.costsVote }
   }
 }
 

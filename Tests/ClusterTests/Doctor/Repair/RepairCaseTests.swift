@@ -112,7 +112,7 @@ import Testing
 
     let repair = "corosync-edit doctor --fix --yes"
     for node in ["dos", "tres"] { try lab.require("systemctl stop corosync", on: node) }
-    try lab.require(repair, on: "dos", status: 1, prints: "split brain")
+    try lab.require(repair, on: "dos", status: 1, prints: "run on uno: corosync-edit node add dos")
     #expect(try lab.daemon(of: "dos").isEmpty)
 
     for node in ["dos", "tres"] { try lab.startDaemon(node) }
