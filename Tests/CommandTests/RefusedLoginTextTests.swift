@@ -55,7 +55,7 @@ import Testing
       DoctorReport.Finding(node: $0.label, cause: Cause(kind: .notAsked, message: $0.failure))
     }
     let lines = DoctorReport(
-      findings, notAsked: nodes, soundSubjects: [], machineCount: 1, history: nil
+      findings, next: NextStep(), notAsked: nodes, soundSubjects: [], machineCount: 1, history: nil
     ).lines
     #expect(lines.count == 3 && lines[0].hasPrefix("warning: ssh login to dos and tres failed"))
   }
