@@ -29,6 +29,19 @@ import Testing
     }
   }
 
+  /// With its own limit, the second call would wait for an hour.
+  @Test(.timeLimit(.minutes(5))) func readsDoNotWaitWhileAnEarlierOneHangs() {
+    let (hanging, gate) = (MemoryFileSystem(), Gate())
+    defer { gate.open() }
+    hanging.setHook { _, _, _ in gate.wait() }
+    for limit in [Duration.milliseconds(20), .seconds(3600)] {
+      let files = BoundedFileSystem(hanging, root: "/hanging", looking: limit)
+      #expect { try files.status(at: "/hanging/file") } throws: {
+        ($0 as? FileSystemError)?.errno == .timedOut
+      }
+    }
+  }
+
   @Test func makingAFileGetsTheTimeOfAChange() throws {
     let slow = MemoryFileSystem()
     slow.putDirectory("/etc/pve")
