@@ -23,7 +23,7 @@ extension LabCluster {
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let step = try #require(
-      report.nextStep.firstMatch(of: /(?:on (\w+))?: (corosync-edit .*)/), "\(report)",
+      report.nextStep.firstMatch(of: /(?: on (\w+))?: (corosync-edit .*)/), "\(report)",
       sourceLocation: sourceLocation)
     let result = try run(
       ["sh", "-c", "\(step.2) --yes"], on: step.1.map(String.init) ?? desk,

@@ -32,7 +32,8 @@ public enum PrintedAdvice {
       let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))
       if hasToWait || match.line.contains(/[A-Z]{4}/) { return nil }
       let place =
-        lead.firstMatch(of: /on (\w+): $/) ?? lead.firstMatch(of: /^error: (\w+): .* there: $/)
+        lead.firstMatch(of: /(?:^| )on (\w+): $/)
+        ?? lead.firstMatch(of: /^error: (\w+): .* there: $/)
       let node = place.map { String($0.1) } ?? desk
       return match.line.split(separator: " && ").map { TypedCommand($0, on: node) }
     }
