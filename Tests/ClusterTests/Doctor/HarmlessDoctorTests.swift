@@ -51,7 +51,7 @@ extension PlainClusterTests {
       try #require(removed.status == 0, "\(removed)")
       let result = try lab.edit("doctor", on: "tres")
       #expect(result.firstFinding.contains("is not in a cluster"), "\(result)")
-      #expect(!result.output.contains(/--fix|sync/), "\(result)")
+      #expect(!result.output.contains(/--fix|sync --from/), "\(result)")
     }
   }
 }

@@ -38,6 +38,8 @@ enum PortCheck: MachineCheck {
 extension MachineDiagnostics {
   /// Returns the knet links of a loaded file for which corosync has no socket, although it could.
   func unboundLinks(of file: Configuration) -> [LinkNumber] {
+    // knet opens a socket only for a peer.
+    guard file.nodes.count > 1 else { return [] }
     // A daemon with other ports has not restarted since they were changed.
     guard file.totem.transport == .knet, let boundPorts, portHolders.isEmpty,
       boundPorts.isSubset(of: file.links.map(file.port)), keysForRestart == nil

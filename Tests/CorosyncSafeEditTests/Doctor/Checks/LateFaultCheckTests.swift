@@ -18,6 +18,15 @@ struct LateFaultCheckTests {
     #expect(causes(machine).contains(.knetMTUTooHigh) == isFault)
   }
 
+  @Test(arguments: [1, 2])
+  func `only a node with a peer needs a socket`(count: Int) {
+    let nodes = (1...count).map { "node {\nnodeid: \($0)\nring0_addr: 10.0.0.\($0)\n}\n" }
+    let file = Configuration(Document(Array("nodelist {\n\(nodes.joined())}\n".utf8)))
+    var machine = DoctorTests.state(1)
+    machine.boundPorts = []
+    #expect(machine.diagnostics.unboundLinks(of: file).count == count - 1)
+  }
+
   @Test(arguments: [("former", true), ("tres", false)])
   func `pmxcfs must run under the name of the node`(name: String, isFault: Bool) {
     var machine = DoctorTests.state(3)
