@@ -168,7 +168,6 @@ extension World.State {
 /// A user who confirms everything, and may type Ctrl-C.
 struct Person: EditObserver {
   let world: World
-  var whenAtStep: @Sendable (Int) -> Void = { _ in }
 
   /// Declines a harmful change after the warning that it can't be rolled back.
   func confirm(_ edit: PreparedEdit) -> Bool {
@@ -179,7 +178,6 @@ struct Person: EditObserver {
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {
     world.state.withLock { $0.tell("event: \(event)".prefix(200).description) }
-    if case .step(let step) = event { whenAtStep(step.number) }
   }
 
   var interruption: String? { world.state.withLock { $0.isInterrupted ? "stopped" : nil } }

@@ -131,9 +131,9 @@ import Testing
       cluster in
       let before = cluster.contents() + cluster.faults()
       let words = ["apply", cluster.offer(cluster.formerFile), "--in-steps"]
-      let reply = cluster.run(words, on: 0, killedInStep: nil)
+      let reply = cluster.run(TypedCommand(arguments: words, on: "node1"), killedInStep: nil)
       let isUntouched = cluster.contents() + cluster.faults() == before
-      return isUntouched && reply.output.hasPrefix("unchanged") ? [] : ["\(reply)"]
+      return isUntouched && reply.output.contains("unchanged") ? [] : ["\(reply)"]
     }
     #expect(run.failures == [])
   }

@@ -29,6 +29,9 @@ final class TargetFile: Sendable {
 
   var path: String { store.file.path.string }
 
+  /// The file system of the state directory.
+  var stateDisk: any FileSystem { store.journal.directory.fileSystem }
+
   /// Finds the file and its daemon; throws if the file can't be used.
   init(_ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil) throws {
     self.files = files

@@ -99,7 +99,7 @@ struct ApplyCommand: ChangingCommand {
   private func removeKeptCopy(_ target: TargetFile) {
     for copy in UnfinishedEditCopy.all(in: target)
     where copy.path == candidate && copy.unsaved.isEmpty {
-      UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent())
+      UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent(), in: target)
     }
   }
 

@@ -1,4 +1,5 @@
 import CorosyncSafeEdit
+import SystemPackage
 
 /// All that a command on a cluster uses of its process and its machine.
 ///
@@ -19,6 +20,9 @@ protocol CommandEnvironment: Sendable {
   /// Returns the content of a configuration file, or of the standard input for `-`.
   func read(_ path: String) throws -> [UInt8]
 
+  /// Returns the editor for `edit`; throws if there is none that could run.
+  func textEditor() throws -> any TextEditor
+
   /// Lets the program continue if its terminal is gone.
   func outliveTerminal()
 
@@ -27,6 +31,11 @@ protocol CommandEnvironment: Sendable {
 
   /// Ends the program at once, whatever its other threads do.
   func exit(with status: ExitStatus)
+}
+
+protocol TextEditor {
+  /// Lets the user edit a file, and returns when the editor has ended.
+  func open(_ path: FilePath, at line: Int?) throws
 }
 
 protocol StopSignalHandler: Sendable {

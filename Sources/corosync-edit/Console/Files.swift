@@ -35,11 +35,12 @@ enum NewFileWriter {
   ///
   /// The file must not exist.
   static func make(
-    _ path: String, of bytes: [UInt8], _ permissions: FilePermissions = ordinary
+    _ path: String, of bytes: [UInt8], _ permissions: FilePermissions = ordinary,
+    on disk: any FileSystem = BoundedFileSystem()
   ) throws {
     do {
       try ConfigurationFile.make(
-        FilePath(path), with: bytes, permissions: UInt32(permissions.rawValue))
+        FilePath(path), with: bytes, permissions: UInt32(permissions.rawValue), fileSystem: disk)
     } catch StoreError.call(let error) {
       let reason =
         error.errno == .fileExists ? "it already exists; choose another name" : "\(error.errno)"

@@ -25,6 +25,8 @@ struct ProcessEnvironment: CommandEnvironment {
     return try InputReader.content(of: path)
   }
 
+  func textEditor() throws -> any TextEditor { try UserTextEditor() }
+
   func outliveTerminal() { CommonSignalSetup.outliveTerminal() }
 
   func exit(with status: ExitStatus) { _exit(status.rawValue) }

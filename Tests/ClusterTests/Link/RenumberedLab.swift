@@ -142,14 +142,11 @@ struct RenumberedLab: RenumberedCluster {
 
   func offer(_ text: String) throws -> String { try folder.write("wanted.conf", text) }
 
-  func run(_ words: [String], on node: Int, killedInStep step: Int?) throws -> (
-    isSuccess: Bool?, output: String
-  ) {
-    let asks = !["doctor", "recover"].contains(words[0]) || words.contains("--fix")
+  func run(_ command: TypedCommand, killedInStep step: Int?) throws -> AdviceFollower.Reply {
     let program = [
       "env", "VISUAL=cp \(folder["wanted.conf"])", try "\(lab.labFolder)/bin/corosync-edit",
     ]
-    let process = try lab.start(program + words + (asks ? ["--yes"] : []), on: Self.names[node])
+    let process = try lab.start(program + command.agreeingArguments, on: command.node)
     let isKilled = step.flatMap { step in
       poll(within: .seconds(120)) { () -> Bool? in
         let text = process.errorsSoFar + process.linesSoFar.joined(separator: "\n")
@@ -159,7 +156,8 @@ struct RenumberedLab: RenumberedCluster {
     }
     if isKilled == true { process.kill() }
     let result = try process.wait(within: .seconds(300))
-    return (isKilled == true ? nil : result.status == 0, result.output + result.errors)
+    let status = isKilled == true ? nil : result.status
+    return .init(to: command, status: status, output: result.output + result.errors)
   }
 
   func contents() throws -> [String] {

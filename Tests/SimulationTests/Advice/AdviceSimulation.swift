@@ -43,18 +43,8 @@ struct AdviceSimulation: AdvisedCluster {
 
   /// Runs `corosync-edit` to its end; agents and guards may still be at work then.
   func runProgram(_ command: TypedCommand) -> AdviceFollower.Reply {
-    let node = machine(of: command) ?? 0
-    let number = world.state.withLock { $0.programs.count }
-    let shell = SimulatedShell(
-      command.agreeingArguments, as: SimulatedProgram(world: world, number: number, node: node))
-    world.start("\(command)", on: node) { _ in shell.run() }
-    let deadline = world.now + .seconds(1800)
-    while world.state.withLock({ !$0.programs[number].hasEnded }) {
-      if world.state.withLock({ exchange(&$0.isInterrupted, with: false) }) { shell.interrupt() }
-      if world.now > deadline { world.state.withLock { $0.kill(number) } }
-      world.wait(director, for: .time(world.now + .milliseconds(200)))
-    }
-    return .init(to: command, status: shell.status, output: garble(shell.output))
+    let reply = world.type(command)
+    return .init(to: command, status: reply.status, output: garble(reply.output))
   }
 
   private func reply(to command: TypedCommand) -> AdviceFollower.Reply {

@@ -22,7 +22,6 @@ final class EditSimulation: EditedCluster, Sendable {
 
   private let scenario: EditScenario
   private let simulation: Simulation
-  private let offered = Mutex<[UInt8]>([])
 
   /// The program that acts as the user.
   private let director = 0
@@ -92,19 +91,11 @@ final class EditSimulation: EditedCluster, Sendable {
     world.wait(director, for: .time(world.now + .seconds(seconds)))
   }
 
-  private func reply(to words: [String], on node: Int) -> SimulatedCommands.Reply? {
-    let reply = Mutex<SimulatedCommands.Reply?>(nil)
-    world.start(words.joined(separator: " "), on: node) { [self] number in
-      let program = SimulatedProgram(world: world, number: number, node: node)
-      let result = SimulatedCommands(program: program, offered: offered.withLock { $0 }).run(words)
-      world.state.withLock { state in
-        guard !state.programs[number].isDead else { return }
-        state.tell("TOLD: \(result)")
-        reply.withLock { $0 = result }
-      }
-    }
+  /// Runs a command, and waits for its agents and guards.
+  private func reply(to words: [String], on node: Int) -> AdviceFollower.Reply {
+    let reply = world.type(TypedCommand(arguments: words, on: Site.name(of: node)))
     simulation.wait(director, most: .seconds(900))
-    return reply.withLock { $0 }
+    return reply
   }
 }
 
@@ -127,7 +118,7 @@ extension EditSimulation {
     simulation.wait(director, most: .seconds(4000))
     let direction = world.state.withLock { $0.random.chance(50) } ? ["--back"] : []
     for node in nodes.indices where nodes[node].hasOpenChange || nodes[node].hasSeriesRecord {
-      _ = reply(to: ["recover"] + (told?.kind == .verified ? [] : direction), on: node)
+      _ = reply(to: ["recover"] + (told.status == 0 ? [] : direction), on: node)
     }
     pause(seconds: 20)
 
@@ -135,10 +126,12 @@ extension EditSimulation {
     var failures: [String] = []
     // Short timers may be left, which the same command removes.
     let hasTimers = nodes.contains { $0.corosync.loaded?.hasShortTimers == true }
-    if told?.kind == .verified, !hasTimers {
+    if told.status == 0, !hasTimers {
       failures += try scenario.differences(of: self, from: wanted)
     }
-    if told?.kind == .rolledBack, !hasTimers {
+    // Of a change in steps, only the failed step is rolled back.
+    let isRolledBack = told.status == 4 && !told.output.contains("corosync-edit recover")
+    if isRolledBack, !hasTimers {
       failures += try scenario.differences(of: self, from: ranBefore)
     }
     let loaded = zip(nodes, loadedBefore).flatMap { $0.contentsRun.dropFirst($1) }
@@ -157,7 +150,7 @@ extension EditSimulation {
       return (faults, failures)
     }
     // `sync` would do too, but the user's file is the truth here, whatever is left on the disks.
-    let again = ["apply", SimulatedCommands.offeredPath, "--owned", "--in-steps"]
+    let again = ["apply", SimulatedShell.offeredPath, "--owned", "--in-steps"]
     var last = try run(again, on: scenario.desk)
     if !last.isSuccess, scenario.handEdit?.content.isSomebodysWork == true {
       let discard = last.output.firstMatch(of: /to discard it: corosync-edit (.*)/)?.1 ?? ""
@@ -188,16 +181,12 @@ extension EditSimulation {
     pause(seconds: 15)
   }
 
-  func offer(_ text: String) -> String {
-    offered.withLock { $0 = Array(text.utf8) }
-    return SimulatedCommands.offeredPath
-  }
+  func offer(_ text: String) -> String { world.offer(text) }
 
   func run(_ words: [String], on node: Int) throws -> (isSuccess: Bool, output: String) {
-    guard !words.isEmpty, let reply = reply(to: words, on: node) else {
-      throw CommandFailure("\(words) has not ended")
-    }
-    return (reply.kind == .verified, reply.output)
+    let reply = reply(to: words, on: node)
+    guard let status = reply.status else { throw CommandFailure("\(words) has not ended") }
+    return (status == 0, reply.output)
   }
 
   func loadedKeys(on node: Int) -> String {

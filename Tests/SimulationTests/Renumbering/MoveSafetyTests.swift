@@ -41,8 +41,8 @@ import Testing
     Cluster.run(nodes: 5, hasHostNames: true) { cluster in
       // The votes rise in three steps.
       let wanted = cluster.firstContent.replacing("node1", with: "node1\n    quorum_votes: 9")
-      let apply = "apply \(SimulatedCommands.offeredPath) --in-steps"
-      let change = cluster.type(apply, offering: wanted) { step, state in
+      let apply = "apply \(cluster.world.offer(wanted)) --in-steps"
+      let change = cluster.type(apply) { step, state in
         if step == 3 { state.resolve("ring0-3", to: "10.0.0.33") }
       }
       cluster.change { $0.resolve("ring0-3", to: "10.0.0.3") }
@@ -127,23 +127,14 @@ extension MoveSafetyTests {
     }
 
     func type(
-      _ line: String, offering file: String = "",
+      _ line: String,
       atStep react: @escaping @Sendable (Int, inout World.State) -> Void = { _, _ in }
-    ) -> SimulatedCommands.Reply {
-      let reply = Mutex<SimulatedCommands.Reply?>(nil)
-      _ = world.start(line, on: 0) { number in
-        let program = SimulatedProgram(world: world, number: number, node: 0)
-        var commands = SimulatedCommands(program: program, offered: Array(file.utf8))
-        commands.whenAtStep = { step in world.state.withLock { react(step, &$0) } }
-        let result = commands.run(line.split(separator: " ").map(String.init))
-        reply.withLock { $0 = result }
-      }
-      let deadline = world.now + .seconds(900)
-      while reply.withLock({ $0 == nil }), world.now < deadline { pause(seconds: 3) }
+    ) -> AdviceFollower.Reply {
+      let command = TypedCommand("corosync-edit \(line)", on: Site.name(of: 0))
+      let reply = world.type(command) { step, _ in world.state.withLock { react(step, &$0) } }
       pause(seconds: 20)
-      if let result = reply.withLock({ $0 }) { return result }
-      Issue.record("\"\(line)\" has not ended")
-      return SimulatedCommands.Reply(kind: .uncertain, output: "")
+      #expect(reply.status != nil, "\(command) has not ended")
+      return reply
     }
   }
 }

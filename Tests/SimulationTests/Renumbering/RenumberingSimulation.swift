@@ -10,7 +10,6 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
 
   private let scenario: RenumberingScenario
   private let simulation: Simulation
-  private let offered = Mutex<[UInt8]>([])
 
   /// The program that acts as the user.
   private let director = 0
@@ -132,33 +131,15 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
 
   var machineNames: [String] { (0..<scenario.nodeCount).map(Site.name(of:)) }
 
-  func offer(_ text: String) -> String {
-    offered.withLock { $0 = Array(text.utf8) }
-    return SimulatedCommands.offeredPath
-  }
+  func offer(_ text: String) -> String { world.offer(text) }
 
-  func run(_ words: [String], on node: Int, killedInStep step: Int?) -> (
-    isSuccess: Bool?, output: String
-  ) {
-    let reply = Mutex<SimulatedCommands.Reply?>(nil)
-    let isOver = Mutex(false)
-    let command = world.start(words.joined(separator: " "), on: node) { [self] number in
-      let program = SimulatedProgram(world: world, number: number, node: node)
-      var commands = SimulatedCommands(program: program, offered: offered.withLock { $0 })
-      commands.whenAtStep = { [self] in if $0 == step { kill(number) } }
-      let result = commands.run(words)
-      isOver.withLock { $0 = true }
-      world.state.withLock { state in
-        guard !state.programs[number].isDead else { return }
-        state.tell("TOLD: \(result)")
-        reply.withLock { $0 = result }
-      }
+  func run(_ command: TypedCommand, killedInStep fatalStep: Int?) -> AdviceFollower.Reply {
+    let reply = world.type(command) { [self] step, program in
+      if step == fatalStep { kill(program) }
     }
     // The user goes on at once, while agents and guards may still be at work.
-    let end = world.now + .seconds(900)
-    while !isOver.withLock({ $0 }), world.now < end { pause(seconds: 3) }
-    world.state.withLock { $0.kill(command) }
-    return reply.withLock { ($0.map { $0.kind == .verified }, $0?.output ?? "") }
+    pause(seconds: 2)
+    return reply
   }
 
   /// Kills a program now, or in a moment.

@@ -40,20 +40,31 @@ extension World {
     guard cluster.hasVersions else { return }
     start("\(past)", on: 0) { [self] number in
       let program = SimulatedProgram(world: self, number: number, node: 0)
-      guard past == .keyRenewed else {
-        let commands = SimulatedCommands(
-          program: program, offered: Array(files.texts.afterPast.utf8))
-        let reply = commands.run(["edit", "--in-steps"])
-        return precondition(reply.kind == .verified, "\(reply.output) in \(cluster)")
+      let isDone = Result {
+        if past == .keyRenewed { return try program.renewKey() }
+        return try program.change(to: files.texts.afterPast)
       }
-      let request = EditRequest(.operations([]), command: "corosync-edit key renew", user: 0)
-      let options = EditOptions(reachingFrom: program)
-      let outcome = Result {
-        try JobRunner(on: program, for: request, options, SilentObserver()).prepare(.renewKey).run()
-      }
-      precondition((try? outcome.get())?.result == .done, "\(outcome) in \(cluster)")
+      precondition((try? isDone.get()) == true, "\(isDone) in \(cluster)")
     }
     wait(director, for: .quiet(until: now + .seconds(900)))
+  }
+}
+
+/// The changes of a cluster's past; they return true for success.
+extension SimulatedProgram {
+  fileprivate func renewKey() throws -> Bool {
+    let request = EditRequest(.operations([]), command: "corosync-edit key renew", user: 0)
+    let options = EditOptions(reachingFrom: self)
+    let job = try JobRunner(on: self, for: request, options, SilentObserver()).prepare(.renewKey)
+    return try job.run().result == .done
+  }
+
+  fileprivate func change(to text: String) throws -> Bool {
+    let editor = try live(command: "corosync-edit", needsCluster: true)
+      .editor(EditOptions(reachingFrom: self), observer: Person(world: world))
+    let base = try editor.store.read().bytes
+    let request = EditRequest(.candidate(Array(text.utf8), base: base), command: "edit", user: 0)
+    return try editor.apply(request, allowing: .steps).file?.isSuccess == true
   }
 }
 

@@ -12,10 +12,8 @@ public protocol RenumberedCluster {
   /// Makes a file available on all machines, also as the result of `edit`; returns its path.
   func offer(_ text: String) throws -> String
 
-  /// Runs `corosync-edit`, and agrees to its question; `isSuccess` is nil if it was killed.
-  func run(_ words: [String], on node: Int, killedInStep step: Int?) throws -> (
-    isSuccess: Bool?, output: String
-  )
+  /// Runs `corosync-edit`, and agrees to its question.
+  func run(_ command: TypedCommand, killedInStep step: Int?) throws -> AdviceFollower.Reply
 
   /// Returns the files of the living machines, and what their daemons run.
   func contents() throws -> [String]
@@ -33,70 +31,58 @@ public protocol RenumberedCluster {
 // MARK: The user and the judge
 
 extension RenumberingScenario {
-  /// Commands that are joined by `&&`, and the position of the machine on which they are typed.
-  private struct Line {
-    var commands: [[String]]
-    var node: Int
-  }
-
-  /// Runs the first command, and those that are advised; returns the violated conditions.
+  /// Runs the first command, and lets an ``AdviceFollower`` go on; returns the violated conditions.
   ///
   /// Each moved link may take one command, and two more are allowed.
   public func play(on cluster: some RenumberedCluster) throws -> [String] {
     let wanted = renumbering(cluster.formerFile, cluster.prefix)
-    var transcript: [String] = []
     // If all daemons were restarted with corrected names, nothing is left to do.
     if try differences(of: cluster, from: wanted).isEmpty { return [] }
     if living.count == 1, try hasTwoNode || !cluster.faults().isEmpty {
       return try askWithoutMajority(cluster)
     }
-    var line = try firstLine(cluster, wanted, &transcript)
-    var kill = killedStep
+    let advised = AdvisedRenumbering(self, on: cluster, wanting: wanted)
+    var follower = AdviceFollower(faultCount: links.count)
     var failures: [String] = []
-    let commandLimit = max(links.count, 1) + 2
-    for count in 1...commandLimit {
-      var reply: (isSuccess: Bool?, output: String) = (true, "")
-      for words in line.commands where reply.isSuccess == true {
-        reply = try cluster.run(words, on: line.node, killedInStep: kill)
-        transcript.append("\(words.joined(separator: " ")): \(reply)")
-        if reply.isSuccess == true { failures += try untruths(ofSuccess: words, cluster) }
-        // A refused command has no steps.
-        if reply.isSuccess != false { kill = nil }
-      }
-      if try differences(of: cluster, from: wanted).isEmpty || count == commandLimit { break }
-      if reply.isSuccess == nil, repeatsCommand { continue }
-      line = try lineAfter(reply.output, line) ?? advice(cluster, &transcript)
+    do {
+      let first = try advised.run(all: firstCommands(cluster, wanted))
+      try follower.runSession(after: first, on: advised)
+    } catch let failure as AdviceFollower.Failure {
+      failures.append(failure.flaw.rawValue)
     }
-    failures += try differences(of: cluster, from: wanted)
+    if advised.commandCount > max(links.count, 1) + 2 { failures.append("too many commands") }
+    failures += try advised.untruths + differences(of: cluster, from: wanted)
     failures += try lossOfNames(in: cluster, from: wanted)
     if try cluster.hasLostQuorum() { failures.append("the only quorate partition lost quorum") }
-    return failures.isEmpty ? [] : ["\(self)"] + failures + transcript
+    return failures.isEmpty ? [] : ["\(self)"] + failures + advised.transcript
   }
 
   /// The last of two nodes has no majority, and `doctor` has to say what is missing.
   private func askWithoutMajority(_ cluster: some RenumberedCluster) throws -> [String] {
-    var transcript: [String] = []
-    let line = try advice(cluster, &transcript)
-    for words in line.commands where words == ["doctor", "--fix"] {
-      transcript.append(try cluster.run(words, on: line.node, killedInStep: nil).output)
+    let doctor = TypedCommand(arguments: ["doctor"], on: cluster.machineNames[desk])
+    var transcript = [try cluster.run(doctor, killedInStep: nil).output]
+    let offer = PrintedAdvice.offers(in: transcript[0], of: doctor, isCauseFixed: false).first
+    for command in offer ?? [] where command.words.dropFirst() == ["doctor", "--fix"] {
+      transcript.append(try cluster.run(command, killedInStep: nil).output)
     }
     if try cluster.faults().isEmpty, try cluster.faultsOfLinks().isEmpty { return [] }
     let isNamed = transcript.contains { $0.contains(/majority|is down|not quorate|wait_for_all/) }
     return isNamed ? [] : ["\(self)", "the missing majority is not named"] + transcript
   }
 
-  private func firstLine(
-    _ cluster: some RenumberedCluster, _ wanted: String, _ transcript: inout [String]
-  ) throws -> Line {
+  private func firstCommands(_ cluster: some RenumberedCluster, _ wanted: String) throws
+    -> [TypedCommand]
+  {
     let path = try cluster.offer(wanted)
-    switch command {
-    case .advised: return try advice(cluster, &transcript)
-    case .apply where isOnlyStopped && wanted == cluster.formerFile:
-      return try advice(cluster, &transcript)
-    case .apply: return Line(commands: [["apply", path, "--in-steps"]], node: desk)
-    case .edit: return Line(commands: [["edit", "--in-steps"]], node: desk)
-    case .linkMove: return Line(commands: links.map { move(of: $0, cluster.prefix) }, node: desk)
-    }
+    let lines: [[String]] =
+      switch command {
+      case .advised: [["doctor"]]
+      case .apply where isOnlyStopped && wanted == cluster.formerFile: [["doctor"]]
+      case .apply: [["apply", path, "--in-steps"]]
+      case .edit: [["edit", "--in-steps"]]
+      case .linkMove: links.map { move(of: $0, cluster.prefix) }
+      }
+    return lines.map { TypedCommand(arguments: $0, on: cluster.machineNames[desk]) }
   }
 
   /// True if no daemon runs with an old address.
@@ -113,42 +99,15 @@ extension RenumberingScenario {
     return move + moved.flatMap { ["--addr", "\($0 + 1)=\(newAddress(of: $0, on: link, prefix))"] }
   }
 
-  /// Returns the line with the `--force` that a refusal names; nil if it names none.
-  private func lineAfter(_ output: String, _ line: Line) -> Line? {
-    // Only a choice between two quorate partitions, or a dead node, is a reason to override anything.
-    let allowed = (hasTwoNode ? ["quorum"] : []) + (dead == nil ? [] : ["members"])
-    let words = line.commands.joined()
-    let check = allowed.first { output.contains("--force \($0)") && !words.contains($0) }
-    return check.map { check in
-      Line(commands: line.commands.map { $0 + ["--force", check] }, node: line.node)
-    }
-  }
-
-  /// Returns the first commands in the next step of `doctor`.
-  private func advice(_ cluster: some RenumberedCluster, _ transcript: inout [String]) throws
-    -> Line
-  {
-    let output = try cluster.run(["doctor"], on: desk, killedInStep: nil).output
-    transcript.append("doctor: \(output)")
-    let step = output.split(separator: "\n").drop { !$0.hasPrefix("next step") }
-    let text = step.first { $0.contains("corosync-edit ") }
-    // If the machines have several unused networks in common, only the user knows the right one.
-    let line = (text ?? "").replacing("NETWORK", with: otherNetwork(cluster.prefix))
-    let commands = line.split(separator: "corosync-edit ", omittingEmptySubsequences: false)
-      .dropFirst().map { $0.split(separator: " ").filter { $0 != "&&" }.map(String.init) }
-    let named = cluster.machineNames.firstIndex { line.contains("on \($0): corosync-edit ") }
-    return Line(commands: commands, node: named ?? desk)
-  }
-
-  private func untruths(ofSuccess words: [String], _ cluster: some RenumberedCluster) throws
+  func untruths(ofSuccess command: TypedCommand, _ cluster: some RenumberedCluster) throws
     -> [String]
   {
     let settings = Set(try cluster.contents().map(EditScenario.Texts.settings))
     let faults = try cluster.faults() + (settings.count > 1 ? ["the nodes differ"] : [])
-    return faults.map { "\(words[0]) has succeeded, but \($0)" }
+    return faults.map { "\(command) has succeeded, but \($0)" }
   }
 
-  private func differences(of cluster: some RenumberedCluster, from wanted: String) throws
+  func differences(of cluster: some RenumberedCluster, from wanted: String) throws
     -> [String]
   {
     func settings(in text: String) -> [String] {

@@ -31,7 +31,7 @@ struct EditCommand: ChangingCommand {
     runner.throwsStaleCandidates = true
     runner.throwsObjections = true
     runner.offersMethods = true
-    let editor = try UserTextEditor()
+    let editor = try Invocation.current.textEditor()
     try refuseDuringSeries(runner)
     try mentionKeptCopies(UnfinishedEditCopy.all(in: target))
     let draft = try fileToComplete(runner)
@@ -117,7 +117,7 @@ struct EditCommand: ChangingCommand {
   /// The user edits again until the content is based on the current file, unless `--force base` is
   /// given.
   private func edited(
-    _ copy: inout WorkingCopy, from start: Start, _ runner: ChangeRunner, _ editor: UserTextEditor
+    _ copy: inout WorkingCopy, from start: Start, _ runner: ChangeRunner, _ editor: any TextEditor
   ) throws -> [UInt8]? {
     var start = start
     while true {

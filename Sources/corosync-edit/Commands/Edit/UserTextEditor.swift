@@ -4,7 +4,7 @@ import Glibc
 import SystemPackage
 
 /// The editor that the user chose, or else the first usual one that is installed.
-struct UserTextEditor {
+struct UserTextEditor: TextEditor {
   /// The command for a shell: a program, possibly with options.
   private let command: String
 

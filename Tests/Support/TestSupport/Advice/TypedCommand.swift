@@ -11,6 +11,12 @@ public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
     words = line.split(separator: " ").map { String($0).filter { $0 != "'" } }
   }
 
+  /// Creates a command of `corosync-edit`.
+  public init(arguments: [String], on node: String) {
+    self.node = node
+    words = ["corosync-edit"] + arguments
+  }
+
   public var description: String { "\(node)# \(words.joined(separator: " "))" }
 
   public var isOurs: Bool { words.first == "corosync-edit" }

@@ -16,13 +16,22 @@ final class SimulatedShell: CommandEnvironment {
     var signalHandler: (any StopSignalHandler)?
   }
 
+  /// The path of the file that the user has prepared, whose text the editor of `edit` saves too.
+  static let offeredPath = "/root/wanted.conf"
+
   let arguments: [String]
   private let program: SimulatedProgram
+  private let whenAtStep: @Sendable (Int) -> Void
   private let state = Mutex(State())
 
-  init(_ arguments: [String], as program: SimulatedProgram) {
+  /// `whenAtStep` is called with the number of each step that the program announces.
+  init(
+    _ arguments: [String], as program: SimulatedProgram,
+    whenAtStep: @escaping @Sendable (Int) -> Void
+  ) {
     self.arguments = arguments
     self.program = program
+    self.whenAtStep = whenAtStep
   }
 
   /// Both output streams, as a terminal shows them.
@@ -56,7 +65,13 @@ final class SimulatedShell: CommandEnvironment {
   func write(message bytes: [UInt8]) { write(result: bytes) }
 
   func write(result bytes: [UInt8]) {
-    if isAlive { state.withLock { $0.output += bytes } }
+    guard isAlive else { return }
+    state.withLock { $0.output += bytes }
+    let text = String(decoding: bytes, as: UTF8.self)
+    program.world.state.withLock { $0.tell("TOLD: \(text.dropLast())") }
+    guard text.hasPrefix("step "), let step = Int(text.dropFirst(5).prefix(while: \.isNumber))
+    else { return }
+    whenAtStep(step)
   }
 
   func read(_ path: String) throws -> [UInt8] {
@@ -66,6 +81,7 @@ final class SimulatedShell: CommandEnvironment {
     return bytes
   }
 
+  func textEditor() -> any TextEditor { self }
   func outliveTerminal() {}
 
   func sendStopSignals(to handler: any StopSignalHandler) {
@@ -75,5 +91,12 @@ final class SimulatedShell: CommandEnvironment {
   func exit(with status: corosync_edit.ExitStatus) {
     state.withLock { $0.status = status.rawValue }
     program.world.state.withLock { $0.kill(program.number) }
+  }
+}
+
+extension SimulatedShell: TextEditor {
+  func open(_ path: FilePath, at line: Int?) throws {
+    let text = try read(Self.offeredPath)
+    program.world.state.withLock { $0.nodes[program.node] }.files.put(path, text)
   }
 }

@@ -1,0 +1,107 @@
+import CorosyncConf
+import CorosyncReport
+import CorosyncSafeEdit
+import CorosyncStore
+import SystemPackage
+
+/// A copy of the file that belongs to an unfinished edit.
+struct UnfinishedEditCopy: Encodable {
+  let path: String
+
+  /// True if the program that opened the editor is still running.
+  let isOpen: Bool
+
+  /// The files in which an editor keeps unsaved text; may be empty.
+  let unsaved: [String]
+  let apply: ShellCommand
+  let remove: ShellCommand
+
+  var lines: [String] {
+    if isOpen { return ["someone is editing the file: \(escaped(path))"] }
+    return ["an earlier edit is saved in: \(escaped(path))"]
+      + advice(after: nil).map { "  \($0)" }
+  }
+
+  /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
+  func advice(after refusal: PreparedEdit?) -> [String] {
+    let way =
+      switch refusal.map(\.missingMethod) {
+      case nil: "to put it in place: \(apply)"
+      case .some(let method?): "to put it in place: \(apply.appending([method.option]))"
+      case .some(nil): "when the errors are corrected: \(apply)"
+      }
+    return unsaved.map { file in
+      // vim uses this name for unsaved text.
+      let recovery =
+        file.hasSuffix(".swp") ? "; to recover them: \(command: "vi -r \(path)")" : ""
+      return "unsaved changes are in \(escaped(file))\(recovery)"
+    } + [way, "to remove it: \(remove)"]
+  }
+}
+
+extension UnfinishedEditCopy {
+  /// The name of a file beside each copy; that file contains the path of the live file.
+  static let originName = ".live"
+
+  /// The folder of all copies, each of which has its own folder.
+  static func folder(in target: TargetFile) -> FilePath {
+    target.store.journal.directory.path.appending("candidates")
+  }
+
+  /// The copies of the target file that are being edited or have typed text, oldest first.
+  static func all(in target: TargetFile) -> [UnfinishedEditCopy] {
+    let parent = folder(in: target)
+    let names = (try? target.stateDisk.names(in: parent)) ?? []
+    return names.map(\.string).sorted().compactMap { name in
+      let folder = parent.appending(name)
+      let live = target.store.file.realPath
+      guard let origin = try? InputReader.read(folder.appending(originName).string),
+        origin.elementsEqual(live.string.utf8), let file = live.lastComponent
+      else { return nil }
+      let copy = UnfinishedEditCopy(folder.appending(file), in: target)
+      return copy.isOpen || copy.hasText(in: target) ? copy : nil
+    }
+  }
+
+  /// Describes the copy at a path; the suggested `apply` command gets the options of the target.
+  init(_ copy: FilePath, in target: TargetFile) {
+    let files = target.files
+    let folder = copy.removingLastComponent()
+    let name = copy.lastComponent?.string ?? ""
+    let own = [name, "\(name).base", Self.originName]
+    let names = (try? target.stateDisk.names(in: folder)) ?? []
+    path = copy.string
+    isOpen = Self.isLocked(folder, on: target.stateDisk)
+    // A name with a tilde is a backup of what was there before the last save.
+    unsaved = names.map(\.string).filter { !own.contains($0) && !$0.hasSuffix("~") }.sorted().map {
+      folder.appending($0).string
+    }
+    var words = ["apply", "--merge"]
+    if let file = files.file { words += ["--file", file] }
+    if let directory = files.stateDir { words += ["--state-dir", directory] }
+    apply = "corosync-edit \(words) \(copy)"
+    remove = "rm -r \(folder)"
+  }
+
+  /// True if the copy has typed text.
+  func hasText(in target: TargetFile) -> Bool {
+    guard unsaved.isEmpty else { return true }
+    return !target.stateDisk.isMissing(FilePath(path))
+      && (try? InputReader.read(path)) != (try? InputReader.read("\(path).base"))
+  }
+
+  /// Removes the folder of a copy, with everything that an editor left in it.
+  ///
+  /// Whatever can't be removed stays, and is listed by `status` if it has typed text.
+  static func remove(_ folder: FilePath, in target: TargetFile) {
+    let disk = target.stateDisk
+    for name in (try? disk.names(in: folder)) ?? [] { try? disk.removeFile(folder.appending(name)) }
+    try? disk.removeDirectory(folder)
+  }
+
+  private static func isLocked(_ folder: FilePath, on disk: any FileSystem) -> Bool {
+    guard let directory = try? disk.open(folder, for: .directory) else { return false }
+    defer { disk.close(directory) }
+    return (try? disk.tryLock(directory, shared: true)) == false
+  }
+}
