@@ -16,6 +16,9 @@ extension SimulatedProgram: LinkRuntime {
     return resolver
   }
 
+  /// No simulated lookup makes a program wait.
+  var impatientResolver: Resolver? { resolver }
+
   /// Of all that a daemon reads along with its file, only host names are checked.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
     resolver.map { resolver in

@@ -103,7 +103,7 @@ extension MachineRepairer {
     for path in request.keyPaths.sorted() {
       facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
     }
-    let resolver = machine.resolver
+    let resolver = request.isPreliminary == true ? machine.impatientResolver : machine.resolver
     let names = Array(request.hostNames.sorted().prefix(Self.nameLimit))
     facts.lookups = resolver.map { NameLookups(of: names, by: $0) }
     facts.names = facts.lookups?.addresses ?? [:]

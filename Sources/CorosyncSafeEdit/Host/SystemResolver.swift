@@ -6,9 +6,12 @@ import Synchronization
 extension Resolver {
   /// A new resolver of this machine, which looks up each name only once; nil in a build that can't
   /// look up names.
-  package static var system: Resolver? {
+  package static var system: Resolver? { system(within: nil) }
+
+  /// Returns such a resolver that gives up each lookup after a time; nil for the usual one.
+  static func system(within limit: Duration?) -> Resolver? {
     #if Runtime
-    let system = SystemResolver()
+    let system = SystemResolver(timeLimit: limit ?? SystemResolver.usualTimeLimit)
     var resolver = Resolver(timed: { system.lookups(of: $0, family: $1) })
     resolver.nameServers = { SystemResolver.nameServers }
     return resolver
@@ -32,7 +35,7 @@ private final class SystemResolver: Sendable {
   }
 
   /// Long enough for glibc to pass over one silent name server, which takes 5 s by default.
-  private static let timeLimit = Duration.seconds(8)
+  static let usualTimeLimit = Duration.seconds(8)
 
   /// The number of lookups that run at the same time, each on a thread of its own.
   private static let atOnce = 128
@@ -42,6 +45,9 @@ private final class SystemResolver: Sendable {
   private static let timeouts = Mutex<[String: ContinuousClock.Instant]>([:])
 
   private let known = Mutex<[Question: HostLookup]>([:])
+  private let timeLimit: Duration
+
+  init(timeLimit: Duration) { self.timeLimit = timeLimit }
 
   /// The name servers in resolv.conf(5), which glibc asks in this order.
   static var nameServers: [String] {
@@ -59,7 +65,7 @@ private final class SystemResolver: Sendable {
     for start in stride(from: 0, to: open.count, by: Self.atOnce) {
       let part = open.dropFirst(start).prefix(Self.atOnce)
       let pending = part.map { question in
-        BackgroundResult(onThread: part.count > 1) { Self.lookUp(question) }
+        BackgroundResult(onThread: part.count > 1) { self.lookUp(question) }
       }
       for (question, lookup) in zip(part, pending.map(\.value)) {
         known.withLock { $0[question] = lookup }
@@ -71,18 +77,20 @@ private final class SystemResolver: Sendable {
     return lookups
   }
 
-  private static func lookUp(_ question: Question) -> HostLookup {
+  private func lookUp(_ question: Question) -> HostLookup {
     let timeout = HostLookup(.noAnswer, after: timeLimit)
     // A command reads a machine several times, each time with a new resolver.
-    if let last = timeouts.withLock({ $0[question.name] }), .now - last < retryInterval {
+    if let last = Self.timeouts.withLock({ $0[question.name] }), .now - last < Self.retryInterval {
       return timeout
     }
     let lookup = TimeLimitedCall.run(within: timeLimit) {
       let start = ContinuousClock.now
-      let answer = answer(to: question)
+      let answer = Self.answer(to: question)
       return HostLookup(answer, after: ContinuousClock.now - start)
     }
-    if lookup == nil { timeouts.withLock { $0[question.name] = .now } }
+    if lookup == nil, timeLimit >= Self.usualTimeLimit {
+      Self.timeouts.withLock { $0[question.name] = .now }
+    }
     return lookup ?? timeout
   }
 

@@ -16,6 +16,9 @@ protocol MachineEnvironment: Sendable {
   /// A lookup of host names that remembers no earlier answer; nil if this program has none.
   var resolver: Resolver? { get }
 
+  /// A ``resolver`` that waits only a moment, so that a slow name server looks like a dead one.
+  var impatientResolver: Resolver? { get }
+
   /// Tests if other machines answer; returns the results in the order of the paths.
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
 
@@ -101,6 +104,7 @@ struct RealMachineEnvironment: MachineEnvironment {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
   var resolver: Resolver? { .system }
+  var impatientResolver: Resolver? { .system(within: .milliseconds(250)) }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   var daemon: (any ClusterRuntime)? {

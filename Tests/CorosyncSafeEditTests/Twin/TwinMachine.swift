@@ -21,6 +21,7 @@ struct TwinMachine: MachineEnvironment {
 
   var addresses: [IPAddress] { [] }
   var resolver: Resolver? { nil }
+  var impatientResolver: Resolver? { resolver }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in .untested } }
 

@@ -205,9 +205,11 @@ final class Surveyor {
     let (machines, missing) = reach.machines(at: [destination], from: id, state: state)
     if let failure = missing.first { throw Objection(message: escaped(failure.reason)) }
     contacts = machines.map { Contact(connection: $0) }
-    // If these don't resolve, the other nodes are looked for at the addresses in use.
+    // If these don't resolve at once, the other nodes are looked for at the addresses in use.
     request.hostNames.formUnion(machines[0].report.configuration?.hostNames ?? [])
-    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(request)), in: nil)
+    var first = request
+    first.isPreliminary = true
+    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(first)), in: nil)
     // A failure shows again when the machine is read in full.
     contacts[0].machine = SurveyedMachine(
       machines[0].report, (try? facts[0].get()) ?? RepairFacts())

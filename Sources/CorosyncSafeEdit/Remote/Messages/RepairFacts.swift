@@ -12,6 +12,11 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
     /// The paths to test; nil for none.
     var paths: [PathProbe.Ends]?
+
+    /// True if the names will be looked up again, so that a slow name server is not waited for now.
+    ///
+    /// All machines then wait for it at the same time, and not this one before the others.
+    var isPreliminary: Bool?
   }
 
   struct Key: Codable, Hashable, Sendable {
