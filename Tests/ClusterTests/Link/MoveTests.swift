@@ -96,15 +96,7 @@ extension MovingClusterTests {
       let lab = try LabCluster(["--shared"])
       let command =
         try LabCluster.program + ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
-      do {
-        let terminal = try lab.terminal(command + ["--one-step-at-a-time"], on: "uno")
-        for number in 1...4 where number <= step {
-          try terminal.expect("step \(number) of 4")
-          try terminal.expect("[y/N]")
-          if number < step { try terminal.type("y") }
-        }
-        terminal.kill()
-      }
+      try Self.kill(command, beforeStep: step, in: lab)
       let verified = try lab.edit("verify")
       // The cluster runs its file, so the stopped move is the only problem.
       #expect(
@@ -173,10 +165,7 @@ extension MovingClusterTests {
       let before = try CommandFile.text(try lab.configuration(of: "uno"))
       let command =
         try LabCluster.program + ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
-      let process = try lab.start(command, on: "uno")
-      try process.waitForMessage("step 2 of 4")
-      process.kill()
-      _ = try process.wait()
+      try Self.kill(command, beforeStep: 2, in: lab)
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       for words in [["recover"], ["recover", "--back"]] {
@@ -210,6 +199,17 @@ extension MovingClusterTests {
     }
 
     // MARK: Helpers
+
+    /// Kills a move while it asks about a step, so that nothing of that step is written.
+    private static func kill(_ command: [String], beforeStep step: Int, in lab: LabCluster) throws {
+      let terminal = try lab.terminal(command + ["--one-step-at-a-time"], on: "uno")
+      for number in 1...step {
+        try terminal.expect("step \(number) of 4")
+        try terminal.expect("[y/N]")
+        if number < step { try terminal.type("y") }
+      }
+      terminal.kill()
+    }
 
     static func names(_ count: Int) -> [String] {
       Array(["uno", "dos", "tres", "cuatro", "cinco"].prefix(count))
