@@ -49,6 +49,11 @@ struct ReloadPause {
     file.hasHostNames ? .milliseconds(file.timers.token.rawValue) : .zero
   }
 
+  /// True if a logged pause has begun with a reload; both are in seconds, to which logs round.
+  static func explains(pauseAt start: Double, byReloadAt reload: Double) -> Bool {
+    abs(start - reload) < 3
+  }
+
   private var unanswered: [String] { names.filter(member.lookups.isUnanswered).uniqued() }
 
   private var isDangerous: Bool {

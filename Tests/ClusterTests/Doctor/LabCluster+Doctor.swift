@@ -15,7 +15,7 @@ extension LabCluster {
     return try #require(report, "\(String(describing: last))", sourceLocation: sourceLocation)
   }
 
-  /// Types the first command in the next step of a report, and agrees to its question.
+  /// Types the first change in the next step of a report, and agrees to its question.
   ///
   /// A repair beside other faults may end incomplete.
   func takeStep(
@@ -23,7 +23,7 @@ extension LabCluster {
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     let step = try #require(
-      report.nextStep.firstMatch(of: /(?: on (\w+))?: (corosync-edit .*)/), "\(report)",
+      report.nextStep.firstMatch(of: /(?: on (\w+))?: (corosync-edit (?!doctor\n).*)/), "\(report)",
       sourceLocation: sourceLocation)
     let result = try run(
       ["sh", "-c", "\(step.2) --yes"], on: step.1.map(String.init) ?? desk,

@@ -37,12 +37,62 @@ import Testing
     try lab.renumber("tres", to: "10.10.20.3")
     let report = try lab.doctor(on: "tres", saying: "there is no route to 10.10.0.1 or 10.10.0.2")
     #expect(!report.output.contains(/is down|quorum expected|link move/), "\(report)")
+    try lab.require(
+      "corosync-edit link move 0 --addr tres=10.10.20.3 --yes", on: "tres", status: 1,
+      prints: "add the missing route to 10.10.0.1")
     for node in ClusterTests.nodes {
       let network = node == "tres" ? "10.10.0.0/24" : "10.10.20.0/24"
       try lab.require("ip route add \(network) dev net0", on: node)
     }
     try lab.takeStep(of: lab.doctor(on: "tres", saying: "--addr tres=10.10.20.3"), on: "tres")
     try lab.doctor(saying: "no problems found")
+  }
+
+  @Test func `an offline node is not moved to an address without a route`() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.crash("tres")
+    try lab.cut("tres", network: 0)
+    try lab.waitForMembership()
+    let files = try lab.files()
+    let move = "corosync-edit link move 0 --addr tres=10.10.20.3 --force members --yes"
+    try lab.require(move, status: 1, prints: "no route")
+    #expect(try lab.files() == files)
+    for node in ["uno", "dos"] { try lab.require("ip route add 10.10.20.0/24 dev net0", on: node) }
+    try lab.require(move)
+  }
+
+  @Test func `dropped multicast is not called a blocked port`() throws {
+    let interface = "interface {\nbindnetaddr: 10.10.0.0\nmcastaddr: 239.255.1.1\n}"
+    let file = try LabCluster.configuration(["--crypto", "none"])
+      .replacing("transport: knet", with: "transport: udp\n\(interface)")
+    let lab = try LabCluster.withSSH(["--no-start"], file: file)
+    defer { lab.takeDown() }
+    try lab.filter(["ip daddr 224.0.0.0/4 ip protocol udp drop"])
+    for node in ClusterTests.nodes { try lab.startDaemon(node) }
+    let report = try lab.doctor(saying: "multicast does not pass")
+    #expect(report.output.contains("IGMP") && !report.output.contains("blocked"), "\(report)")
+    try lab.takeStep(of: report)
+    try lab.takeStep(of: lab.doctor(saying: "doctor --fix"))
+    try lab.expectOneCluster(ClusterTests.nodes, "after the conversion")
+  }
+
+  @Test(.enabled(if: LabCluster.dnsObstacle == nil, "needs a name server"))
+  func `a slow name server is named in place of the CPU`() throws {
+    let lab = try LabCluster.withSSH(["--dns"])
+    defer { lab.takeDown() }
+    try lab.dns(["slow", "tres"])
+    try lab.require("corosync-cfgtool -R")
+    let hasPaused = try poll(within: .seconds(90)) {
+      try lab.log(of: "tres").first { $0.contains("was not scheduled") }
+    }
+    try #require(hasPaused != nil)
+    try lab.waitForMembership()
+    let report = try lab.doctor(saying: "tres: a reload blocks corosync")
+    #expect(!report.output.contains("tres is paused"), "\(report)")
+    let advice = try #require(report.output.firstMatch(of: /run on tres: (.*)/), "\(report)")
+    try lab.require(String(advice.1), on: "tres")
+    try lab.require("corosync-edit set totem.max_messages 14 --yes")
   }
 
   @Test func `no restart is advised while the address is gone`() throws {

@@ -68,7 +68,8 @@ extension IncidentAnalyzer {
   }
 
   private func text(ofPause pause: Entry, among causes: [Entry]) -> String {
-    if causes.contains(where: { $0.kind == .reload && abs($0.time - pause.time) < 3 }) {
+    let reloads = causes.filter { $0.kind == .reload }.map(\.time)
+    if reloads.contains(where: { ReloadPause.explains(pauseAt: pause.time, byReloadAt: $0) }) {
       return
         "corosync on \(name(pause.node)) stood still for \(secondsText(pause.event.amount)) in "
         + "a reload, as it does while a name server is slow"

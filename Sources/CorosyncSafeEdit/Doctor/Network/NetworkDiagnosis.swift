@@ -109,7 +109,9 @@ struct NetworkDiagnosis {
       } else {
         "for \(longest), until \(secondsText(last.age)) ago"
       }
-    if node.reloadAges.contains(where: { abs($0 - last.age - last.seconds) < 3 }) {
+    let startAge = last.age + last.seconds
+    if node.reloadAges.contains(where: { ReloadPause.explains(pauseAt: startAge, byReloadAt: $0) })
+    {
       return Cause(
         kind: .nodePaused, message: "corosync on \(subject) stood still in a reload \(when)",
         advice: "it resolves host names there, so check how fast DNS answers on that machine")

@@ -37,6 +37,9 @@ struct RenumberedNodes {
   /// The checksum of this machine's key, which all must have.
   private let key: String?
 
+  /// The addresses to which this machine has no route.
+  private let unroutable: [String]
+
   /// `base` is the file that the request changes, and `here` the label of this machine.
   ///
   /// If `move` was interrupted, only its links count, even if a machine's own file has new addresses
@@ -55,6 +58,7 @@ struct RenumberedNodes {
     self.links = links
     locations = files.flatMap { survey.locations(in: $0) }.filter { links.contains($0.link) }
     key = survey[here]?.key(for: base)?.checksum
+    unroutable = survey[here]?.facts.unroutable ?? []
     let proposal = wanted.proposal(over: base)
     for node in base.nodes {
       // The label of a node without a name changes with its address.
@@ -122,10 +126,16 @@ struct RenumberedNodes {
     if survey.isMember(node) || failure?.isReached == true { return unusable.append(objection) }
     if case .move = wanted, failure?.refusedLogin == nil {
       let name = node.nameOrID ?? node.label
+      let move = "give its new address with \(command: "--addr \(name + "=ADDRESS")")"
+      let unrouted = survey.addresses(of: node).map(\.description).filter(unroutable.contains)
+      let advice =
+        if unrouted.isEmpty {
+          "\(move), or another one for ssh with \(command: "--ssh \(name + "=HOST")")"
+        } else {
+          "add the missing route to \(list(unrouted)); if that node has moved too, \(move)"
+        }
       objection = Objection(
-        node: objection.node, id: objection.id, message: objection.message,
-        advice: "give its new address with \(command: "--addr \(name + "=ADDRESS")"), or another "
-          + "one for ssh with \(command: "--ssh \(name + "=HOST")")")
+        node: objection.node, id: objection.id, message: objection.message, advice: advice)
     }
     absent.append((node, objection))
   }

@@ -45,6 +45,25 @@ struct IncidentTimelineTests {
     #expect(Self.incidents(logs).map(\.message) == messages)
   }
 
+  @Test func `a flap of one link is no loss of power, although the node's log is missing`() {
+    let flap = [
+      "100 corosync[1]: [KNET  ] link: host: 3 link: 1 is down",
+      "106 corosync[1]: [KNET  ] rx: host: 3 link: 1 is up",
+    ]
+    let messages = Self.incidents([1: flap, 2: flap]).map(\.message)
+    #expect(messages.map { $0.hasPrefix("link 1 of tres went down") } == [true], "\(messages)")
+  }
+
+  @Test(arguments: [(98, "in a reload"), (60, "starved of CPU")])
+  func `a pause that began with a reload is not blamed on the CPU`(reload: Int, words: String) {
+    let log = [
+      "\(reload) corosync[1]: [CFG   ] Config reload requested by node 1",
+      "130 corosync[1]: [MAIN  ] Corosync main process was not scheduled (@1) for 32000.5 ms (thr",
+    ]
+    let messages = Self.incidents([1: Self.loss, 2: Self.loss, 3: log]).map(\.message)
+    #expect(messages.map { $0.contains(words) } == [true], "\(messages)")
+  }
+
   @Test func nodesWhoseLogsWereNotReadAreNotSaidToHaveRun() {
     let log = (2...3).map { "100 corosync[1]: [KNET  ] link: host: \($0) link: 0 is down" }
     let incidents = Self.incidents([1: log + ["105 corosync[1]: [QUORUM] Sync left[2]: 2 3"]])
