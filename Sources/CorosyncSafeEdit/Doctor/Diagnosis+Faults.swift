@@ -6,7 +6,11 @@ import SystemPackage
 extension Diagnosis {
   /// Returns the findings about the whole cluster and about each machine, with their consequences.
   func findings(ofChecks others: [Finding]) -> [Finding] {
-    var findings = causesOfCluster.map { Finding(node: nil, cause: $0) } + others
+    // A dispute among the members is their own, so the move of another node does not explain it.
+    let disputants =
+      plan.question == nil ? [] : survey.dividedPartition?.machines.map(\.label) ?? []
+    var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: Set(disputants)) }
+    findings += others
     if isNetworkJudged { findings += network.findings + network.notes }
     findings += labels.flatMap { label in causes(on: label).map { Finding(node: label, cause: $0) }
     }
@@ -28,8 +32,18 @@ extension Diagnosis {
       return !finding.cause.kind.isShared || shared.insert(finding.cause.kind).inserted
     }.map { finding in
       // What Pacemaker says about the cluster names its own nodes.
-      finding.cause.kind == .pacemakerUnsettled ? Finding(node: nil, cause: finding.cause) : finding
+      if finding.cause.kind == .pacemakerUnsettled {
+        return Finding(node: nil, cause: finding.cause)
+      }
+      return finding.cause.kind.isShared ? withSharers(finding) : finding
     }
+  }
+
+  private func withSharers(_ finding: Finding) -> Finding {
+    let labels = Set(faults.filter { $0.cause.kind == finding.cause.kind }.compactMap(\.node))
+    var finding = finding
+    if labels.count > 1 { finding.sharers = labels }
+    return finding
   }
 
   private func causes(on label: String) -> [Cause] {

@@ -11,12 +11,15 @@ public struct DoctorReport: Sendable, Encodable {
     /// The names of the nodes that a problem of the network hits; empty for other problems.
     var concerned: Set<String> = []
 
+    /// The labels of all machines that have the problem, if it is listed once for several.
+    var sharers: Set<String> = []
+
     /// The commands of the next step if that solves the problem, and the one that needs no choice.
     var steps: [AdvisedStep] = []
     var usualStep: AdvisedStep?
 
     /// The labels of the machines that have the problem; empty if it is one of the whole cluster.
-    var machines: Set<String> { concerned.union([node].compactMap(\.self)) }
+    var machines: Set<String> { concerned.union(sharers).union([node].compactMap(\.self)) }
 
     /// The name of the kind of problem, such as `key-differs`; `cause` in JSON.
     public var id: String { cause.kind.rawValue }
@@ -113,11 +116,12 @@ public struct DoctorReport: Sendable, Encodable {
     /// Encodes the finding as an element of `causes`.
     public func encode(to encoder: any Encoder) throws {
       let risks = (usualStep.map { [$0] } ?? steps).flatMap(\.risks)
+      let nodes = concerned.union(sharers)
       let json: JSONObject = [
         "node": node, "cause": id, "severity": severity, "message": cause.message,
         "commands": commands, "commandsOn": commandsOn,
         "advice": commands.isEmpty ? remedy : nil, "risks": risks.isEmpty ? nil : risks,
-        "nodes": concerned.isEmpty ? nil : concerned.sorted(),
+        "nodes": nodes.isEmpty ? nil : nodes.sorted(),
       ]
       try json.encode(to: encoder)
     }

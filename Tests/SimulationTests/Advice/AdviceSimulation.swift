@@ -25,7 +25,9 @@ struct AdviceSimulation: AdvisedCluster {
 
   func canRun(_ command: TypedCommand) -> Bool {
     guard machine(of: command) != nil else { return false }
-    if command.isOurs, Self.onlyInLabs.isDisjoint(with: command.words) { return true }
+    // `--force quorum` is not the command `quorum`.
+    let names = command.words.prefix(3) + command.words.filter { $0.hasPrefix("--") }
+    if command.isOurs, Self.onlyInLabs.isDisjoint(with: names) { return true }
     return command.words.starts(with: ["pvecm", "delnode"]) || otherProgram(command) != nil
   }
 

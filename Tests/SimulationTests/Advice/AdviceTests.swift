@@ -5,6 +5,9 @@ import Testing
 @Suite(.slowInDebugBuild) struct AdviceTests {
   private static let name = "advice"
 
+  /// One machine is wiped and the other has joined another cluster, so no advice can arrive.
+  private static let seedWithoutCluster: UInt64 = 1_000_000_026
+
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
   private static func trouble(_ seed: UInt64, _ variety: BrokenCluster.Variety) -> any Trouble {
     if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, variety) }
@@ -16,7 +19,13 @@ import Testing
     guard SimulatedRuns.includes(Self.name) else { return }
     let results = KnownResults()
     let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200))
-    let arrivals = try seeds.count { try arrives(from: Self.trouble($0, .wide), results) }
+    let arrivals = try seeds.count { seed in
+      let trouble = Self.trouble(seed, .wide)
+      guard seed == Self.seedWithoutCluster else { return try arrives(from: trouble, results) }
+      let failure = #expect(throws: AdviceFollower.Failure.self) { try trouble.followAdvice() }
+      #expect(failure?.flaw == .stranded)
+      return false
+    }
     if SimulatedRuns.wanted != nil { print("advice: \(arrivals) of \(seeds.count) runs arrive") }
   }
 
@@ -58,6 +67,17 @@ import Testing
   @Test(arguments: TestRun.inputs(formerFailures, every: 4))
   func adviceThatOnceFailed(seed: UInt64) throws {
     try arrives(from: Self.trouble(seed, .unfriendly), KnownResults())
+  }
+
+  private static let formerDeadEnds: [UInt64] = [
+    500_036,  // a renumbered node, while the members run different versions
+    500_111,  // the record of a series on a node that has missed its last steps
+    7_100_073,  // the record of a series that a restart of all nodes has overtaken
+  ]
+
+  @Test(arguments: TestRun.inputs(formerDeadEnds, every: 3))
+  func adviceThatOnceDidNotArrive(seed: UInt64) throws {
+    try arrives(from: Self.trouble(seed, .wide), KnownResults())
   }
 
   /// Follows the advice, and records an issue unless it arrives.

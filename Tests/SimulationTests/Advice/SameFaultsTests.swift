@@ -40,15 +40,22 @@ import Testing
       func run(_ words: String) -> AdviceFollower.Reply {
         simulation.runProgram(TypedCommand("corosync-edit \(words)", on: desk))
       }
+      let earlierPrograms = simulation.world.state.withLock { $0.programs.count }
       let diagnosis = run("doctor --format json")
-      guard let list = FaultList(diagnosis) else { return ["no report: \(diagnosis.output)"] }
+      guard var list = FaultList(diagnosis) else { return ["no report: \(diagnosis.output)"] }
+      list.tried = simulation.world.state.withLock { state in
+        Set(state.programs.dropFirst(earlierPrograms).map(\.node))
+      }
       if list.causes.isEmpty, case let verdict = run("verify"), verdict.status != 0 {
         differences.append("doctor finds nothing on \(desk), but verify says: \(verdict.output)")
       }
       // A repair that is refused prints only its objections.
       let repair = FaultList(run("doctor --fix --dry-run --format json"))
-      let peer = lists.first { $0.unreached == list.unreached }
-      differences += [repair, peer].compactMap { $0?.difference(from: list) }
+      let peer = lists.first { $0.tried == list.tried && $0.unreached == list.unreached }
+      differences += [
+        repair?.difference(from: list, in: \.causes),
+        peer?.difference(from: list, in: \.causesAndRemovals),
+      ].compactMap(\.self)
       lists.append(list)
     }
     return differences
@@ -67,11 +74,18 @@ private struct FaultList {
     struct Machine: Decodable { let node: String }
 
     let causes: [Cause]
+    let notes: [Cause]?
     let notAsked: [Machine]?
   }
 
   let command: TypedCommand
   let causes: [Cause]
+
+  /// That a machine was removed is an error there, and a note on the nodes of the cluster.
+  let causesAndRemovals: [Cause]
+
+  /// The machines that the command has looked for; no file may name a removed one any more.
+  var tried: Set<Int> = []
 
   /// The machines on which ssh has failed.
   let unreached: Set<String>
@@ -83,16 +97,17 @@ private struct FaultList {
     }
     command = reply.command
     causes = report.causes
+    causesAndRemovals = causes + (report.notes ?? []).filter { $0.cause == "node-removed" }
     let away = causes.filter { ["machine-away", "not-asked"].contains($0.cause) }
     unreached = Set(away.compactMap(\.node) + (report.notAsked ?? []).map(\.node))
   }
 
   /// Describes how two lists differ; nil if they don't.
-  func difference(from other: FaultList) -> String? {
+  func difference(from other: FaultList, in faults: (FaultList) -> [Cause]) -> String? {
     // A report does not name its own machine.
     let desks = [command.node, other.command.node]
     func keys(of list: FaultList) -> [String] {
-      list.causes.map { fault in
+      faults(list).map { fault in
         let machines = fault.nodes ?? [fault.node].compactMap(\.self).filter { !desks.contains($0) }
         return ([fault.cause] + machines).joined(separator: " ")
       }.sorted()

@@ -51,7 +51,9 @@ struct NextStepChooser {
       return unfinished.contains(where: \.isRepairable) ? [repair] : [recovery]
     }
     // A move goes first if the repair would only ask, or would restart daemons in vain.
-    let movesFirst = plan.machines.isEmpty || survey.hasNamesBeyondRepair(in: plan.target)
+    // But the members must agree on the file that it starts from.
+    let hasNoRepair = plan.machines.isEmpty && survey.dividedPartition == nil
+    let movesFirst = hasNoRepair || survey.hasNamesBeyondRepair(in: plan.target)
     return (movesFirst ? [move, repair] : [repair, move]) + [repairWithoutAbsentNodes, otherWork]
   }
 

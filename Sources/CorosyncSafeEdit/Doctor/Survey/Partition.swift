@@ -64,6 +64,13 @@ extension Survey {
     machines.contains { $0.isQuorate && $0.runs(file) }
   }
 
+  /// The only quorate partition if its members run different versions; otherwise nil.
+  var dividedPartition: Partition? {
+    let partitions = quoratePartitions
+    guard partitions.count == 1, let only = partitions.first else { return nil }
+    return Set(only.machines.map(\.runningVersion)).count > 1 ? only : nil
+  }
+
   /// The partitions that have quorum, without those that another of them shows to be out of date.
   var quoratePartitions: [Partition] {
     let partitions = machines.filter(\.isQuorate).uniqued(on: \.memberIDs).map(partition(of:))

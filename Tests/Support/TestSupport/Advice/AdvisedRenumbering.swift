@@ -33,7 +33,10 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
 
   // MARK: AdvisedCluster
 
-  func canRun(_ command: TypedCommand) -> Bool { command.isOurs && !hasArrived }
+  /// Only one session is played, so it leaves out the commands that merely show more details.
+  func canRun(_ command: TypedCommand) -> Bool {
+    command.isOurs && !command.isInquiry && !hasArrived
+  }
 
   func run(_ command: TypedCommand) throws -> AdviceFollower.Reply {
     let reply = try cluster.run(command, killedInStep: command.isInquiry ? nil : fatalStep)
