@@ -95,7 +95,13 @@ struct LinkFault {
     if isSlow, isBusy { return .full }
     let flaps = picture.flaps(between: pair.ids, on: link)
     if let kind = intermittentFault(of: pair, flaps: flaps) { return kind }
-    if let kind = outage(in: samples) { return kind }
+    if let kind = outage(in: samples) {
+      // The firewall of Proxmox VE drops pings too, so only its rules tell it from a cut.
+      let filtered = pair.first.packetFilter.named.union(pair.second.packetFilter.named)
+      let isPortDropped = picture.ports[link].map { filtered.contains("\($0)") } ?? false
+      let isOneDeviceUp = samples.allSatisfy { $0.remoteDevices.count == 1 }
+      return isPortDropped && isOneDeviceUp ? .blocked : kind
+    }
     if samples.contains(where: { $0.echo?.lostSize != nil }) { return .bigFrames }
     if isSlow { return .slow }
     if countsLostPings, samples.contains(where: { $0.pingsLost > 0 }) { return .loss }
