@@ -192,7 +192,7 @@ struct ManualNodeStepsPrinter {
         "after migrating its guests: remove /etc/pve/nodes/\(escaped(label))",
       ]
     } else {
-      var disabling = "disable corosync there: systemctl disable corosync"
+      var disabling = "run on \(escaped(label)): systemctl disable corosync"
       // An enabled Pacemaker starts corosync even if that is disabled.
       if PacemakerFacts.mayBeRunning { disabling += " pacemaker" }
       if hasFiles { disabling += ", and remove its \(escaped(target.path)) and key" }
