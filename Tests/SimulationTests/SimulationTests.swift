@@ -112,6 +112,8 @@ import Testing
     8149,
     // The move is killed before it is on record on the user's node.
     1_500_000_028,
+    // The move is repeated while another member still makes a step for the killed one.
+    1_000_000_095,
   ])
   func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {
@@ -133,7 +135,7 @@ import Testing
       let words = ["apply", cluster.offer(cluster.formerFile), "--in-steps"]
       let reply = cluster.run(TypedCommand(arguments: words, on: "node1"), killedInStep: nil)
       let isUntouched = cluster.contents() + cluster.faults() == before
-      return isUntouched && reply.output.contains("unchanged") ? [] : ["\(reply)"]
+      return isUntouched && reply.output.hasPrefix("nothing to do") ? [] : ["\(reply)"]
     }
     #expect(run.failures == [])
   }

@@ -107,6 +107,9 @@ package struct MachineAgent {
       let answer = DoctorMachineState(state: machine.examine(logAge: logAge))
       return .output(try JSONEncoder().encode(answer))
     case .changeMembers(let change):
+      // The step goes on if its command is killed, and the next command has to wait for it.
+      let turn = try? TurnLock(in: state)
+      defer { withExtendedLifetime(turn) {} }
       let editor = try live().editor(change.options(reachingFrom: machine))
       return .output(try JSONEncoder().encode(editor.perform(change)))
     case .awaitPmxcfs: return .output(try JSONEncoder().encode(machine.awaitPmxcfs()))

@@ -25,12 +25,14 @@ struct RouteCheck {
       return nil
     }
     let hasMoved = moves.contains { $0.link == link && $0.labels.contains(label) }
+    let leftOut = survey[label]?.repairRecord?.move?.absent ?? []
     let targets: [IPAddress] = file.nodes.compactMap { node in
       guard node !== own, let address = node.addresses[link].flatMap({ machine.address($0.value) })
       else { return nil }
       // Nobody needs a route to an address that its machine has lost, or may have left with the others.
       let peer = machines.first { $0.label == node.label }?.input
-      let mayHaveLeft = hasMoved || machine.formerNetwork(of: address) != nil
+      let mayHaveLeft =
+        hasMoved || leftOut.contains(node.label) || machine.formerNetwork(of: address) != nil
       return peer?.state.ipAddresses.contains(address) ?? !mayHaveLeft ? address : nil
     }
     let refused = (machine.diagnostics?.watch?.paths ?? []).filter { $0.echo?.refusal == .noRoute }

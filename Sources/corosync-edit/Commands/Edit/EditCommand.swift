@@ -152,13 +152,12 @@ struct EditCommand: ChangingCommand {
   private func show(
     _ error: SafeEditError, of bytes: [UInt8], in copy: inout WorkingCopy, _ runner: ChangeRunner
   ) throws {
+    copy.note(error)
     guard console.isInteractive else {
-      if case .refused(let edit) = error { copy.note(edit) }
       try runner.show(error, copy.path.string)
       throw error.exitStatus.code
     }
     if case .refused(let edit) = error {
-      copy.note(edit)
       console.complain(runner.objections(to: edit, copy.path.string))
     } else {
       console.complain(error.details)

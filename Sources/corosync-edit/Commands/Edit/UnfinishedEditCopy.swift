@@ -23,12 +23,14 @@ struct UnfinishedEditCopy: Encodable {
   }
 
   /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
-  func advice(after refusal: PreparedEdit?) -> [String] {
+  func advice(after refusal: SafeEditError?) -> [String] {
     let way =
-      switch refusal.map(\.missingMethod) {
-      case nil: "to put it in place: \(apply)"
-      case .some(let method?): "to put it in place: \(apply.appending([method.option]))"
-      case .some(nil): "when the errors are corrected: \(apply)"
+      if case .refused(let edit) = refusal, let method = edit.missingMethod {
+        "to put it in place: \(apply.appending([method.option]))"
+      } else if refusal?.hasObjections == true {
+        "when the errors are corrected: \(apply)"
+      } else {
+        "to put it in place: \(apply)"
       }
     return unsaved.map { file in
       // vim uses this name for unsaved text.

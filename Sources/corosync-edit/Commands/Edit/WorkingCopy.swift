@@ -12,7 +12,7 @@ struct WorkingCopy {
   private let target: TargetFile
 
   /// The refusal of the copy's content; nil if there was none.
-  private var refusal: PreparedEdit?
+  private var refusal: SafeEditError?
 
   /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
@@ -54,7 +54,7 @@ struct WorkingCopy {
   var stamp: FileStatus? { try? target.stateDisk.status(at: path) }
 
   /// Records why the content was refused, for the advice of ``keep()``; nil if it is edited again.
-  mutating func note(_ refusal: PreparedEdit?) { self.refusal = refusal }
+  mutating func note(_ refusal: SafeEditError?) { self.refusal = refusal }
 
   /// Removes the copy, after its content was written to the live file or is no longer needed.
   func remove() { UnfinishedEditCopy.remove(folder, in: target) }

@@ -49,7 +49,9 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
     if wasKilled || reply.status == 0 { fatalStep = nil }
     if reply.status == 0 { untruths += try scenario.untruths(ofSuccess: command, cluster) }
     hasArrived = try shortfalls().isEmpty
-    return wasKilled && scenario.repeatsCommand && !hasArrived ? try run(command) : reply
+    guard wasKilled, !hasArrived else { return reply }
+    // The terminal is gone, with all that the command had printed.
+    return scenario.repeatsCommand ? try run(command) : .init(to: command, status: nil, output: "")
   }
 
   /// It is no circle if a command is advised again after it was killed.
