@@ -96,7 +96,10 @@ struct Diagnosis {
       IncidentTimeline(of: nodes, removed: removed, in: file, reference: reference).incidents
     let unusable = nodes.keyed(by: \.label).mapValues { machine in
       let routes = found.filter { $0.node == machine.label }.map(\.cause)
-      let left = renumbering.moves.filter { !$0.followsNames && $0.labels.contains(machine.label) }
+      let lost = (file.map(machine.locations) ?? []).filter { $0.lostAddress != nil }.map(\.link)
+      let left = renumbering.moves.filter { move in
+        move.followsNames ? lost.contains(move.link) : move.labels.contains(machine.label)
+      }
       return Self.unusableLinks(of: file, given: routes + (results[machine.label]?.causes ?? []))
         .union(left.map(\.link))
     }

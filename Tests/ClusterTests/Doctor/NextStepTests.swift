@@ -31,6 +31,35 @@ import Testing
     try lab.doctor(saying: "no problems found")
   }
 
+  /// With three nodes, the two members are tied.
+  @Test(arguments: [3, 4])
+  func `a host name moves while a member has missed a change`(count: Int) throws {
+    let nodes = Array(["uno", "dos", "tres", "cuatro"].prefix(count))
+    let options = ["--nodes", "\(count)"]
+    let file = try LabCluster.configuration(options).replacing("10.10.0.3", with: "ring0-3")
+    let lab = try LabCluster.withSSH(options + ["--host", "10.10.0.3 ring0-3"], file: file)
+    defer { lab.takeDown() }
+    for node in nodes where node != "dos" {
+      try lab.require(
+        "sed -i 's/config_version: 1/config_version: 2\\nmax_messages: 14/' \(Self.file)", on: node)
+    }
+    try lab.require("corosync-cfgtool -R")
+    try lab.renumber("tres", to: "10.10.0.33")
+    for node in nodes {
+      try lab.require(
+        "sed 's/^10.10.0.3\\b/10.10.0.33/' /etc/hosts >/run/hosts && mount --bind /run/hosts /etc/hosts",
+        on: node)
+    }
+    try lab.require(
+      "until corosync-quorumtool -s | grep -q '^Nodes: *\(count - 1)'; do sleep 1; done")
+    if count == 3 { try lab.takeStep(of: lab.doctor(saying: "doctor --fix --from uno")) }
+    let report = try lab.doctor(saying: "link move 0 --addr tres=10.10.0.33")
+    #expect(!report.output.contains("reaches no other node"), "\(report)")
+    try lab.takeStep(of: report)
+    try lab.expectOneCluster(nodes, "after the move")
+    #expect(try lab.value("totem.max_messages", on: "dos") == "14")
+  }
+
   @Test func `a missing route is not called a dead machine`() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
@@ -93,6 +122,21 @@ import Testing
     let advice = try #require(report.output.firstMatch(of: /run on tres: (.*)/), "\(report)")
     try lab.require(String(advice.1), on: "tres")
     try lab.require("corosync-edit set totem.max_messages 14 --yes")
+  }
+
+  @Test func `a firewall that also drops pings is not called a bad cable`() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let rules = "icmp type echo-request drop; udp dport 5405 drop"
+    for node in ClusterTests.nodes {
+      try lab.require(
+        "nft 'table inet wall { chain in { type filter hook input priority 0; \(rules); }; }'",
+        on: node)
+    }
+    let report = try lab.doctor(saying: "UDP port 5405 is blocked")
+    #expect(report.firstFinding.contains("open it in the firewall"), "\(report)")
+    for node in ClusterTests.nodes { try lab.require("nft delete table inet wall", on: node) }
+    try lab.waitForMembership()
   }
 
   @Test func `no restart is advised while the address is gone`() throws {

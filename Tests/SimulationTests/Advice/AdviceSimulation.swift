@@ -114,7 +114,11 @@ struct AdviceSimulation: AdvisedCluster {
     return state.nodes.filter { file.votes[$0.number] != nil }.compactMap { node in
       let name = Site.name(of: node.number)
       if !members.contains(node.number) { return "\(name) is not a member" }
-      if node.content != file.bytes { return "\(name) has another file than the cluster runs" }
+      // If no copy of the running file was left, a repair has rebuilt it with another layout.
+      let isCommon = members.allSatisfy { state.nodes[$0].content == node.content }
+      guard isCommon, state.load(node.content, on: node.number)?.map == file.map else {
+        return "\(name) has another file than the cluster runs"
+      }
       return node.hasJobRecord ? "\(name) has an unfinished job" : nil
     }
   }

@@ -72,10 +72,11 @@ import Testing
   private static let formerDeadEnds: [UInt64] = [
     500_036,  // a renumbered node, while the members run different versions
     500_111,  // the record of a series on a node that has missed its last steps
+    600_022,  // a removed node whose addition would cost the quorum
     7_100_073,  // the record of a series that a restart of all nodes has overtaken
   ]
 
-  @Test(arguments: TestRun.inputs(formerDeadEnds, every: 3))
+  @Test(arguments: TestRun.inputs(formerDeadEnds, every: 4))
   func adviceThatOnceDidNotArrive(seed: UInt64) throws {
     try arrives(from: Self.trouble(seed, .wide), KnownResults())
   }

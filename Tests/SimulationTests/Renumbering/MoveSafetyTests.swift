@@ -36,6 +36,33 @@ import Testing
     }
   }
 
+  /// With three nodes, the two members are tied.
+  @Test(arguments: [3, 4])
+  func `a host name moves while a member has missed a change`(count: Int) {
+    Cluster.run(nodes: count, hasHostNames: true) { cluster in
+      let changed = cluster.firstContent
+        .replacing(/config_version: \d+/, with: "config_version: 20\n  max_messages: 14")
+      cluster.change { state in
+        for node in state.nodes where node.number != 1 {
+          node.files.put(Node.file, Array(changed.utf8))
+        }
+        state.reload(from: 0)
+      }
+      cluster.change { $0.resolve("ring0-\(count)", to: "10.0.0.33") }
+      cluster.renumber(count - 1, to: "10.0.0.33")
+
+      var follower = AdviceFollower(faultCount: 1)
+      #expect(throws: Never.self) {
+        try follower.runSession(
+          after: cluster.type("doctor"), on: AdviceSimulation(world: cluster.world))
+      }
+      let transcript = follower.transcript.joined(separator: "\n")
+      #expect(
+        transcript.contains("no problems found") && !transcript.contains("NIC"), "\(transcript)")
+      #expect(cluster.contents.allSatisfy { $0.contains("max_messages: 14") }, "\(transcript)")
+    }
+  }
+
   /// With an address in place of the name, the file would be none of the contents of the series.
   @Test func `a host name that moves during a series does not end its rollback halfway`() {
     Cluster.run(nodes: 5, hasHostNames: true) { cluster in

@@ -9,10 +9,12 @@ extension ObservedMembers {
     // This also leaves the connections to the nodes for the next step.
     try files?.waitForOtherChange()
     let edit = plan.edit
+    let firstStep = edit.intermediateContents.first.map(configuration)
     let replacer = UnloadedEditReplacer(
       context: context, running: transition.running,
       completedFile: transition.completion?.file,
-      includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded })
+      includedEdit: transition.replaced.first { $0.isOwn && !$0.isDiscarded },
+      pinnedNames: firstStep.map { namesPinned(from: edit.live, to: $0, edit.state) } ?? [:])
     switch try replacer.run() {
     case .outdated:
       observer.report(.startingOver)

@@ -29,6 +29,11 @@ struct UnloadedEditReplacer: UsesEditContext {
   /// The edit in this node's file if the change includes it; nil otherwise.
   let includedEdit: UnloadedEdit?
 
+  /// The addresses in use for host names that have moved, if the change begins by writing them.
+  ///
+  /// With the names, the daemons would refuse even the file that they run.
+  let pinnedNames: [String: String]
+
   /// Saves the edits, replaces them, and has the cluster load and verify the file.
   func run() throws(SafeEditError) -> Result {
     let finder = RunningFileFinder(context: context)
@@ -80,7 +85,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     if completedFile == nil, let incomplete = running.incomplete {
       throw .objected([incomplete.objection])
     }
-    let file = completedFile ?? running.configuration
+    let file = (completedFile ?? running.configuration).replacingHostNames(with: pinnedNames)
     guard store.backend.distributes, running.filesOfMembers == nil else { return file }
     let inUse = try context.copies().versionsInUse(by: [file], in: state)
     let raise = try rethrowing(

@@ -136,8 +136,17 @@ struct NextStepChooser {
     if absent.isEmpty { return step }
     // All nodes need the certificates of a device.
     guard step.work != .device else { return nil }
+    if fault.cause.kind == .nodeRemoved, losesQuorum(byAdding: fault.node) { return nil }
     let risk = "\(list(absent.map { escaped($0) })) will miss the change"
     return step.overriding([Objection(forcedBy: Preflight.Check.members, risk, advice: "")])
+  }
+
+  /// True if the members lack the votes for the nodelist that a removed machine still has.
+  private func losesQuorum(byAdding label: String?) -> Bool {
+    guard let label, let former = survey[label]?.configurations.first,
+      let members = plan.target?.working
+    else { return false }
+    return !QuorumSettings(former).canBeQuorate(members.ids, withDevice: true)
   }
 
   /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.

@@ -58,8 +58,12 @@ struct DaemonPlanner {
     if machine.runs(file) {
       return mustReloadKey(machine) || mustRestoreMap(machine) ? .reload() : .keep
     }
+    let loaded = contents.content(runBy: machine.label)?.file ?? running.configuration
+    // It is no change for the daemon if a host name is replaced with the address in use.
+    let keptNames = Set(file.hostNames)
+    let replaced = machine.locations(in: loaded).filter { !keptNames.contains($0.written) }
     let change = HazardSubject(
-      from: contents.content(runBy: machine.label)?.file ?? running.configuration, to: file,
+      from: loaded.pinning(replaced), to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
     let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
     let objections = verdict.objections.map { objection in

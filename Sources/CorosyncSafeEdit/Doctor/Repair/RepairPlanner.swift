@@ -142,7 +142,7 @@ struct RepairPlanner {
     if goal.restartsAll { target.working = nil }
     if let raised = raisingVersion(of: target) {
       target.original = target.file
-      target.file = raised
+      target.file = pinningMovedNames(in: raised, of: target)
     }
     plan.target = target
     plan.keyHolder = key?.holder
@@ -205,6 +205,19 @@ struct RepairPlanner {
       shared + own.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
       + contents.ofFiles.map(\.file.version) + [file.version]
     return (try? SetConfigVersion.after(inUse).apply(to: file.document)).map { Configuration($0) }
+  }
+
+  /// Returns the file that settles a dispute among members, with the addresses in use in place of
+  /// host names that have moved.
+  ///
+  /// The members would refuse those names, and the move that corrects them needs members that agree.
+  private func pinningMovedNames(in file: Configuration, of target: RepairTarget) -> Configuration {
+    // Pacemaker knows a node without `name` by its `ring0_addr`.
+    guard target.isChosenByUser, let members = target.working,
+      file.nodes.allSatisfy({ $0.name != nil }),
+      survey.locations(in: file, runBy: members).allSatisfy({ $0.inUse.count < 2 })
+    else { return file }
+    return survey.pinningOutdatedNames(in: file, runBy: members)
   }
 
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
