@@ -59,9 +59,11 @@ struct DaemonPlanner {
       return mustReloadKey(machine) || mustRestoreMap(machine) ? .reload() : .keep
     }
     let loaded = contents.content(runBy: machine.label)?.file ?? running.configuration
-    // It is no change for the daemon if a host name is replaced with the address in use.
+    // It is no change for the daemon if a moved host name is replaced with the address in use.
     let keptNames = Set(file.hostNames)
-    let replaced = machine.locations(in: loaded).filter { !keptNames.contains($0.written) }
+    let replaced = machine.locations(in: loaded).filter { name in
+      name.isOutdated && !keptNames.contains(name.written)
+    }
     let change = HazardSubject(
       from: loaded.pinning(replaced), to: file,
       cluster: machine.clusterState, host: machine.hostFacts)

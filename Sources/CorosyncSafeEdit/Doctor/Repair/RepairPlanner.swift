@@ -212,12 +212,14 @@ struct RepairPlanner {
   ///
   /// The members would refuse those names, and the move that corrects them needs members that agree.
   private func pinningMovedNames(in file: Configuration, of target: RepairTarget) -> Configuration {
+    guard target.isChosenByUser, let members = target.working else { return file }
     // Pacemaker knows a node without `name` by its `ring0_addr`.
-    guard target.isChosenByUser, let members = target.working,
-      file.nodes.allSatisfy({ $0.name != nil }),
-      survey.locations(in: file, runBy: members).allSatisfy({ $0.inUse.count < 2 })
-    else { return file }
-    return survey.pinningOutdatedNames(in: file, runBy: members)
+    guard file.nodes.allSatisfy({ $0.name != nil }) else { return file }
+    // A name that does not resolve has not moved; its name server may only be down.
+    let moved = survey.locations(in: file, runBy: members).filter { name in
+      name.isOutdated && name.agreedAddress != nil && name.inUse.count == 1
+    }
+    return file.pinning(moved)
   }
 
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
