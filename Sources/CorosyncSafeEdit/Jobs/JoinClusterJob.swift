@@ -21,18 +21,23 @@ struct JoinClusterJob: Job {
   /// the records of earlier releases, which enable all that they start.
   var servicesAtBoot: [SystemService]?
 
+  /// True if the newcomer still runs as this node from before its removal; nil means false.
+  ///
+  /// That daemon would join with its old file as soon as the members list the node again.
+  var runsAsNewNode: Bool?
+
   var steps: [any JobStep] {
-    let joining: [any JobStep] = [
-      StopServicesOnNewcomers(job: self), SendFilesToNewcomers(job: self), StartCorosync(),
-    ]
+    let stopping: any JobStep = StopServicesOnNewcomers(job: self)
+    let joining: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]
     let enabling = stepsToEnable(.corosync, if: true)
     guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
-      return joining + enabling
+      return [stopping] + joining + enabling
     }
     // If this program dies, the members don't keep the vote of a machine that has not joined.
     let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
     let keeping: [any JobStep] = [ConfirmChangeStep(title: "keep \(name) in the file")]
-    return [adding] + joining + keeping + enabling
+    let preparing: [any JobStep] = runsAsNewNode == true ? [stopping, adding] : [adding, stopping]
+    return preparing + joining + keeping + enabling
   }
 
   // Once Pacemaker runs on a machine, it may have resources there.
