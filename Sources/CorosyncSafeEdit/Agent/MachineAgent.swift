@@ -87,9 +87,8 @@ package struct MachineAgent {
       if (try? folder.replacedFiles()) != nil {
         try files.removeWhole(files.temporary(for: configurationPath))
       }
-      // A repair may have brought the file to the end of a series, which is closed when it is read.
-      // If that fails, the next change closes it.
-      if try folder.record()?.repair != nil { _ = try? live().editor().openSeries() }
+      // A repair may have brought the file to the end of a series.
+      if try folder.record()?.repair != nil { try? live().closeEndedSeries() }
       try folder.clear()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))

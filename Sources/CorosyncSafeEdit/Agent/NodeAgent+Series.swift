@@ -13,6 +13,7 @@ extension NodeAgent {
   /// Records the series to which a change belongs.
   func keep(_ series: SeriesRecordMessage?, under lock: WriteLock) throws {
     guard let series, let id = EntryID(series.id) else { return }
+    hasKeptSeries = true
     try live.store.journal.keep(
       Array(series.record), as: id, of: live.store.file.realPath, under: lock)
   }

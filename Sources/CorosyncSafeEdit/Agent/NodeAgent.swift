@@ -43,6 +43,9 @@ package final class NodeAgent {
   var clock: any StoreClock { live.store.clock }
   let advice: MessageAdvice
   var snapshot: Snapshot?
+
+  /// True if this agent has recorded a series, whose program may be cut off before it ends that.
+  var hasKeptSeries = false
   var staged: RecordedChange?
 
   /// True once the guard has to take over, to wait for the user's confirmation.
@@ -111,6 +114,7 @@ package final class NodeAgent {
       }
     }
     if let staged { handOver(staged) }
+    if hasKeptSeries { live.closeEndedSeries() }
   }
 
   /// Leaves the change to the guard, which is restarted until it has taken over.

@@ -48,6 +48,7 @@ extension ChangeGuard {
       if result == .waitingForOthers { continue }
       held.release()
       UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
+      if held.entry.change.step != nil { live.closeEndedSeries() }
       return
     }
   }

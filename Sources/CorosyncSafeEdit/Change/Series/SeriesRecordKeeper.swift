@@ -203,3 +203,12 @@ struct SeriesRecordKeeper: ReadsLocalNode {
 
   private func unversioned(_ bytes: [UInt8]) -> [UInt8] { document(bytes).unversionedBytes }
 }
+
+extension StoreAndDaemon {
+  /// Closes the records of series of which nothing is left to do; otherwise the next change does.
+  ///
+  /// On Proxmox VE all nodes see one record, so none of them can miss its end.
+  func closeEndedSeries() {
+    if !store.backend.distributes { _ = try? editor().openSeries() }
+  }
+}
