@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 import MemoryFiles
 import Synchronization
@@ -43,6 +44,8 @@ final class SimulatedShell: CommandEnvironment {
   private var isAlive: Bool { program.world.state.withLock { !$0.programs[program.number].isDead } }
 
   func run() {
+    // As in `main`, this holds for the rest of the process.
+    EditAdvice.word { $0.forCommandLine }
     let status = Invocation.$current.withValue(self) { CorosyncEditCommand.exitCodeOfRun() }
     let hasSurvived = isAlive
     state.withLock { state in

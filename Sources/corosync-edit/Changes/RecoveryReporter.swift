@@ -74,7 +74,8 @@ struct RecoveryReporter: RecoveryCaller {
     // same advice.
     console.complain(changes.first?.result.advice ?? [])
     if changes.isEmpty, series == nil { console.output("no interrupted change found") }
-    console.output(keptCopies.flatMap(\.lines))
+    // No copy can be applied while a series is unfinished.
+    if series == nil { console.output(keptCopies.flatMap(\.lines)) }
   }
 
   // MARK: The result

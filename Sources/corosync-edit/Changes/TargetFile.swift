@@ -29,8 +29,8 @@ final class TargetFile: Sendable {
 
   var path: String { store.file.path.string }
 
-  /// The file system of the state directory.
-  var stateDisk: any FileSystem { store.journal.directory.fileSystem }
+  /// The file system of this machine.
+  var disk: any FileSystem { store.journal.directory.fileSystem }
 
   /// Finds the file and its daemon; throws if the file can't be used.
   init(_ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil) throws {

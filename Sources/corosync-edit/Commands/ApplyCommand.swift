@@ -121,8 +121,8 @@ struct ApplyCommand: ChangingCommand {
   private func baseBytes(_ target: TargetFile) throws -> [UInt8]? {
     guard let base else {
       let path = "\(candidate).base"
-      guard candidate != "-", let bytes = try InputReader.readIfPresent(path) else { return nil }
-      return try InputReader.withinLimit(bytes, of: path)
+      if candidate == "-" || target.disk.isMissing(FilePath(path)) { return nil }
+      return try InputReader.read(path)
     }
     guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
     return try target.store.journal.oldBytes(of: id)

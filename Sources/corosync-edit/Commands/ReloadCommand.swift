@@ -85,6 +85,11 @@ struct ReloadCommand: CommandWithOutputOptions {
         console.complain(
           edits.isEmpty ? error.details : edits.flatMap(\.errorLines))
         throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
+      case .edit where target.store.backend.distributes:
+        // On Proxmox VE, an edit of a local copy is refused before any file is checked.
+        let edits = unloadedEdits(editor).flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+        console.complain(error.details + edits)
+        throw error
       default:
         console.complain(error.details)
         throw error

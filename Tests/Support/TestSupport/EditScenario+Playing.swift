@@ -109,6 +109,9 @@ extension EditScenario {
     for option in ["--in-steps", "--if-needed"] where output.contains("add \(option)") {
       return ([words + [option]], false)
     }
+    if output.contains("ping timers; run \"corosync-edit reload\""), advised(to: "apply") == nil {
+      return ([["reload"]], false)
+    }
     guard isObstructed else { return (advised(to: "apply").map { [$0] } ?? [], false) }
     // Each way out is taken by some scenarios.
     if command == .operation, desk == 0, let finish = advised(to: "apply") {

@@ -79,10 +79,16 @@ extension RenumberingScenario {
       case .advised: [["doctor"]]
       case .apply where isOnlyStopped && wanted == cluster.formerFile: [["doctor"]]
       case .apply: [["apply", path, "--in-steps"]]
+      case .edit where isCorrectedAtDesk: [["apply", path, "--in-steps"]]
       case .edit: [["edit", "--in-steps"]]
       case .linkMove: links.map { move(of: $0, cluster.prefix) }
       }
     return lines.map { TypedCommand(arguments: $0, on: cluster.machineNames[desk]) }
+  }
+
+  /// True if the file that `edit` would open has the new addresses, so that there is nothing to type.
+  private var isCorrectedAtDesk: Bool {
+    daemon == .corrected && moved.contains(desk) && !isOnPmxcfs
   }
 
   /// True if no daemon runs with an old address.

@@ -142,7 +142,7 @@ struct EditCommand: ChangingCommand {
   /// Returns true if the user has saved, without a change, a file that the cluster has not loaded.
   private func choosesUnloadedEdit(isWritten: Bool, _ runner: ChangeRunner) throws -> Bool {
     guard change.reachesCluster(of: runner.target),
-      let edit = try runner.editor.unloadedEdits(asksAll: false).first(where: \.isOwn)
+      let edit = try runner.editor.unloadedEdits(asksAll: isWritten).first(where: \.isOwn)
     else { return false }
     if !isWritten { console.complain(["warning: \(edit.summary)"] + edit.adviceLines) }
     return isWritten

@@ -53,7 +53,7 @@ extension UnfinishedEditCopy {
   /// The copies of the target file that are being edited or have typed text, oldest first.
   static func all(in target: TargetFile) -> [UnfinishedEditCopy] {
     let parent = folder(in: target)
-    let names = (try? target.stateDisk.names(in: parent)) ?? []
+    let names = (try? target.disk.names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in
       let folder = parent.appending(name)
       let live = target.store.file.realPath
@@ -71,9 +71,9 @@ extension UnfinishedEditCopy {
     let folder = copy.removingLastComponent()
     let name = copy.lastComponent?.string ?? ""
     let own = [name, "\(name).base", Self.originName]
-    let names = (try? target.stateDisk.names(in: folder)) ?? []
+    let names = (try? target.disk.names(in: folder)) ?? []
     path = copy.string
-    isOpen = Self.isLocked(folder, on: target.stateDisk)
+    isOpen = Self.isLocked(folder, on: target.disk)
     // A name with a tilde is a backup of what was there before the last save.
     unsaved = names.map(\.string).filter { !own.contains($0) && !$0.hasSuffix("~") }.sorted().map {
       folder.appending($0).string
@@ -88,7 +88,7 @@ extension UnfinishedEditCopy {
   /// True if the copy has typed text.
   func hasText(in target: TargetFile) -> Bool {
     guard unsaved.isEmpty else { return true }
-    return !target.stateDisk.isMissing(FilePath(path))
+    return !target.disk.isMissing(FilePath(path))
       && (try? InputReader.read(path)) != (try? InputReader.read("\(path).base"))
   }
 
@@ -96,7 +96,7 @@ extension UnfinishedEditCopy {
   ///
   /// Whatever can't be removed stays, and is listed by `status` if it has typed text.
   static func remove(_ folder: FilePath, in target: TargetFile) {
-    let disk = target.stateDisk
+    let disk = target.disk
     for name in (try? disk.names(in: folder)) ?? [] { try? disk.removeFile(folder.appending(name)) }
     try? disk.removeDirectory(folder)
   }

@@ -22,7 +22,7 @@ struct WorkingCopy {
     self.target = target
     let parent = UnfinishedEditCopy.folder(in: target)
     let live = target.store.file.realPath
-    let disk = target.stateDisk
+    let disk = target.disk
     let mark = "\(target.store.clock.now().secondsSince1970)-\(target.store.journal.process.id)"
     let names = [mark] + (2...99).map { "\(mark)-\($0)" }
     folder = parent.appending(names.first { disk.isMissing(parent.appending($0)) } ?? mark)
@@ -51,7 +51,7 @@ struct WorkingCopy {
   func read() throws -> [UInt8] { try InputReader.read(path.string) }
 
   /// A value that changes whenever an editor writes the copy; nil if the copy is missing.
-  var stamp: FileStatus? { try? target.stateDisk.status(at: path) }
+  var stamp: FileStatus? { try? target.disk.status(at: path) }
 
   /// Records why the content was refused, for the advice of ``keep()``; nil if it is edited again.
   mutating func note(_ refusal: SafeEditError?) { self.refusal = refusal }
@@ -72,13 +72,13 @@ struct WorkingCopy {
 
   /// Shows other programs that the copy is being edited, for as long as this program runs.
   private func lock() throws {
-    let disk = target.stateDisk
+    let disk = target.disk
     _ = try disk.tryLock(try disk.open(folder, for: .directory), shared: false)
   }
 
   private func makeIfMissing(_ folder: FilePath) throws(Errno) {
     do {
-      try target.stateDisk.makeDirectory(folder, permissions: 0o700)
+      try target.disk.makeDirectory(folder, permissions: 0o700)
     } catch {
       guard error.errno == .fileExists else { throw error.errno }
     }

@@ -218,7 +218,7 @@ extension AdviceFollower.Reply {
   }
 
   /// True for the exit codes of a command that has not begun its work.
-  fileprivate var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }
+  var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }
 
   /// True if a risk or a stop of services is announced before the first step.
   fileprivate var warnsOfLoss: Bool {

@@ -12,6 +12,7 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
 
   /// The number of commands that were meant to change something.
   private(set) var commandCount = 0
+  private var refusalCount = 0
 
   /// The faults that were left by commands which have succeeded.
   private(set) var untruths: [String] = []
@@ -34,8 +35,11 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
   // MARK: AdvisedCluster
 
   /// Only one session is played, so it leaves out the commands that merely show more details.
+  ///
+  /// The user knows that other nodes are running, and never forces quorum.
   func canRun(_ command: TypedCommand) -> Bool {
-    command.isOurs && !command.isInquiry && !hasArrived
+    if hasArrived || command.words.contains(["quorum", "expected"]) { return false }
+    return command.isOurs && !command.isInquiry
   }
 
   func run(_ command: TypedCommand) throws -> AdviceFollower.Reply {
@@ -45,19 +49,21 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
     if command.isInquiry { return reply }
 
     commandCount += 1
+    if reply.isRefusal { refusalCount += 1 }
     let wasKilled = reply.status == nil && fatalStep != nil
     if wasKilled || reply.status == 0 { fatalStep = nil }
     if reply.status == 0 { untruths += try scenario.untruths(ofSuccess: command, cluster) }
     hasArrived = try shortfalls().isEmpty
     guard wasKilled, !hasArrived else { return reply }
+    // `edit` would open the file of the step at which it was killed.
+    if scenario.repeatsCommand, !command.words.contains("edit") { return try run(command) }
     // The terminal is gone, with all that the command had printed.
-    return scenario.repeatsCommand ? try run(command) : .init(to: command, status: nil, output: "")
+    return .init(to: command, status: nil, output: "")
   }
 
-  /// It is no circle if a command is advised again after it was killed.
-  func state() throws -> AnyHashable {
-    [try cluster.contents(), try cluster.faults(), fatalStep] as [AnyHashable]
-  }
+  /// The state of a killed command's steps can't be seen from here, so each command that is not
+  /// refused counts as a change. A circle shows in the ``commandCount``.
+  func state() -> AnyHashable { commandCount - refusalCount }
 
   func faults() throws -> [String] { try cluster.faults() }
   func shortfalls() throws -> [String] { try scenario.differences(of: cluster, from: wanted) }
