@@ -470,6 +470,10 @@ extension World.State {
     nodes[node].corosync.pings = current
     nodes[node].corosync.deletedKeys = []
     install(new, on: node)
+    // The members that remain after a removal are all that `wait_for_all` waits for.
+    if nodes[node].corosync.members == Set(new.votes.keys) {
+      nodes[node].corosync.hasSeenAll = true
+    }
     if isNew {
       nodes[node].contentsRun.append(new)
       nodes[node].corosync.expectedVotes = nil

@@ -114,6 +114,8 @@ import Testing
     1_500_000_028,
     // The move is repeated while another member still makes a step for the killed one.
     1_000_000_095,
+    // The advised repair is killed when only its record is left.
+    1_500_000_205,
   ])
   func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {

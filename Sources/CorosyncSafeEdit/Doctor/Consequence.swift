@@ -54,6 +54,7 @@ struct Consequence: Sendable {
 
     .init({ $0.kind.isLackOfQuorum }, of: { $0.bringsNodesBack }, .anywhere),
     .init({ $0.waitsForAbsentNodes }, of: { $0.kind.isOfNetwork }, .anywhere),
+    .init(kind(.repairPending), of: { $0.isRepairable && $0.kind != .repairPending }, .anywhere),
     .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
   ]
 

@@ -11,6 +11,10 @@ extension Diagnosis {
       plan.question == nil ? [] : survey.dividedPartition?.machines.map(\.label) ?? []
     var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: Set(disputants)) }
     findings += others
+    if hasInterruptedRepair {
+      findings.append(
+        Finding(node: nil, cause: .repairable(.repairPending, "a repair was interrupted")))
+    }
     if isNetworkJudged { findings += network.findings + network.notes }
     findings += labels.flatMap { label in causes(on: label).map { Finding(node: label, cause: $0) }
     }
@@ -104,6 +108,12 @@ extension Diagnosis {
         "\(path) is not the configuration that the cluster should run"
       }
     return [.repairable(.copyOutdated, message)]
+  }
+
+  /// True if a repair has left its record, which only the next one closes.
+  private var hasInterruptedRepair: Bool {
+    if hasRecordedMove || survey.machines.contains(where: \.state.hasRunner) { return false }
+    return plan.staleRecords.contains { survey[$0]?.hasInterruptedRepair == true }
   }
 
   private var filesDiffer: Bool {

@@ -113,7 +113,8 @@ extension UnreachableNode {
   /// Combines this failure with an earlier one at other addresses of the node.
   func following(_ earlier: UnreachableNode?) -> UnreachableNode {
     guard let earlier else { return self }
-    var combined = earlier.showsLife && !showsLife ? earlier : self
+    let wasAnswered = earlier.showsLife || earlier.isOtherMachine
+    var combined = wasAnswered && !showsLife ? earlier : self
     if !combined.tried.isEmpty { combined.tried = (earlier.tried + tried).uniqued() }
     return combined
   }

@@ -74,6 +74,16 @@ import Testing
     500_111,  // the record of a series on a node that has missed its last steps
     600_022,  // a removed node whose addition would cost the quorum
     7_100_073,  // the record of a series that a restart of all nodes has overtaken
+    27_010_004,  // a clone at the address of a node, while DNS is down
+    27_010_024,  // a removed node whose corosync still runs with its nodeid
+    27_010_380,  // Pacemaker on a removed node, and a saved edit that would add it again
+    27_010_558,  // an edit that can't be loaded while DNS is down
+    27_010_708,  // a removed node without a route
+    27_010_852,  // an edit while another member has the file of another cluster
+    27_010_996,  // a saved edit that the repair has replaced on the same node
+    27_011_261,  // the record of a series whose end ssh did not deliver
+    27_011_645,  // a restart of all nodes, which costs the quorum
+    27_011_852,  // a new address on an interface that is down
   ]
 
   @Test(arguments: TestRun.inputs(formerDeadEnds, every: 4))

@@ -61,7 +61,7 @@ enum AddressCheck: MachineCheck {
     return cause
   }
 
-  private static func faultOfInterface(
+  static func faultOfInterface(
     with address: IPAddress, on link: LinkNumber, _ machine: MachineCheckInput
   ) -> Cause? {
     guard let interface = machine.diagnostics?.interfaces.first(with: address) else { return nil }

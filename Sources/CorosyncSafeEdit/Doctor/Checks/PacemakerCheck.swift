@@ -9,6 +9,8 @@ enum PacemakerCheck: MachineCheck {
     if let status = machine.state.workloads.value?.pacemaker { return .found(causes(in: status)) }
     // With the example configuration, Pacemaker would run as a cluster of its own.
     if machine.steps.startsCorosync || machine.runsExample { return .skipped }
+    // The file that the user chooses may restart corosync here, or leave this node out.
+    if machine.isChoiceOpen { return .skipped }
     if machine.steps.startedServices.contains(.pacemaker) {
       return .found([.repairable(.pacemakerStopped, "an earlier repair has left Pacemaker stopped")]
       )

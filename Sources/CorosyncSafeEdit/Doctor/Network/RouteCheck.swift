@@ -39,6 +39,13 @@ struct RouteCheck {
     let unroutable = (survey[label]?.facts.unroutable ?? []) + refused.compactMap(\.remoteAddress)
     let missing = targets.map(\.description).filter(unroutable.contains)
     if missing.isEmpty { return nil }
+    // The checks of the machine know only the address in the file, not the one to which it has moved.
+    if hasMoved, let ownAddress, machine.state.unplugged.contains(ownAddress.description),
+      var cause = AddressCheck.faultOfInterface(with: ownAddress, on: link, machine)
+    {
+      cause.link = link
+      return cause
+    }
     let unreached = survey.unreachable.filter { $0.tried.contains { missing.contains($0.host) } }
     return Cause(
       kind: .noRoute, message: "there is no route to \(list(missing, "or")), on link \(link)",

@@ -61,11 +61,21 @@ extension NextStepChooser {
     return .accepted(.choose(steps, usual: nil), solving: repairable)
   }
 
+  /// Every change is refused while the key files differ, or a member has another cluster's file.
+  private var mustRepairBeforeChange: Bool {
+    if plan.machines.contains(where: \.replacesKey) { return true }
+    guard let file = plan.target?.file else { return false }
+    return diagnosis.edits.contains { edit in
+      !edit.isOwn && edit.file.isUsable && !edit.file.isOfSameCluster(as: file)
+    }
+  }
+
   /// Offers to apply the members' edits, or else to discard them with a repair.
   private func choice(ofKeepingEditOr repair: AdvisedStep?) -> Verdict {
-    // Every change is refused while the key files differ.
-    let keeping =
-      plan.machines.contains(where: \.replacesKey) ? [] : advisedEdits.compactMap(\.step)
+    let keeping = mustRepairBeforeChange ? [] : advisedEdits.compactMap(\.step)
+    // The edit has to be loaded, for which corosync resolves its host names.
+    let faultsOfDNS = causes { [.nameServerDown, .nameServerSlow].contains($0.kind) }
+    if !keeping.isEmpty, !faultsOfDNS.isEmpty { return .heldBack() }
     // The members that can't be asked may have the edit too.
     let isKnown = plan.target?.working?.unreachedMembers.isEmpty != false
     let isValid = diagnosis.edits.contains(where: \.file.isUsable)

@@ -246,8 +246,11 @@ struct RepairPlanner {
   /// Returns the replaced contents that are edits of the base, and with which the cluster could work.
   private func unloadedEdits(besides base: Configuration) -> [RepairPlan.UnloadedEdit] {
     let connected = contents.machinesConnected(by: base)
+    let removed = survey.machines.filter { plan.exclusions[$0.label]?.kind == .nodeRemoved }
     return contents.ofFiles.compactMap { content in
       let file = content.file
+      // A file from before the removal of a node would undo that; only its backup is kept.
+      if removed.contains(where: { $0.node(in: file) != nil }) { return nil }
       let isShared = plan.sharedFile?.bytes == content.bytes
       let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
       guard let holder = holder ?? (isShared ? plan.sharedFile?.writer : nil), goal.file == nil,

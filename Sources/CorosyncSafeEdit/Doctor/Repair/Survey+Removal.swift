@@ -24,8 +24,12 @@ extension Survey {
     let steps: [AdvisedStep]
     if machine.facts.proxmox == nil {
       message += "the cluster without it"
+      if let advice = machine.adviceBeforeAddition {
+        return Cause(kind: .nodeRemoved, message: message, advice: advice, isNote: true)
+      }
       let node = machine.configurations.first.flatMap(machine.node)
-      steps = node.map { [AdvisedStep(.standalone, $0.additionCommand).on(member)] } ?? []
+      let addition = node?.commandToAdd(to: member.running?.configuration)
+      steps = addition.map { [AdvisedStep(.standalone, $0).on(member)] } ?? []
     } else {
       message +=
         "config_version \(member.runningVersion) without it; reinstall it, as Proxmox recommends, "
@@ -49,6 +53,23 @@ extension Survey {
 }
 
 extension SurveyedMachine {
+  /// What to fix on a removed machine before it could join again; nil if one of its links can work.
+  var adviceBeforeAddition: String? {
+    guard let file = configurations.first, let own = node(in: file) else { return nil }
+    let links = workingLinks(in: file)
+    if links.isEmpty {
+      return
+        "to add it again, first check its addresses, interfaces and cables: no link is up there"
+    }
+    let unroutable = Set(facts.unroutable ?? [])
+    let missing = links.sorted().map { link in
+      file.nodes.filter { $0 !== own }.compactMap { $0.addresses[link]?.value }
+        .compactMap { address(of: $0, in: file)?.description }.filter(unroutable.contains)
+    }
+    if missing.contains(where: \.isEmpty) { return nil }
+    return "to add it again, first give it a route to \(list(Array(missing.joined())))"
+  }
+
   /// True if this machine has quorum with the name and the key of a file's cluster, in a file that
   /// lacks another node; other tools don't raise `config_version` when they remove one.
   fileprivate func hasGoneOn(without other: SurveyedMachine, of file: Configuration) -> Bool {
@@ -60,9 +81,12 @@ extension SurveyedMachine {
 }
 
 extension Node {
-  /// The command that adds this node of a former file again, and starts it.
-  var additionCommand: ShellCommand {
+  /// Returns the command that adds this node of a former file again, and starts it.
+  ///
+  /// It keeps its nodeid if that is still free, because Pacemaker may remember the node by it.
+  func commandToAdd(to file: Configuration?) -> ShellCommand {
     var options = addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
+    if let id = id?.value, file?.node(id) == nil { options += ["--nodeid", "\(id)"] }
     if addresses.texts.contains(where: { IPAddress($0) == nil }) { options.append("--keep-names") }
     return "corosync-edit node add \(label) \(options) --start"
   }

@@ -91,11 +91,14 @@ extension SurveyedMachine {
         advice: "apply that edit on a member")
     }
     let name = escaped(node.nameOrID ?? node.label)
+    let message = "node \"\(name)\" is no longer in the nodelist, and is left alone"
+    if let advice = adviceBeforeAddition {
+      return Cause(kind: .nodeRemoved, message: message, advice: advice, isNote: true)
+    }
     let purpose = adviceToRenameKey(for: target.file, key) + "to add it again"
     return Cause(
-      kind: .nodeRemoved,
-      message: "node \"\(name)\" is no longer in the nodelist, and is left alone",
-      cure: target.step(node.additionCommand, purpose: purpose), isNote: true)
+      kind: .nodeRemoved, message: message,
+      cure: target.step(node.commandToAdd(to: target.file), purpose: purpose), isNote: true)
   }
 
   /// Returns the step that comes before `node add`, which replaces no key; empty if none is needed.

@@ -64,11 +64,13 @@ extension Survey {
     machines.contains { $0.isQuorate && $0.runs(file) }
   }
 
-  /// The only quorate partition if its members run different versions; otherwise nil.
+  /// The only quorate partition if its members run different configurations; otherwise nil.
   var dividedPartition: Partition? {
     let partitions = quoratePartitions
     guard partitions.count == 1, let only = partitions.first else { return nil }
-    return Set(only.machines.map(\.runningVersion)).count > 1 ? only : nil
+    let files = only.machines.compactMap(\.running?.configuration)
+    let isUnanimous = files.allSatisfy { $0.version == files[0].version && $0.runsLike(files[0]) }
+    return isUnanimous ? nil : only
   }
 
   /// The partitions that have quorum, without those that another of them shows to be out of date.

@@ -56,8 +56,9 @@ extension RepairExecution {
     }
   }
 
-  /// Stores the unloaded edits with the new `config_version`, without which `apply` would take them
-  /// for outdated files.
+  /// Stores the unloaded edits with the new `config_version`, and the new file as their base.
+  ///
+  /// Otherwise `apply` would take them for outdated files.
   private func saveEdits() {
     guard savedEdits.isEmpty, let target = plan.target else { return }
     for (index, edit) in plan.edits.enumerated() {
@@ -65,13 +66,15 @@ extension RepairExecution {
       let document = target.file.configVersion.flatMap {
         try? SetConfigVersion($0).apply(to: edit.file.document)
       }
+      let name = "edit-\(index + 1).conf"
       let task = RepairTask.saveEdit(
-        Data((document ?? edit.file.document).bytes), name: "edit-\(index + 1).conf", copies: copies
-      )
+        Data((document ?? edit.file.document).bytes), name: name, copies: copies)
       // The copy of the replaced file has the edit too, so a failure loses nothing.
       guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
+      _ = try? ask(node, .repair(.saveEdit(bytes, name: "\(name).base", copies: copies)))
       let path = String(decoding: answer, as: UTF8.self)
-      let command = machine.state.line("corosync-edit apply \(path) --in-steps")
+      let method = Plan(from: target.file, to: edit.file).needsFullStop ? "--restart" : "--in-steps"
+      let command = machine.state.line("corosync-edit apply \(path) \(method)")
       savedEdits.append(.init(node: node, path: path, command: command.description))
     }
   }

@@ -209,7 +209,10 @@ private struct RestartPlanner {
       if names.count <= 1 {
         ["corosync will be restarted on \(list(names))"]
       } else if preflight.isAll {
-        ["corosync will be stopped on \(list(names)), and then started on all of them"]
+        [
+          "corosync will be stopped on \(list(names)), and then started on all of them",
+          "warning: the cluster loses quorum in between",
+        ]
       } else {
         ["rolling restart of corosync: \(list(names))"]
       }
