@@ -61,8 +61,9 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
     return .init(to: command, status: nil, output: "")
   }
 
-  /// The state of a killed command's steps can't be seen from here, so each command that is not
-  /// refused counts as a change. A circle shows in the ``commandCount``.
+  /// Each command that is not refused counts as a change, because a killed one's steps can't be seen.
+  ///
+  /// A circle shows in the ``commandCount``.
   func state() -> AnyHashable { commandCount - refusalCount }
 
   func faults() throws -> [String] { try cluster.faults() }
