@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -38,6 +39,13 @@ import Testing
       #expect(try bench.text() == CommandBench.content("7\n    token: 3000", "8\n    token: 5000"))
     }
     #expect(try bench.history().count == 1)
+  }
+
+  @Test func aDanglingLinkIsNoBase() throws {
+    let path = try candidate("token: 3000", "token: 5000")
+    try #require(symlink("gone", "\(path).base") == 0)
+    let result = try bench.run("apply", path, "-y")
+    #expect(result.status == 0, "\(result)")
   }
 
   @Test func putsAGoodCandidateInPlaceAndRaisesItsVersion() throws {

@@ -121,8 +121,9 @@ struct ApplyCommand: ChangingCommand {
   private func baseBytes(_ target: TargetFile) throws -> [UInt8]? {
     guard let base else {
       let path = "\(candidate).base"
-      if candidate == "-" || target.disk.isMissing(FilePath(path)) { return nil }
-      return try InputReader.read(path)
+      if candidate == "-" { return nil }
+      let file = try tolerating(.noSuchFileOrDirectory, try target.disk.resolve(FilePath(path)))
+      return file == nil ? nil : try InputReader.read(path)
     }
     guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
     return try target.store.journal.oldBytes(of: id)
