@@ -192,11 +192,7 @@ extension JoinClusterJob {
       if state.isRunning {
         notes.append("\(escaped(name)) runs \(state.clusterText), which will be stopped first")
       }
-      if let own = state.cluster, own.node == participant.id,
-        own.name == cluster.totem.clusterName?.value
-      {
-        job.runsAsNewNode = true
-      }
+      if state.runs(as: participant, of: cluster) { job.runsAsNewNode = true }
       if state.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
     }
     let members = try context.states(of: context.members, services: ServicesAtBoot.candidates)

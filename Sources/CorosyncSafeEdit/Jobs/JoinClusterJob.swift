@@ -68,8 +68,7 @@ struct JoinClusterJob: Job {
       let (live, cluster) = try context.cluster()
       return waiting.compactMap { machine, state in
         let id = NodeID(rawValue: machine.id)
-        let runsAsNode = state.nodeID == id && state.cluster?.name == live.totem.clusterName?.value
-        guard cluster.joinedIDs.contains(id), !runsAsNode else { return nil }
+        guard cluster.joinedIDs.contains(id), !state.runs(as: machine, of: live) else { return nil }
         return Objection(
           node: machine.name, message: "another machine has joined with its nodeid",
           advice: "stop corosync on the old machine")
@@ -276,5 +275,12 @@ private struct StartPacemaker: JobStep {
         advice: "before you finish the job, run there: journalctl -u pacemaker")
       throw StepFailure(error.reasons + [caution], allowsRetry: false)
     }
+  }
+}
+
+extension MachineState {
+  /// True if corosync runs with the nodeid of a machine and the cluster name of a file.
+  func runs(as machine: Participant, of file: Configuration) -> Bool {
+    cluster?.node == machine.id && cluster?.name == file.totem.clusterName?.value
   }
 }

@@ -16,6 +16,9 @@ extension UnloadedEdit {
       + ["  to \(effect) this change, add --force \(check)"]
   }
 
+  /// The lines that show the edit as the cause of another error.
+  var causeLines: [String] { ["cause: \(summary)"] + adviceLines }
+
   /// The commands that apply and discard the edit.
   var adviceLines: [String] { advice.map { "  \($0)" } }
 

@@ -87,7 +87,7 @@ struct ReloadCommand: CommandWithOutputOptions {
         throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
       case .edit where target.store.backend.distributes:
         // On Proxmox VE, an edit of a local copy is refused before any file is checked.
-        let edits = unloadedEdits(editor).flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+        let edits = unloadedEdits(editor).flatMap(\.causeLines)
         console.complain(error.details + edits)
         throw error
       default:
@@ -106,7 +106,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     let edits = isAboutFile ? unloadedEdits(editor) : []
     let isApplicable = edits.contains { if case .applicable = $0.verdict { true } else { false } }
     return (isApplicable ? text.objectionsWithoutAdvice : text.objections)
-      + edits.flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+      + edits.flatMap(\.causeLines)
   }
 
   /// Returns the edits that the cluster has not loaded; the refusal stands if they can't be found.

@@ -66,7 +66,7 @@ struct VerifyCommand: ReadOnlyCommand {
     let editor = try? TargetFile(reading: input, console).dryRunEditor(reaching: nodes)
     let edits = (try? editor?.unloadedEdits()) ?? []
     if edits.isEmpty { return report.steps }
-    return edits.flatMap { ["cause: \($0.summary)"] + $0.adviceLines }
+    return edits.flatMap(\.causeLines)
       + (report.running.away.isEmpty ? [] : report.steps)
   }
 
