@@ -278,8 +278,9 @@ extension MachineRepairer {
     if old == bytes { return nil }
     let copy = try self.store(
       old, as: "pve-corosync.conf.\(Checksum(old).text.prefix(8))", in: copies)
+    // A program that had the lock when quorum was lost could not give it back.
     let isWritten = try SharedFileUpdate(store: store).write(
-      bytes, as: EntryID(time: machine.clock.now(), number: 1), waiting: .seconds(5),
+      bytes, as: EntryID(time: machine.clock.now(), number: 1), waiting: Pmxcfs.lockLifetime,
       replaces: { $0 == old }, keepsBackup: { _ in false })
     guard isWritten else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
     return copy

@@ -6,10 +6,11 @@ import SystemPackage
 extension Diagnosis {
   /// Returns the findings about the whole cluster and about each machine, with their consequences.
   func findings(ofChecks others: [Finding]) -> [Finding] {
-    // A dispute among the members is their own, so the move of another node does not explain it.
+    // A move does not explain a dispute among the members, which has to be settled first.
     let disputants =
       plan.question == nil ? [] : survey.dividedPartition?.machines.map(\.label) ?? []
-    var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: Set(disputants)) }
+    let unmoved = Set(disputants).subtracting(moves.flatMap(\.labels))
+    var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: unmoved) }
     findings += others
     if hasInterruptedRepair {
       findings.append(

@@ -69,6 +69,16 @@ struct SetUpDeviceJob: Job {
 // MARK: The plan
 
 extension SetUpDeviceJob {
+  /// Returns the live configuration; throws if one of its nodes is offline.
+  private static func fileOfWholeCluster(_ context: JobContext) throws(StepFailure) -> Configuration
+  {
+    let (live, state) = try context.cluster()
+    guard let node = live.nodes(awayFrom: state).first else { return live }
+    throw StepFailure(
+      "\(escaped(node.label)) is offline, and the setup needs all nodes; to find the cause: "
+        + "\([node].doctorCommand)")
+  }
+
   fileprivate static func plan(
     host: String, _ settings: DeviceSettings, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
@@ -79,15 +89,17 @@ extension SetUpDeviceJob {
     }
     let editor = try context.editor()
     try refusing(editor.awaitOpenChange())
-    let (live, state) = try context.cluster()
-    if let node = live.nodes(awayFrom: state).first {
-      throw StepFailure(
-        "\(escaped(node.label)) is offline, and the setup needs all nodes; to find the cause: "
-          + "\([node].doctorCommand)")
-    }
+    let live = try fileOfWholeCluster(context)
     try checkCluster(live, for: settings, context)
     // Objections to the new file are shown before any other machine is contacted.
-    let change = try context.dryRun(operations(host: host, settings, for: live))
+    let change: EditOutcome
+    do {
+      change = try context.dryRun(operations(host: host, settings, for: live))
+    } catch {
+      // If a node has left meanwhile, the overrides that the objections offer would not help.
+      _ = try fileOfWholeCluster(context)
+      throw error
+    }
     try context.reachMembers()
     let net = change.edit.candidate.quorum.device?.net
     let isPlain = ["off", "no", "0"].contains(net?.tls?.value.lowercased())

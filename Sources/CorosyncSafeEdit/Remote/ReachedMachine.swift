@@ -76,6 +76,7 @@ extension NodeTask {
     case .machine(.separation(.backUp), _): SystemService.answerLimit
     case .machine(.separation(.standAlone), _): SystemService.answerLimit * 3
     case .machine(.examine, _): .seconds(90)
+    case .machine(.repair(.replaceSharedFile), _): Pmxcfs.lockLifetime + .seconds(30)
     case .machine(.changeMembers(let change), _): change.answerLimit
     default: .seconds(60)
     }

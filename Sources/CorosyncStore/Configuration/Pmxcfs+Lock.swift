@@ -7,7 +7,7 @@ import SystemPackage
 extension Pmxcfs {
   /// The longest time for which a dead holder can keep the lock, plus time to notice that it has
   /// expired.
-  static let lockLifetime = Duration.seconds(130)
+  package static let lockLifetime = Duration.seconds(130)
 
   /// The directory whose existence is the lock.
   var lockDirectory: FilePath { locks.appending("file-corosync_conf") }

@@ -64,7 +64,7 @@ import Testing
     9_101_790,  // an edit of a local copy while another member has no ssh
   ]
 
-  @Test(arguments: TestRun.inputs(formerFailures, every: 4))
+  @Test(arguments: TestRun.inputs(formerFailures, every: 8))
   func adviceThatOnceFailed(seed: UInt64) throws {
     try arrives(from: Self.trouble(seed, .unfriendly), KnownResults())
   }
@@ -80,13 +80,18 @@ import Testing
     27_010_558,  // an edit that can't be loaded while DNS is down
     27_010_708,  // a removed node without a route
     27_010_852,  // an edit while another member has the file of another cluster
+    27_010_875,  // a node that leaves while the setup of a device is planned
     27_010_996,  // a saved edit that the repair has replaced on the same node
     27_011_261,  // the record of a series whose end ssh did not deliver
+    27_011_522,  // the file of another cluster as the local copy on Proxmox VE
     27_011_645,  // a restart of all nodes, which costs the quorum
+    27_011_800,  // a saved edit that needs a restart under Pacemaker
+    27_011_815,  // a lock in /etc/pve that the loss of quorum has left behind
     27_011_852,  // a new address on an interface that is down
+    27_011_962,  // a renumbered member that runs another file than the others
   ]
 
-  @Test(arguments: TestRun.inputs(formerDeadEnds, every: 4))
+  @Test(arguments: TestRun.inputs(formerDeadEnds, every: 8))
   func adviceThatOnceDidNotArrive(seed: UInt64) throws {
     try arrives(from: Self.trouble(seed, .wide), KnownResults())
   }

@@ -13,6 +13,7 @@ struct OtherProgram {
       switch words.first {
       case "systemctl": Self.systemctl(words, on: node)
       case "scp": Self.copy(words.filter { !$0.hasPrefix("-") }, from: node)
+      case "cp": Self.copyOfSharedFile(words, on: state.nodes[node])
       case "corosync-edit": Self.correction(words, of: state.nodes[node])
       default: nil as ((inout World.State) throws -> Void)?
       }
@@ -56,6 +57,16 @@ struct OtherProgram {
         state.nodes[target].files.put(path, bytes, permissions: path == Node.key ? 0o400 : 0o644)
       }
     }
+  }
+
+  /// Replaces the local copy of a Proxmox VE host with the file in its `/etc/pve`.
+  private static func copyOfSharedFile(_ words: [String], on node: Node)
+    -> ((inout World.State) throws -> Void)?
+  {
+    guard words.suffix(2) == ["/etc/pve/corosync.conf", Node.file.string],
+      let shared = node.pmxcfs?.content
+    else { return nil }
+    return { _ in node.files.put(Node.file, shared) }
   }
 
   /// Adds the closing brace that a machine's own file lacks, as `lint --fix` or a person would.

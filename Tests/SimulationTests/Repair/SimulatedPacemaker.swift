@@ -80,7 +80,7 @@ extension World.State {
       return []
     case .readAttributes: return Array("[]".utf8)
     case .forecast:
-      let xml = "<revised_cluster_status></revised_cluster_status>"
+      let xml = "<revised_cluster_status>\n</revised_cluster_status>"
       return Array(try JSONEncoder().encode(PacemakerForecast(xml: Array(xml.utf8))))
     case .settle, .forget, .listNodes, .restoreAttributes: return []
     }

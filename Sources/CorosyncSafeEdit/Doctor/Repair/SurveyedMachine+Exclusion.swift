@@ -1,4 +1,6 @@
 import CorosyncConf
+import CorosyncStore
+import SystemPackage
 
 /// The reasons why a machine is not a node that may get the cluster's files.
 ///
@@ -55,11 +57,19 @@ extension SurveyedMachine {
       cure: target.step(removal, purpose: "to leave it out"))
     switch (kinship, isProxmox) {
     case (.foreign, false): cause.advice = adviceToReturn(to: target.file)
+    case (.foreign, true): cause.advice = adviceToRestoreLocalCopy(of: target.file)
     case (.separated, true):
       cause.details = ["it can come back with \"pvecm add\" only after its removal"]
     default: break
     }
     return cause
+  }
+
+  /// Returns the way back for a stopped Proxmox VE host on which only the local copy is foreign.
+  private func adviceToRestoreLocalCopy(of file: Configuration) -> String? {
+    guard !state.isRunning, sharedFile?.isOfSameCluster(as: file) == true else { return nil }
+    let copy: ShellCommand = "cp --backup=numbered \(Pmxcfs().sharedFile.string) \(state.path)"
+    return "to bring it back, \(place.advice(toRun: copy))"
   }
 
   /// Returns the way to make a machine that runs a cluster of its own a node of a file again.

@@ -23,10 +23,10 @@ public enum PrintedAdvice {
   }
 
   private static func offers(inLine line: Substring, on desk: String) -> [Offer] {
-    guard ["corosync-edit ", "systemctl ", "pvecm ", "scp "].contains(where: line.contains) else {
+    guard ["corosync-edit ", "systemctl ", "pvecm ", "cp "].contains(where: line.contains) else {
       return []
     }
-    let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl|pvecm|scp) [^;,"(#]*)/
+    let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl|pvecm|s?cp) [^;,"(#]*)/
     return line.matches(of: pattern).compactMap { match in
       let lead = line[..<match.line.startIndex]
       let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))
