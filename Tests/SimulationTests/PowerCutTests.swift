@@ -27,7 +27,7 @@ import Testing
     var testDescription: String { "\(nodes) nodes\(onPmxcfs ? " on pmxcfs" : "")" }
   }
 
-  @Test(arguments: Command.allCases, Cluster.all)
+  @Test(arguments: Command.allCases, TestRun.inputs(Cluster.all, every: 3))
   func everyNodeComesBackByItself(during command: Command, in cluster: Cluster) {
     guard SimulatedRuns.includes("power cuts") else { return }
     let results = KnownResults()

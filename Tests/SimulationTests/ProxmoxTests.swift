@@ -56,6 +56,7 @@ import Testing
   /// successor; a series was undone without the own copies; two changes left these without need;
   /// pmxcfs became busy before a temporary file was removed.
   @Test(
+    .verySlow,
     arguments: [
       2_998_881_634, 1_000_001_509, 1_000_002_686, 1_000_006_223, 6_882_647_970, 1_000_006_210,
       6_834_450_057,

@@ -18,9 +18,9 @@ enum SimulatedRuns {
       1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
     ]
 
-  /// The number of runs to make, of which `make test-all` makes `full`.
-  static func runs(_ full: Int) -> UInt64 {
-    wanted ?? UInt64(TestRun.rounds(full, few: full / 40))
+  /// The number of runs to make, of which `make test-all` makes `full`, and `make test` `few`.
+  static func runs(_ full: Int, few: Int? = nil) -> UInt64 {
+    wanted ?? UInt64(TestRun.rounds(full, few: few ?? full / 40))
   }
 
   /// True unless `COROSYNC_EDIT_JOB` asks for other runs than those with this name.

@@ -47,7 +47,7 @@ import Testing
   @Test(arguments: SimulatedRuns.starts.indices)
   func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) {
     let all = EditScenario.all
-    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 20))
+    let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 8))
     let start = SimulatedRuns.starts[0] + UInt64(part) * (count / 2)
     simulate("hand edits", from: start, count: count) { seed, results in
       EditSimulation.run(
@@ -72,7 +72,7 @@ import Testing
   @Test(arguments: SimulatedRuns.starts)
   func aChangeAfterAHandEditEndsAtWhatRanWhateverFails(from start: UInt64) {
     let accepted = EditScenario.all.filter { $0.handEdit != nil && $0.isAcceptedAtOnce == true }
-    simulate("hand edits with faults", from: start, count: SimulatedRuns.runs(600)) {
+    simulate("hand edits with faults", from: start, count: SimulatedRuns.runs(600, few: 6)) {
       EditSimulation.run(
         accepted[Int($0 % UInt64(accepted.count))], seed: $0, hasFaults: true,
         tellsStory: SimulatedRuns.chosen != nil, results: $1)
@@ -81,24 +81,26 @@ import Testing
 
   @Test(arguments: SimulatedRuns.starts)
   func theAdviceFinishesAnyRenumbering(from start: UInt64) {
-    simulate("renumbering", from: start, count: SimulatedRuns.runs(600)) {
+    simulate("renumbering", from: start, count: SimulatedRuns.runs(600, few: 4)) {
       RenumberingSimulation.run(
         RenumberingScenario(seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
         results: $1)
     }
   }
 
-  /// Scenarios that are too rare for the sample of `make test`.
-  @Test(arguments: [
-    // A node's file was corrected by hand on two links, and the move of one is interrupted.
-    1_000_000_193,
-    // A majority was corrected by hand, so only the other nodes' files have the old addresses.
-    1_500_000_279,
-    // The move of the first of two links is interrupted, and `doctor` has to name both.
-    1_500_000_216,
-    // All nodes on pmxcfs close the record of the steps at the same time.
-    1_500_000_104,
-  ])
+  /// Scenarios that are too rare for the generated runs.
+  @Test(
+    .verySlow,
+    arguments: [
+      // A node's file was corrected by hand on two links, and the move of one is interrupted.
+      1_000_000_193,
+      // A majority was corrected by hand, so only the other nodes' files have the old addresses.
+      1_500_000_279,
+      // The move of the first of two links is interrupted, and `doctor` has to name both.
+      1_500_000_216,
+      // All nodes on pmxcfs close the record of the steps at the same time.
+      1_500_000_104,
+    ])
   func theAdviceFinishesARareRenumbering(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(
@@ -107,16 +109,18 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    // All nodes are members, and the user's node was restarted since a host name has moved.
-    8149,
-    // The move is killed before it is on record on the user's node.
-    1_500_000_028,
-    // The move is repeated while another member still makes a step for the killed one.
-    1_000_000_095,
-    // The advised repair is killed when only its record is left.
-    1_500_000_205,
-  ])
+  @Test(
+    .verySlow,
+    arguments: [
+      // All nodes are members, and the user's node was restarted since a host name has moved.
+      8149,
+      // The move is killed before it is on record on the user's node.
+      1_500_000_028,
+      // The move is repeated while another member still makes a step for the killed one.
+      1_000_000_095,
+      // The advised repair is killed when only its record is left.
+      1_500_000_205,
+    ])
   func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(

@@ -37,7 +37,7 @@ import Testing
   }
 
   /// With three nodes, the two members are tied.
-  @Test(arguments: [3, 4])
+  @Test(arguments: TestRun.inputs([3, 4], every: 2))
   func `a host name moves while a member has missed a change`(count: Int) {
     Cluster.run(nodes: count, hasHostNames: true) { cluster in
       let changed = cluster.firstContent

@@ -93,15 +93,18 @@ import Testing
   }
 
   @Test func aRestoredBackupDoesNotBringARemovedNodeBack() {
-    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_001_021), results: .none).isWhole)
+    #expect(
+      RepairSimulation.run(BrokenCluster(seed: 7_700_001_021), results: KnownResults()).isWhole)
   }
 
   @Test func aNewKeyIsLoadedAlthoughThePeerCannotBeAsked() {
-    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_003_929), results: .none).isWhole)
+    #expect(
+      RepairSimulation.run(BrokenCluster(seed: 7_700_003_929), results: KnownResults()).isWhole)
   }
 
   @Test func aRunningFileWithoutAVersionBeatsAnUnloadedEdit() {
-    #expect(RepairSimulation.run(BrokenCluster(seed: 7_700_017_610), results: .none).isWhole)
+    #expect(
+      RepairSimulation.run(BrokenCluster(seed: 7_700_017_610), results: KnownResults()).isWhole)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {
