@@ -29,6 +29,7 @@ extension NodeTask {
     case .machine(.examine, _): "the test of the links"
     case .machine(.changeMembers, _): "the members to make the change"
     case .machine(.awaitPmxcfs, _): "pmxcfs to join"
+    case .machine(.repair(.replaceSharedFile), _): "the lock of /etc/pve/corosync.conf"
     case .machine(.pacemaker, _): "Pacemaker"
     case .machine(.service(let service, let action), _):
       switch action {
