@@ -18,7 +18,7 @@
  *   corosync_conf_error_free. All three accept NULL.
  *
  * Threads
- *   Any thread may call any function, also with the same document. Only freeing an object must not
+ *   Any thread may call any function, even with the same document. Only freeing an object must not
  *   overlap with another use of it. A thread needs 1 MiB of stack.
  *
  * Texts

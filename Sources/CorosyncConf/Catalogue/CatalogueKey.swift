@@ -141,7 +141,7 @@ extension CatalogueKey {
     constraints.filter { $0.holds(in: release) }
   }
 
-  /// The values that the parser accepts; it refuses a file with any other, also at a reload.
+  /// The values that the parser accepts; it refuses a file with any other, even on reload.
   public func parsedValues(in release: Release) -> ValueSet {
     let refusal = constraints.first { $0.otherwise == .refusedByParser && $0.holds(in: release) }
     return refusal?.values ?? ValueSet(storedAs: types[release])

@@ -165,7 +165,7 @@ extension ClusterState {
       uniquingKeysWith: { $0 || $1 })
   }
 
-  /// The address of a node on a link, also of the local node; nil if it is unknown.
+  /// The address of a node on a link, even of the local node; nil if it is unknown.
   public func address(of node: NodeID, on number: LinkNumber) -> IPAddress? {
     let links = (links + linksToOfflineNodes).filter { $0.number == number }
     if node == localNode { return links.lazy.compactMap(\.localAddress).first }

@@ -128,7 +128,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
 
 /// Removes a key, or a section with everything in it.
 ///
-/// All lines of the key are removed, also those in sections that the daemon merges with this one.
+/// All lines of the key are removed, even those in sections that the daemon merges with this one.
 /// If only the last line were removed, an earlier one would take effect.
 public struct UnsetKey: EditOperation {
   /// The path of the key or section.

@@ -112,7 +112,7 @@ public struct ValueProblem: Sendable, Hashable {
     case unsignedInteger
     /// The value is not an unsigned 64-bit number, and the version is 3.1.9 or older.
     ///
-    /// The daemon aborts at a failed assertion, also when it reloads the file.
+    /// The daemon aborts at a failed assertion, even when it reloads the file.
     case unsignedAborts
     /// The value is neither a number from 0 to 63 nor the name of a traffic class.
     case dscp

@@ -205,7 +205,7 @@ extension SyntaxRule {
       "An opening brace without a name before it.", fix: "Add the section name before it.",
       example: ExampleBuilder.tail("{", "}")),
     "text-after-opening-brace": explanation.about(
-      "Text after an opening brace, also after one in a value.",
+      "Text after an opening brace, even if the brace is in a value.",
       fix: "End the line with the brace, and don't use braces in values.",
       example: ExampleBuilder.tail("logging { to the journal", "  to_syslog: yes", "}")),
     "section-path-too-long": explanation.about(

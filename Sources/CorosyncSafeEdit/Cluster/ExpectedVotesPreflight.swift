@@ -136,7 +136,7 @@ package struct ExpectedVotesPreflight {
       )
     }
     risks.append(
-      "this lasts until the next reload, also if nodes join, and does not change the file"
+      "this lasts until the next reload, even if nodes join, and does not change the file"
     )
     return risks
   }

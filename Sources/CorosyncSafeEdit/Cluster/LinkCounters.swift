@@ -3,7 +3,7 @@ import CorosyncRuntime
 
 /// The counters of a link from this node to another one, which run from the start of corosync.
 ///
-/// Source: the keys `stats.knet.nodeN.linkM.*`. They exist for all nodes of the file, also for those
+/// Source: the keys `stats.knet.nodeN.linkM.*`. They exist for all nodes of the file, even for those
 /// that are not members.
 package struct LinkCounters: Sendable, Hashable {
   package let link: ClusterState.Link
@@ -20,7 +20,7 @@ package struct LinkCounters: Sendable, Hashable {
   /// The number of times that the link went down.
   package var timesDown: UInt64 = 0
 
-  /// The pings without an answer, also those from times at which the other node did not run.
+  /// The pings without an answer, including those sent while the other node was not running.
   package var pingsLost: UInt64 { pingsSent - min(pingsSent, pongsReceived) }
 }
 

@@ -233,7 +233,7 @@ extension KnetConversionBuilder {
     }
   }
 
-  /// Returns true if a section has comments, also behind values.
+  /// Returns true if a section has comments, including any after a value.
   func hasComments(_ section: Int) -> Bool {
     document.sections[section].lineIndices?.contains { line in
       let kind = document.lines[line].kind

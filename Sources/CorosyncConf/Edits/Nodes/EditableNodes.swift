@@ -99,7 +99,7 @@ struct EditableNodes {
     node.id.map { "nodelist.node[nodeid=\($0.value)]" } ?? "nodelist.node[\(node.position)]"
   }
 
-  /// Returns the lines with a node's addresses in the order of the file, also those without effect.
+  /// Returns the lines with a node's addresses in the order of the file, even those without effect.
   func addressLines(of node: Node) -> [(link: LinkNumber, line: Int)] {
     sections(of: node).flatMap { index.pairs[$0] }.compactMap { line in
       let name = document.text(document.lines[line].name)

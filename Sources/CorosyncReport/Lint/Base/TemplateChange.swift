@@ -138,7 +138,7 @@ struct TemplateChange {
 
   /// Returns false if a hazard of the sample files need not be one of the rendered files.
   private func holds(_ rule: RuleID, areNodesComparable: Bool) -> Bool {
-    // `TemplateNodeChange` finds these, also in values that are only partly literal.
+    // `TemplateNodeChange` finds these, even in values that are only partly literal.
     if rule == .nodeIDChanged || rule == .linkAddressChanged { return false }
     if Self.rulesAboutVotes.contains(rule) { return areVotesKnown && areNodesComparable }
     return areNodesComparable || LintHazardDescription[rule]?.section != "nodelist"

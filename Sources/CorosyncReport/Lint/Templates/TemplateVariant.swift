@@ -108,7 +108,7 @@ struct TemplateVariant {
       return (isFixed(name) ? .nothing : .sectionName, "")
     }
     if isFixed(name) { return (isFixed(visible[(name.count + 1)...]) ? .nothing : .value, key) }
-    // `ring{{ n }}_addr`, also with a typo on one side of the number.
+    // `ring{{ n }}_addr`, even with a typo on one side of the number.
     let number = name.firstIndex { $0.byte == nil } ?? 0
     let hasOneInnerPlaceholder =
       number > 0 && number + 1 < name.count && isFixed(name[(number + 1)...])

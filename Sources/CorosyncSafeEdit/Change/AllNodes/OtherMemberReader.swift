@@ -44,7 +44,7 @@ struct OtherMemberReader: ReadsLocalNode {
     return state.joined.count > 1
   }
 
-  /// Returns the facts by which this machine is told from the other nodes.
+  /// Returns the facts that distinguish this machine from the other nodes.
   func thisMachine(in state: ClusterState?) -> ThisMachine {
     ThisMachine(
       nodeID: state?.localNode, hostName: store.journal.process.node,

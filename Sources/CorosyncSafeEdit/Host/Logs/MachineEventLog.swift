@@ -3,7 +3,7 @@ import CorosyncStore
 import Glibc
 import SystemPackage
 
-/// The events in the logs of a machine since some time, also from before its last boot.
+/// The events in the logs of a machine since some time, even from before its last boot.
 struct MachineEventLog: Codable, Sendable, Hashable {
   /// The events, the oldest first.
   var events: [LogEvent] = []
