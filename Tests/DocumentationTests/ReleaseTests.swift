@@ -69,6 +69,7 @@ import Testing
     try require("! grep -E '\(placeholders)' -r README.md Documentation Examples")
     try require("! grep -r 'Until the first release' Documentation")
     try require("grep -q 'pipx run corosync-edit lint' README.md")
+    try require("grep -q '^To build the package' README.md")
 
     #expect(try errors(of: "git tag 9.8.7; make release VERSION=9.8.7").contains("is released"))
     #expect(try errors(of: "make release VERSION=9.9.0").contains("no \"(unreleased)\" one"))
