@@ -16,7 +16,7 @@ struct DrawCommand: ReadOnlyCommand {
         corosync-edit draw --format svg --output cluster.svg
       """)
 
-  enum Format: String, ExpressibleByArgument, CaseIterable {
+  enum Format: String, OutputFormat, CaseIterable {
     case text
     case svg
     case json
@@ -24,8 +24,8 @@ struct DrawCommand: ReadOnlyCommand {
 
   @OptionGroup var input: InputFileOptions
 
-  @Option(help: "Draw as text or as a picture, or print the facts as JSON.")
-  var format = Format.text
+  @OptionGroup var formats: FormatOptions<Format>
+  var format: Format { formats.chosen }
 
   @Option(
     name: .shortAndLong,

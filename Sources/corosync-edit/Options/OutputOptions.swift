@@ -3,13 +3,13 @@ import CorosyncConf
 import CorosyncSafeEdit
 
 struct OutputOptions: ParsableArguments {
-  enum Format: String, ExpressibleByArgument, CaseIterable {
+  enum Format: String, OutputFormat, CaseIterable {
     case text
     case json
   }
 
-  @Option(help: "The output format.")
-  var format = Format.text
+  @OptionGroup var formats: FormatOptions<Format>
+  var format: Format { formats.chosen }
 
   @OptionGroup var shown: ConsoleOptions
 

@@ -20,7 +20,7 @@ struct LintCommand: CommandWithConsole {
         corosync-edit lint . --base origin/main
       """)
 
-  enum Format: String, ExpressibleByArgument, CaseIterable {
+  enum Format: String, OutputFormat, CaseIterable {
     case text
     case json
     case sarif
@@ -65,8 +65,8 @@ struct LintCommand: CommandWithConsole {
   @Option(help: .hidden)
   var failed: [String] = []
 
-  @Option(help: "The output format of the findings.")
-  var format = Format.text
+  @OptionGroup var formats: FormatOptions<Format>
+  var format: Format { formats.chosen }
 
   @OptionGroup var shown: ConsoleOptions
 

@@ -13,7 +13,7 @@ struct VerifyCommand: ReadOnlyCommand {
         corosync-edit verify --format nagios
       """)
 
-  enum Format: String, ExpressibleByArgument, CaseIterable {
+  enum Format: String, OutputFormat, CaseIterable {
     case text
     case json
     case nagios
@@ -23,8 +23,8 @@ struct VerifyCommand: ReadOnlyCommand {
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var input: InputFileOptions
 
-  @Option(help: "The output format.")
-  var format = Format.text
+  @OptionGroup var formats: FormatOptions<Format>
+  var format: Format { formats.chosen }
 
   @OptionGroup var shown: ConsoleOptions
 
