@@ -10,6 +10,7 @@ package enum EditAdvice: Sendable {
   case giveMissingAddress(node: String)
   case giveDistinctAddress
   case giveAddressesOnLinks([LinkNumber])
+  case setIPVersion(String)
   case acceptExistingLink
   case moveLink(LinkNumber)
   case addNode
@@ -48,6 +49,7 @@ package enum EditAdvice: Sendable {
     case .giveAllAddresses: "specify every node's address"
     case .giveMissingAddress: "specify one for every node"
     case .giveDistinctAddress: "specify the address of one of them"
+    case .setIPVersion(let value): "set totem.ip_version to \(value) first"
     case .nameAllNodes: "set the name of every node to its host name first"
     case .changeDevice: "change its settings"
     case .replaceDevice: "remove it, and add one"

@@ -15,6 +15,9 @@ public struct PlanText: Sendable {
   let new: Configuration
   let width: Int
 
+  /// The added links whose addresses the caller shows; only their settings are listed here.
+  package var linksShownElsewhere: Set<LinkNumber> = []
+
   /// Creates the text of a plan; `old` and `new` are the configurations that it was made from.
   public init(_ plan: Plan, from old: Configuration, to new: Configuration, width: Int = 80) {
     self.plan = plan
@@ -48,7 +51,7 @@ public struct PlanText: Sendable {
   ///
   /// What a single reload would make of them is left out, because there is none.
   package func changesInSteps(except paths: Set<String>) -> [String] {
-    let items = plan.items.filter { item in
+    let items = listedItems.filter { item in
       !item.steps.allSatisfy { paths.contains($0.change.name) }
     }
     return items.flatMap { item -> [String] in
@@ -113,10 +116,17 @@ extension PlanText {
     }
   }
 
+  private var listedItems: [Plan.Item] {
+    plan.items.filter { item in
+      guard case .linkAdded(let link, _) = item.kind else { return true }
+      return !linksShownElsewhere.contains(link) || !otherKeys(item).isEmpty
+    }
+  }
+
   private var items: [String] {
     var lines: [String] = []
     for effect in ChangeEffect.allCases {
-      let items = plan.items.filter { $0.effect == effect }
+      let items = listedItems.filter { $0.effect == effect }
       lines += items.prefix(Self.listLimit).map { item in
         "\(text(of: item, as: .action)) (\(word(for: effect)))"
       }
@@ -152,6 +162,8 @@ extension PlanText {
     case .nodeRenumbered(let former, let node):
       let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "unset" }
       return "\(node.quotedMention): nodeid \(ids[0]) -> \(ids[1])"
+    case .linkAdded(let link, _) where linksShownElsewhere.contains(link):
+      return "link \(link)\(otherKeys(item, after: ":"))"
     case .linkAdded(let link, let nodes):
       let places = nodes.compactMap { node in
         node.addresses[link].map { "\(escaped(node.label)) \(redacted($0.value))" }
@@ -175,7 +187,7 @@ extension PlanText {
   }
 
   /// Returns the keys of a new node or link, except its name, id and addresses.
-  private func otherKeys(_ item: Plan.Item) -> String {
+  private func otherKeys(_ item: Plan.Item, after separator: String = ";") -> String {
     let others = item.steps.compactMap { step -> String? in
       let key = step.change.label.split(separator: ".").last ?? ""
       guard key != "nodeid", key != "name", !(key.hasPrefix("ring") && key.hasSuffix("_addr")),
@@ -183,7 +195,7 @@ extension PlanText {
       else { return nil }
       return "\(key) \(Self.text(of: value, of: step.change))"
     }
-    return others.isEmpty ? "" : "; \(shortened(others))"
+    return others.isEmpty ? "" : "\(separator) \(shortened(others))"
   }
 
   private func shortened(_ words: [String]) -> String {

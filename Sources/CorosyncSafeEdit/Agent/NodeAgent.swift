@@ -12,8 +12,8 @@ package final class NodeAgent {
   /// The agent's name in the journal.
   static let command = ChangeGuard.agentCommand
 
-  /// The version of the protocol between the nodes.
-  package static var version: Int { NodeProtocol.version }
+  /// The versions of the protocol between the nodes that the agent understands.
+  package static var supportedVersions: ClosedRange<Int> { NodeProtocol.supportedVersions }
 
   /// The node's record of the change, with what is needed to carry it out.
   struct RecordedChange {
@@ -47,6 +47,7 @@ package final class NodeAgent {
   /// True if this agent has recorded a series, whose program may be cut off before it ends that.
   var hasKeptSeries = false
   var staged: RecordedChange?
+  var rehearsal: RehearsalSockets?
 
   /// True once the guard has to take over, to wait for the user's confirmation.
   private var isLeftToGuard = false
@@ -113,6 +114,7 @@ package final class NodeAgent {
         break
       }
     }
+    endRehearsal()
     if let staged { handOver(staged) }
     if hasKeptSeries { live.closeEndedSeries() }
   }
@@ -191,11 +193,14 @@ package final class NodeAgent {
       return .sight(sight)
     case .machine(.look(_, _, onlyTurn: true), _):
       if TurnLock.isHeld(in: store.journal.directory) { return .busy }
+    case .machine(.readEndpoints(let requests), _):
+      return .output(try JSONEncoder().encode(live.machine.network?.endpoints(for: requests) ?? []))
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))
     case .probeMTU(let ends, let size):
       return .probedMTU(live.machine.probeMTU(ends, size: size))
+    case .rehearsal(let task): return .output(try JSONEncoder().encode(perform(task)))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):
@@ -266,7 +271,7 @@ extension NodeAgent {
       nextNumber: (entries.first?.id.number ?? 0) + 1,
       highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries(),
-      isOfProxmox: store.isOfProxmox)
+      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network?.addresses)
   }
 
   /// Starts a guard for a change on which no program is working, for example after a restart of the
@@ -323,14 +328,14 @@ extension NodeAgent {
       edit = try prepare()
     }
     return .objections(
-      objections(to: edit, candidate, editor),
+      try objections(to: edit, candidate, editor),
       keyFile: editor.options.host?.keyDigest(of: edit.candidate))
   }
 
   /// Returns the objections of the first check that has any, since later ones often only repeat them.
   private func objections(
     to edit: PreparedEdit, _ candidate: CandidateForNode, _ editor: SafeEditor
-  ) -> [Objection] {
+  ) throws(SafeEditError) -> [Objection] {
     let steps = (candidate.intermediateContents ?? []).map { Array($0) }
     let found = (steps.isEmpty ? edit : edit.inSteps).objections
     var preflight = found.preflight
@@ -343,6 +348,9 @@ extension NodeAgent {
     let ofCluster =
       found.hazards.independent(of: []).map { Objection($0) } + preflight.map { Objection($0) }
     if !ofCluster.isEmpty { return ofCluster }
+    if let objection = try RunningIPVersionCheck(localNode: editor.localNode).objection(to: edit) {
+      return [objection]
+    }
 
     let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
       .objections(comparedWith: candidate.hostNames ?? [:])

@@ -128,7 +128,7 @@ public struct EditOptions: Sendable {
   /// What remains are those about the present state, without which a rollback could split the
   /// cluster, cut a node off, or never reach the nodes.
   static let checksWaivedForRollback =
-    forcibleNames.union([ReloadPause.waiver])
+    forcibleNames.union([ReloadPause.waiver, LinkPreflight.waiver])
     .subtracting(["quorum", "members", "version", "base", "config-version-shadowed"])
     .subtracting(hazardsOfRollback.map(\.rawValue))
 

@@ -12,7 +12,9 @@ protocol FilesToChange {
   func announce(_ edit: PreparedEdit)
 
   /// Throws the objections of the other nodes; returns warnings about what could not be checked.
-  func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String]
+  ///
+  /// The change gets the reports of its new links.
+  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String]
 
   /// Records the change and replaces the files; returns nil if another program was faster.
   ///

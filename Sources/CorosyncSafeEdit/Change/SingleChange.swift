@@ -100,7 +100,10 @@ struct SingleChange: UsesEditContext {
     -> [String]
   {
     edit.delivery = delivery(of: edit)
-    return try files.check(edit)
+    if let objection = try RunningIPVersionCheck(localNode: localNode).objection(to: edit) {
+      throw .objected([objection])
+    }
+    return try files.check(&edit)
   }
 
   private func delivery(of edit: PreparedEdit) -> Delivery {

@@ -217,7 +217,21 @@ extension JoinClusterJob {
     let enablesPacemaker = boot?.services.contains(.pacemaker) == true
     try context.requireSBD(
       on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))
+    if let file = documents.last.map({ Configuration($0) }) {
+      notes += weaknessesOfNewMachines(in: file, context).map { "warning: \($0.message)" }
+    }
     return JobPlan(job: job, notes: notes)
+  }
+
+  private static func weaknessesOfNewMachines(in file: Configuration, _ context: JobContext)
+    -> [LinkWeakness]
+  {
+    let addresses = AddressTable(file.locations(in: nil, context.runner.machine.impatientResolver))
+    var endpoints: [NodeID: [LinkEndpoint]] = [:]
+    for machine in context.outsiders {
+      endpoints[machine.nodeID] = context[machine]?.endpoints(of: machine.nodeID, at: addresses)
+    }
+    return LinkWeakness.all(of: endpoints, in: file, isProxmox: false, addressesOn: file.links)
   }
 }
 

@@ -48,6 +48,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The addresses of all interfaces.
   package let addresses: [String]
 
+  /// The details of the ``addresses``; nil if they are unknown.
+  var assignedAddresses: [AssignedAddress]?
+
   /// The addresses of interfaces that are down or have no carrier.
   package let unplugged: [String]
 
@@ -129,7 +132,8 @@ package struct MachineState: Codable, Sendable, Hashable {
   var diagnostics: Fetched<MachineDiagnostics> = .notAsked
 
   private enum CodingKeys: CodingKey {
-    case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
+    case hostName, addresses, assignedAddresses, unplugged
+    case path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
     case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2
   }
@@ -171,6 +175,7 @@ extension MachineState {
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
+      assignedAddresses: AssignedAddress.all(),
       unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
       file: bytes.map { Data($0) },
       keyFile: keyPath.map { KeyFileReport($0) }

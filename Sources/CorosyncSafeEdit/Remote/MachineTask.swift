@@ -41,6 +41,8 @@ enum MachineTask: Codable, Hashable, Sendable {
 
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
+  /// Return the ``LinkEndpoint`` of each address that the machine has, as JSON.
+  case readEndpoints([LinkEndpoint.Request])
   /// Return the ``DependentUnits`` as JSON.
   case readDependents
   /// Return the ``PendingRestart``, or null, as JSON.

@@ -23,7 +23,7 @@ extension NodeTask {
   private var awaitedWork: String? {
     switch self {
     case .check, .machine(.checkFile, _): "the check of the new file"
-    case .probe, .probeMTU: "the network probes"
+    case .probe, .probeMTU, .rehearsal: "the network probes"
     case .stage, .place, .goBack, .replaceEdit: "the file to be written"
     case .reload: "corosync to reload"
     case .machine(.examine, _): "the test of the links"

@@ -138,7 +138,7 @@ extension FileOutcome {
   }
 
   /// The change as it was checked; nil for a series that was continued.
-  fileprivate var checkedEdit: PreparedEdit? {
+  var checkedEdit: PreparedEdit? {
     switch self {
     case .single(let outcome): outcome.edit
     case .series(let outcome): outcome.checkedEdit

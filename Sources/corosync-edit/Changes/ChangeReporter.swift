@@ -67,7 +67,8 @@ struct ChangeReporter: WaitObserver {
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
     let text = PreparedChangeText(edit: migration.edit, path: path)
-    let lines = text.previewOfMove(withLines: console.isVerbose) + text.warnings
+    let lines =
+      text.previewOfMove(withLines: console.isVerbose) + text.warnings + text.warningsOfChecks
     if isConfirmed {
       console.note(lines)
       return true
@@ -86,7 +87,7 @@ struct ChangeReporter: WaitObserver {
     // These are about a cluster that keeps running.
     if !edit.delivery.stopsAllNodes { notes += beforehand }
     notes += edit.restartNotes
-    notes += (edit.warningsOfChecks + edit.delivery.warnings).map { "warning: \($0)" }
+    notes += edit.delivery.warnings.map { "warning: \($0)" }
     if edit.usesShortTimers {
       notes.append(
         "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
@@ -118,13 +119,16 @@ struct ChangeReporter: WaitObserver {
 
     let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
-      guard console.format == .text, !console.isQuiet else { return true }
-      console.output(text.preview(withLines: console.isVerbose))
-      console.note(text.warningsOnCluster)
+      if console.format == .text, !console.isQuiet {
+        console.output(text.preview(withLines: console.isVerbose))
+        console.note(text.warningsOnCluster)
+      }
+      console.note(text.warningsOfChecks)
       return true
     }
     guard console.isInteractive else { return false }
-    console.complain(text.preview(withLines: console.isVerbose) + text.warnings)
+    console.complain(
+      text.preview(withLines: console.isVerbose) + text.warnings + text.warningsOfChecks)
     return console.agrees(to: question)
   }
 

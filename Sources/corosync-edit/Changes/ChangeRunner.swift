@@ -102,6 +102,7 @@ struct ChangeRunner {
     let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
+    if let file = outcome.file { ManualNodeStepsPrinter(target, options).printAfterMoves(of: file) }
   }
 
   private func apply(_ request: EditRequest, _ methods: ChangeMethods, with editor: SafeEditor)
@@ -164,7 +165,7 @@ struct ChangeRunner {
       console.complain("change \(entry.id): \(recovery.explanation)")
     case .declined(let edit) where !console.isInteractive && !edit.takesLinkSteps:
       let text = text(edit, source)
-      console.complain(text.preview(withLines: true) + text.warnings)
+      console.complain(text.preview(withLines: true) + text.warnings + text.warningsOfChecks)
       console.complain(.notConfirmed)
       return
     case .declined:

@@ -11,6 +11,9 @@ extension EditAdvice {
     case .giveDistinctAddress: "specify the address of one of them with --addr NAME=ADDRESS"
     case .giveAddressesOnLinks(let links):
       "add " + links.map { "--addr \($0)=ADDRESS" }.joined(separator: " ")
+    case .setIPVersion(let value):
+      "allow both families first; on a running cluster: "
+        + "\(command: "corosync-edit set totem.ip_version \(value) --restart")"
     case .acceptExistingLink: "to treat that as success, add --if-needed"
     case .moveLink(let link): "to change its addresses: corosync-edit link move \(link)"
     case .addNode: "to add a node, use \"corosync-edit node add\""

@@ -47,11 +47,11 @@ struct PreparedChangeText {
   /// The plan of a change that moves or replaces links, after the changed lines if they are wanted
   /// or show more than it does.
   func previewOfMove(withLines: Bool) -> [String] {
-    let move = LinkMoveText(plan: LinkMovePlan(of: edit))
+    let move = LinkPlanText(of: edit)
     let whole = wholeChange
-    let changes = move.addresses + whole.changesInSteps(except: move.paths)
+    let changes = move.additions + move.moves + whole.changesInSteps(except: move.paths)
     let isIncomplete = changes.isEmpty || whole.hasShortenedItem || changesComments
-    let lines = changes + planText.derivedChanges + move.interimLinks + stepsOfMove
+    let lines = changes + planText.derivedChanges + move.interimLinks + move.traffic + stepsOfMove
     return withLines || isIncomplete ? difference + lines : lines
   }
 
@@ -70,11 +70,16 @@ struct PreparedChangeText {
     return PlanText(Plan(from: edit.live, to: edit.candidate), from: edit.live, to: edit.candidate)
   }
 
-  private var planText: PlanText { PlanText(edit.plan, from: edit.live, to: edit.candidate) }
+  private var planText: PlanText {
+    var text = PlanText(edit.plan, from: edit.live, to: edit.candidate)
+    text.linksShownElsewhere = Set(edit.addedLinks.map(\.number))
+    return text
+  }
 
   /// The differences, each with its effect and when it takes effect, and the steps if there are any.
   var plan: [String] {
-    var lines = planText.changes
+    let links = LinkPlanText(of: edit)
+    var lines = links.additions + planText.changes + links.traffic
     if !edit.steps.isEmpty { lines += SeriesText.steps(edit.steps.map(\.title)) }
     return lines
   }
@@ -116,6 +121,9 @@ struct PreparedChangeText {
 
   /// Findings and hazards that deserve attention, but don't stop the change.
   var warnings: [String] { warningsOnFile + warningsOnCluster }
+
+  /// What the nodes have found or could not check.
+  var warningsOfChecks: [String] { edit.warningsOfChecks.map { "warning: \($0)" } }
 
   /// The hazards that don't stop the change, which the user must see before it is made.
   var warningsOnCluster: [String] {

@@ -42,8 +42,9 @@ struct AgentCommand: ParsableCommand {
     guard ifVersion == nil || ifVersion == Self.usableVersion else {
       throw ValidationError("this program has another version")
     }
-    guard version == NodeAgent.version else {
-      throw ValidationError("this program speaks version \(NodeAgent.version), not \(version)")
+    guard NodeAgent.supportedVersions.contains(version) else {
+      throw ValidationError(
+        "this program speaks version \(NodeAgent.supportedVersions.upperBound), not \(version)")
     }
   }
 

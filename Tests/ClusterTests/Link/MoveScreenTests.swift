@@ -6,11 +6,11 @@ extension MovingClusterTests {
   struct MoveScreenTests {
     private static let move = ["link", "move", "0", "--network", "10.10.1.0/24"]
 
+    /// Without the rehearsal, a closed port shows only after the reload.
+    private static let forcedMove = move + ["--force", "links"]
+
+    /// The lines below the table of the addresses.
     private static let plan = [
-      "move link 0:",
-      "  uno   10.10.0.1  -> 10.10.1.1",
-      "  dos   10.10.0.2  -> 10.10.1.2",
-      "  tres  10.10.0.3  -> 10.10.1.3",
       "temporary link 1 will use UDP port 5406 on the new addresses",
       "temporary link 2 will use UDP port 5407 on the old addresses",
       "link 1 will carry the traffic while link 0 is replaced",
@@ -32,7 +32,7 @@ extension MovingClusterTests {
       let lab = try LabCluster([kind])
       defer { lab.takeDown() }
       try lab.filter(["udp dport 5406 drop"])
-      let terminal = try terminal(Self.move, in: lab)
+      let terminal = try terminal(Self.forcedMove, in: lab)
       try terminal.expect("Begin? [y/N]")
       #expect(lines(of: terminal).contains(Self.plan), "\(terminal.screen)")
       try terminal.type("y")
@@ -49,7 +49,7 @@ extension MovingClusterTests {
       defer { lab.takeDown() }
       // The port of link 0 is closed only on the new network, so the third step waits.
       try lab.filter(["ip daddr 10.10.1.0/24 udp dport 5405 drop"])
-      let terminal = try terminal(Self.move + ["--yes"], in: lab)
+      let terminal = try terminal(Self.forcedMove + ["--yes"], in: lab)
       try terminal.expect("waiting for link 0 to connect (UDP 5405)", within: .seconds(120))
       terminal.interrupt()
       #expect(try terminal.end() == 4, "\(terminal.screen)")
@@ -58,12 +58,12 @@ extension MovingClusterTests {
           "SIGINT: stopping at the last verified step; a second signal aborts immediately",
           "stopped: 2 of 4 steps applied on all 3 nodes, config_version 5",
           "the cluster is quorate; temporary links 1 and 2 remain",
-          "to continue: corosync-edit recover",
-          "to roll back: corosync-edit recover --back",
+          "to continue: corosync-edit recover --force links",
+          "to roll back: corosync-edit recover --back --force links",
           "to keep the current state: corosync-edit recover --keep",
         ], "\(terminal.screen)")
       try lab.filter([])
-      let recovered = try lab.edit("recover")
+      let recovered = try lab.edit("recover", "--force", "links")
       #expect(recovered.status == 0 && !recovered.errors.contains("remain"), "\(recovered)")
     }
 
@@ -71,11 +71,19 @@ extension MovingClusterTests {
       let lab = try LabCluster(["--ssh", "--networks", "3"])
       defer { lab.takeDown() }
       let alone = try lab.edit(Self.move + ["--dry-run"])
-      #expect(alone.lines.starts(with: Self.plan), "\(alone)")
+      let table = [
+        "move link 0 (UDP port 5405):",
+        "  node  address                  interface  MTU   latency",
+        "  uno   10.10.0.1  -> 10.10.1.1  net1       1500  N ms",
+        "  dos   10.10.0.2  -> 10.10.1.2  net1       1500  N ms",
+        "  tres  10.10.0.3  -> 10.10.1.3  net1       1500  N ms",
+      ]
+      let shown = alone.lines.map { $0.replacing(/[\d.]+ ms/, with: "N ms") }
+      #expect(shown.starts(with: table + Self.plan), "\(alone)")
 
       let added = try lab.edit("link", "add", "--network", "10.10.2.0/24", "--yes")
       let done = "done: link 1 is connected on uno, dos and tres, config_version 2"
-      #expect(added.lines.first?.hasPrefix("add link 1: ") == true, "\(added)")
+      #expect(added.lines.first == "add link 1 (UDP port 5406):", "\(added)")
       #expect(added.lines.last == done, "\(added)")
 
       let port = try lab.edit("link", "set", "1", "--port", "5500", "--dry-run")

@@ -76,7 +76,7 @@ extension MovingClusterTests {
       let result = try lab.edit(move + json)
       let warnings = try decode(Answer.self, result).warnings ?? []
       #expect(result.status == 0, "\(result)")
-      #expect(warnings.count { $0.contains("between uno and dos") } == 1, "\(result)")
+      #expect(warnings.isEmpty, "\(result)")
     }
 
     /// In a routed mesh, the nodes share a prefix although some are not neighbors.
@@ -88,6 +88,10 @@ extension MovingClusterTests {
         firewall("uno-1, dos-1, tres-1") + [
           "iifname uno-1 oifname tres-1 drop", "iifname tres-1 oifname uno-1 drop",
         ])
+      let unrouted = try lab.edit(move + ["--dry-run"])
+      #expect(unrouted.status == 1 && !unrouted.errors.contains("ARP"), "\(unrouted)")
+      try lab.require(
+        "cd /proc/sys/net/ipv4; echo 1 >ip_forward; echo 0 | tee conf/*/send_redirects", on: "dos")
       let result = try lab.edit(move + ["--dry-run"])
       #expect(result.status == 0, "\(result)")
     }
@@ -123,16 +127,16 @@ extension MovingClusterTests {
       #expect(forced.status == 0, "\(forced)")
     }
 
-    @Test func aFullRestartSaysWhatItCouldNotTest() throws {
+    @Test func aFullRestartRehearsesTheNewAddresses() throws {
       let lab = try LabCluster.withSSH()
       let folder = try CommandFolder()
       // No reload can switch the cipher off while the hash stays on.
       let moved = try lab.commonFile().replacing("10.10.0.", with: "10.10.1.")
         .replacing("aes256", with: "none")
-      try lab.filter(firewall("uno-1, dos-1"))
+      try lab.filter(["iifname uno-1 oifname dos-1 udp dport 5405 drop"])
       let result = try lab.edit(
         "apply", folder.write("moved.conf", moved), "--restart", "--dry-run")
-      #expect(result.status == 0 && result.errors.contains("between uno and dos"), "\(result)")
+      #expect(result.status == 1 && result.errors.contains("between uno and dos"), "\(result)")
     }
 
     @Test func aReloadSaysWhatItCouldNotTest() throws {

@@ -193,6 +193,7 @@ struct EditedAddressesCheck {
     for cell in changed { try checkText(cell) }
     let links = Set(changed.map(\.link)).sorted()
     for link in links { try checkFamilies(link) }
+    for cell in changed { try checkIPVersion(cell) }
     for link in links { try checkEdges(link, networks) }
     try checkRepetition()
   }
@@ -235,11 +236,15 @@ struct EditedAddressesCheck {
     if let kind = address.specialKind, !address.isLoopback || rows.count > 1 {
       throw unreachable(cell, kind)
     }
+  }
+
+  private func checkIPVersion(_ cell: CellPosition) throws(EditError) {
+    guard let address = IPAddress(text(cell)) else { return }
     if let ipVersion, ipVersion == (address.family == .v4 ? "ipv6" : "ipv4") {
       throw .refused(
         "\(subject(cell)) is an \(address.family.rawValue) address, but the file has \"ip_version: "
           + "\(ipVersion)\"",
-        instead: "specify an address of that family")
+        advising: .setIPVersion(address.family == .v4 ? "ipv6-4" : "ipv4-6"))
     }
   }
 

@@ -82,7 +82,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     return request.with(.operations([operation]))
   }
 
-  func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String] {
     // A change that is planned from the running file has no files to compare.
     if views.isEmpty { views = try wait.states(of: group) }
     let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox }
@@ -114,9 +114,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
-    var warnings = try NewNetworkCheck(of: edit, options, perChange)?.run(on: group) ?? []
-    warnings += try KnetMTUCheck(of: edit, options, perChange)?.run(on: group) ?? []
-    return warnings
+    guard let findings = try LinkPreflight(of: edit, context)?.run(on: group) else { return [] }
+    edit.newLinks = findings.links
+    return findings.warnings
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {

@@ -25,6 +25,9 @@ public struct OtherNode: Sendable {
 
   /// True if a single change is in progress on the node.
   let hasOpenChange: Bool
+
+  /// The details of the ``addresses``; nil if they are unknown.
+  let assignedAddresses: [AssignedAddress]?
 }
 
 /// Connects to the members that have their own files, and reads these.
@@ -77,7 +80,7 @@ struct OtherMemberReader: ReadsLocalNode {
       return OtherNode(
         id: view.node.node, label: view.node.label, file: Array(seen.file),
         addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight, series: seen.series,
-        hasOpenChange: seen.open != nil)
+        hasOpenChange: seen.open != nil, assignedAddresses: seen.assignedAddresses)
     }
     let silent = views.filter { $0.answer.view == nil }.map { node, answer in
       UnreachableNode(

@@ -45,6 +45,15 @@ extension JSONObject {
       "preflight": preflight, "forcible": objections.forcible,
       "members": members,
     ]
+    self = adding(JSONObject(linksOf: edit))
+  }
+
+  /// Describes the links that a change sets up, and those that will carry the traffic.
+  fileprivate init(linksOf edit: PreparedEdit) {
+    self = [
+      "newLinks": edit.newLinks.isEmpty ? nil : edit.newLinks.map { JSONObject($0) },
+      "activeLinks": TrafficForecast(after: edit)?.active.map(\.rawValue),
+    ]
   }
 
   /// Describes a failure before the change could be checked.
@@ -98,7 +107,7 @@ extension SeriesOutcome: Encodable {
       "version": version,
       "members": members,
     ]
-    try json.encode(to: encoder)
+    try json.adding(checkedEdit.map(JSONObject.init(linksOf:)) ?? [:]).encode(to: encoder)
   }
 
   /// The reasons why a step failed or could not begin, one clause each.

@@ -31,16 +31,17 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   func announce(_ edit: PreparedEdit) {}
 
-  func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String] {
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: true)
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
     var warnings = try context.otherNodesPreflight.check(edit)
     warnings += try context.memberHostCheck.check(edit)
-    if let node = edit.state?.localNode, let machine = localNode.setup.machine {
-      warnings +=
-        try NewNetworkCheck(of: edit, options, perChange)?.run(from: node, on: machine) ?? []
-      warnings += try KnetMTUCheck(of: edit, options, perChange)?.run(from: node, on: machine) ?? []
+    if let node = edit.state?.localNode, let machine = localNode.setup.machine,
+      let findings = try LinkPreflight(of: edit, context)?.run(from: node, on: machine)
+    {
+      edit.newLinks = findings.links
+      warnings += findings.warnings
     }
     if case .copy = request.content { return warnings }
     guard localNode.setup.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
@@ -65,6 +66,9 @@ struct OneFile: FilesToChange, UsesEditContext {
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
         allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: !isGood)
+      if !edit.newLinks.isEmpty || role.step != nil {
+        localNode.setup.machine?.network?.awaitEndOfRehearsal()
+      }
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))

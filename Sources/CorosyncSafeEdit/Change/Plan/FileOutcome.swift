@@ -1,3 +1,6 @@
+package import CorosyncConf
+import CorosyncStore
+
 /// The result of changing the file, with one reload or in steps.
 public indirect enum FileOutcome: Sendable {
   /// The change was made, or rolled back, as a whole.
@@ -24,6 +27,20 @@ public indirect enum FileOutcome: Sendable {
 }
 
 extension FileOutcome {
+  /// The configurations before and after a change that is made, or whose dry run has passed.
+  package var finishedChange: (old: Configuration, new: Configuration)? {
+    guard isSuccess else { return nil }
+    switch self {
+    case .single(let outcome): return (outcome.edit.live, outcome.edit.candidate)
+    case .series(let outcome):
+      // A series that was rolled back on request has succeeded too.
+      if case .completed = outcome.ending, outcome.position == 0 { return nil }
+      guard let first = outcome.series.contents.first, let last = outcome.series.contents.last
+      else { return nil }
+      return (Configuration(Document(first)), Configuration(Document(last)))
+    }
+  }
+
   /// The outcome of a change that was not allowed to take steps.
   var withoutSteps: EditOutcome {
     guard case .single(let outcome) = self else {

@@ -63,8 +63,11 @@ public struct PreparedEdit: Sendable {
   /// What the user must know if ``live`` was rebuilt from a damaged map; empty otherwise.
   package internal(set) var rebuildWarnings: [String] = []
 
-  /// What the nodes could not check, one clause each; empty before they were asked.
+  /// The warnings of the nodes' checks, one clause each; empty before they were asked.
   package internal(set) var warningsOfChecks: [String] = []
+
+  /// The links that the change sets up, as the nodes see them; empty before they were asked.
+  package internal(set) var newLinks: [LinkReport] = []
 
   /// The method with which a refused change would be accepted; nil if none helps.
   package internal(set) var missingMethod: ChangeMethods?

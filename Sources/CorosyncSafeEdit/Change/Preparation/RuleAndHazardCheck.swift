@@ -69,6 +69,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   func check(_ edit: PreparedEdit, endingWith last: Configuration) -> PreparedEdit {
     var whole = check(last, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     whole.delivery = edit.delivery
+    whole.newLinks = edit.newLinks
     return whole
   }
 

@@ -27,12 +27,12 @@ extension CheckDescription {
       """
       Every remaining link must be connected to every remaining member. Otherwise, changing the \
       links can isolate nodes. The members must also reach each other at addresses that the change \
-      gives them. Each member pings the others there. If the kernel's route has no gateway, it \
-      also resolves them with ARP or IPv6 neighbor discovery. Since firewalls may drop ICMP, this \
-      fails only if there is no route, if neighbor resolution fails, or if a node answers the \
-      pings or TCP connections of some nodes but not those of others. A warning names the nodes \
-      between which nothing could be tested. Nodes that are not members are not probed. Without \
-      ssh, only the paths from this node are probed.
+      gives them. They exchange UDP packets on the ports of all new links, temporary ones \
+      included, and a closed or occupied port fails the check. A warning names the ports that \
+      could not be tested, such as those that corosync is using. Pings, ARP and IPv6 neighbor \
+      discovery stand in for SCTP links, and without ssh. Since firewalls may drop ICMP, these \
+      fail only if there is no route, if neighbor resolution fails, or if a node answers some \
+      nodes but not others. For a node that is not a member, only the route is checked.
       """),
     CheckDescription(
       "daemon-refuses",
@@ -117,9 +117,10 @@ extension CheckDescription {
     CheckDescription(
       "link-quality",
       """
-      A new link loses packets, drops large packets (MTU), or has high latency. If any node \
-      detects this, the change is rolled back, because nodes could drop out once the cluster \
-      depends on the link.
+      A new link loses packets, drops large packets (MTU), or has high latency, so nodes could \
+      drop out once the cluster depends on it. MTU and latency are measured before anything is \
+      written. The link is tested again after the reload, and a fault then rolls the change back. \
+      A latency that the running links have too is accepted.
       """),
     CheckDescription(
       "device-certificates",

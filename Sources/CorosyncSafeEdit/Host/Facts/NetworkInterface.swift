@@ -37,9 +37,11 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// read.
   static func all() -> [NetworkInterface] {
     var interfaces: [NetworkInterface] = []
+    var places: [String: Int] = [:]
     forEachEntry { entry in
       let name = String(cString: entry.ifa_name)
-      let place = interfaces.firstIndex { $0.name == name } ?? interfaces.count
+      let place = places[name] ?? interfaces.count
+      places[name] = place
       if place == interfaces.count {
         let flags = entry.ifa_flags
         interfaces.append(
@@ -68,11 +70,11 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
     var found: [IPAddress] = []
     forEachEntry { entry in
       guard !onlyUnplugged || entry.ifa_flags & UInt32(IFF_RUNNING) == 0,
-        let address = IPAddress(socket: entry.ifa_addr), !found.contains(address)
+        let address = IPAddress(socket: entry.ifa_addr)
       else { return }
       found.append(address)
     }
-    return found
+    return found.uniqued()
   }
 
   /// Calls `body` with each entry of getifaddrs(3), whose pointers are valid only during the call.

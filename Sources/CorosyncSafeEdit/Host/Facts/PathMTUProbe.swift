@@ -25,7 +25,7 @@ struct PathMTUProbe {
   private let pings: [ICMPPingProbe?]
 
   init(_ paths: [PathProbe.Ends], size: Int) {
-    self.size = min(size, ICMPPingProbe.largestSize)
+    self.size = min(size, PacketSize.largest)
     pings = paths.map { ends in
       guard let local = IPAddress(ends.local), let remote = IPAddress(ends.remote),
         let ping = ICMPPingProbe(from: local, to: remote), ping.result.refusal == nil

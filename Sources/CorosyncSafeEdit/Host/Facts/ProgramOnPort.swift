@@ -14,6 +14,7 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
 
   /// Returns the programs other than corosync that use one of the ports on one of the addresses.
   static func others(at ports: [Int], on addresses: [IPAddress]) -> [ProgramOnPort] {
+    let rehearsal = RehearsalLock.inode
     let sockets = tables.flatMap { Self.sockets(in: $0, at: ports, on: addresses) }
     // The sockets of corosync are quick to find; a search of all processes takes long.
     let table = ProcessTable()
@@ -22,15 +23,18 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
     let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
     let foreign = sockets.filter { !bound.contains($0.port) }
     if foreign.isEmpty { return [] }
-    let wanted = Set(foreign.map(\.inode))
+    let wanted = Set(foreign.map(\.inode) + [rehearsal].compactMap(\.self))
     var holders: [UInt64: Int32] = [:]
     for process in table.processIDs() {
       for inode in table.sockets(of: process) where wanted.contains(inode) {
         holders[inode] = process
       }
     }
-    return foreign.map { socket in
+    // A rehearsal frees the ports within seconds.
+    let rehearser = rehearsal.flatMap { holders[$0] }
+    return foreign.compactMap { socket -> ProgramOnPort? in
       let holder = holders[socket.inode]
+      if holder != nil, holder == rehearser { return nil }
       return ProgramOnPort(port: socket.port, process: holder, program: holder.flatMap(table.name))
     }.filter { $0.program != "corosync" }
   }

@@ -47,8 +47,18 @@ package struct StaleReferenceFinder {
     return tasks + unreadableFiles
   }
 
+  /// Returns the tasks for the addresses from which a change has moved links away.
+  package func tasks(afterChanging old: Configuration, to new: Configuration) -> [String] {
+    let kept = Set(new.nodes.flatMap(\.addresses.texts))
+    return old.links(movedIn: new).flatMap { link -> [String] in
+      let former = old.addresses(on: link).filter { !kept.contains($0.value) }
+      let moved = new.addresses(on: link).filter { former[$0.key] != nil }
+      return moved.isEmpty ? [] : tasks(afterMoving: link, of: old, to: moved)
+    }.uniqued()
+  }
+
   /// Returns the tasks after the nodes of `old` got these addresses on a link.
-  package func tasks(
+  func tasks(
     afterMoving link: LinkNumber, of old: Configuration, to addresses: [NodeID: String]
   ) -> [String] {
     let moves = old.nodes.compactMap { node -> Move? in

@@ -2,56 +2,90 @@ package import CorosyncConf
 
 /// The addresses that the machines of the nodes have in a network.
 package struct AddressesInNetwork {
-  /// The address of each machine that has exactly one, besides those that Pacemaker moves around.
-  ///
-  /// The checks of the change report the other machines.
-  package private(set) var addresses: [NodeID: IPAddress] = [:]
+  /// The addresses of one machine.
+  struct Machine {
+    let addresses: [IPAddress]
 
-  /// The names of the nodes without any address in the network, sorted.
-  package private(set) var lacking: [String] = []
+    /// Nil if they are unknown.
+    var details: [AssignedAddress]?
+  }
+
+  let network: IPNetwork
+  let live: Configuration
+
+  /// The machines that have answered.
+  var machines: [NodeID: Machine] = [:]
+
+  /// The addresses that Pacemaker moves between the nodes.
+  var floating: Set<IPAddress> = []
+
+  /// The nodes that are not members.
+  var offline: Set<NodeID> = []
 
   /// The members that could not be asked.
-  package private(set) var unreachable: [UnreachableNode] = []
+  var unreachable: [UnreachableNode] = []
 
   /// The networks of the same size in which all machines have an address, and which no link uses.
-  package private(set) var alternatives: [IPNetwork] = []
+  package var alternatives: [IPNetwork] = []
 
+  /// The names of the nodes without any address in the network, sorted.
+  package var lacking: [String] {
+    let ids = machines.keys.filter { addresses(of: $0).isEmpty }
+    return live.nodes(in: Set(ids)).map(\.label).sorted()
+  }
+
+  func addresses(of node: NodeID) -> [IPAddress] {
+    machines[node]?.addresses.filter(network.contains) ?? []
+  }
+
+  /// Returns a node's addresses in the network, without those that move away or expire.
+  func fixedAddresses(of node: NodeID) -> [IPAddress] {
+    let details = machines[node]?.details ?? []
+    let temporary = Set(details.filter { $0.lifetime == .temporary }.compactMap(\.address))
+    let withSubnet = Set(details.filter(\.hasSubnet).compactMap(\.address))
+    var fixed = addresses(of: node).filter { !floating.contains($0) && !temporary.contains($0) }
+    fixed.prefer(where: withSubnet.contains)
+    return fixed
+  }
+}
+
+extension AddressesInNetwork {
   /// Asks all machines that answer; finds nothing unless corosync runs here.
   package init(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError) {
+    self.init(network: network, live: try editor.liveConfiguration())
     guard let state = try editor.clusterState() else { return }
-    let live = try editor.liveConfiguration()
     let own = editor.localMachine.addresses
-    var machines = [state.localNode: own]
+    machines[state.localNode] = Machine(
+      addresses: own, details: editor.localNode.setup.machine?.network?.addresses)
     if state.joined.count > 1 {
       let others = try editor.otherNodes(seesCluster: false)
-      for node in others.nodes { machines[node.id] = node.addresses }
+      for node in others.nodes {
+        machines[node.id] = Machine(addresses: node.addresses, details: node.assignedAddresses)
+      }
       unreachable = others.missing
     }
-    let offline = live.nodes(awayFrom: state)
+    offline = live.nodeIDs.subtracting(state.joinedIDs)
     if !offline.isEmpty, var reach = editor.options.reach {
       reach.isInteractive = false
-      for machine in editor.machines(of: offline, from: state.localNode, by: reach).machines {
-        guard let id = offline.first(where: { $0.label == machine.label })?.id else { continue }
-        machines[id.value] = machine.report.ipAddresses
+      let nodes = live.nodes(in: offline)
+      for machine in editor.machines(of: nodes, from: state.localNode, by: reach).machines {
+        guard let id = nodes.first(where: { $0.label == machine.label })?.id else { continue }
+        machines[id.value] = Machine(
+          addresses: machine.report.ipAddresses, details: machine.report.assignedAddresses)
       }
     }
+    floating = Set(PacemakerFacts.here()?.floatingAddresses ?? [])
+    alternatives = unusedNetworks(around: own, in: state)
+  }
 
-    let floating = PacemakerFacts.here()?.floatingAddresses ?? []
-    for (id, all) in machines {
-      let inside = all.filter(network.contains)
-      if inside.isEmpty, let node = live.node(id) { lacking.append(node.label) }
-      let fixed = inside.filter { !floating.contains($0) }
-      if fixed.count == 1 { addresses[id] = fixed[0] }
-    }
-    lacking.sort()
-
+  private func unusedNetworks(around own: [IPAddress], in state: ClusterState) -> [IPNetwork] {
     let used = live.locations(in: state, nil).flatMap(\.addresses)
-    for address in own where address.family == network.address.family {
-      guard !address.isLoopback, !address.isLinkLocal,
+    return own.compactMap { address -> IPNetwork? in
+      guard address.family == network.address.family, !address.isLoopback, !address.isLinkLocal,
         let other = IPNetwork(containing: address, prefixLength: network.prefixLength)
-      else { continue }
-      let reachesAll = machines.values.allSatisfy { $0.contains(where: other.contains) }
-      if reachesAll, !used.contains(where: other.contains) { alternatives.append(other) }
-    }
+      else { return nil }
+      let reachesAll = machines.values.allSatisfy { $0.addresses.contains(where: other.contains) }
+      return reachesAll && !used.contains(where: other.contains) ? other : nil
+    }.uniqued()
   }
 }

@@ -39,7 +39,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
     var plan = draft
     guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
-    try refuseDeadPaths(in: plan.edit.candidate)
+    let findings = try checkLinks(of: plan.edit.candidate)
+    plan.edit.newLinks = findings.links
     let isColdStart = outsiders == nodes
     if isColdStart { move.member = nil }
     let changesMembers = plan.phases.count > 1
@@ -57,7 +58,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
     let effects =
       situation.warnings + effects(ofRestarting: outsiders) + repair.plan.warnings
-      + progress.warnings
+      + progress.warnings + findings.warnings
     plan.edit.delivery =
       isColdStart
       ? .coldStart(effects: effects) : .rejoin(effects: effects, steps: titles(around: outsiders))
@@ -65,14 +66,15 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     return plan
   }
 
-  private func refuseDeadPaths(in file: Configuration) throws(SafeEditError) {
-    guard let renumbering = situation.renumbering,
-      !perChange.forcedByCaller.contains(Preflight.Check.links.rawValue)
-    else { return }
+  private func checkLinks(of file: Configuration) throws(SafeEditError) -> LinkPreflight.Findings {
+    guard let renumbering = situation.renumbering else { return LinkPreflight.Findings() }
     let check = RenumberedPathCheck(
       former: situation.edit.live, file: file, renumbering: renumbering, survey: survey)
-    let objections = check.objections(surveyor)
-    guard objections.isEmpty else { throw .objected(objections) }
+    if !perChange.forcedByCaller.contains(Preflight.Check.links.rawValue) {
+      let objections = check.objections(surveyor)
+      guard objections.isEmpty else { throw .objected(objections) }
+    }
+    return check.findings(surveyor, isProxmox: store.isOfProxmox)
   }
 
   private func goal(for file: Configuration) -> RepairGoal {

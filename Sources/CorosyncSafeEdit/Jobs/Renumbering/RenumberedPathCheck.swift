@@ -25,12 +25,35 @@ struct RenumberedPathCheck {
     return NewNetworkVerdict(probes: probes, configuration: file).objections
   }
 
+  /// Describes the moved links as the machines see them, with warnings of their weaknesses.
+  func findings(_ surveyor: Surveyor, isProxmox: Bool) -> LinkPreflight.Findings {
+    let addresses = AddressTable(survey.locations(in: file))
+    var endpoints: [NodeID: [LinkEndpoint]] = [:]
+    for node in file.nodes where renumbering.nodes.contains(node.label) {
+      guard let id = node.id?.value else { continue }
+      endpoints[id] = surveyor[node.label]?.endpoints(of: id, at: addresses)
+    }
+    let links = renumbering.links.map { link in
+      let onLink = addresses.compactMapValues { $0[link] }
+      return LinkReport(
+        number: link, port: file.port(of: link),
+        ends: file.nodes.compactMap { LinkReport.End(of: $0, on: link, at: onLink, endpoints) })
+    }
+    let weaknesses = LinkWeakness.all(
+      of: endpoints, in: file, isProxmox: isProxmox, addressesOn: renumbering.links)
+    return LinkPreflight.Findings(links: links, warnings: weaknesses.map(\.message))
+  }
+
   private var paths: [NewPath] {
     let found = Set(
       file.nodes.filter { renumbering.nodes.contains($0.label) }.compactMap(\.id?.value))
     let ends = survey.locations(in: file)
       .filter { renumbering.links.contains($0.link) && found.contains($0.node) }
-    let toAbsentNodes = NewPath.toOfflineNodes(from: found, changing: former, to: file)
+    // A node has also moved if its host name stays, and resolves to another address.
+    let running = survey.pinningOutdatedNames(in: former)
+    let toAbsentNodes = NewPath.toOfflineNodes(from: found, changing: running, to: file) {
+      survey.locations(in: file)
+    }
     return toAbsentNodes
       + ends.flatMap { near in
         ends.compactMap { far in

@@ -30,7 +30,7 @@ extension SafeEditor {
       case .step(let number):
         observer.allowsStep = { $0.number <= number }
         // The move has begun, and was checked as a whole.
-        options.forced.insert(ReloadPause.waiver)
+        options.forced.formUnion([ReloadPause.waiver, LinkPreflight.waiver])
       }
       let context = context.forNewChange(as: .repairStep, options: options).with(observer: observer)
       var progress = MemberChange.Progress(

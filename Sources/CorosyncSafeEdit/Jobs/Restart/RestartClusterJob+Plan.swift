@@ -151,9 +151,9 @@ private struct RestartPlanner {
       throw StepFailure(
         "no reload can make this change, and /etc/pve can't be written while all nodes are stopped")
     }
-    let edit = try refusing(editor.prepare(context.runner.request(content)))
+    var edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
-    let warnings = try refusing(checkOnMembers(edit, editor))
+    let warnings = try refusing(checkOnMembers(&edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
       change: RestartChange(old: live, new: edit.candidate))
@@ -165,21 +165,21 @@ private struct RestartPlanner {
   /// Throws if the members can't use the new addresses, or if some of them have pmxcfs.
   ///
   /// Returns warnings about the paths that could not be tested.
-  private func checkOnMembers(_ edit: PreparedEdit, _ editor: SafeEditor) throws(SafeEditError)
+  private func checkOnMembers(_ edit: inout PreparedEdit, _ editor: SafeEditor)
+    throws(SafeEditError)
     -> [String]
   {
     let ofProxmox = context.members.compactMap { context[$0] }
       .filter { $0.report.isOfProxmox == true }
     try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
       .refuse(edit, of: editor.store)
-    let networkCheck = NewNetworkCheck(of: edit, editor.options, editor.perChange)
-    let mtuCheck = KnetMTUCheck(of: edit, editor.options, editor.perChange)
-    guard networkCheck != nil || mtuCheck != nil,
+    guard let preflight = LinkPreflight(of: edit, editor.context),
       let (group, missing) = try editor.context.members.connect(in: state)
     else { return [] }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    let warnings = try networkCheck?.run(on: group) ?? []
-    return try warnings + (mtuCheck?.run(on: group) ?? [])
+    let findings = try preflight.run(on: group)
+    edit.newLinks = findings.links
+    return findings.warnings
   }
 
   func plan(after edit: PreparedEdit, stopsAll: Bool) throws(StepFailure) -> JobPlan {

@@ -27,6 +27,9 @@ struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
 
   /// True if the file is a local copy of the shared file of Proxmox VE.
   var isOfProxmox = false
+
+  /// The details of the ``addresses``; nil if they are unknown.
+  var assignedAddresses: [AssignedAddress]?
 }
 
 /// An unfinished change of all nodes, as one node reports it.

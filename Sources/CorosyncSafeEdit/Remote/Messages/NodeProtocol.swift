@@ -5,7 +5,10 @@ import CorosyncStore
 /// Each message is a line of JSON. Each request has a number, which its reply repeats.
 enum NodeProtocol {
   /// The version of the protocol, which increases with every incompatible change.
-  static let version = 8
+  static let version = 9
+
+  /// The versions whose requests this program understands.
+  static let supportedVersions = 8...version
 
   /// The length limit of a line in bytes, enough for two files in base64.
   static let lineLimit = 4 * ConfigurationFile.sizeLimit

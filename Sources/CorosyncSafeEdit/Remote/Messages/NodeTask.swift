@@ -27,6 +27,7 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case probe([PathProbe.Ends])
   /// Test whether paths from the node to others carry packets of this size.
   case probeMTU([PathProbe.Ends], size: Int)
+  case rehearsal(RehearsalTask)
   /// Record a change with all its contents, without changing the file.
   case stage(ChangeSentToNodes)
   /// Write the new content, which every node has recorded.

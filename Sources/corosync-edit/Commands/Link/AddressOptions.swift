@@ -51,52 +51,18 @@ struct AddressOptions: ParsableArguments {
     for (node, address) in try pairs() {
       given[node] = keepNames ? address : try HostNameLookup.address(of: address)
     }
-    var notes: [String] = []
-    if let network {
-      if let reach, target.cluster != nil {
-        let configuration = try target.configuration()
-        let ids = given.keys.compactMap { try? configuration.nodeID(of: $0) }
-        let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
-        target.console.note(Self.note(about: found, in: network))
-        for (id, address) in found.addresses where !ids.contains(id) {
-          given["\(id)"] = "\(address)"
-        }
-        let source = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
-        let unknown = Set(source.nodesWithoutHostPart(in: configuration).map(\.label))
-        try Self.refuse(
-          found.unreachable.filter { unknown.contains($0.label) }, in: network, target.console)
-      } else {
-        notes = [
-          "note: the other nodes were not asked for their addresses in "
-            + "\(network); if one has another, give it with --addr NODE=ADDRESS"
-        ]
-      }
+    let wanted = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
+    guard let network else { return (wanted, []) }
+    guard let reach, target.cluster != nil else {
+      let note =
+        "note: the other nodes were not asked for their addresses in "
+        + "\(network); if one has another, give it with --addr NODE=ADDRESS"
+      return (wanted, [note])
     }
-    return (LinkAddresses(given: given, network: network, hostPartLink: hostPartOf), notes)
-  }
-
-  /// Throws if there are nodes whose addresses in a network only ssh could have found.
-  private static func refuse(
-    _ nodes: [UnreachableNode], in network: IPNetwork, _ console: Console
-  ) throws {
-    if nodes.isEmpty { return }
-    console.complain(nodes.map { Objection(unreachable: $0) }.lines)
-    let options = ShellCommand(
-      words: nodes.flatMap { ["--addr", "\($0.label.trimmingPrefix("nodeid "))=ADDRESS"] })
-    throw CommandError(
-      .refused,
-      "--network needs ssh to ask \(list(nodes.map { escaped($0.label) })) for an address in "
-        + "\(network)",
-      hints: ["or give the addresses yourself: \(options)"])
-  }
-
-  /// Names the machines without an address in a network, and the unused networks that all have.
-  private static func note(about found: AddressesInNetwork, in network: IPNetwork) -> [String] {
-    if found.lacking.isEmpty { return [] }
-    return [
-      "note: no address in \(network) was found on \(list(found.lacking.map { escaped($0) }))"
-    ]
-      + found.alternatives.map { "  all machines have one in another network: --network \($0)" }
+    let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
+    let choice = AddressChoice(completing: wanted, with: found)
+    try AddressChoicePrinter(network: network, target: target).show(choice, from: found)
+    return (choice.source, [])
   }
 
   private static func network(of text: String) throws -> IPNetwork {

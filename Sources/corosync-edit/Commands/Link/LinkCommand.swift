@@ -209,9 +209,6 @@ struct LinkMoveCommand: ChangingCommand {
       link, to: source, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks)
     runner.beforehand = notes
-    let steps = ManualNodeStepsPrinter(target, change)
-    let old = steps.configuration
     try runner.run(.operations([move]), inSteps: true)
-    steps.printAfterMoving(link, of: old, to: source)
   }
 }

@@ -238,12 +238,10 @@ struct ManualNodeStepsPrinter {
     print(steps + references + listTasks, at: " for \(name)")
   }
 
-  /// Prints what else has the addresses that a link had in `old`.
-  func printAfterMoving(_ link: LinkNumber, of old: Configuration, to source: LinkAddresses) {
-    guard let referenceFinder, let addresses = try? source.addresses(in: old) else { return }
-    print(
-      referenceFinder.tasks(afterMoving: link, of: old, to: addresses),
-      at: ", if the old addresses go away")
+  /// Prints what else has the addresses from which a finished change has moved links away.
+  func printAfterMoves(of outcome: FileOutcome) {
+    guard let referenceFinder, let (old, new) = outcome.finishedChange else { return }
+    print(referenceFinder.tasks(afterChanging: old, to: new), at: ", if the old addresses go away")
   }
 
   /// Nil if the file is not that of this machine's cluster.

@@ -7,11 +7,19 @@ import CorosyncConf
 struct NewNetworkVerdict {
   typealias Probe = (path: NewPath, result: PathProbe.Result)
 
+  static let risk = "the change fails after the reload if the link does not connect"
+
   private let probes: [Probe]
+  private let rehearsed: Set<NewPath>
   private let configuration: Configuration
 
-  init(probes: [Probe], configuration: Configuration) {
-    self.probes = probes.filter { !$0.path.leadsToOfflineNode || $0.result == .noRoute }
+  /// On the `rehearsed` paths, a probe counts only if it explains a silence.
+  init(probes: [Probe], rehearsed: Set<NewPath> = [], configuration: Configuration) {
+    self.probes = probes.filter { path, result in
+      if path.leadsToOfflineNode { return result == .noRoute }
+      return !rehearsed.contains(path) || result == .noRoute || result == .unresolved
+    }
+    self.rehearsed = rehearsed
     self.configuration = configuration
   }
 
@@ -19,8 +27,8 @@ struct NewNetworkVerdict {
   var objections: [Objection] {
     probesByLink.flatMap { probes in
       let failed = failures(among: probes)
-      let tested = probes.filter { $0.result != .untested }
-      return FaultyPairs.explaining(pairs(of: failed), among: pairs(of: tested)).compactMap {
+      let tested = pairs(of: probes.filter { $0.result != .untested }).union(rehearsed.map(\.pair))
+      return FaultyPairs.explaining(pairs(of: failed), among: tested).compactMap {
         fault in
         let own = failed.filter { fault.pairs.contains($0.path.pair) }
         let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
@@ -36,7 +44,8 @@ struct NewNetworkVerdict {
       let open = probes.filter { !decided.contains($0.path.pair) }
       guard let link = open.first?.path.link else { return nil }
       let place = FaultyPairs.place(
-        of: pairs(of: open), among: pairs(of: probes), in: configuration)
+        of: pairs(of: open), among: pairs(of: probes).union(rehearsed.map(\.pair)),
+        in: configuration)
       let reason =
         open.contains { $0.result == .unanswered }
         ? "no ping is answered, probably because of a firewall" : "no ping could be sent"
@@ -111,7 +120,7 @@ struct NewNetworkVerdict {
       "the new network of link \(path.link) does not work \(fault.place(in: configuration)): "
         + cause,
       advice: advice)
-    objection.risk = "the change fails after the reload if the link does not connect"
+    objection.risk = Self.risk
     return objection
   }
 }

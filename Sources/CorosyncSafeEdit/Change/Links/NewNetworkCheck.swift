@@ -1,19 +1,20 @@
 import CorosyncConf
 
-/// Tests the networks that a change brings into use, before anything is written.
+/// Tests new networks with pings and ARP, where their rehearsal got no answer or was impossible.
 struct NewNetworkCheck {
   private let paths: [NewPath]
   private let configuration: Configuration
 
   /// Returns nil if the change has no new addresses, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
-    // A series was checked as a whole, and its rollback must not depend on the network.
-    guard perChange.role.step == nil, !perChange.forced.contains(Preflight.Check.links.rawValue),
+    guard !perChange.forced.contains(Preflight.Check.links.rawValue),
       let state = edit.state
     else { return nil }
     paths =
       NewPath.all(from: edit.live, to: edit.candidate, in: state, resolver: options.host?.resolver)
-      + NewPath.toOfflineNodes(from: state.joinedIDs, changing: edit.live, to: edit.candidate)
+      + NewPath.toOfflineNodes(from: state.joinedIDs, changing: edit.live, to: edit.candidate) {
+        edit.candidate.locations(in: state, options.host?.resolver)
+      }
     if paths.isEmpty { return nil }
     configuration = edit.candidate
   }
@@ -21,32 +22,38 @@ struct NewNetworkCheck {
   /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
   ///
   /// Returns warnings about the paths that could not be tested.
-  func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
-    for node in group { node.ask(.probe(paths(from: node.node).map(\.ends))) }
+  func run(on group: [NodeConnection], after rehearsal: RehearsalResults = RehearsalResults())
+    throws(SafeEditError) -> [String]
+  {
+    let rehearsed = rehearsal.byAddresses
+    let open = Dictionary(grouping: paths.filter { rehearsed[$0.ends]?.latency == nil }, by: \.from)
+    if open.isEmpty { return [] }
+    for node in group { node.ask(.probe(open[node.node, default: []].map(\.ends))) }
     var probes: [NewNetworkVerdict.Probe] = []
     for node in group {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard case .probed(let results) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
       }
-      probes += zip(paths(from: node.node), results).map { ($0, $1) }
+      probes += zip(open[node.node, default: []], results).map { ($0, $1) }
     }
-    return try judge(probes)
+    return try judge(probes, rehearsed: Set(paths.filter { rehearsed[$0.ends] != nil }))
   }
 
   /// Probes the others from this node only, for a change that starts no agents.
   func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
   {
-    let own = paths(from: node)
+    let own = paths.filter { $0.from == node }
     let warnings = try judge(zip(own, machine.probe(own.map(\.ends))).map { ($0, $1) })
     if paths.allSatisfy({ $0.from == node || $0.to == node }) { return warnings }
     return warnings + ["the new addresses were tested only from this node"]
   }
 
-  private func paths(from node: NodeID) -> [NewPath] { paths.filter { $0.from == node } }
-
-  private func judge(_ probes: [NewNetworkVerdict.Probe]) throws(SafeEditError) -> [String] {
-    let verdict = NewNetworkVerdict(probes: probes, configuration: configuration)
+  private func judge(_ probes: [NewNetworkVerdict.Probe], rehearsed: Set<NewPath> = [])
+    throws(SafeEditError) -> [String]
+  {
+    let verdict = NewNetworkVerdict(
+      probes: probes, rehearsed: rehearsed, configuration: configuration)
     let objections = verdict.objections
     guard objections.isEmpty else { throw .objected(objections) }
     return verdict.warnings

@@ -25,8 +25,7 @@ struct KnetMTUCheck {
 
   /// Returns nil if neither the size nor the paths are new, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
-    // A series was checked as a whole.
-    guard perChange.role.step == nil, !perChange.forced.contains(Self.name), let state = edit.state,
+    guard !perChange.forced.contains(Self.name), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
     func paths(besidesRunning isOnlyNew: Bool) -> [NewPath] {
@@ -47,15 +46,27 @@ struct KnetMTUCheck {
   /// Lets all nodes measure at the same time; throws unless the size is safe.
   ///
   /// Returns warnings about the paths that could not be measured.
-  func run(on group: [NodeConnection]) throws(SafeEditError) -> [String] {
-    for node in group { node.ask(.probeMTU(paths(from: node.node).map(\.ends), size: size)) }
+  func run(on group: [NodeConnection], after rehearsal: RehearsalResults = RehearsalResults())
+    throws(SafeEditError) -> [String]
+  {
+    let rehearsed = rehearsal.byAddresses
     var measurements: [Measurement] = []
+    var open: [NodeID: [NewPath]] = [:]
+    for path in paths {
+      if let passed = rehearsed[path.ends]?.passedSize, passed > PacketSize.small {
+        let fits = passed >= min(size, PacketSize.largest)
+        measurements.append((path, fits ? .fits : .tooNarrow(mtu: passed)))
+      } else {
+        open[path.from, default: []].append(path)
+      }
+    }
+    for node in group { node.ask(.probeMTU(open[node.node, default: []].map(\.ends), size: size)) }
     for node in group {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard case .probedMTU(let results) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
       }
-      measurements += zip(paths(from: node.node), results).map { ($0, $1) }
+      measurements += zip(open[node.node, default: []], results).map { ($0, $1) }
     }
     return try judge(measurements)
   }
@@ -63,14 +74,12 @@ struct KnetMTUCheck {
   /// Measures from this node only, for a change that starts no agents.
   func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
   {
-    let own = paths(from: node)
+    let own = paths.filter { $0.from == node }
     let warnings = try judge(
       zip(own, machine.probeMTU(own.map(\.ends), size: size)).map { ($0, $1) })
     if paths.allSatisfy({ $0.from == node || $0.to == node }) { return warnings }
     return warnings + ["knet_mtu \(size) was tested only from this node"]
   }
-
-  private func paths(from node: NodeID) -> [NewPath] { paths.filter { $0.from == node } }
 
   /// Throws if a path is too narrow, or may be; returns warnings about other unmeasured paths.
   func judge(_ measurements: [Measurement]) throws(SafeEditError) -> [String] {

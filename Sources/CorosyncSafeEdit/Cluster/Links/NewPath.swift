@@ -42,13 +42,16 @@ struct NewPath: Hashable, Sendable {
   }
 
   /// Returns the paths from some nodes to the new addresses of the others, which are offline.
+  ///
+  /// `locations` returns where the nodes of `new` are.
   static func toOfflineNodes(
-    from online: Set<NodeID>, changing old: Configuration, to new: Configuration
+    from online: Set<NodeID>, changing old: Configuration, to new: Configuration,
+    at locations: () -> [NodeLocation]
   ) -> [NewPath] {
-    old.links(movedIn: new).flatMap { link in
-      let ends = new.nodes.compactMap { node -> (id: NodeID, address: IPAddress)? in
-        guard let id = node.id?.value, let text = node.addresses[link]?.value else { return nil }
-        return IPAddress(text).map { (id, $0.unmapped) }
+    if new.nodeIDs.isSubset(of: online) { return [] }
+    return old.links(movedIn: new).flatMap { link in
+      let ends = locations().filter { $0.link == link }.compactMap { location in
+        location.agreedAddress.map { (id: location.node, address: $0) }
       }
       let moved = ends.filter { end in
         let former = old.node(end.id)?.addresses[link]?.value

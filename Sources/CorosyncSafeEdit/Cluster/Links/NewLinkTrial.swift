@@ -9,7 +9,7 @@ struct NewLinkTrial {
   static let override = "to use it anyway, add --force \(checkName)"
 
   private let configuration: Configuration
-  private let latencyLimit: Double
+  private let quality: LinkQuality
 
   /// The paths of the new networks, and all others.
   private let new: [PathSample]
@@ -20,7 +20,7 @@ struct NewLinkTrial {
     _ paths: [PathSample], of configuration: Configuration, before: ClusterState, isProxmox: Bool
   ) {
     self.configuration = configuration
-    latencyLimit = configuration.latencyLimit(isProxmox: isProxmox)
+    quality = LinkQuality(of: configuration, isProxmox: isProxmox)
     new = paths.filter { before.isNew($0) }
     old = paths.filter { !before.isNew($0) }
   }
@@ -65,15 +65,9 @@ struct NewLinkTrial {
     if path.wasInterrupted { return "went down briefly" }
     guard let echo = path.echo else { return nil }
     if let size = echo.lostSize {
-      return
-        "drops packets of \(size) bytes, the MTU of the interface, while \(echo.passedSize) bytes "
-        + "get through"
+      return LinkQuality.fault(losing: size, passing: echo.passedSize)
     }
-    // A network is not refused for a distance that the cluster already has.
-    let former = old.filter { $0.peer == path.peer }.compactMap(\.echo?.latency).min() ?? 0
-    guard let latency = echo.latency, latency > max(latencyLimit, 1.5 * former) else { return nil }
-    return "has a latency of \(millisecondsText(latency)), which should be below "
-      + millisecondsText(latencyLimit)
+    return quality.fault(ofLatency: echo.latency, running: old.lowestLatencies[path.peer])
   }
 
   /// Returns what the trial has seen of a link that is not connected, to follow the message of the

@@ -1,0 +1,43 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// This node's part in the rehearsal of new links.
+extension NodeAgent {
+  func perform(_ task: RehearsalTask) throws -> any Encodable {
+    switch task {
+    case .bind(let request):
+      rehearsal = try lockForRehearsal().map { try RehearsalSockets(request, under: $0) }
+      return rehearsal?.bindings ?? [:]
+    case .measure(let paths): return rehearsal?.measure(paths) ?? [:]
+    case .close: return endRehearsal()
+    case .readRunningLatencies: return try runningLatencies()
+    }
+  }
+
+  @discardableResult
+  func endRehearsal() -> Bool {
+    defer { rehearsal = nil }
+    return rehearsal?.close() ?? false
+  }
+
+  /// Waits for other rehearsals and for changes; returns nil if they take too long.
+  ///
+  /// A change writes its record and then waits for the lock, so one always sees the other.
+  private func lockForRehearsal() throws -> RehearsalLock? {
+    try clock.poll(every: .milliseconds(50), within: LinkRehearsal.lockLimit) {
+      guard let lock = RehearsalLock(), try live.store.openEntries().isEmpty else { return nil }
+      return lock
+    }
+  }
+
+  private func runningLatencies() throws -> [UInt32: Double] {
+    #if Runtime
+    let node = try cluster.state(within: LocalDaemonProcess.askLimit).localNode
+    let watcher = LinkWatcher(try editor().liveConfiguration(), from: node)
+    return watcher.watch(where: { _ in false }).paths.lowestLatencies
+    #else
+    return [:]
+    #endif
+  }
+}

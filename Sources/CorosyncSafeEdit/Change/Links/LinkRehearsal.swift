@@ -1,0 +1,118 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// Lets the members send what knet will send on new links: UDP from port to port, from both ends.
+///
+/// That passes a firewall which drops pings and admits only replies, as that of Proxmox VE does.
+struct LinkRehearsal {
+  /// The longest wait of a node for a change or for other rehearsals.
+  static let lockLimit = Duration.seconds(15)
+
+  let links: PlannedLinks
+  let quality: LinkQuality
+
+  /// The value of `knet_mtu`; nil if there is none.
+  let packetSize: Int?
+  let group: [NodeConnection]
+
+  /// All sockets are closed when this returns.
+  func run() throws(SafeEditError) -> RehearsalResults {
+    var results = RehearsalResults()
+    let possible = links.paths.filter { $0.link.isKnetOverUDP && !links.isLocalEndInUse(of: $0) }
+    let nodes = group.filter { node in possible.contains { $0.from == node.node } }
+    do {
+      results.bindings = try bind(possible, on: nodes)
+      let open = possible.filter { path in
+        [path.udp, path.udp.reversed].allSatisfy { results.bindings[$0.localEnd] == .bound }
+      }
+      results.paths = try measure(open, on: nodes)
+      // One end may have begun late. By now both have sent, and opened their firewalls to replies.
+      let suspects = open.filter { isSuspect($0, in: results) }
+      results.paths.merge(try measure(suspects, on: nodes)) { _, later in later }
+    } catch {
+      _ = nodes.ask(.rehearsal(.close), within: ChangeOfAllNodes.stepLimit)
+      throw error
+    }
+
+    // Silence proves nothing if a node has closed its sockets early.
+    let wereOpen = try nodes.values(Bool.self) { _ in .rehearsal(.close) }
+    for path in possible where wereOpen[path.from] != true || wereOpen[path.to] != true {
+      results.paths[path.udp] = nil
+    }
+    if possible.contains(where: { isSlow($0, in: results) }) {
+      results.runningLatencies = try runningLatencies(on: nodes)
+    }
+    return results
+  }
+
+  /// The node with the lowest id comes first, so that one of two rehearsals gets all locks.
+  private func bind(_ paths: [PlannedLinks.Path], on nodes: [NodeConnection]) throws(SafeEditError)
+    -> [UDPPath.End: RehearsalSockets.Binding]
+  {
+    let token = UInt64.random(in: 0...UInt64.max)
+    let ordered = nodes.sorted { $0.node < $1.node }
+    var bindings: [UDPPath.End: RehearsalSockets.Binding] = [:]
+    for part in [ordered.prefix(1), ordered.dropFirst()] {
+      let answers = try Array(part).values(type(of: bindings), waiting: Self.lockLimit) { node in
+        let own = paths.filter { $0.from == node }.map(\.udp)
+        return .rehearsal(.bind(.init(token: token, paths: own, packetSize: packetSize)))
+      }
+      for answer in answers.values { bindings.merge(answer) { first, _ in first } }
+      if bindings.isEmpty { break }
+    }
+    return bindings
+  }
+
+  private func measure(_ paths: [PlannedLinks.Path], on nodes: [NodeConnection])
+    throws(SafeEditError) -> [UDPPath: RehearsedPath.Result]
+  {
+    if paths.isEmpty { return [:] }
+    let answers = try nodes.values([UDPPath: RehearsedPath.Result].self) { node in
+      .rehearsal(.measure(paths.filter { $0.from == node }.map(\.udp).uniqued()))
+    }
+    return Dictionary(keepingFirst: answers.values.joined().map { ($0.key, $0.value) })
+  }
+
+  private func isSuspect(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
+    guard let result = results.paths[path.udp], result.latency != nil else { return true }
+    let lacksLargePackets = result.lostSize != nil || result.passedSize <= PacketSize.small
+    return path.hasNewAddresses && lacksLargePackets
+  }
+
+  private func isSlow(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
+    path.hasNewAddresses && results.latency(of: path.udp) ?? 0 > quality.latencyLimit
+  }
+
+  private func runningLatencies(on nodes: [NodeConnection]) throws(SafeEditError)
+    -> [FaultyPairs.Pair: Double]
+  {
+    let answers = try nodes.values([UInt32: Double].self) { _ in .rehearsal(.readRunningLatencies) }
+    let latencies = answers.flatMap { node, peers in
+      peers.map { peer, latency in (Set([node.rawValue, peer]), latency) }
+    }
+    return Dictionary(latencies, uniquingKeysWith: min)
+  }
+}
+
+extension [NodeConnection] {
+  /// Gives each node its own task at the same time, and decodes the JSON of the answers.
+  ///
+  /// `waiting` is the time for which the task itself may wait.
+  func values<Value: Decodable>(
+    _: Value.Type, waiting: Duration = .zero, of task: (NodeID) -> NodeTask
+  ) throws(SafeEditError) -> [NodeID: Value] {
+    for connection in self { connection.ask(task(connection.node)) }
+    var values: [NodeID: Value] = [:]
+    for connection in self {
+      let answer = connection.answer(within: ChangeOfAllNodes.stepLimit + waiting)
+      guard case .output(let json) = answer,
+        let value = try? JSONReader.decode(Value.self, from: json)
+      else {
+        throw .nodeRefused(connection.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
+      }
+      values[connection.node] = value
+    }
+    return values
+  }
+}

@@ -1,0 +1,134 @@
+import CorosyncConf
+
+/// A link as corosync runs it, or will at some step of a change.
+struct PlannedLink: Hashable {
+  let number: LinkNumber
+  let port: UInt16
+
+  /// False for SCTP, and for the transports besides knet, which use their ports differently.
+  let isKnetOverUDP: Bool
+
+  /// The addresses of the nodes, without those of host names that don't resolve.
+  let addresses: [NodeID: IPAddress]
+
+  func path(from near: NodeID, to far: NodeID) -> UDPPath? {
+    guard near != far, let local = addresses[near], let remote = addresses[far] else { return nil }
+    return UDPPath(local: "\(local)", remote: "\(remote)", port: port)
+  }
+}
+
+/// The links before, during and after a change that adds or moves some.
+struct PlannedLinks {
+  /// A path between two members that knet will use, and does not use now.
+  struct Path: Hashable {
+    let link: PlannedLink
+    let from: NodeID
+    let to: NodeID
+    let udp: UDPPath
+
+    /// True if no running link connects the two addresses, on whichever port.
+    let hasNewAddresses: Bool
+
+    var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
+  }
+
+  let members: [NodeID]
+  let running: [PlannedLink]
+  let final: [PlannedLink]
+
+  /// The links that some step sets up, in the order of their numbers; at least one.
+  let started: [PlannedLink]
+
+  /// Returns nil if the contents that lead away from `live` set up no link.
+  init?(
+    from live: Configuration, through contents: [Configuration], in state: ClusterState,
+    resolver: Resolver?
+  ) {
+    let members = state.joinedIDs.filter { id in contents.allSatisfy { $0.nodeIDs.contains(id) } }
+    let touched = Set(contents.flatMap(\.links)).filter { link in
+      contents.contains { !$0.hasSame(link, as: live, for: members) }
+    }
+    // Most changes end here, and so wait for no lookup.
+    if touched.isEmpty { return nil }
+
+    func links(in file: Configuration, isLive: Bool) -> [PlannedLink] {
+      file.links.map { link in
+        let keepsAddresses = isLive || !touched.contains(link)
+        var addresses: [NodeID: IPAddress] = [:]
+        for (node, text) in file.addresses(on: link) {
+          let inUse = keepsAddresses ? state.address(of: node, on: link) : nil
+          addresses[node] = (inUse ?? file.address(of: text, resolver))?.unmapped
+        }
+        return PlannedLink(
+          number: link, port: UInt16(clamping: file.port(of: link)),
+          isKnetOverUDP: file.totem.transport == .knet && !file.usesSCTP(on: link),
+          addresses: addresses)
+      }
+    }
+    let running = links(in: live, isLive: true)
+    let planned = contents.map { links(in: $0, isLive: false) }
+    self.members = members.sorted()
+    self.running = running
+    final = planned.last ?? []
+    // Of links that differ only in other nodes, the last one stands for all.
+    started = planned.reversed().joined().uniqued { $0.among(members) }
+      .filter { link in !running.contains { $0.among(members) == link.among(members) } }
+      .sorted { $0.number < $1.number }
+    if started.isEmpty { return nil }
+  }
+
+  /// The addresses on all links after the change.
+  var finalAddresses: AddressTable {
+    var table: AddressTable = [:]
+    for link in final {
+      for (node, address) in link.addresses { table[node, default: [:]][link.number] = address }
+    }
+    return table
+  }
+
+  /// The new paths in both directions.
+  var paths: [Path] {
+    started.flatMap { link in
+      members.flatMap { near in members.compactMap { far in path(on: link, from: near, to: far) } }
+    }
+  }
+
+  /// Returns true if corosync has bound the first end of a path.
+  func isLocalEndInUse(of path: Path) -> Bool {
+    running.contains { link in
+      link.port == path.link.port && link.addresses[path.from] == path.link.addresses[path.from]
+    }
+  }
+
+  /// Returns `link 1` or `temporary link 1`.
+  func name(of link: PlannedLink) -> String {
+    final.contains(link) ? "link \(link.number)" : "temporary link \(link.number)"
+  }
+
+  private func path(on link: PlannedLink, from near: NodeID, to far: NodeID) -> Path? {
+    guard let udp = link.path(from: near, to: far) else { return nil }
+    let parallel = running.filter { other in
+      other.addresses[near] == link.addresses[near] && other.addresses[far] == link.addresses[far]
+    }
+    if parallel.contains(where: { $0.port == link.port }) { return nil }
+    return Path(link: link, from: near, to: far, udp: udp, hasNewAddresses: parallel.isEmpty)
+  }
+}
+
+extension PlannedLink {
+  fileprivate func among(_ nodes: Set<NodeID>) -> PlannedLink {
+    PlannedLink(
+      number: number, port: port, isKnetOverUDP: isKnetOverUDP,
+      addresses: addresses.filter { nodes.contains($0.key) })
+  }
+}
+
+extension Configuration {
+  fileprivate func hasSame(_ link: LinkNumber, as other: Configuration, for nodes: Set<NodeID>)
+    -> Bool
+  {
+    let own = addresses(on: link)
+    let others = other.addresses(on: link)
+    return port(of: link) == other.port(of: link) && nodes.allSatisfy { own[$0] == others[$0] }
+  }
+}

@@ -1,0 +1,82 @@
+import CorosyncConf
+import Glibc
+
+/// The route that the kernel chooses for packets between two addresses, as `ip route get` shows it.
+struct KernelRoute: Hashable {
+  private enum Attribute: UInt16 {
+    case destination = 1
+    case source = 2
+    case interface = 4
+    case gateway = 5
+    case multipath = 9
+    /// A gateway of another address family.
+    case via = 18
+  }
+
+  /// The size of `rtmsg`, which precedes the attributes.
+  private static let headerSize = 12
+  private static let unicast: UInt8 = 1
+
+  /// `RTM_F_FIB_MATCH`, which asks for the entry of the table in place of one packet's next hop.
+  private static let wholeEntry: UInt32 = 0x2000
+
+  let interfaceIndex: UInt32
+
+  /// True if the packets go straight to the other address, and not to a router.
+  let isDirect: Bool
+
+  /// Asks the kernel; nil if it has no route to another machine, or can't be asked.
+  init?(from local: IPAddress, to remote: IPAddress) {
+    let attributes = Self.attributes(of: Self.ask(from: local, to: remote, flags: 0))
+    guard let index: UInt32 = attributes[.interface]?.number() else { return nil }
+    interfaceIndex = index
+    isDirect = attributes[.gateway] == nil && attributes[.via] == nil
+  }
+
+  /// Returns the interfaces through which packets can leave: several with ECMP, none without a route.
+  static func interfaceIndices(from local: IPAddress, to remote: IPAddress) -> [UInt32] {
+    interfaceIndices(in: ask(from: local, to: remote, flags: wholeEntry))
+  }
+
+  static func interfaceIndices(in reply: NetlinkMessage?) -> [UInt32] {
+    let attributes = attributes(of: reply)
+    if let index: UInt32 = attributes[.interface]?.number() { return [index] }
+    let nextHops = attributes[.multipath]?.records(lengthType: UInt16.self, headerSize: 8) ?? []
+    return nextHops.compactMap { $0.number(at: 4) }.uniqued()
+  }
+
+  private static func attributes(of reply: NetlinkMessage?) -> [Attribute: NetlinkBytes] {
+    guard let reply, reply.kind == .route, reply.body.number(at: 7) == unicast else { return [:] }
+    return reply.body.dropFirst(headerSize).attributes(Attribute.self)
+  }
+
+  private static func ask(from local: IPAddress, to remote: IPAddress, flags: UInt32)
+    -> NetlinkMessage?
+  {
+    let bits: UInt8 = remote.socketFamily == AF_INET ? 32 : 128
+    var body = [UInt8(remote.socketFamily), bits, bits, 0, 0, 0, 0, 0] + flags.nativeBytes
+    body += NetlinkBytes.attribute(Attribute.destination, remote.networkBytes)
+    body += NetlinkBytes.attribute(Attribute.source, local.networkBytes)
+    return NetlinkMessage.reply(to: .getRoute, body)
+  }
+}
+
+extension IPAddress {
+  fileprivate var networkBytes: [UInt8] {
+    switch self {
+    case .v4(let number): number.bigEndian.nativeBytes
+    case .v6(let number): number.bigEndian.nativeBytes
+    }
+  }
+}
+
+extension [NetworkInterface] {
+  /// Returns the interface through which a route leaves; nil if it has gone meanwhile.
+  func first(for route: KernelRoute) -> NetworkInterface? {
+    var buffer = [CChar](repeating: 0, count: Int(IF_NAMESIZE))
+    guard if_indextoname(route.interfaceIndex, &buffer) != nil else { return nil }
+    let name = String(
+      decoding: buffer.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+    return first { $0.name == name }
+  }
+}

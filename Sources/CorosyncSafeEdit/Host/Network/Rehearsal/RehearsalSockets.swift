@@ -1,0 +1,164 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import Synchronization
+import SystemPackage
+
+/// This node's part in a rehearsal: UDP sockets on the addresses and ports that knet will use.
+///
+/// A thread answers the other nodes for as long as the sockets are open.
+final class RehearsalSockets: Sendable {
+  struct Request: Codable, Hashable, Sendable {
+    let token: UInt64
+
+    /// The paths from this node; datagrams from anywhere else are ignored.
+    let paths: [UDPPath]
+
+    /// The value of `knet_mtu`; nil if there is none.
+    var packetSize: Int?
+  }
+
+  enum Binding: Codable, Hashable, Sendable {
+    case bound
+    case occupied(by: ProgramOnPort)
+    /// The machine lacks the address, or corosync has the port.
+    case unavailable
+  }
+
+  private struct State {
+    var lock: RehearsalLock?
+    var sockets: [UDPPath.End: Socket]
+    var paths: [UDPPath: RehearsedPath]
+  }
+
+  /// The time after which the sockets close, even if the command has died.
+  static let lifetime = Duration.seconds(10)
+
+  private static let roundLimit = Duration.seconds(1)
+  private static let interval = Duration.milliseconds(10)
+
+  let bindings: [UDPPath.End: Binding]
+  private let token: UInt64
+  private let state: Mutex<State>
+
+  /// True until the thread has ended, and with it the last reference to a socket.
+  private let isAnswering = Atomic(true)
+
+  init(_ request: Request, under lock: RehearsalLock) throws(Errno) {
+    var sockets: [UDPPath.End: Socket] = [:]
+    var bindings: [UDPPath.End: Binding] = [:]
+    for end in Set(request.paths.map(\.localEnd)) {
+      (sockets[end], bindings[end]) = Self.bind(end)
+    }
+    let paths = request.paths.map { ($0, RehearsedPath(wantedSize: request.packetSize)) }
+    self.bindings = bindings
+    token = request.token
+    state = Mutex(State(lock: lock, sockets: sockets, paths: Dictionary(keepingFirst: paths)))
+    try DetachedThread.start { self.answerUntilClosed() }
+  }
+
+  /// Without `SO_REUSEADDR`, a socket can't take packets away from corosync.
+  private static func bind(_ end: UDPPath.End) -> (Socket?, Binding?) {
+    guard let address = IPAddress(end.address),
+      let socket = Socket(family: address.socketFamily, type: SOCK_DGRAM)
+    else { return (nil, .unavailable) }
+    do {
+      try socket.bind(to: address, port: end.port)
+    } catch {
+      guard error == .addressInUse,
+        let holder = ProgramOnPort.others(at: [Int(end.port)], on: [address]).first
+      else { return (nil, .unavailable) }
+      return (nil, .occupied(by: holder))
+    }
+    socket.prepareForMeasuring()
+    return (socket, .bound)
+  }
+
+  /// Sends on some paths for up to a second; the results include those of earlier calls.
+  func measure(_ paths: [UDPPath]) -> [UDPPath: RehearsedPath.Result] {
+    _ = SystemClock().poll(every: Self.interval, within: Self.roundLimit) { () -> Bool? in
+      state.withLock { state in
+        let open = paths.filter { state.paths[$0]?.isMeasured == false }
+        for path in open { sendRequests(on: path, &state) }
+        return open.isEmpty ? true : nil
+      }
+    }
+    let wanted = Set(paths)
+    return state.withLock { $0.paths.filter { wanted.contains($0.key) }.mapValues(\.result) }
+  }
+
+  /// Frees the ports, and then the lock; returns false if their ``lifetime`` was over already.
+  func close() -> Bool {
+    let wasOpen = state.withLock { state in
+      defer { state.sockets = [:] }
+      return !state.sockets.isEmpty
+    }
+    _ = SystemClock().poll(every: .milliseconds(2), within: Self.lifetime) {
+      isAnswering.load(ordering: .acquiring) ? nil : true
+    }
+    return wasOpen
+  }
+
+  // MARK: Sending
+
+  private func sendRequests(on path: UDPPath, _ state: inout State) {
+    guard let socket = state.sockets[path.localEnd], var log = state.paths[path],
+      let local = IPAddress(path.local), let remote = IPAddress(path.remote),
+      let mtu = Self.routeMTU(from: local, to: remote)
+    else { return }
+    let headers = (remote.family == .v4 ? 20 : 40) + 8
+    for size in log.nextSizes(routeMTU: mtu) {
+      let padding = [UInt8](repeating: 0, count: size - headers - RehearsalDatagram.size)
+      let number = log.recordRequest(size: size, at: LocalDateTime.now.seconds)
+      let request = RehearsalDatagram(token: token, kind: .request, number: number)
+      socket.send(request.bytes + padding, to: remote, port: path.port)
+    }
+    state.paths[path] = log
+  }
+
+  /// Returns nil if there is no route.
+  private static func routeMTU(from local: IPAddress, to remote: IPAddress) -> Int? {
+    guard let socket = Socket(family: local.socketFamily, type: SOCK_DGRAM),
+      (try? socket.bind(to: local)) != nil, socket.connect(to: remote)
+    else { return nil }
+    return socket.routeMTU
+  }
+
+  // MARK: Receiving
+
+  private func answerUntilClosed() {
+    let deadline = ContinuousClock.now + Self.lifetime
+    while ContinuousClock.now < deadline {
+      let sockets = state.withLock { $0.sockets }
+      if sockets.isEmpty { break }
+      var events = sockets.values.map {
+        pollfd(fd: $0.descriptor, events: Int16(POLLIN), revents: 0)
+      }
+      poll(&events, nfds_t(events.count), 10)
+      for (end, socket) in sockets { receive(at: end, socket) }
+    }
+    state.withLock { state in
+      state.sockets = [:]
+      state.lock = nil
+    }
+    isAnswering.store(false, ordering: .releasing)
+  }
+
+  private func receive(at end: UDPPath.End, _ socket: Socket) {
+    guard let received = socket.receive(upTo: RehearsalDatagram.size),
+      let sender = received.sender, sender.port == end.port,
+      let datagram = RehearsalDatagram(received.bytes), datagram.token == token
+    else { return }
+    let path = UDPPath(local: end.address, remote: "\(sender.address)", port: end.port)
+    let arrival = socket.timeOfLastPacket
+    switch datagram.kind {
+    case .reply: state.withLock { $0.paths[path]?.record(datagram, at: arrival) }
+    case .request:
+      guard state.withLock({ $0.paths[path] != nil }) else { return }
+      let delay = UInt32(clamping: Int((LocalDateTime.now.seconds - arrival) * 1e6))
+      let reply = RehearsalDatagram(
+        token: token, kind: .reply, number: datagram.number, delay: delay)
+      socket.send(reply.bytes, to: sender.address, port: end.port)
+    }
+  }
+}

@@ -1,0 +1,84 @@
+/// The requests that a rehearsal has sent on one path, and the choice of the next ones.
+struct RehearsedPath {
+  struct Result: Codable, Hashable, Sendable {
+    /// The lowest round trip in milliseconds; nil if nothing was answered.
+    var latency: Double?
+
+    /// The size of the largest packet that arrived, in bytes with the IP header.
+    var passedSize = 0
+
+    /// The MTU of the route, if all packets of that size got lost while small ones passed.
+    var lostSize: Int?
+  }
+
+  private struct Request {
+    let size: Int
+
+    /// In seconds since 1970.
+    let time: Double
+    var isAnswered = false
+  }
+
+  /// The number of lost packets of the route's MTU after which smaller ones are tried, and after
+  /// which the size counts as lost.
+  private static let losses = (suspicious: 2, certain: 8)
+
+  /// A size that matters besides the MTU of the route; nil if there is none.
+  private let wantedSize: Int?
+
+  private var requests: [Request] = []
+  private var calls = 0
+  private var answers = 0
+  private var routeMTU = 0
+  private var measured = Result()
+
+  init(wantedSize: Int?) { self.wantedSize = wantedSize }
+
+  var result: Result {
+    var result = measured
+    if !hasPassedMTU, sentAtMTU >= Self.losses.certain { result.lostSize = routeMTU }
+    return result
+  }
+
+  /// True if more requests would show nothing new.
+  var isMeasured: Bool {
+    guard let latency = measured.latency, hasPassedMTU else { return false }
+    // The first round trips include neighbor resolution, so a slow path gets more of them.
+    return answers >= (latency < 1 ? 3 : 20)
+  }
+
+  private var hasPassedMTU: Bool { measured.passedSize >= routeMTU }
+  private var sentAtMTU: Int { requests.count { $0.size == routeMTU } }
+
+  /// Returns the sizes of the requests to send now.
+  mutating func nextSizes(routeMTU: Int) -> [Int] {
+    self.routeMTU = routeMTU
+    calls += 1
+    // A path that takes long gets only every fifth turn, to keep the traffic low.
+    let isDue = calls <= 3 || calls.isMultiple(of: 5)
+    guard measured.latency != nil else { return isDue ? [PacketSize.small] : [] }
+    if hasPassedMTU { return [PacketSize.small] }
+    guard isDue else { return [] }
+    guard sentAtMTU >= Self.losses.suspicious else { return [PacketSize.small, routeMTU] }
+    let smaller = PacketSize.usual + [wantedSize].compactMap(\.self)
+    return [PacketSize.small, routeMTU]
+      + smaller.filter { $0 > measured.passedSize && $0 < routeMTU }
+  }
+
+  /// Returns the number for a request.
+  mutating func recordRequest(size: Int, at time: Double) -> UInt16 {
+    requests.append(Request(size: size, time: time))
+    return UInt16(clamping: requests.count - 1)
+  }
+
+  mutating func record(_ reply: RehearsalDatagram, at time: Double) {
+    let index = Int(reply.number)
+    guard index < requests.count, !requests[index].isAnswered else { return }
+    requests[index].isAnswered = true
+    answers += 1
+    // Unlike corosync, the other end has no real-time priority, so its delay does not count.
+    let latency = max(0, (time - requests[index].time) * 1000 - Double(reply.delay) / 1000)
+    measured.latency = min(latency, measured.latency ?? latency)
+    measured.passedSize = max(measured.passedSize, requests[index].size)
+  }
+}
