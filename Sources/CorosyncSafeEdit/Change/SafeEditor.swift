@@ -260,6 +260,18 @@ extension SafeEditor {
 // MARK: For jobs and commands
 
 extension SafeEditor {
+  /// Returns the change that ``decide(_:)`` would be about; throws if a job is in its way.
+  package func changeAwaitingDecision() throws(SafeEditError) -> JournalEntry? {
+    try refuseDuringJob()
+    return try unconfirmedEntry()
+  }
+
+  /// Makes the checks of ``reload()``, and returns the change from what the cluster runs.
+  package func checkReload() throws(SafeEditError) -> PreparedEdit? {
+    context.awaitOwnPmxcfs()
+    return try ReloadWithoutChange(context: context).check()
+  }
+
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.

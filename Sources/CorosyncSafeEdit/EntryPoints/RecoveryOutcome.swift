@@ -17,6 +17,9 @@ public struct RecoveryOutcome: Sendable {
   /// The series that was not resumed, because one of the ``changes`` did not succeed.
   public internal(set) var skippedSeries: ChangeSeries?
 
+  /// What a dry run has found in place of ``changes`` and ``series``.
+  package internal(set) var preview: RecoveryPreview?
+
   /// Returns the changes that did not end as requested; a rollback succeeds only with `back`.
   package func failedChanges(going direction: SeriesDirection) -> [Recovery] {
     changes.filter { change in

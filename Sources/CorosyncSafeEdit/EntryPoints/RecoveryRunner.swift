@@ -73,6 +73,10 @@ package struct RecoveryRunner {
     }
 
     try caller.willBegin(.changes)
+    if editor.options.isDryRun {
+      outcome.preview = try RecoveryPreview(going: direction, with: editor)
+      return outcome
+    }
     outcome.changes = try editor.recover(isKeeping: direction == .stay)
     let series = try editor.openSeries().first
     caller.didRecover(outcome.changes, leaving: series)

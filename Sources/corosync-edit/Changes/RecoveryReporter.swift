@@ -100,8 +100,18 @@ struct RecoveryReporter: RecoveryCaller {
   func show(_ outcome: RecoveryOutcome) throws {
     if let job { return try showJob(outcome.job, job) }
     guard let (target, editor) = file else { return }
-    if case .move = stage { return try showMove(outcome.move, target) }
-    try showChanges(outcome, target, editor)
+    if let preview = outcome.preview {
+      let text = RecoveryPreviewText(preview: preview, direction: direction)
+      return try console.print(text.json, text.lines)
+    }
+    if case .move = stage {
+      try showMove(outcome.move, target)
+    } else {
+      try showChanges(outcome, target, editor)
+    }
+    if let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
+      ManualNodeStepsPrinter(target, isDryRun: options.isDryRun).printAfterMoves(of: finished)
+    }
   }
 
   private func showJob(_ outcome: JobOutcome?, _ reporter: JobReporter) throws {
@@ -117,6 +127,10 @@ struct RecoveryReporter: RecoveryCaller {
   private func showMove(_ move: FileOutcome?, _ target: TargetFile) throws {
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
     try console.printIfJSON(json)
+    if options.isDryRun, console.format == .text, let edit = move?.checkedEdit {
+      console.output(
+        PreparedChangeText(edit: edit, path: target.path).previewOfMove(withLines: false))
+    }
     guard case .single(let outcome) = move else { return }
     let text = OutcomeText(outcome: outcome, path: target.path)
     console.complain(text.failureLines)

@@ -29,7 +29,7 @@ final class StopSignals: StopSignalHandler {
   private let consequence: String
 
   /// Describes the state of the file if the program ends in the middle of a change.
-  private let fileState: @Sendable () -> String
+  private let fileState: @Sendable () -> [String]
 
   /// Handles the signals from now on, for as long as the program runs.
   ///
@@ -44,9 +44,13 @@ final class StopSignals: StopSignalHandler {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"
-      return
-        "aborted: \(path) has config_version \(version), and it is not known if the cluster "
-        + "runs it; to find out: \(here: "corosync-edit recover")"
+      return [
+        "error: aborted: \(path) has config_version \(version), and it is not known if the cluster "
+          + "runs it",
+        "to see what it runs: \(here: "corosync-edit status")",
+        "to finish the change, with any remaining steps: \(here: "corosync-edit recover")",
+        "to roll back the steps of a multi-step change: \(here: "corosync-edit recover --back")",
+      ]
     }
   }
 
@@ -55,13 +59,13 @@ final class StopSignals: StopSignalHandler {
     let state = State(finalLines: { ["nothing was changed"] }, status: .refused)
     // A repair, and a job past its point of no return, would leave nodes down if they stopped.
     self.init(console, state, consequence: "the job is rolled back if possible, or else finished") {
-      "aborted: the job is not finished; to finish it, run the same command again"
+      ["error: aborted: the job is not finished; to finish it, run the same command again"]
     }
   }
 
   private init(
     _ console: Console, _ state: State, consequence: String,
-    fileState: @escaping @Sendable () -> String
+    fileState: @escaping @Sendable () -> [String]
   ) {
     self.consequence = consequence
     self.state = Mutex(state)
@@ -110,7 +114,7 @@ final class StopSignals: StopSignalHandler {
         return Invocation.current.exit(with: state.status)
       }
       guard state.reason == nil else {
-        console.complain("error: \(fileState())")
+        console.complain(fileState())
         return Invocation.current.exit(with: .uncertain)
       }
       state.reason = "stopped by \(name)"

@@ -21,6 +21,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     transform: Seconds.toConfirm)
   var more: Int?
 
+  @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
@@ -42,12 +43,17 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     commandName: "rollback",
     abstract: "Roll back a change that was made with --confirm-within, now.")
 
+  @Flag(help: "Show the change that would be rolled back; change nothing.")
+  var dryRun = false
+
+  @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
     let editor = try editor()
+    if dryRun { return try preview(with: editor) }
     let entry = try decide(.back, with: editor)
     guard console.format == .text else {
       return try console.output(json: ["result": "rolling-back", "entry": "\(entry.id)"])
@@ -60,6 +66,19 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     }
     console.output("the rollback of change \(entry.id) has started, but is not verified yet")
     console.note(hintLine("to check the result later: \(here: "corosync-edit verify")"))
+  }
+
+  private func preview(with editor: SafeEditor) throws {
+    guard let entry = try console.showingObjections(of: editor.changeAwaitingDecision()) else {
+      throw try refusal(of: .back, by: editor)
+    }
+    let command = entry.change.command
+    try console.print(
+      ["result": "dry-run", "entry": "\(entry.id)", "command": command] as JSONObject,
+      [
+        "change \(entry.id) would be rolled back: \(escaped(command))",
+        "dry run: nothing was written, and the change is still waiting for confirmation",
+      ])
   }
 }
 
@@ -84,8 +103,13 @@ extension ConfirmOrRollbackCommand {
     } catch SafeEditError.nodeRefused(let node, let reason) {
       throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
     }
+    throw try refusal(of: decision, by: editor)
+  }
+
+  fileprivate func refusal(of decision: UserDecision, by editor: SafeEditor) throws -> CommandError
+  {
     let reason = try editor.reasonWhyNothingAwaits(decision)
-    throw CommandError(
+    return CommandError(
       .refused, reason.message, hints: reason.advice.isEmpty ? [] : [reason.advice])
   }
 }

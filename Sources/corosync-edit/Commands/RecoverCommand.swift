@@ -24,6 +24,10 @@ struct RecoverCommand: CommandWithOutputOptions {
       """)
   var keep = false
 
+  @Flag(help: "Show what is unfinished, and the steps that would follow; change nothing.")
+  var dryRun = false
+
+  @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
@@ -38,7 +42,8 @@ struct RecoverCommand: CommandWithOutputOptions {
   func run() throws {
     Invocation.current.outliveTerminal()
     let options = EditOptions(
-      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit)
+      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit,
+      isDryRun: dryRun)
     let hasJob = Invocation.machine.hasUnfinishedJob(
       path: files.file, state: files.stateDir.map { FilePath($0) }, direction)
     let runner = RecoveryRunner(direction, hasJob: hasJob, reachesOtherNodes: options.reach != nil)

@@ -12,10 +12,10 @@ struct ReloadCommand: CommandWithOutputOptions {
       same file. The command writes nothing, so it undoes nothing if the reload fails.
       """)
 
-  // `--yes` is accepted because the other commands for a cluster have it; `reload` asks nothing.
-  @Flag(name: .shortAndLong, help: .hidden)
-  var yes = false
+  @Flag(help: "Check the files, and show what a reload would change; load nothing.")
+  var dryRun = false
 
+  @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var timeouts: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
@@ -31,9 +31,14 @@ struct ReloadCommand: CommandWithOutputOptions {
       target,
       finalLines: ["\"\(here: "corosync-edit verify")\" checks whether the cluster runs the file"],
       status: .uncertain)
-    guard let outcome = try reload(target, signals) else {
-      throw CommandError(
-        .daemon, "nothing to reload: \(target.reasonForNoCluster ?? "no cluster")")
+    if dryRun {
+      let edit = try perform(on: target, signals) { editor throws(SafeEditError) in
+        try editor.checkReload()
+      }
+      return try showPreview(edit, target)
+    }
+    let outcome = try perform(on: target, signals) { editor throws(SafeEditError) in
+      try editor.reload()
     }
     let reasons = outcome.reasons
     let version = outcome.configuration.totem.configVersion?.value
@@ -58,11 +63,23 @@ struct ReloadCommand: CommandWithOutputOptions {
     throw ExitStatus.uncertain.code
   }
 
-  private func reload(
-    _ target: TargetFile, _ signals: StopSignals
-  ) throws -> ReloadOutcome? {
+  private func showPreview(_ edit: PreparedEdit, _ target: TargetFile) throws {
+    let text = PreparedChangeText(edit: edit, path: target.path)
+    let plan = text.plan.isEmpty ? ["a reload would change no setting"] : text.plan
+    console.note(text.warnings + text.warningsOfChecks)
+    try console.print(
+      JSONObject("dry-run", edit).adding(["warnings": edit.warningsOfChecks]),
+      plan + ["dry run: nothing was loaded"])
+  }
+
+  /// Calls the editor, and explains its refusal; `work` returns nil if corosync is not running.
+  private func perform<Value>(
+    on target: TargetFile, _ signals: StopSignals,
+    _ work: (SafeEditor) throws(SafeEditError) -> Value?
+  ) throws -> Value {
     let options = EditOptions(
-      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit)
+      reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit,
+      isDryRun: dryRun)
     let editor = target.editor(options, signals: signals)
     do {
       if options.reach == nil {
@@ -73,7 +90,7 @@ struct ReloadCommand: CommandWithOutputOptions {
             "note: the key file of \(escaped($0.label)) was not compared: \(escaped($0.reason))"
           })
       }
-      return try editor.reload()
+      if let value = try work(editor) { return value }
     } catch {
       switch error {
       case .refused(let edit):
@@ -95,6 +112,7 @@ struct ReloadCommand: CommandWithOutputOptions {
         throw error
       }
     }
+    throw CommandError(.daemon, "nothing to reload: \(target.reasonForNoCluster ?? "no cluster")")
   }
 
   /// Returns the lines for a refused reload, with the command that can bring the file into effect.

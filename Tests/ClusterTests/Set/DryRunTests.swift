@@ -48,6 +48,20 @@ import Testing
     #expect(try lab.reloads(of: "dos") == 0)
   }
 
+  @Test func reloadAndRollbackOnlyLook() throws {
+    let lab = try LabCluster.withSSH()
+    try lab.requireOnEachNode(
+      #"sed -i 's/config_version: 1/config_version: 2\njoin: 60/' /etc/corosync/corosync.conf"#)
+    try lab.require("corosync-edit reload --dry-run", prints: "totem.join")
+    #expect(try lab.reloads(of: "dos") == 0)
+    try lab.require("corosync-edit reload --yes")
+    try lab.require("corosync-edit rollback --dry-run", status: 1)
+    try lab.require("corosync-edit set totem.join 70 --confirm-within 5m --yes")
+    try lab.require("corosync-edit rollback --dry-run", prints: "set totem.join 70")
+    try lab.require("corosync-edit confirm --yes")
+    #expect(try lab.value("totem.join", on: "dos") == "70")
+  }
+
   @Test func theNotesOfARestartDoNotBeginWithThen() throws {
     for options in [["--dry-run"], []] {
       let result = try lab.edit(["set", "totem.netmtu", "1400", "--restart"] + options)

@@ -1,0 +1,32 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The changes and the series that a recovery would work on.
+package struct RecoveryPreview: Sendable {
+  package struct Series: Sendable {
+    package let purpose: String
+
+    /// The steps that would be made, undone or cancelled, in that order.
+    ///
+    /// Nil if somebody else has changed the file, so that only the record would be closed.
+    package let steps: [SeriesStep]?
+  }
+
+  /// The interrupted changes, whose fate only their verification can tell.
+  package let changes: [JournalEntry]
+  package private(set) var series: Series?
+
+  init(going direction: SeriesDirection, with editor: SafeEditor) throws(SafeEditError) {
+    changes = try rethrowing(editor.openEntries())
+    guard let open = try editor.openSeries().first else { return }
+    let titles = open.plan.titles
+    let steps = try editor.position(in: open).map { position in
+      let all = titles.indices.map {
+        SeriesStep(number: $0 + 1, of: titles, isUndone: direction == .back)
+      }
+      return direction == .back
+        ? Array(all.prefix(position).reversed()) : Array(all.dropFirst(position))
+    }
+    series = Series(purpose: open.plan.purpose, steps: steps)
+  }
+}
