@@ -74,11 +74,18 @@ enum CorosyncTestModeRun {
   ///
   /// A pipe would break if the program ended without reading it.
   private static func file(of bytes: [UInt8], in folder: FilePath) throws -> FileDescriptor {
-    let path = folder.appending("trial.conf")
-    let files = LocalFileSystem()
-    try? files.removeFile(path)
-    try ConfigurationFile.make(path, with: bytes, permissions: 0o600)
-    defer { try? files.removeFile(path) }
-    return try FileDescriptor.open(path, .readOnly, options: .closeOnExec)
+    // Dry runs take no lock, so several programs can be here at once.
+    let path = folder.appending("trial-\(UInt64.random(in: 0...UInt64.max)).conf")
+    let file = try FileDescriptor.open(
+      path, .readWrite, options: [.create, .exclusiveCreate, .closeOnExec],
+      permissions: .ownerReadWrite)
+    do {
+      try LocalFileSystem().removeFile(path)
+      try file.writeAll(toAbsoluteOffset: 0, bytes)
+    } catch {
+      try? file.close()
+      throw error
+    }
+    return file
   }
 }
