@@ -2,9 +2,7 @@ package import CorosyncConf
 
 /// A problem that prevents a machine's corosync from starting or joining, or will do so later.
 package struct Cause: Sendable, Hashable {
-  /// The known problems, the most important first.
-  ///
-  /// While an earlier problem exists, later ones either can't be corrected or are only its results.
+  /// The known problems, in the order in which they are printed; each has its ``Trait``s.
   package enum Kind: String, Sendable, Hashable, CaseIterable {
     // The machine and the program.
     case nameServerDown = "name-server-down"
@@ -113,74 +111,9 @@ package struct Cause: Sendable, Hashable {
     case notAtBoot = "not-at-boot"
     case pastLoss = "past-loss"
 
-    /// True if corosync can't run, or can't join the others, while the problem exists.
-    package var isBlocking: Bool { self < .nameServerSlow }
-
-    /// True if the problem is that corosync has ended, which another problem may explain.
-    var isEnding: Bool { [.corosyncCrashed, .corosyncFailed, .startFailed].contains(self) }
-
-    /// True if the problem is that corosync does not run.
-    var isOfStoppedDaemon: Bool { isEnding || self == .corosyncNotStarted }
-
-    /// True if a start of corosync fails, whatever file and key a repair gives the machine.
-    var preventsStart: Bool {
-      [
-        .nameServerDown, .corosyncMissing, .pluginMissing, .serviceMasked, .serviceSkipped,
-        .folderMissing, .folderReadOnly, .diskFull, .nameUnknown, .nameIsLoopback, .nodeUnknown,
-        .portTaken, .startLimit,
-      ].contains(self)
-    }
-
-    /// True if the problem explains why corosync does not run.
-    var endsDaemon: Bool {
-      preventsStart || isOfAddresses || (Self.exampleRuns.rank...Self.fileRefused.rank) ~= rank
-    }
-
-    /// True if one machine can't use a link.
-    var isOfOwnLink: Bool { [.noRoute, .addressMissing, .interfaceDown, .cableOut].contains(self) }
-
-    /// True if the problem is that packets don't pass.
-    var isOfNetwork: Bool {
-      isOfOwnLink || [.portFiltered, .multicastLost, .networkCut].contains(self)
-    }
-
-    /// True if the problem is that a machine lacks the address that the file gives it.
-    var isOfAddresses: Bool { [.networkRenumbered, .addressTaken, .addressMissing].contains(self) }
-
-    /// True if the cluster lacks the vote of its quorum device while the problem exists.
-    var costsVote: Bool { [.deviceStopped, .deviceHostAway, .deviceSilent].contains(self) }
-
-    var isLackOfQuorum: Bool { self == .notQuorate || self == .waitsForAll }
-
-    /// True if several machines can see the same problem.
-    var isShared: Bool {
-      [
-        .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate,
-        .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
-        .pacemakerInMaintenance, .knetMTUTooHigh, .deviceLeftOver,
-        .csync2HostNotNode, .csync2HostMissing, .pingTimersOutdated,
-      ].contains(self)
-    }
-
     static func < (lhs: Kind, rhs: Kind) -> Bool { lhs.rank < rhs.rank }
 
     private var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
-  }
-
-  /// The kind of work that corrects a problem; ``NextStepChooser`` decides when it is advised.
-  enum Cure: Sendable, Hashable {
-    case byHand
-    case repair
-
-    /// A repair, once the user has said that the nodes which can't be asked are down.
-    case repairWithoutAbsentNodes
-    case move
-
-    /// The edit is applied, corrected or discarded.
-    case unloadedEdit
-
-    /// One of these steps.
-    case steps([AdvisedStep])
   }
 
   package let kind: Kind
@@ -208,7 +141,7 @@ package struct Cause: Sendable, Hashable {
   var isNote = false
 
   /// The way to force quorum; nil unless the problem is a lack of it, and no peer is known to be up.
-  var lastResort: AdvisedStep?
+  var lastResort: Cure?
 
   /// The other nodes whose failed ssh logins the message reports.
   var unreachedNodes: [String] = []
@@ -220,12 +153,17 @@ package struct Cause: Sendable, Hashable {
   var isOfRecordedMove = false
 
   /// True if a repair corrects the problem; that can be started on any node.
-  var isRepairable: Bool { cure == .repair }
+  var isRepairable: Bool { cure == .repair || cure == .byHandOr(.repair) }
 
-  /// True if the user can fix the problem by hand; the ``steps`` are then alternatives.
-  var isOutside: Bool { cure == .byHand || advice != nil || !commands.isEmpty }
+  /// True if the user can fix the problem without a command of ours.
+  var isOutside: Bool {
+    switch cure {
+    case .byHand, .byHandOr, .returnOfAbsentNodes: true
+    default: false
+    }
+  }
 
-  var steps: [AdvisedStep] { if case .steps(let steps) = cure { steps } else { [] } }
+  func has(_ trait: Trait) -> Bool { kind.has(trait) }
 }
 
 extension Cause {

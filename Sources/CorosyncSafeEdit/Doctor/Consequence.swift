@@ -27,13 +27,19 @@ struct Consequence: Sendable {
     { kinds.contains($0.kind) }
   }
 
+  private static func trait(_ trait: Cause.Trait) -> @Sendable (Cause) -> Bool {
+    { $0.has(trait) }
+  }
+
   /// All rules; no fault is left out for any other reason.
   static let table: [Consequence] = [
     // The way in which corosync has ended matters only if nothing else explains it.
-    .init({ $0.kind.isOfStoppedDaemon }, of: { $0.kind.endsDaemon }, .sameMachine),
+    .init(trait(.ofStoppedDaemon), of: trait(.explainsStop), .sameMachine),
     .init(kind(.corosyncFailed, .startFailed), of: kind(.corosyncCrashed), .sameMachine),
     .init(kind(.startFailed), of: kind(.corosyncFailed), .sameMachine),
-    .init(kind(.corosyncNotStarted), of: { $0.kind.isEnding }, .sameMachine),
+    .init(
+      kind(.corosyncNotStarted), of: kind(.corosyncCrashed, .corosyncFailed, .startFailed),
+      .sameMachine),
 
     // Until a change has ended and pmxcfs answers, the files are expected to differ.
     .init({ $0.isOfFiles }, of: kind(.changeUnfinished, .pmxcfsDead), .sameMachine),
@@ -46,14 +52,14 @@ struct Consequence: Sendable {
     .init(kind(.nameDiffers), of: kind(.networkRenumbered), .anywhere),
 
     .init(kind(.nameUnknown, .fileRefused, .nodeUnknown), of: kind(.nameServerDown), .sameMachine),
-    .init(kind(.nodePaused), of: kind(.nameServerDown, .nameServerSlow), .sameMachine),
+    .init(kind(.nodePaused), of: trait(.ofNameServer), .sameMachine),
     .init(kind(.noRoute), of: kind(.interfaceDown, .cableOut), .sameLink),
-    .init({ $0.isOfDeadNode }, of: { $0.kind.isOfOwnLink }, .everyLink),
+    .init({ $0.isOfDeadNode }, of: trait(.ofOwnLink), .everyLink),
     .init(kind(.portFiltered), of: kind(.addressOutdated), .sameMachine),
     .init(kind(.bigFramesLost), of: kind(.mtuDiffers), .anywhere),
 
-    .init({ $0.kind.isLackOfQuorum }, of: { $0.bringsNodesBack }, .anywhere),
-    .init({ $0.waitsForAbsentNodes }, of: { $0.kind.isOfNetwork }, .anywhere),
+    .init(trait(.costsQuorum), of: { $0.bringsNodesBack }, .anywhere),
+    .init({ $0.cure == .returnOfAbsentNodes }, of: trait(.ofNetwork), .anywhere),
     .init(kind(.repairPending), of: { $0.isRepairable && $0.kind != .repairPending }, .anywhere),
     .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
   ]
@@ -95,39 +101,19 @@ extension Consequence.Scope {
 
 extension Cause {
   /// True if a repair would replace a file or key, or load one.
-  fileprivate var isOfFiles: Bool {
-    let kinds: [Kind] = [
-      .exampleRuns, .fileMissing, .fileOutdated, .fileDiffers, .keyMissing, .keyDiffers,
-      .copyOutdated, .fileNotLoaded, .versionNotLoaded,
-    ]
-    return (isRepairable || cure == .unloadedEdit) && kinds.contains(kind)
-  }
+  fileprivate var isOfFiles: Bool { has(.ofFiles) && (isRepairable || cure == .unloadedEdit) }
 
-  var isSymptomOfEdit: Bool {
-    let kinds: [Kind] = [.fileNotLoaded, .versionNotLoaded, .fileRefused, .copyOutdated]
-    return cure != .unloadedEdit && kinds.contains(kind)
-  }
+  var isSymptomOfEdit: Bool { has(.symptomOfEdit) && cure != .unloadedEdit }
 
   fileprivate var isReplacedByMove: Bool {
-    let ofContent: [Kind] = [
-      .fileOutdated, .fileDiffers, .copyOutdated, .fileNotLoaded, .versionNotLoaded,
-    ]
-    return isOfFiles && ofContent.contains(kind)
-      || [.addressOutdated, .membersDiffer].contains(kind)
+    // A move replaces only those files that a repair could replace.
+    if has(.ofFiles), !isOfFiles { return false }
+    return has(.endedByMove)
   }
 
-  /// True for what the machines show between two steps of a move.
   fileprivate var isSymptomOfMove: Bool {
-    let kinds: [Kind] = [
-      .changeUnfinished, .addressMissing, .addressTaken, .nameDiffers, .nodeRemoved,
-      .pacemakerStopped, .deviceStopped, .pingTimersOutdated,
-    ]
-    return !isOfRecordedMove
-      && (isReplacedByMove || kind.isOfStoppedDaemon || kind.isLackOfQuorum || kinds.contains(kind))
+    !isOfRecordedMove && (has(.symptomOfMove) || isReplacedByMove)
   }
 
-  /// True if Pacemaker is kept stopped on purpose.
-  fileprivate var waitsForAbsentNodes: Bool { kind == .pacemakerStopped && advice != nil }
-
-  fileprivate var bringsNodesBack: Bool { cure == .move || isRepairable && kind.isBlocking }
+  fileprivate var bringsNodesBack: Bool { cure == .move || isRepairable && has(.blocksJoin) }
 }

@@ -34,13 +34,13 @@ extension Diagnosis {
       if let labels, finding.machines.isDisjoint(with: labels), !finding.cause.isOfRecordedMove {
         return false
       }
-      return !finding.cause.kind.isShared || shared.insert(finding.cause.kind).inserted
+      return !finding.cause.has(.shared) || shared.insert(finding.cause.kind).inserted
     }.map { finding in
       // What Pacemaker says about the cluster names its own nodes.
       if finding.cause.kind == .pacemakerUnsettled {
         return Finding(node: nil, cause: finding.cause)
       }
-      return finding.cause.kind.isShared ? withSharers(finding) : finding
+      return finding.cause.has(.shared) ? withSharers(finding) : finding
     }
   }
 
@@ -85,7 +85,8 @@ extension Diagnosis {
     let copies: [ShellCommand] = paths.compactMap(\.self).map { path in
       "scp -p \(path) \(machine.label + ":" + path)"
     }
-    return copies.isEmpty ? nil : AdvisedStep(.standalone, ShellCommand(inOrder: copies)).on(source)
+    return copies.isEmpty
+      ? nil : AdvisedStep(.standalone, ShellCommand(inOrder: copies)).on(source.place)
   }
 
   private var causesOfCluster: [Cause] {
@@ -97,7 +98,7 @@ extension Diagnosis {
       return [
         Cause(
           kind: .runningFileLost, message: "\(file.problem); add that to the rebuilt file",
-          cure: .steps([AdvisedStep(.edit, Reconstruction.completion).on(desk ?? member)]))
+          cure: .completeRebuiltFile(on: (desk ?? member).place))
       ]
     }
     guard plan.sharedFile != nil else { return [] }

@@ -33,7 +33,7 @@ extension Diagnosis {
     if !plan.cutOff.isEmpty || hasRecordedMove {
       let causes = report.causes
       report.causes =
-        causes.filter(\.cause.kind.isOfNetwork) + causes.filter { !$0.cause.kind.isOfNetwork }
+        causes.filter { $0.cause.has(.ofNetwork) } + causes.filter { !$0.cause.has(.ofNetwork) }
     }
     let isReplacedByMove = (!moves.isEmpty || hasRecordedMove) && next.usualStep?.work != .repair
     if !report.causes.isEmpty, isPlanKnown, !isReplacedByMove, plan.hasWork || plan.question != nil

@@ -120,7 +120,7 @@ struct Diagnosis {
   private static func unusableLinks(of file: Configuration?, given causes: [Cause])
     -> Set<LinkNumber>
   {
-    let blocking = causes.filter { $0.kind.isBlocking && ($0.isOutside || $0.link != nil) }
+    let blocking = causes.filter { $0.has(.blocksJoin) && ($0.isOutside || $0.link != nil) }
       .filter { $0.kind != .changeUnfinished }
     return Set(blocking.flatMap { $0.link.map { [$0] } ?? file?.links ?? [] })
   }

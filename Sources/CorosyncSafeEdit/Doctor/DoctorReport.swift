@@ -25,7 +25,7 @@ public struct DoctorReport: Sendable, Encodable {
     public var id: String { cause.kind.rawValue }
 
     /// True if corosync can't run, or can't join the others, while the problem exists.
-    public var isBlocking: Bool { cause.kind.isBlocking }
+    public var isBlocking: Bool { cause.has(.blocksJoin) }
 
     /// The command lines that solve the problem, in this order; empty if none does.
     public var commands: [String] {
@@ -43,10 +43,8 @@ public struct DoctorReport: Sendable, Encodable {
 
     /// True if the cluster is not whole and quorate while the problem exists.
     var isFatal: Bool {
-      let kinds: [Cause.Kind] = [
-        .notQuorate, .waitsForAll, .pmxcfsStopped, .pmxcfsDead, .pmxcfsLocal, .pmxcfsNotJoined,
-      ]
-      return !cause.isNote && (isBlocking || kinds.contains(cause.kind))
+      if cause.isNote { return false }
+      return isBlocking || cause.has(.costsQuorum) || cause.has(.costsPmxcfs)
     }
 
     private var severity: String {

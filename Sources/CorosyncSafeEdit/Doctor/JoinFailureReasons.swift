@@ -25,7 +25,7 @@ package struct JoinFailureReasons: Sendable {
       return nil
     }
     notAsked = diagnosis.missing.compactMap(\.failure)
-    let causes = diagnosis.faults(on: [label]).map(\.cause).filter(\.kind.isBlocking)
+    let causes = diagnosis.faults(on: [label]).map(\.cause).filter { $0.has(.blocksJoin) }
       .sorted { $0.kind < $1.kind }
     problems = causes.map(\.message)
     commands = causes.filter { $0.place == nil }.flatMap(\.commands)

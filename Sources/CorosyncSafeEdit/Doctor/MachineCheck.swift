@@ -22,11 +22,11 @@ enum CausesOrSkipped {
   /// The check has found one problem; the arguments are those of ``Cause``.
   static func problem(
     _ kind: Cause.Kind, _ message: String, commands: [ShellCommand] = [], advice: String? = nil,
-    place: String? = nil, steps: [AdvisedStep] = []
+    place: String? = nil, cure: Cure = .byHand
   ) -> CausesOrSkipped {
     let cause = Cause(
       kind: kind, message: message, commands: commands, advice: advice, place: place,
-      cure: steps.isEmpty ? .byHand : .steps(steps))
+      cure: cure)
     return found([cause])
   }
 }

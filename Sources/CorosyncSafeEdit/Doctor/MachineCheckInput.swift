@@ -77,8 +77,8 @@ struct MachineCheckInput {
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
     postponed = plan.postponed[machine.label] ?? []
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
-    awaitsGuards = plan.awaitedChange?.cause.steps.isEmpty == true
-    awaitsRecovery = plan.awaitedChange?.cause.steps.isEmpty == false
+    awaitsGuards = plan.awaitedChange?.cause.cure == .byHand
+    awaitsRecovery = plan.awaitedChange != nil && !awaitsGuards
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
@@ -113,18 +113,12 @@ struct MachineCheckInput {
     return cause.commands.map { place?.line($0) ?? $0 }
   }
 
-  /// Returns a step to be taken on this machine.
-  func step(_ work: AdvisedStep.Work, _ command: ShellCommand, purpose: String? = nil)
-    -> AdvisedStep
-  {
-    AdvisedStep(work, command, purpose: purpose).on(place.name, state)
-  }
-
   /// Returns the cause for a daemon that has ended; the advice is left out if a repair starts it.
   func ending(_ kind: Cause.Kind, _ message: String, advice: String? = nil) -> Cause {
     if awaitsGuards { return Cause(kind: kind, message: message, advice: Cause.waitForGuards) }
     let isStarted = steps.startsCorosync || isChoiceOpen
-    return Cause(kind: kind, message: message, advice: isStarted ? nil : advice, cure: .repair)
+    guard let advice, !isStarted else { return .repairable(kind, message) }
+    return Cause(kind: kind, message: message, advice: advice, cure: .byHandOr(.repair))
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.

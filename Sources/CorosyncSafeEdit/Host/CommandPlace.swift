@@ -3,11 +3,11 @@ package import CorosyncConf
 /// Another machine on which the user is advised to run a command.
 ///
 /// This program may exist there only as an uploaded copy, which is not in `PATH`.
-package struct CommandPlace: Sendable {
+package struct CommandPlace: Hashable, Sendable {
   let name: String
 
   /// The way to type a command there; nil if the machine could not be asked.
-  private let shell: ShellCommandPrefix?
+  let shell: ShellCommandPrefix?
 
   package init(name: String, shell: ShellCommandPrefix?) {
     self.name = name

@@ -48,16 +48,9 @@ enum AddressCheck: MachineCheck {
       + "assign the address to an interface in the network configuration"
     // An interface that waits for its address shows that the node has not moved.
     guard cause.commands.isEmpty, let name = machine.node?.nameOrID else { return cause }
-    let move: ShellCommand = "corosync-edit link move \(link)"
-    var steps = [
-      AdvisedStep(
-        .move, "\(move) --addr \(name + "=ADDRESS")", purpose: "if the node has a new address")
-    ]
-    if machine.others.isEmpty || machine.target?.working == nil {
-      steps.append(
-        AdvisedStep(.move, "\(move) --network NETWORK", purpose: "if all nodes have moved"))
-    }
-    cause.cure = .steps(steps)
+    let mayAllHaveMoved = machine.others.isEmpty || machine.target?.working == nil
+    cause.cure = .byHandOr(
+      .moveToUnknownAddress(node: name, link: link, mayAllHaveMoved: mayAllHaveMoved))
     return cause
   }
 

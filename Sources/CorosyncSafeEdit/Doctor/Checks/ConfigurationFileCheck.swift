@@ -19,19 +19,16 @@ enum ConfigurationFileCheck: MachineCheck {
         .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
         advice: "replace it with a copy from another node")
     }
-    let repair = machine.step(
-      .standalone, "corosync-edit doctor --fix --from NODE", purpose: "if it belongs to a cluster")
     guard let file = machine.configuration else {
-      return .problem(.fileMissing, "\(escaped(machine.state.path)) is missing", steps: [repair])
+      return .problem(
+        .fileMissing, "\(escaped(machine.state.path)) is missing",
+        cure: .fetchFile(mayBeNew: false, on: machine.place))
     }
     if file.isExample, !file.nodes.isEmpty {
       let state = machine.state.hasAndRunsExample ? "is running standalone, with" : "has only"
-      let addition = AdvisedStep(
-        .standalone, "corosync-edit node add NAME --addr ADDRESS",
-        purpose: "to join a cluster, run on one of its nodes")
       return .problem(
         .exampleRuns, "corosync \(state) the package's example configuration",
-        steps: [repair, addition])
+        cure: .fetchFile(mayBeNew: true, on: machine.place))
     }
     // Problems that have their own check are reported there.
     let hasBadNames = HostNameCheck.check(machine).hasProblems
@@ -47,18 +44,19 @@ enum ConfigurationFileCheck: MachineCheck {
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       return .problem(
-        .fileRefused, "corosync refuses \(machine.own) file\(reason)", steps: [machine.ownEdit])
+        .fileRefused, "corosync refuses \(machine.own) file\(reason)",
+        cure: .editLocalFile(on: machine.place))
     }
     if findings.isEmpty { return machine.diagnostics?.isFileUntested == true ? .skipped : .sound }
     let causes: [Cause] = findings.prefix(3).map { finding in
       if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
       let line = file.document.position(of: finding.range.lowerBound).line
       let canBeFixed = finding.fixIts.contains(where: \.isSafe)
-      let fix: ShellCommand = "corosync-edit lint --fix \(machine.state.path)"
+      let fix = Cure.fixLocalFile(path: machine.state.path, on: machine.place)
       return Cause(
         kind: .fileRefused,
         message: "line \(line) of \(escaped(machine.state.path)): \(finding.message)",
-        cure: .steps([canBeFixed ? machine.step(.standalone, fix) : machine.ownEdit]))
+        cure: canBeFixed ? fix : .editLocalFile(on: machine.place))
     }
     return .found(causes)
   }
@@ -79,8 +77,4 @@ enum ConfigurationFileCheck: MachineCheck {
       commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
       advice: "set the host name to the node name: hostname NAME && hostname >/etc/hostname")
   }
-}
-
-extension MachineCheckInput {
-  fileprivate var ownEdit: AdvisedStep { step(.standalone, "corosync-edit edit --here") }
 }

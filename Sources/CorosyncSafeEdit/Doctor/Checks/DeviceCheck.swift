@@ -10,11 +10,11 @@ enum DeviceCheck: MachineCheck {
     if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics
     else { return .skipped }
-    let setup = machine.step(.device, device.setupCommand)
+    let setup = Cure.setUpDevice(host: device.net.host?.value, on: machine.place)
     if diagnostics.lacksCertificates(for: device) {
       return .problem(
         .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
-        steps: [setup])
+        cure: setup)
     }
     guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
@@ -27,7 +27,7 @@ enum DeviceCheck: MachineCheck {
         isVoting ? .restartNeeded : .deviceHostAway,
         "\(service) needs a restart: it still uses \(list(settings))"
           + (isVoting ? "" : ", and the device is not voting"),
-        steps: [machine.step(.restart, "corosync-edit restart --if-needed")])
+        cure: .restart(.ifNeeded, on: machine.place))
     }
     if vote == "cast" {
       guard isDisabled, diagnostics.startsCorosyncAtBoot else { return .sound }
@@ -62,7 +62,7 @@ enum DeviceCheck: MachineCheck {
           .deviceSilent,
           "corosync-qnetd is reachable, but corosync-qdevice can't connect: probably the "
             + "certificates don't match, or it still holds old ones",
-          steps: [setup])
+          cure: setup)
       }
       return .problem(
         .deviceSilent,
@@ -83,31 +83,27 @@ enum DeviceCheck: MachineCheck {
       kind: .deviceLeftOver,
       message:
         "a quorum device is still registered, although corosync.conf has none; it gives no vote",
-      cure: .steps([machine.step(.standalone, LeftoverDevice.removal)]), isNote: true)
+      cure: .removeLeftoverDevice(on: machine.place), isNote: true)
   }
 
   private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)
     -> CausesOrSkipped
   {
     let message = "the qnetd host \(redacted(host)) does not respond"
-    let move: ShellCommand = "corosync-edit qdevice set --host ADDRESS --restart"
     if let network = machine.address(host).flatMap(machine.formerNetwork) {
       return .problem(
         .deviceHostAway, "\(message): its address is in \(network), which the node has left",
-        steps: [machine.step(.standalone, move, purpose: "to give its new address")])
+        cure: .moveDevice(isKnownToHaveMoved: true, on: machine.place))
     }
     return .problem(
       .deviceHostAway, message,
       advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node",
-      steps: [machine.step(.standalone, move, purpose: "if the qnetd host has a new address")])
+      cure: .byHandOr(.moveDevice(isKnownToHaveMoved: false, on: machine.place)))
   }
 }
 
 extension QuorumDevice {
   fileprivate var usesTLS: Bool { !["off", "no", "0"].contains(net.tls?.value.lowercased()) }
-
-  /// The command that gives all nodes certificates.
-  var setupCommand: ShellCommand { "corosync-edit qdevice setup \(net.host?.value ?? "HOST")" }
 }
 
 extension MachineDiagnostics {

@@ -23,9 +23,6 @@ enum FixedMTUCheck: MachineCheck {
       .knetMTUTooHigh,
       "knet_mtu is \(size), but \(lowest.text), so large messages are lost and nodes can't join",
       advice: "raise the MTU, or remove knet_mtu from the file on every node",
-      steps: [
-        machine.step(
-          .standalone, "corosync-edit restart --all", purpose: "if you have removed knet_mtu")
-      ])
+      cure: .byHandOr(.restart(.withoutKnetMTU, on: machine.place)))
   }
 }

@@ -10,10 +10,9 @@ enum FormerTransportCheck {
     let outdated = running.filter { isOutdated($0.input) }
     guard let first = outdated.first, outdated.count < running.count else { return nil }
     let names = list(outdated.map { escaped($0.label) })
-    let restart = first.input.step(.standalone, "corosync-edit restart --all --force members")
     let cause = Cause(
       kind: .addressOutdated, message: "corosync on \(names) still uses the old port or transport",
-      cure: .steps([restart]))
+      cure: .restart(.withNewTransport, on: first.input.place))
     return DoctorReport.Finding(node: nil, cause: cause, concerned: Set(running.map(\.label)))
   }
 

@@ -19,7 +19,8 @@ enum PacemakerCheck: MachineCheck {
       return .problem(
         .pacemakerStopped, "Pacemaker is stopped, because it would fence absent nodes",
         advice: "bring them back, or else "
-          + machine.place.advice(toRun: "systemctl start pacemaker"))
+          + machine.place.advice(toRun: "systemctl start pacemaker"),
+        cure: .returnOfAbsentNodes)
     }
     guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"

@@ -11,6 +11,6 @@ enum PendingRestartCheck: MachineCheck {
     return .problem(
       .restartNeeded,
       "corosync needs a restart to apply \(list(keys.map { file.secrets.redacted($0) }))",
-      steps: [machine.step(.restart, "corosync-edit restart --if-needed")])
+      cure: .restart(.ifNeeded, on: machine.place))
   }
 }

@@ -12,6 +12,6 @@ enum PingTimerCheck: MachineCheck {
     let subject = links.count == 1 ? "link \(numbers) still uses" : "links \(numbers) still use"
     return .problem(
       .pingTimersOutdated, "\(subject) the previous ping timers",
-      steps: [machine.step(.setting, "corosync-edit reload")])
+      cure: .reload(on: machine.place))
   }
 }

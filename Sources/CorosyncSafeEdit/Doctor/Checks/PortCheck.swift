@@ -23,14 +23,12 @@ enum PortCheck: MachineCheck {
     guard let file = machine.configuration, !machine.hasOtherVersion, !machine.hasOtherFile else {
       return []
     }
-    let risk = "the nodes rely on their other links while they restart"
-    let restart = machine.step(.restart, "corosync-edit restart")
-      .overriding([Objection(forcedBy: Preflight.Check.links, risk, advice: "")])
+    let restart = Cure.restart(.rollingWithDeadLink, on: machine.place)
     return (machine.diagnostics?.unboundLinks(of: file) ?? []).map { link in
       Cause(
         kind: .portTaken,
         message: "corosync could not bind UDP port \(file.port(of: link)) when it started",
-        cure: machine.steps.startsCorosync ? .repair : .steps([restart]), link: link)
+        cure: machine.steps.startsCorosync ? .repair : restart, link: link)
     }
   }
 }

@@ -56,7 +56,7 @@ enum ProxmoxCheck: MachineCheck {
     return .problem(
       .pmxcfsNotJoined, "corosync runs without a cluster_name, so pmxcfs lists no cluster",
       advice: hasName ? nil : "add totem.cluster_name to corosync.conf",
-      steps: hasName ? [machine.step(.restart, "corosync-edit restart")] : [])
+      cure: hasName ? .restart(.rolling, on: machine.place) : .byHand)
   }
 
   /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
@@ -108,7 +108,7 @@ enum ProxmoxCheck: MachineCheck {
     return Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(
         kind: .sharedFileUnreadable, message: $0,
-        cure: .steps([machine.step(.setting, "corosync-edit edit")]))
+        cure: .editClusterFile(on: machine.place))
     }
   }
 

@@ -13,15 +13,12 @@ enum QuorumCheck: MachineCheck {
     let search = unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
     let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
-      let cancellation = machine.step(
-        .standalone, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
-        purpose: "only if the other nodes are powered off, stop waiting for them")
       return .found([
         Cause(
           kind: .waitsForAll,
           message: "not quorate until all nodes have joined (wait_for_all)\(ending)",
           advice: reunion ?? "start the other nodes\(search)",
-          lastResort: reunion == nil ? cancellation : nil)
+          lastResort: reunion == nil ? .cancelWaitForAll(on: machine.place) : nil)
       ])
     }
     let working = machine.others.filter { other in
@@ -43,19 +40,14 @@ enum QuorumCheck: MachineCheck {
     ])
   }
 
-  /// Returns the step that gives quorum to the members alone.
+  /// Returns the cure that gives quorum to the members alone.
   private static func lowering(_ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput)
-    -> AdvisedStep
+    -> Cure
   {
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
-    let rescue = WayToRegainQuorum(
-      votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
-    var purpose = "only if the other nodes are permanently lost"
-    if rescue.isBlockedByDevice(isWaiting: false) {
-      purpose += ", on each surviving node: \(WayToRegainQuorum.silencingDevice); then"
-    }
-    return machine.step(.standalone, rescue.command, purpose: purpose)
-      .overriding(objectionsToLowerVotes(machine))
+    return .lowerExpectedVotes(
+      to: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device,
+      despite: objectionsToLowerVotes(machine), on: machine.place)
   }
 
   /// Returns the advice if an absent node shows signs of life, and so may have quorum itself.
@@ -97,17 +89,17 @@ enum QuorumCheck: MachineCheck {
       } else {
         "corosync was started without a quorum provider"
       }
-    let step =
+    let cure: Cure =
       if written == name {
-        machine.step(.restart, "corosync-edit restart --if-needed")
+        .restart(.ifNeeded, on: machine.place)
       } else {
-        machine.step(.setting, "corosync-edit set quorum.provider \(name)")
+        .set(key: "quorum.provider", value: name, on: machine.place)
       }
     return Cause(
       kind: .noQuorumProvider,
       message:
         "\(problem), so every partition acts as if it were quorate, and Pacemaker does not start",
-      cure: .steps([step]))
+      cure: cure)
   }
 }
 

@@ -16,10 +16,10 @@ enum RenamedOnlyNode {
     ) { text in names?[text]?.compactMap { IPAddress($0) } }
     guard let host else { return nil }
     let old = escaped(host.node.label)
-    let steps = [
-      AdvisedStep(.standalone, renaming(host, state), purpose: "to finish the rename"),
-      AdvisedStep(.standalone, Cause.separation(of: name), purpose: "to stand alone instead"),
-    ]
+    let renaming = Cure.renameOnlyNode(
+      from: host.node.label, to: name,
+      settings: state.isRunning ? nil : settings(of: host, named: name),
+      on: CommandPlace(name: label, shell: state.shell))
     return Cause(
       kind: state.isRunning ? .hostNameDiffers : .nodeUnknown,
       message: "the host name is now \"\(escaped(name))\", but the cluster's only node is still "
@@ -27,18 +27,16 @@ enum RenamedOnlyNode {
       advice:
         "restore the host name; to keep it instead, take one of the other steps, and move the "
         + "guests' files to /etc/pve/nodes/\(escaped(name))",
-      cure: .steps(steps.map { $0.on(label, state) }))
+      cure: .byHandOr(renaming))
   }
 
-  private static func renaming(_ host: RenamedHost, _ state: MachineState) -> ShellCommand {
-    let name = state.shortHostName
-    if state.isRunning { return "corosync-edit node rename \(host.node.label) \(name)" }
+  private static func settings(of host: RenamedHost, named name: String) -> [String] {
     var settings = ["nodelist.node.0.name=\(name)"]
     for link in host.unresolvedLinks {
       let wasHostName =
         host.node.addresses[link]?.value.prefix { $0 != "." } == host.node.label[...]
       settings.append("nodelist.node.0.ring\(link)_addr=\(wasHostName ? name : "ADDRESS")")
     }
-    return "corosync-edit set \(settings) && \(Cause.repair)"
+    return settings
   }
 }

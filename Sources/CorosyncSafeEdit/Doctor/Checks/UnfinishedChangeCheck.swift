@@ -23,12 +23,12 @@ enum UnfinishedChangeCheck: MachineCheck {
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
-      steps: [machine.recovery(on: open.node)])
+      cure: .recover(on: machine.place(of: open.node)))
   }
 
   /// Puts the start of stopped daemons before `recover`, since only they can tell how a step has ended.
   private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
-    if cause.steps.isEmpty { return cause }
+    guard case .recover = cause.cure else { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
     let stopped = machine.states.first { _, state in !state.isRunning && state.isMemberInJob }
     guard let (node, state) = stopped else { return cause }
@@ -39,13 +39,11 @@ enum UnfinishedChangeCheck: MachineCheck {
       let member = machine.states.first(where: { $0.state.cluster?.isQuorate == true })
     else { return cause }
     // The repair waits for `recover`, and that for this node.
-    var commands = [state.systemctl(.start)]
-    if state.file != member.state.file {
-      commands.insert("corosync-edit sync --from \(member.node ?? machine.place.name)", at: 0)
-    }
+    let source = state.file == member.state.file ? nil : machine.place(of: member.node).name
     return Cause(
       kind: cause.kind, message: "\(cause.message), and needs corosync on all members",
-      cure: .steps([machine.step(.recovery, ShellCommand(inOrder: commands), on: node)]))
+      cure: .startForRecovery(
+        start: state.systemctl(.start), source: source, on: machine.place(of: node)))
   }
 
   /// Returns the cause for a job that is unfinished on one of the machines.
@@ -58,7 +56,7 @@ enum UnfinishedChangeCheck: MachineCheck {
         kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished")
     }
     return (jobs.first(where: \.canResume) ?? jobs.first).map { node, job, _ in
-      Cause(kind: .changeUnfinished, message: "\(job)", cure: .steps([machine.recovery(on: node)]))
+      Cause(kind: .changeUnfinished, message: "\(job)", cure: .recover(on: machine.place(of: node)))
     }
   }
 
@@ -74,7 +72,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     return Cause(
       kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
       advice: series.isWorkedOn ? "try again when it has finished" : nil,
-      cure: series.isWorkedOn ? .byHand : .steps([machine.recovery(on: node)]))
+      cure: series.isWorkedOn ? .byHand : .recover(on: machine.place(of: node)))
   }
 }
 
@@ -95,15 +93,9 @@ extension MachineCheckInput {
     [(nil, state)] + others.filter { $0.kinship != .foreign }.map { ($0.label, $0.state) }
   }
 
-  /// Returns a step for another machine, or with nil for the examined one.
-  fileprivate func step(_ work: AdvisedStep.Work, _ command: ShellCommand, on node: String?)
-    -> AdvisedStep
-  {
-    others.first { $0.label == node }.map(AdvisedStep(work, command).on) ?? step(work, command)
-  }
-
-  fileprivate func recovery(on node: String?) -> AdvisedStep {
-    step(.recovery, "corosync-edit recover", on: node)
+  /// Returns another machine, or with nil the examined one.
+  fileprivate func place(of node: String?) -> CommandPlace {
+    others.first { $0.label == node }?.place ?? place
   }
 
   /// The unfinished changes of the machines whose corosync runs.

@@ -214,21 +214,11 @@ struct NetworkDiagnosis {
 extension Cause {
   /// Returns the cause for the transport udp on a network that does not pass its multicast.
   static func multicastLost(_ message: String, isSplit: Bool) -> Cause {
-    let conversion = AdvisedStep(
-      .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast")
-    let risks = [
-      Objection(
-        forcedBy: Preflight.Check.quorum, "the cluster is changed without quorum", advice: ""),
-      Objection(
-        forcedBy: Preflight.Check.members,
-        "only this node is converted; doctor then repairs the others",
-        advice: ""),
-    ]
-    return Cause(
+    Cause(
       kind: .multicastLost, message: message,
       advice:
         "check IGMP snooping and the querier on the switches, and any filter between the nodes",
-      cure: .steps([conversion.overriding(isSplit ? risks : [])]))
+      cure: .byHandOr(.convertToKnet(isSplit: isSplit)))
   }
 }
 

@@ -40,15 +40,14 @@ struct AdvisedStep: Hashable, Sendable {
     shell = nil
   }
 
-  /// Returns this step for another machine.
-  func on(_ label: String, _ state: MachineState) -> AdvisedStep {
+  /// Returns this step for a machine; with nil it stays on this one.
+  func on(_ place: CommandPlace?) -> AdvisedStep {
+    guard let place else { return self }
     var step = self
-    step.node = label
-    step.shell = state.shell
+    step.node = place.name
+    step.shell = place.shell
     return step
   }
-
-  func on(_ machine: SurveyedMachine) -> AdvisedStep { on(machine.label, machine.state) }
 
   /// Returns this step as it is printed on a machine.
   func seen(from desk: String?) -> AdvisedStep {
@@ -66,6 +65,10 @@ struct AdvisedStep: Hashable, Sendable {
         + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")
     }
     return step
+  }
+
+  func forcing(_ check: Preflight.Check, risk: String) -> AdvisedStep {
+    overriding([Objection(forcedBy: check, risk, advice: "")])
   }
 
   func appending(_ option: String, risk: String) -> AdvisedStep {

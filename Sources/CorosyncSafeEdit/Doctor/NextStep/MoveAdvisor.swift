@@ -37,7 +37,7 @@ struct MoveAdvisor {
   }
 
   private func step(on machine: SurveyedMachine) throws(SafeEditError) -> AdvisedStep {
-    var step = AdvisedStep(.move, move.command).on(machine)
+    var step = AdvisedStep(.move, move.command).on(machine.place)
     if move.networks.count > 1 {
       step.purpose = "with one of \(list(move.networks.map(\.description), "or"))"
     }

@@ -24,7 +24,10 @@ extension NextStepChooser {
   func repairWithoutAbsentNodes() -> Verdict {
     let waiting = causes { $0.cure == .repairWithoutAbsentNodes }
     if waiting.isEmpty { return .noWork }
-    var answer = RepairCommand(forced: [Preflight.Check.members.rawValue], in: survey)
+    let risk = Objection(
+      forcedBy: Preflight.Check.members,
+      "if the absent nodes are still running, two partitions could be quorate", advice: "")
+    var answer = RepairCommand(accepting: [risk], in: survey)
     answer.purpose = "if the absent nodes are down"
     guard !failed.contains(.repair), !lacksSSH, !isHeldBack(answer) else { return .heldBack() }
     return .accepted(.choose([answer.step], usual: nil), solving: waiting + repairable)
@@ -43,9 +46,9 @@ extension NextStepChooser {
 
   /// True if a listed fault of the network would keep a machine from joining after its repair.
   private func isCutOff(_ label: String) -> Bool {
-    let own = faults.filter { $0.machines.contains(label) && $0.cause.kind.isOfNetwork }
+    let own = faults.filter { $0.machines.contains(label) && $0.cause.has(.ofNetwork) }
     if own.isEmpty { return false }
-    let lost = Set(own.filter(\.cause.kind.isOfOwnLink).compactMap(\.cause.link))
+    let lost = Set(own.filter { $0.cause.has(.ofOwnLink) }.compactMap(\.cause.link))
     return plan.cutOff.contains(label)
       || lost.isSuperset(of: survey[label]?.configurations.first?.links ?? Array(lost))
   }
@@ -54,7 +57,8 @@ extension NextStepChooser {
     let answers = question.answers(in: survey)
     let steps = answers.filter { !isHeldBack($0) }.map(\.step)
     // A choice that an outside cause narrows would not be the user's.
-    let hasFixableCause = !causes { $0.isOutside && $0.kind.isBlocking && !$0.isOfDeadNode }.isEmpty
+    let hasFixableCause = !causes { $0.isOutside && $0.has(.blocksJoin) && !$0.isOfDeadNode }
+      .isEmpty
     if steps.isEmpty || steps.count < answers.count && hasFixableCause {
       return .heldBack(answers.flatMap(\.refusals).uniqued())
     }
@@ -74,7 +78,7 @@ extension NextStepChooser {
   private func choice(ofKeepingEditOr repair: AdvisedStep?) -> Verdict {
     let keeping = mustRepairBeforeChange ? [] : advisedEdits.compactMap(\.step)
     // The edit has to be loaded, for which corosync resolves its host names.
-    let faultsOfDNS = causes { [.nameServerDown, .nameServerSlow].contains($0.kind) }
+    let faultsOfDNS = causes { $0.has(.ofNameServer) }
     if !keeping.isEmpty, !faultsOfDNS.isEmpty { return .heldBack() }
     // The members that can't be asked may have the edit too.
     let isKnown = plan.target?.working?.unreachedMembers.isEmpty != false

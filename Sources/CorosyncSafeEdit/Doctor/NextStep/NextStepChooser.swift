@@ -61,13 +61,13 @@ struct NextStepChooser {
 
   /// True if ssh fails on a machine that is not known to be down.
   var lacksSSH: Bool {
-    faults.contains { [.notAsked, .machineAway].contains($0.cause.kind) && !$0.cause.isOfDeadNode }
+    faults.contains { $0.cause.has(.ofUnaskedMachine) && !$0.cause.isOfDeadNode }
   }
 
   /// True if an outside cause would make a start of corosync fail on a machine.
   func failsToStart(on label: String) -> Bool {
     faults.contains { fault in
-      fault.machines.contains(label) && fault.cause.isOutside && fault.cause.kind.preventsStart
+      fault.machines.contains(label) && fault.cause.isOutside && fault.cause.has(.preventsStart)
     }
   }
 
@@ -77,7 +77,9 @@ struct NextStepChooser {
     let unfinished = causes { $0.kind == .changeUnfinished }
     guard let step = unfinished.flatMap(\.steps).first else { return .heldBack() }
     // A move only goes forward, and would fail just as it did.
-    if unfinished.contains(where: \.isOfRecordedMove), !causes(where: \.kind.isOfNetwork).isEmpty {
+    if unfinished.contains(where: \.isOfRecordedMove),
+      !causes(where: { $0.has(.ofNetwork) }).isEmpty
+    {
       return .heldBack()
     }
     return .accepted(.run(step), solving: unfinished)
@@ -90,7 +92,7 @@ struct NextStepChooser {
       return .noWork
     }
     let link = causes { $0.link == move.link }
-    if lacksSSH || link.contains(where: \.kind.isOfNetwork)
+    if lacksSSH || link.contains(where: { $0.has(.ofNetwork) })
       || move.labels.contains(where: failsToStart)
     {
       return .heldBack()
@@ -138,7 +140,7 @@ struct NextStepChooser {
     guard step.work != .device else { return nil }
     if fault.cause.kind == .nodeRemoved, losesQuorum(byAdding: fault.node) { return nil }
     let risk = "\(list(absent.map { escaped($0) })) will miss the change"
-    return step.overriding([Objection(forcedBy: Preflight.Check.members, risk, advice: "")])
+    return step.forcing(.members, risk: risk)
   }
 
   /// True if the members lack the votes for the nodelist that a removed machine still has.
@@ -154,7 +156,8 @@ struct NextStepChooser {
     let stranded = faults.first { fault in
       fault.cause.lastResort != nil && !faults.contains { $0.isBlocking && $0.node == fault.node }
     }
-    return stranded?.cause.lastResort?.seen(from: desk)
+    guard let cure = stranded?.cause.lastResort else { return nil }
+    return CureAdvisor.steps(for: cure).first?.seen(from: desk)
   }
 }
 

@@ -63,9 +63,8 @@ struct RenumberingCheck {
       cause.advice = "try again when it has finished"
       return cause
     }
-    let recovery = AdvisedStep(.recovery, "corosync-edit recover")
     let isOnAllMachines = holders.count == survey.machines.count
-    cause.cure = .steps([isOnAllMachines ? recovery : recovery.on(holders[0])])
+    cause.cure = .recover(on: isOnAllMachines ? nil : holders[0].place)
     return cause
   }
 

@@ -128,7 +128,7 @@ struct MachineStepPlanner {
     else { return [] }
     return [
       "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped; "
-        + "afterwards, run: \(here: device.setupCommand)"
+        + "afterwards, run: \(here: CureAdvisor.commandToSetUpDevice(on: device.net.host?.value))"
     ]
   }
 

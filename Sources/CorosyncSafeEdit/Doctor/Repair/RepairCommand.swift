@@ -5,8 +5,8 @@ struct RepairCommand {
   /// The node that `--from` names; nil for none.
   private let source: String?
 
-  /// The checks that the advice overrides in any case, because its own words say when to.
-  private let forced: Set<String>
+  /// The objections that the advice overrides in any case, because its own words say when to.
+  private let accepted: [Objection]
 
   /// The words that tell it from other choices; nil for none.
   var purpose: String?
@@ -17,10 +17,10 @@ struct RepairCommand {
   /// The plan once they are overridden.
   private(set) var plan: RepairPlan
 
-  init(source: String? = nil, forced: Set<String> = [], in survey: Survey) {
+  init(source: String? = nil, accepting accepted: [Objection] = [], in survey: Survey) {
     self.source = source
-    self.forced = forced
-    var goal = RepairGoal(choice: source, forced: forced)
+    self.accepted = accepted
+    var goal = RepairGoal(choice: source, forced: Set(accepted.map(\.id)))
     plan = RepairPlanner.plan(for: survey, goal)
     // An overridden check can let the plan reach more machines, and so meet more objections.
     while true {
@@ -39,10 +39,9 @@ struct RepairCommand {
 
   /// The command, with the `--force` options without which it would be refused.
   var step: AdvisedStep {
-    let options =
-      (source.map { ["--from", $0] } ?? []) + forced.sorted().flatMap { ["--force", $0] }
+    let options = source.map { ["--from", $0] } ?? []
     return AdvisedStep(.repair, Cause.repair.appending(options), purpose: purpose)
-      .overriding(objections.filter(\.isForcible))
+      .overriding(accepted + objections.filter(\.isForcible))
   }
 }
 

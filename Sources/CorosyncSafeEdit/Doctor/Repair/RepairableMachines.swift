@@ -66,13 +66,10 @@ struct RepairableMachines {
       guard target.working == nil, machine.state.bytes != file.document.bytes,
         machine.file?.isUsable == true
       else { return Cause(kind: .fileRefused, message: refusal, advice: "correct that") }
-      let own = AdvisedStep(
-        .standalone, "corosync-edit doctor --fix --from \(machine.label)",
-        purpose: "to keep the file of \(escaped(machine.label))")
       return Cause(
         kind: .fileRefused, message: refusal,
         advice: "that is the file of \(escaped(target.source)); correct it there",
-        cure: .steps([own]))
+        cure: .byHandOr(.keepFile(of: machine.label)))
     }
     guard let fault = machine.state.diskFault, machine.state.bytes != file.document.bytes else {
       return nil

@@ -16,7 +16,7 @@ extension Survey {
       case .unconfirmed where machine.isQuorate:
         cause = Cause(
           kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
-          cure: .steps([AdvisedStep(.recovery, "corosync-edit recover").on(machine)]))
+          cure: .recover(on: machine.place))
       case .unconfirmed, .stalled, nil: continue
       }
       return DoctorReport.Finding(node: machine.label, cause: cause)

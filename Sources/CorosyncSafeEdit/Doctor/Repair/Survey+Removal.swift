@@ -21,22 +21,23 @@ extension Survey {
   private func removal(of machine: SurveyedMachine, by member: SurveyedMachine) -> Cause {
     let name = machine.state.shortHostName
     var message = "node \"\(escaped(name))\" was removed: \(escaped(member.label)) runs "
-    let steps: [AdvisedStep]
+    var cure = Cure.postponed
     if machine.facts.proxmox == nil {
       message += "the cluster without it"
       if let advice = machine.adviceBeforeAddition {
         return Cause(kind: .nodeRemoved, message: message, advice: advice, isNote: true)
       }
-      let node = machine.configurations.first.flatMap(machine.node)
-      let addition = node?.commandToAdd(to: member.running?.configuration)
-      steps = addition.map { [AdvisedStep(.standalone, $0).on(member)] } ?? []
+      if let node = machine.configurations.first.flatMap(machine.node) {
+        let former = Cure.FormerNode(node, returningTo: member.running?.configuration)
+        cure = .joinSurvivor(former, on: member.place)
+      }
     } else {
       message +=
         "config_version \(member.runningVersion) without it; reinstall it, as Proxmox recommends, "
         + "or make it stand alone with its guests"
-      steps = [AdvisedStep(.standalone, Cause.separation(of: name)).on(machine)]
+      cure = .separateNode(name, on: machine.place)
     }
-    return Cause(kind: .nodeRemoved, message: message, cure: .steps(steps), isNote: true)
+    return Cause(kind: .nodeRemoved, message: message, cure: cure, isNote: true)
   }
 
   private func member(thatHasRemoved machine: SurveyedMachine) -> SurveyedMachine? {
@@ -77,17 +78,5 @@ extension SurveyedMachine {
     return own.totem.clusterName?.value == file.totem.clusterName?.value
       && key(for: own)?.checksum == other.key(for: file)?.checksum && own.version >= file.version
       && node(in: file) != nil && other.node(in: file) != nil && other.node(in: own) == nil
-  }
-}
-
-extension Node {
-  /// Returns the command that adds this node of a former file again, and starts it.
-  ///
-  /// It keeps its nodeid if that is still free, because Pacemaker may remember the node by it.
-  func commandToAdd(to file: Configuration?) -> ShellCommand {
-    var options = addresses.flatMap { ["--addr", "\($0.key)=\($0.value.value)"] }
-    if let id = id?.value, file?.node(id) == nil { options += ["--nodeid", "\(id)"] }
-    if addresses.texts.contains(where: { IPAddress($0) == nil }) { options.append("--keep-names") }
-    return "corosync-edit node add \(label) \(options) --start"
   }
 }

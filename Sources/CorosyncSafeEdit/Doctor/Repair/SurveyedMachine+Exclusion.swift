@@ -50,17 +50,20 @@ extension SurveyedMachine {
         isNote: file != nil)
     }
     let name = node.nameOrID ?? node.label
-    let removal: ShellCommand =
-      isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
+    let removal = target.cureOnMember { .removeNode(name, isProxmox: isProxmox, on: $0) }
     var cause = Cause(
-      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist",
-      cure: target.step(removal, purpose: "to leave it out"))
-    switch (kinship, isProxmox) {
-    case (.foreign, false): cause.advice = adviceToReturn(to: target.file)
-    case (.foreign, true): cause.advice = adviceToRestoreLocalCopy(of: target.file)
-    case (.separated, true):
-      cause.details = ["it can come back with \"pvecm add\" only after its removal"]
-    default: break
+      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist", cure: removal)
+    if kinship == .separated {
+      if isProxmox {
+        cause.details = ["it can come back with \"pvecm add\" only after its removal"]
+      }
+      return cause
+    }
+    let wayBack =
+      isProxmox ? adviceToRestoreLocalCopy(of: target.file) : adviceToReturn(to: target.file)
+    if let wayBack {
+      cause.advice = wayBack
+      cause.cure = .byHandOr(removal)
     }
     return cause
   }
@@ -105,25 +108,24 @@ extension SurveyedMachine {
     if let advice = adviceBeforeAddition {
       return Cause(kind: .nodeRemoved, message: message, advice: advice, isNote: true)
     }
-    let purpose = adviceToRenameKey(for: target.file, key) + "to add it again"
+    let former = Cure.FormerNode(node, returningTo: target.file)
+    let wrongKey = pathOfWrongKey(for: target.file, key)
     return Cause(
       kind: .nodeRemoved, message: message,
-      cure: target.step(node.commandToAdd(to: target.file), purpose: purpose), isNote: true)
+      cure: target.cureOnMember { .addNodeAgain(former, wrongKey: wrongKey, on: $0) }, isNote: true)
   }
 
-  /// Returns the step that comes before `node add`, which replaces no key; empty if none is needed.
-  private func adviceToRenameKey(for file: Configuration, _ chosen: KeyChoice?) -> String {
-    guard let chosen, let path = file.keyPath, let own = key(for: file)?.checksum,
-      own != chosen.checksum
-    else { return "" }
-    return "its key is not the cluster's, so rename \(redacted(path)) there; then, "
+  /// Returns nil unless the machine has another key file than the chosen one.
+  private func pathOfWrongKey(for file: Configuration, _ chosen: KeyChoice?) -> String? {
+    guard let chosen, let own = key(for: file)?.checksum, own != chosen.checksum else { return nil }
+    return file.keyPath
   }
 }
 
 extension RepairTarget {
-  /// Returns a change of the nodelist; it has no step while no partition could make it.
-  fileprivate func step(_ command: ShellCommand, purpose: String) -> Cause.Cure {
-    .steps(
-      working?.machines.prefix(1).map(AdvisedStep(.nodelist, command, purpose: purpose).on) ?? [])
+  /// Returns a change of the nodelist, which is postponed while no partition could make it.
+  fileprivate func cureOnMember(_ cure: (CommandPlace) -> Cure) -> Cure {
+    guard let member = working?.machines.first else { return .postponed }
+    return cure(member.place)
   }
 }

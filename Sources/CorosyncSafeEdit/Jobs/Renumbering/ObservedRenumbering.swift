@@ -190,7 +190,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     let ofAbsent = repair.remaining.filter { $0.node.map(absent.contains) == true }
     // Another link or the quorum device may have been renumbered too; the next command corrects that.
     let ofNextCommand = repair.remaining.filter { finding in
-      repair.isWhole && (finding.cause.kind.isOfAddresses || finding.cause.kind.costsVote)
+      repair.isWhole && (finding.cause.has(.ofAddress) || finding.cause.has(.costsDeviceVote))
     }
     let later = ofNextCommand.map { Objection($0) } + repair.deferredStarts
     let excused = later + ofAbsent.map { Objection($0) }

@@ -48,7 +48,6 @@ extension DoctorReport.Finding {
   /// True if the problem is a reason why the cluster is not whole, or is not known to be.
   fileprivate var explainsShortfall: Bool {
     guard !cause.isNote else { return false }
-    let kinds: [Cause.Kind] = [.notAsked, .membersDiffer, .runningFileLost]
-    return isFatal || cause.isRepairable || kinds.contains(cause.kind)
+    return isFatal || cause.isRepairable || cause.has(.explainsShortfall)
   }
 }

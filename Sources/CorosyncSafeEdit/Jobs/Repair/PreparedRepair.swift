@@ -254,7 +254,9 @@ extension Diagnosis {
     // That the user's own machine has left the cluster does not make the cluster less whole.
     let left = named.flatMap { plan.exclusions[$0] }.flatMap { $0.isNote ? $0.kind : nil }
     return isWhole
-      && !repairFindings.contains { $0.isFatal && $0.cause.kind != left || $0.cause.kind.costsVote }
+      && !repairFindings.contains {
+        $0.isFatal && $0.cause.kind != left || $0.cause.has(.costsDeviceVote)
+      }
   }
 }
 

@@ -164,9 +164,9 @@ extension DoctorReport.Finding {
   }
 
   fileprivate var priority: Priority {
-    if cause.kind.isOfNetwork || cause.kind == .addressTaken { return .network }
-    if [.machineAway, .notAsked].contains(cause.kind) { return .absence }
-    guard isFatal || cause.kind.costsVote else { return .warning }
+    if cause.has(.ofNetwork) || cause.kind == .addressTaken { return .network }
+    if cause.has(.ofUnaskedMachine) { return .absence }
+    guard isFatal || cause.has(.costsDeviceVote) else { return .warning }
     return cause.isRepairable || !isBlocking || cause.kind == .fileDiffers ? .consequence : .machine
   }
 }
@@ -200,7 +200,7 @@ extension JobOutcome {
     // The summary of an incomplete repair counts the lesser faults too.
     let lesser = repair.remaining.filter { finding in
       guard !finding.isFatal, !finding.cause.isNote else { return false }
-      return finding.cause.kind.costsVote || repair.result == .incomplete
+      return finding.cause.has(.costsDeviceVote) || repair.result == .incomplete
     }
     self.init(
       result: result, summary: repair.summary, steps: steps, machines: repair.machines,

@@ -1,0 +1,106 @@
+import CorosyncConf
+
+/// What corrects a ``Cause``.
+///
+/// ``CureAdvisor`` turns a cure into commands, and ``NextStepChooser`` decides when they are advised.
+enum Cure: Sendable, Hashable {
+  /// The user follows the hint of the cause.
+  case byHand
+
+  /// The hint comes first, and the other cure is an alternative.
+  indirect case byHandOr(Cure)
+
+  /// A service is kept stopped on purpose until the absent nodes are back.
+  case returnOfAbsentNodes
+
+  /// No command would be accepted until other faults are fixed.
+  case postponed
+
+  // MARK: Work that has a planner of its own
+
+  case repair
+
+  /// A repair, once the user has said that the nodes which can't be asked are down.
+  case repairWithoutAbsentNodes
+  case move
+
+  /// The edit is applied, corrected or discarded.
+  case unloadedEdit
+
+  // MARK: Unfinished changes
+
+  /// With nil, any node will do.
+  case recover(on: CommandPlace?)
+
+  /// A stopped member starts, after getting the file of `source` unless that is nil.
+  case startForRecovery(start: ShellCommand, source: String?, on: CommandPlace)
+
+  // MARK: Files
+
+  /// A machine without a cluster's file gets one from a node that only the user knows.
+  case fetchFile(mayBeNew: Bool, on: CommandPlace)
+  case keepFile(of: String)
+  case editLocalFile(on: CommandPlace)
+  case fixLocalFile(path: String, on: CommandPlace)
+  case editClusterFile(on: CommandPlace)
+
+  /// The user adds the settings that a refused reload has deleted.
+  case completeRebuiltFile(on: CommandPlace)
+  case set(key: String, value: String, on: CommandPlace)
+
+  /// A move to addresses that only the user knows.
+  case moveToUnknownAddress(node: String, link: LinkNumber, mayAllHaveMoved: Bool)
+  case convertToKnet(isSplit: Bool)
+
+  // MARK: Daemons
+
+  case reload(on: CommandPlace)
+  case restart(Restart, on: CommandPlace)
+
+  // MARK: Nodes
+
+  /// A removed node returns, on the initiative of its former cluster.
+  ///
+  /// `wrongKey` is the path of a key file that is in the way.
+  case addNodeAgain(FormerNode, wrongKey: String?, on: CommandPlace)
+
+  /// A removed node returns to a cluster that has gone on without it.
+  case joinSurvivor(FormerNode, on: CommandPlace)
+  case removeNode(String, isProxmox: Bool, on: CommandPlace)
+  case separateNode(String, on: CommandPlace)
+
+  /// The only node takes the new host name; if corosync is stopped, by setting these keys.
+  case renameOnlyNode(from: String, to: String, settings: [String]?, on: CommandPlace)
+
+  // MARK: Votes
+
+  case setUpDevice(host: String?, on: CommandPlace)
+  case moveDevice(isKnownToHaveMoved: Bool, on: CommandPlace)
+  case removeLeftoverDevice(on: CommandPlace)
+  case cancelWaitForAll(on: CommandPlace)
+  case lowerExpectedVotes(to: UInt32, uncastVotes: UInt32, despite: [Objection], on: CommandPlace)
+}
+
+extension Cure {
+  enum Restart: Sendable, Hashable {
+    case ifNeeded, rolling, rollingWithDeadLink
+
+    // All nodes restart at once, because they can't form one membership.
+    case withoutKnetMTU, withNewTransport
+  }
+
+  /// A node of an earlier file.
+  struct FormerNode: Sendable, Hashable {
+    let name: String
+    let addresses: [LinkNumber: String]
+
+    /// Its nodeid, by which Pacemaker may remember it; nil if another node has that by now.
+    let id: NodeID?
+
+    init(_ node: Node, returningTo file: Configuration?) {
+      name = node.label
+      addresses = Dictionary(keepingFirst: node.addresses.map { ($0.key, $0.value.value) })
+      id = file?.node(node.id?.value) == nil ? node.id?.value : nil
+    }
+  }
+}

@@ -1,0 +1,192 @@
+import CorosyncConf
+
+/// Turns a ``Cure`` into commands, with the risk of each `--force`.
+enum CureAdvisor {
+  /// Returns the steps between which the user can choose.
+  ///
+  /// There are none for work by hand, nor for work that has a planner of its own.
+  static func steps(for cure: Cure) -> [AdvisedStep] {
+    switch cure {
+    case .byHand, .returnOfAbsentNodes, .postponed: []
+    case .repair, .repairWithoutAbsentNodes, .move, .unloadedEdit: []
+    case .byHandOr(let alternative): steps(for: alternative)
+
+    case .recover(let place): [AdvisedStep(.recovery, "corosync-edit recover").on(place)]
+    case .startForRecovery(let start, let source, let place):
+      [starting(with: start, fileFrom: source).on(place)]
+
+    case .fetchFile(let mayBeNew, let place): [fetchingFile.on(place)] + (mayBeNew ? [joining] : [])
+    case .keepFile(let node): [keepingFile(of: node)]
+    case .editLocalFile(let place):
+      [AdvisedStep(.standalone, "corosync-edit edit --here").on(place)]
+    case .fixLocalFile(let path, let place):
+      [AdvisedStep(.standalone, "corosync-edit lint --fix \(path)").on(place)]
+    case .editClusterFile(let place): [AdvisedStep(.setting, "corosync-edit edit").on(place)]
+    case .completeRebuiltFile(let place): [AdvisedStep(.edit, Reconstruction.completion).on(place)]
+    case .set(let key, let value, let place):
+      [AdvisedStep(.setting, "corosync-edit set \(key) \(value)").on(place)]
+    case .moveToUnknownAddress(let node, let link, let mayAllHaveMoved):
+      moving(node, on: link, orAllNodes: mayAllHaveMoved)
+    case .convertToKnet(let isSplit): [converting(isSplit: isSplit)]
+
+    case .reload(let place): [AdvisedStep(.setting, "corosync-edit reload").on(place)]
+    case .restart(let restart, let place): [step(for: restart).on(place)]
+
+    case .addNodeAgain(let node, let wrongKey, let place):
+      [addingAgain(node, wrongKey: wrongKey).on(place)]
+    case .joinSurvivor(let node, let place):
+      [AdvisedStep(.standalone, command(toAdd: node)).on(place)]
+    case .removeNode(let name, let isProxmox, let place):
+      [removing(name, isProxmox: isProxmox).on(place)]
+    case .separateNode(let name, let place):
+      [AdvisedStep(.standalone, Cause.separation(of: name)).on(place)]
+    case .renameOnlyNode(let old, let new, let settings, let place):
+      renaming(old, to: new, settings: settings).map { $0.on(place) }
+
+    case .setUpDevice(let host, let place):
+      [AdvisedStep(.device, commandToSetUpDevice(on: host)).on(place)]
+    case .moveDevice(let isKnown, let place): [movingDevice(isKnownToHaveMoved: isKnown).on(place)]
+    case .removeLeftoverDevice(let place):
+      [AdvisedStep(.standalone, LeftoverDevice.removal).on(place)]
+    case .cancelWaitForAll(let place): [cancellingWaitForAll.on(place)]
+    case .lowerExpectedVotes(let votes, let uncastVotes, let objections, let place):
+      [expecting(votes, uncastVotes: uncastVotes).overriding(objections).on(place)]
+    }
+  }
+
+  // MARK: Files
+
+  private static var fetchingFile: AdvisedStep {
+    AdvisedStep(.standalone, "\(Cause.repair) --from NODE", purpose: "if it belongs to a cluster")
+  }
+
+  private static func keepingFile(of node: String) -> AdvisedStep {
+    AdvisedStep(
+      .standalone, "\(Cause.repair) --from \(node)", purpose: "to keep the file of \(escaped(node))"
+    )
+  }
+
+  private static func moving(_ node: String, on link: LinkNumber, orAllNodes: Bool) -> [AdvisedStep]
+  {
+    let move: ShellCommand = "corosync-edit link move \(link)"
+    let single = AdvisedStep(
+      .move, "\(move) --addr \(node + "=ADDRESS")", purpose: "if the node has a new address")
+    let all = AdvisedStep(.move, "\(move) --network NETWORK", purpose: "if all nodes have moved")
+    return orAllNodes ? [single, all] : [single]
+  }
+
+  private static func converting(isSplit: Bool) -> AdvisedStep {
+    let step = AdvisedStep(
+      .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast")
+    guard isSplit else { return step }
+    return step.forcing(.quorum, risk: "the cluster is changed without quorum")
+      .forcing(.members, risk: "only this node is converted; doctor then repairs the others")
+  }
+
+  // MARK: Daemons
+
+  private static func starting(with start: ShellCommand, fileFrom source: String?) -> AdvisedStep {
+    guard let source else { return AdvisedStep(.recovery, start) }
+    return AdvisedStep(.recovery, "corosync-edit sync --from \(source) && \(start)")
+  }
+
+  private static func step(for restart: Cure.Restart) -> AdvisedStep {
+    switch restart {
+    case .ifNeeded: AdvisedStep(.restart, "corosync-edit restart --if-needed")
+    case .rolling: AdvisedStep(.restart, "corosync-edit restart")
+    case .rollingWithDeadLink:
+      step(for: .rolling)
+        .forcing(.links, risk: "the nodes rely on their other links while they restart")
+    case .withoutKnetMTU:
+      AdvisedStep(
+        .standalone, "corosync-edit restart --all", purpose: "if you have removed knet_mtu")
+    case .withNewTransport:
+      AdvisedStep(.standalone, "corosync-edit restart --all")
+        .forcing(.members, risk: "all nodes lose quorum until enough of them have joined again")
+    }
+  }
+
+  // MARK: Nodes
+
+  private static var joining: AdvisedStep {
+    AdvisedStep(
+      .standalone, "corosync-edit node add NAME --addr ADDRESS",
+      purpose: "to join a cluster, run on one of its nodes")
+  }
+
+  private static func command(toAdd node: Cure.FormerNode) -> ShellCommand {
+    var options: [String] = []
+    for (link, address) in node.addresses.sorted(by: { $0.key < $1.key }) {
+      options += ["--addr", "\(link)=\(address)"]
+    }
+    if let id = node.id { options += ["--nodeid", "\(id)"] }
+    if node.addresses.values.contains(where: { IPAddress($0) == nil }) {
+      options.append("--keep-names")
+    }
+    return "corosync-edit node add \(node.name) \(options) --start"
+  }
+
+  private static func addingAgain(_ node: Cure.FormerNode, wrongKey: String?) -> AdvisedStep {
+    var purpose = "to add it again"
+    // `node add` replaces no key.
+    if let wrongKey {
+      purpose =
+        "its key is not the cluster's, so rename \(redacted(wrongKey)) there; then, \(purpose)"
+    }
+    return AdvisedStep(.nodelist, command(toAdd: node), purpose: purpose)
+  }
+
+  private static func removing(_ name: String, isProxmox: Bool) -> AdvisedStep {
+    let command: ShellCommand =
+      isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
+    return AdvisedStep(.nodelist, command, purpose: "to leave it out")
+  }
+
+  private static func renaming(_ old: String, to new: String, settings: [String]?) -> [AdvisedStep]
+  {
+    let command: ShellCommand =
+      if let settings {
+        "corosync-edit set \(settings) && \(Cause.repair)"
+      } else {
+        "corosync-edit node rename \(old) \(new)"
+      }
+    return [
+      AdvisedStep(.standalone, command, purpose: "to finish the rename"),
+      AdvisedStep(.standalone, Cause.separation(of: new), purpose: "to stand alone instead"),
+    ]
+  }
+
+  // MARK: Votes
+
+  /// Returns the command that gives all nodes the certificates of a quorum device.
+  static func commandToSetUpDevice(on host: String?) -> ShellCommand {
+    "corosync-edit qdevice setup \(host ?? "HOST")"
+  }
+
+  private static func movingDevice(isKnownToHaveMoved: Bool) -> AdvisedStep {
+    AdvisedStep(
+      .standalone, "corosync-edit qdevice set --host ADDRESS --restart",
+      purpose: isKnownToHaveMoved
+        ? "to give its new address" : "if the qnetd host has a new address")
+  }
+
+  private static var cancellingWaitForAll: AdvisedStep {
+    AdvisedStep(
+      .standalone, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
+      purpose: "only if the other nodes are powered off, stop waiting for them")
+  }
+
+  private static func expecting(_ votes: UInt32, uncastVotes: UInt32) -> AdvisedStep {
+    let rescue = WayToRegainQuorum(votes: votes, uncastVotes: uncastVotes)
+    var purpose = "only if the other nodes are permanently lost"
+    if rescue.isBlockedByDevice(isWaiting: false) {
+      purpose += ", on each surviving node: \(WayToRegainQuorum.silencingDevice); then"
+    }
+    return AdvisedStep(.standalone, rescue.command, purpose: purpose)
+  }
+}
+
+extension Cause {
+  /// The commands of the ``cure``.
+  var steps: [AdvisedStep] { CureAdvisor.steps(for: cure) }
+}
