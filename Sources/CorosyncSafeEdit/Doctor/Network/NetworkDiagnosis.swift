@@ -28,7 +28,9 @@ struct NetworkDiagnosis {
       LinkFaultText(fault: $0, picture: picture).finding
     }
     // These only say what was seen, and any other finding may be their reason.
-    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else { return }
+    guard findings.isEmpty, let cause = stalledMembers ?? lostMessages ?? differentMembers else {
+      return
+    }
     findings = [.init(node: nil, cause: cause, concerned: Set(picture.nodes.map(\.label)))]
   }
 
@@ -181,6 +183,27 @@ struct NetworkDiagnosis {
         "pings get through, so look for a filter or rate limit on UDP or large packets, or for an "
         + "overloaded node"
     )
+  }
+
+  /// The cause if an outsider's configuration lets it reach some members of a partition, but not all.
+  private var stalledMembers: Cause? {
+    guard picture.isKnet else { return nil }
+    let memberships = picture.nodes.compactMap(\.members)
+    guard let largest = memberships.max(by: { $0.count < $1.count }) else { return nil }
+    let members = picture.nodes.filter { largest.contains($0.id) }
+    for outsider in picture.nodes where !largest.contains(outsider.id) {
+      let peers = Set((outsider.watch?.paths ?? []).filter(\.works).map(\.peer))
+      let reached = members.filter { peers.contains($0.id) }.map(\.name)
+      let missed = members.filter { !peers.contains($0.id) }.map(\.name)
+      if reached.isEmpty || missed.isEmpty { continue }
+      return Cause(
+        kind: .membersDiffer,
+        message:
+          "\(outsider.name) stalls the members: its corosync reaches \(list(reached)), but not "
+          + "\(list(missed, "or")), so they keep forming new memberships",
+        cure: .repair)
+    }
+    return nil
   }
 
   /// The cause if nodes reach each other on all links, and still are not in one cluster.

@@ -28,6 +28,9 @@ struct AdvisedStep: Hashable, Sendable {
   /// The risk of each option that overrides a check, one line each.
   var risks: [String] = []
 
+  /// True if the step goes on without nodes that don't answer; bringing them back comes first.
+  private(set) var leavesNodesBehind = false
+
   init(_ work: Work, _ command: ShellCommand, purpose: String? = nil) {
     self.work = work
     self.command = command
@@ -64,6 +67,17 @@ struct AdvisedStep: Hashable, Sendable {
       "risk of --force \(objection.id): \(objection)"
         + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")
     }
+    return step
+  }
+
+  /// Returns this step as the second choice, because the nodes may only be unplugged.
+  func leavingBehind(_ labels: [String]) -> AdvisedStep {
+    if labels.isEmpty { return self }
+    let verb = labels.count == 1 ? "stays" : "stay"
+    let condition = "only if \(list(labels.map { escaped($0) })) \(verb) offline"
+    var step = self
+    step.purpose = purpose.map { "\(condition), \($0)" } ?? condition
+    step.leavesNodesBehind = true
     return step
   }
 

@@ -53,12 +53,22 @@ package struct NextStep: Sendable {
         ["note: \(obstacle)"] + (obstacle.advice.isEmpty ? [] : ["  hint: \(obstacle.advice)"])
       }
       return reasons + ["next step:", "  \(byHand)"]
-    case .choose where solved.allSatisfy(\.isOutside): offers.insert([byHand], at: 0)
     case .run, .choose: break
     }
+    var ending: [String] = []
+    if prefersFixByHand {
+      offers.insert([byHand], at: 0)
+    } else if leavesFaults {
+      ending = ["other faults remain; afterwards, run: \(doctor)"]
+    }
     let heading = offers.count > 1 ? "next step, one of:" : "next step:"
-    let ending = leavesFaults ? ["other faults remain; afterwards, run: \(doctor)"] : []
     return [heading] + offers.joined().map { "  \($0)" } + ending
+  }
+
+  /// True if the steps are only alternatives to fixing the causes by hand.
+  private var prefersFixByHand: Bool {
+    guard case .choose = action else { return false }
+    return solved.allSatisfy(\.isOutside) || steps.contains(where: \.leavesNodesBehind)
   }
 }
 

@@ -98,7 +98,9 @@ struct NextStepChooser {
       return .heldBack()
     }
     do {
+      let absent = diagnosis.missing.map(\.label)
       let steps = try MoveAdvisor(move: move, survey: survey).steps(at: desk)
+        .map { $0.leavingBehind(absent) }
       return .accepted(.offering(steps), solving: link.filter { $0.cure == .move })
     } catch {
       return .heldBack(error.reasons)
@@ -140,7 +142,7 @@ struct NextStepChooser {
     guard step.work != .device else { return nil }
     if fault.cause.kind == .nodeRemoved, losesQuorum(byAdding: fault.node) { return nil }
     let risk = "\(list(absent.map { escaped($0) })) will miss the change"
-    return step.forcing(.members, risk: risk)
+    return step.forcing(.members, risk: risk).leavingBehind(absent)
   }
 
   /// True if the members lack the votes for the nodelist that a removed machine still has.

@@ -25,5 +25,11 @@ struct AbsentNodes {
   var lackOfMajority: String { "the other nodes have no safe majority without \(names)" }
 
   /// The risk of `--force members`, as one clause.
-  var risk: String { "\(names) will keep the old file, and can't join until that is replaced" }
+  var risk: String {
+    "\(names) will keep the old file, and can't join until that is replaced; \(Self.precaution)"
+  }
+
+  /// A daemon with the old addresses reaches only some members, which then can't agree on a membership.
+  static let precaution =
+    "stop corosync there before you reconnect the machine, or it will stall the cluster"
 }
