@@ -216,8 +216,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     let link = situation.renumbering?.links.first ?? .lowest
     let move: ShellCommand = "corosync-edit link move \(link) --addr \(label + "=ADDRESS")"
     return
-      "\(escaped(label)) was left out; when it is up again, run \(here: Cause.repair), or if it "
-      + "has a new address by then: \(here: move)"
+      "\(escaped(label)) was left out; \(AbsentNodes.precaution); when it is up again, run "
+      + "\(here: Cause.repair), or if it has a new address by then: \(here: move)"
   }
 
   private func unfinished(_ plan: ChangePlan, _ failures: [Objection], version: UInt64?)
