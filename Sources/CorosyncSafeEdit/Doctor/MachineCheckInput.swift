@@ -55,6 +55,9 @@ struct MachineCheckInput {
   /// True if its corosync runs the package's example, even if the file has been replaced since.
   let runsExample: Bool
 
+  /// True if its local copy and its `/etc/pve` list different peers, none of which has answered.
+  let hasDisputedCopy: Bool
+
   /// True if an earlier repair has decided not to start Pacemaker.
   let isPacemakerHeldBack: Bool
 
@@ -84,6 +87,8 @@ struct MachineCheckInput {
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
     runsWithoutClusterName = machine.running.map { $0.keys.totem.clusterName == nil } ?? false
     runsExample = machine.runsExample
+    let hasPeer = others.contains { $0.kinship == .own }
+    hasDisputedCopy = machine.contradictsSharedFile && !hasPeer
     names = machine.names
     formerFiles = machine.journalContents
 

@@ -101,6 +101,13 @@ enum ProxmoxCheck: MachineCheck {
   }
 
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
+    if machine.hasDisputedCopy, machine.state.cluster?.isQuorate == false {
+      return [
+        Cause(
+          kind: .fileDiffers, message: SurveyedMachine.copyContradiction,
+          advice: "compare the two files, and bring a node of the right one back online")
+      ]
+    }
     // Without quorum the files in /etc/pve are old, and can't be changed.
     guard machine.diagnostics?.daemon?.quorum?.isQuorate != false, let file = proxmox.file else {
       return []

@@ -17,6 +17,7 @@ struct MachineStepPlanner {
     let membersReload = decisions.contains { $0.action == .reload }
     let touchesDaemons = decisions.contains { $0.action != nil }
     let startsDaemons = decisions.contains { $0.action == .start || $0.action == .restart }
+    let hasStaleQuorum = machines.contains { $0.hasStaleCopy && $0.hasQuorumToLose }
 
     for (machine, decision) in zip(machines, decisions) {
       var steps = fileSteps(for: machine)
@@ -32,8 +33,9 @@ struct MachineStepPlanner {
         plan.mayReloadKey.append(machine.label)
       case .keep, .start: break
       }
+      let hasOwnWrites = isSplitBrain && machine.isQuorate
       steps.savesDatabase =
-        isSplitBrain && touchesDaemons && machine.isQuorate && machine.facts.proxmox != nil
+        (hasOwnWrites || hasStaleQuorum) && touchesDaemons && machine.facts.proxmox != nil
       if decision.joins {
         plan.expectedMembers.append(machine.label)
         addServices(to: &steps, on: machine)

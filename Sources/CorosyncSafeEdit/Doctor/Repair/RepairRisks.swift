@@ -24,10 +24,12 @@ struct RepairRisks {
   private func assessStops(_ plan: inout RepairPlan) {
     let stopped = plan.machines.filter { $0.daemon == .restart }.compactMap { survey[$0.label] }
     let costsQuorum = costsQuorum(stopping: stopped)
-    for machine in stopped where machine.runsOwnCluster || !machine.activeResources.isEmpty {
+    for machine in stopped {
+      let isNode = machine.runsOwnCluster || machine.hasStaleCopy
+      guard isNode || !machine.activeResources.isEmpty else { continue }
       plan.objections += objections(toStopping: machine, costsQuorum).map { $0.on(machine.label) }
     }
-    let stopsOtherPartition = stopped.contains { $0.isQuorate && !target.hasMember($0) }
+    let stopsOtherPartition = stopped.contains { $0.hasQuorumToLose && !target.hasMember($0) }
     let isRequested = goal.startsCold || goal.keepsOnlyPartition(of: target)
     if costsQuorum || stopsOtherPartition && !isRequested {
       plan.objections.append(
@@ -36,7 +38,7 @@ struct RepairRisks {
           "a partition loses quorum while its members restart to load this configuration",
           advice: "choose a time at which it may be down for a moment"))
     }
-    let quorate = stopped.filter { $0.isQuorate || target.hasMember($0) }
+    let quorate = stopped.filter { $0.hasQuorumToLose || target.hasMember($0) }
     guard !quorate.isEmpty else { return }
     plan.interruptsQuorum = true
     plan.warnings.append(
@@ -65,7 +67,7 @@ struct RepairRisks {
     let workloads = machine.workloads
     // Without quorum, a watchdog or DLM has nothing left to lose. Resources may still be running.
     var objections =
-      machine.isQuorate
+      machine.hasQuorumToLose
       ? workloads.objectionsToStop(costsQuorum: costsQuorum) : workloads.readObjections
     let resources = machine.activeResources.sorted().map { escaped($0) }
     guard !resources.isEmpty else { return objections }

@@ -30,6 +30,11 @@ extension RepairTargetChooser {
           "add that to corosync.conf on \(escaped(target.source)), if it is missing there"
         return .ambiguous([target], reason: "\(file.problem); \(advice)")
       }
+      // The peers in such a copy may exist, and only be out of reach.
+      if let stale = survey.possibleNodes.first(where: \.hasStaleCopy) {
+        return .ambiguous(
+          [target], reason: "on \(escaped(stale.label)), \(SurveyedMachine.copyContradiction)")
+      }
       return askingIfChangeIsUndone(by: target)
     }
     return .ambiguous(

@@ -36,6 +36,7 @@ struct RepairedFaults {
       )
     }
     if own.runsLike(file, isExact: true) { return nil }
+    if machine.hasStaleCopy { return .repairable(.fileDiffers, SurveyedMachine.copyContradiction) }
     if isMember, machine.runs(file) {
       guard machine.sharedFile?.document.bytes != file.document.bytes else {
         return .repairable(

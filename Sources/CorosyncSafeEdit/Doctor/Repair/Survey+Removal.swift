@@ -45,7 +45,7 @@ extension Survey {
     guard machine.repairRecord?.move == nil, machine.state.cluster?.isQuorate != true,
       let file = machine.sharedFile ?? machine.file
     else { return nil }
-    let others = machines.filter { $0.label != machine.label }
+    let others = machines.filter { $0.label != machine.label && !$0.hasStaleCopy }
     guard machine.facts.proxmox == nil else {
       return others.first { $0.state.hasRemoved(machine.state.shortHostName, whoseFileIs: file) }
     }

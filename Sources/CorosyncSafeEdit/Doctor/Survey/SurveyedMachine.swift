@@ -21,6 +21,11 @@ struct SurveyedMachine {
   var label: String
   var kinship = Kinship.blank
 
+  /// True if another node has confirmed its `/etc/pve`, which its local copy contradicts.
+  ///
+  /// Neither that copy nor a daemon that runs it says anything about the cluster then.
+  var hasStaleCopy = false
+
   var state: MachineState
   let facts: RepairFacts
 
@@ -57,9 +62,12 @@ struct SurveyedMachine {
   var runsExample: Bool { running?.configuration.describesCluster == false }
 
   /// True if its corosync runs a configuration of the cluster, so that its quorum counts.
-  var runsOwnCluster: Bool { kinship == .own && running != nil && !runsExample }
+  var runsOwnCluster: Bool { kinship == .own && running != nil && !runsExample && !hasStaleCopy }
 
   var isQuorate: Bool { runsOwnCluster && state.cluster?.isQuorate == true }
+
+  /// True if services may depend on its quorum, even if that was forced with a stale copy.
+  var hasQuorumToLose: Bool { hasStaleCopy ? state.cluster?.isQuorate == true : isQuorate }
 
   /// The `config_version` that its corosync runs; 0 if there is none.
   var runningVersion: UInt64 { state.cluster?.version ?? 0 }
@@ -93,7 +101,8 @@ struct SurveyedMachine {
 
   /// The configurations that may name the machine's cluster, the most reliable first.
   var configurations: [Configuration] {
-    [running?.configuration, file, sharedFile].compactMap(\.self).filter(\.describesCluster)
+    let files = hasStaleCopy ? [sharedFile] : [running?.configuration, file, sharedFile]
+    return files.compactMap(\.self).filter(\.describesCluster)
   }
 
   /// The contents in its journal, newest first.

@@ -306,6 +306,7 @@ final class Surveyor {
 
   /// Gives each machine its kinship, and a label that no other one has.
   private func identify() {
+    markStaleCopies()
     let reference = reference
     for index in contacts.indices {
       guard let machine = contacts[index].machine else { continue }
@@ -314,6 +315,14 @@ final class Surveyor {
     nameRecoveredNodes()
     let labels = labelByClaims()
     labelUnrecognizedNodes(besides: labels)
+  }
+
+  private func markStaleCopies() {
+    for index in contacts.indices {
+      guard let machine = contacts[index].machine, machine.contradictsSharedFile else { continue }
+      let others = contacts.indices.filter { $0 != index }.compactMap { contacts[$0].machine }
+      contacts[index].machine?.hasStaleCopy = machine.isCopyStale(accordingTo: others)
+    }
   }
 
   /// Gives each node's label to the machine with the best claim to it; returns the labels in use.
@@ -447,7 +456,11 @@ final class Surveyor {
   /// The nodes of the cluster with all addresses that any file has, and the machines that the user
   /// has named.
   private var wanted: [MachineToReach] {
-    let nodes = files.flatMap(\.nodes)
+    var nodes = files.flatMap(\.nodes)
+    // Only a peer can tell which of this machine's two files is right.
+    if let own = contacts.first?.machine, own.contradictsSharedFile {
+      nodes += own.sharedFile?.nodes ?? []
+    }
     let known = Survey(
       machines: contacts.compactMap(\.machine).filter { $0.kinship == .own }, unreachable: [])
     let locations = files.filter(\.hasHostNames).flatMap { known.locations(in: $0) }
