@@ -30,6 +30,9 @@ package struct ClusterStatus {
   /// The quorum settings in which the file differs from what corosync has loaded, by name.
   package private(set) var unloadedQuorumSettings: [String] = []
 
+  /// The reason not to restart corosync with the file, as one clause; nil if none is known.
+  package private(set) var restartWarning: String?
+
   /// Collects the status with the editor of the cluster's file.
   ///
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
@@ -51,6 +54,9 @@ package struct ClusterStatus {
     let content = running == nil ? nil : try? editor.silentFinder.ownContent()
     if let inUse = content?.encryption, inUse != cluster.configuration.encryptionText() {
       otherEncryption = inUse
+    }
+    if let content, restartNeeded.isEmpty {
+      restartWarning = RestartWarning.text(for: cluster.configuration, running: content.file)
     }
     if let state = cluster.state, state.quorum != nil {
       var votes = RunningVotes(of: content?.file ?? cluster.configuration, in: state)

@@ -23,6 +23,7 @@ extension Diagnosis {
       note.usualStep = note.steps.first { $0.purpose == nil }
       return note
     }
+    if let note = noteAgainstRestart { findings.append(note) }
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(

@@ -57,6 +57,16 @@ extension Diagnosis {
     return others.allSatisfy { $0.state.bytes == edit.bytes } ? edit : nil
   }
 
+  /// The note against a restart with one of the ``edits``; nil if no harm is known.
+  var noteAgainstRestart: Finding? {
+    for edit in edits where edit.file.isUsable {
+      let running = Configuration(Document(ofClusterNode: edit.running))
+      guard let text = RestartWarning.text(for: edit.file, running: running) else { continue }
+      return Finding(node: nil, cause: Cause(kind: .fileNotLoaded, message: text, isNote: true))
+    }
+    return nil
+  }
+
   /// Returns the finding that stands for the symptoms of the ``editOfAllMembers``; nil for none.
   func findingOfEdit(explaining findings: [Finding]) -> Finding? {
     guard let edit = editOfAllMembers, let observer else { return nil }

@@ -75,6 +75,12 @@ extension ClusterStatus {
         hintLine("to see how to load or discard the edit: \(here: "corosync-edit verify")"),
       ]
     }
+    if let restartWarning {
+      lines += [
+        "warning: \(restartWarning)",
+        hintLine("to apply or discard the edit: \(here: "corosync-edit doctor")"),
+      ]
+    }
     if !restartNeeded.isEmpty {
       lines += [
         "warning: corosync needs a restart on \(list(restartNeeded.map { escaped($0) })) to use "
