@@ -54,6 +54,17 @@ package struct LocalDaemonProcess: Sendable {
   /// True if the daemon reads this file itself.
   package func uses(_ file: ConfigurationFile) -> Bool { realPath == file.realPath }
 
+  /// True if a path names another file in the directory of the daemon's file, or of the shared one.
+  package func hasCopy(at path: String) -> Bool {
+    // A path that can't be resolved is no copy.
+    guard path != "-", let file = try? BoundedFileSystem().resolve(FilePath(path)),
+      file.lastComponent?.string.contains("corosync") == true
+    else { return false }
+    let live = [realPath, Pmxcfs().sharedFile].compactMap(\.self)
+    if live.contains(file) { return false }
+    return live.contains { $0.removingLastComponent() == file.removingLastComponent() }
+  }
+
   /// The path of the daemon's file with all links resolved; nil if it can't be found.
   package var realPath: FilePath? {
     try? ConfigurationFile(path: FilePath(configurationFile)).realPath

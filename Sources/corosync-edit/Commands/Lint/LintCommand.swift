@@ -100,12 +100,20 @@ struct LintCommand: CommandWithConsole {
       result.releases.subtracting([options.release, .next]).max()?.warnIfTooNew(console)
     }
     try reporter.print(result, baseline: baseline, isFix: fix, isDiff: diff)
+    if paths.count == 1, base == nil, format == .text { hintAtDryRun(ofCopy: paths[0]) }
     let refusals = result.repairs.compactMap(\.refusal)
     if !result.failures.isEmpty || refusals.contains(where: \.isFailure) {
       throw ExitStatus.files.code
     }
     let hasDifference = diff && result.repairs.contains { !$0.applied.isEmpty }
     if !result.hasPassed || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
+  }
+
+  /// A copy beside the live file is about to replace it, and a valid file can still be a harmful change.
+  private func hintAtDryRun(ofCopy path: String) {
+    guard LocalDaemonProcess.find()?.hasCopy(at: path) == true else { return }
+    let command: ShellCommand = "corosync-edit apply \(path: path) --dry-run"
+    console.note("hint: to check it against the running cluster too: \(here: command)")
   }
 
   /// The file to check if none is named; throws on a machine that has none.
