@@ -158,7 +158,7 @@ package struct Cause: Sendable, Hashable {
   /// True if the user can fix the problem without a command of ours.
   var isOutside: Bool {
     switch cure {
-    case .byHand, .byHandOr, .returnOfAbsentNodes: true
+    case .byHand, .byHandOr, .wait, .returnOfAbsentNodes: true
     default: false
     }
   }

@@ -29,6 +29,12 @@ enum Cure: Sendable, Hashable {
 
   // MARK: Unfinished changes
 
+  /// A running program will finish the change.
+  case wait
+
+  /// The user decides about a change; to confirm it takes ssh to all members.
+  case confirmOrRollBack(canConfirm: Bool, on: CommandPlace)
+
   /// With nil, any node will do.
   case recover(on: CommandPlace?)
 

@@ -24,7 +24,26 @@ extension Diagnosis {
     {
       findings.append(change)
     }
-    return findings + [findingOfEdit(explaining: findings)].compactMap(\.self)
+    if let edit = findingOfEdit(explaining: findings) { findings.append(edit) }
+    return askingForConfirmation(in: findings)
+  }
+
+  /// Replaces the advice to wait or to recover if the change is waiting for the user.
+  private func askingForConfirmation(in findings: [Finding]) -> [Finding] {
+    guard var request = survey.awaitedConfirmation(here: here ?? named) else { return findings }
+    // A single change leaves nothing unfinished, and scripts run `doctor` before they confirm it.
+    guard findings.contains(where: { $0.cause.kind == .changeUnfinished }) else {
+      request.isNote = true
+      return findings + [Finding(node: nil, cause: request, concerned: Set(labels))]
+    }
+    return findings.map { finding in
+      var finding = finding
+      switch finding.cause.cure {
+      case .wait, .recover: finding.cause = request
+      default: break
+      }
+      return finding
+    }
   }
 
   /// Returns the ``faults`` that concern some machines, or all; one that several see is listed once.

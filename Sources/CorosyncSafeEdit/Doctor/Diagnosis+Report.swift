@@ -82,7 +82,7 @@ extension Diagnosis {
     {
       subjects.removeAll(where: [AddressCheck.subject, HostNameCheck.subject].contains)
     }
-    if hasRecordedMove {
+    if faults.contains(where: { $0.cause.kind == .changeUnfinished }) {
       subjects.removeAll { $0 == UnfinishedChangeCheck.subject }
     }
     let watches = checked.map(\.diagnostics?.watch)

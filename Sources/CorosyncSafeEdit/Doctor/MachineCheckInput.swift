@@ -80,7 +80,7 @@ struct MachineCheckInput {
     steps = plan[machine.label] ?? RepairPlan.MachineSteps(label: machine.label)
     postponed = plan.postponed[machine.label] ?? []
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
-    awaitsGuards = plan.awaitedChange?.cause.cure == .byHand
+    awaitsGuards = plan.awaitedChange?.cause.cure == .wait
     awaitsRecovery = plan.awaitedChange != nil && !awaitsGuards
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked

@@ -227,7 +227,9 @@ extension MachineDiagnostics {
   private static func openChange(in store: ConfigurationStore) -> OpenChange? {
     guard let entry = try? store.openEntries().first else { return nil }
     let isHeld = try? store.journal.isHeldByLivingProcess(entry.id)
-    return OpenChange(id: entry.id.description, isWorkedOn: isHeld == true)
+    return OpenChange(
+      id: entry.id.description, isWorkedOn: isHeld == true,
+      secondsToConfirm: entry.secondsToConfirm(at: store.clock.now()))
   }
 
   private static func openSeries(of live: StoreAndDaemon) -> OpenSeries? {

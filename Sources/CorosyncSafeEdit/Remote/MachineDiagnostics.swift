@@ -37,6 +37,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
 
     /// True if a running program will finish or undo the change.
     let isWorkedOn: Bool
+
+    /// The time until it is rolled back; nil unless it is waiting for confirmation.
+    var secondsToConfirm: Int?
   }
 
   /// A series of changes, such as the move of a link, that is not finished.

@@ -53,7 +53,8 @@ enum UnfinishedChangeCheck: MachineCheck {
     }
     if let job = jobs.first(where: { $0.job.process != nil })?.job {
       return Cause(
-        kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished")
+        kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished",
+        cure: .wait)
     }
     return (jobs.first(where: \.canResume) ?? jobs.first).map { node, job, _ in
       Cause(kind: .changeUnfinished, message: "\(job)", cure: .recover(on: machine.place(of: node)))
@@ -72,7 +73,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     return Cause(
       kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
       advice: series.isWorkedOn ? "try again when it has finished" : nil,
-      cure: series.isWorkedOn ? .byHand : .recover(on: machine.place(of: node)))
+      cure: series.isWorkedOn ? .wait : .recover(on: machine.place(of: node)))
   }
 }
 

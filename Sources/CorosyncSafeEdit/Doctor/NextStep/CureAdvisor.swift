@@ -7,10 +7,12 @@ enum CureAdvisor {
   /// There are none for work by hand, nor for work that has a planner of its own.
   static func steps(for cure: Cure) -> [AdvisedStep] {
     switch cure {
-    case .byHand, .returnOfAbsentNodes, .postponed: []
+    case .byHand, .wait, .returnOfAbsentNodes, .postponed: []
     case .repair, .repairWithoutAbsentNodes, .move, .unloadedEdit: []
     case .byHandOr(let alternative): steps(for: alternative)
 
+    case .confirmOrRollBack(let canConfirm, let place):
+      deciding(canConfirm: canConfirm).map { $0.on(place) }
     case .recover(let place): [AdvisedStep(.recovery, "corosync-edit recover").on(place)]
     case .startForRecovery(let start, let source, let place):
       [starting(with: start, fileFrom: source).on(place)]
@@ -52,6 +54,12 @@ enum CureAdvisor {
     case .lowerExpectedVotes(let votes, let uncastVotes, let objections, let place):
       [expecting(votes, uncastVotes: uncastVotes).overriding(objections).on(place)]
     }
+  }
+
+  private static func deciding(canConfirm: Bool) -> [AdvisedStep] {
+    let confirm = AdvisedStep(.recovery, "corosync-edit confirm", purpose: "to keep the change")
+    let rollback = AdvisedStep(.recovery, "corosync-edit rollback", purpose: "to roll it back now")
+    return canConfirm ? [confirm, rollback] : [rollback]
   }
 
   // MARK: Files

@@ -75,14 +75,16 @@ struct NextStepChooser {
 
   private func recovery() -> Verdict {
     let unfinished = causes { $0.kind == .changeUnfinished }
-    guard let step = unfinished.flatMap(\.steps).first else { return .heldBack() }
+    guard let steps = unfinished.map(\.steps).first(where: { !$0.isEmpty }) else {
+      return .heldBack()
+    }
     // A move only goes forward, and would fail just as it did.
     if unfinished.contains(where: \.isOfRecordedMove),
       !causes(where: { $0.has(.ofNetwork) }).isEmpty
     {
       return .heldBack()
     }
-    return .accepted(.run(step), solving: unfinished)
+    return .accepted(.offering(steps), solving: unfinished)
   }
 
   // MARK: Moves

@@ -12,7 +12,8 @@ extension Survey {
         cause = Cause(
           kind: .changeUnfinished,
           message: "a change is in progress, or is waiting for confirmation",
-          advice: "try again when it has finished: see \(here: "corosync-edit status")")
+          advice: "try again when it has finished: see \(here: "corosync-edit status")", cure: .wait
+        )
       case .unconfirmed where machine.isQuorate:
         cause = Cause(
           kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
@@ -22,6 +23,23 @@ extension Survey {
       return DoctorReport.Finding(node: machine.label, cause: cause)
     }
     return nil
+  }
+
+  /// Returns the cause if a change is waiting for confirmation; `here` is the preferred machine.
+  func awaitedConfirmation(here: String?) -> Cause? {
+    // A job takes the user's decision itself.
+    if possibleNodes.contains(where: { $0.state.job != nil }) { return nil }
+    var waiting = possibleNodes.filter { $0.diagnostics?.openChange?.secondsToConfirm ?? 0 > 0 }
+    waiting.prefer { $0.label == here }
+    guard let machine = waiting.first, machine.runsOwnCluster,
+      let change = machine.diagnostics?.openChange, let seconds = change.secondsToConfirm
+    else { return nil }
+    let canConfirm = partition(of: machine).unreachedMembers.isEmpty
+    return Cause(
+      kind: .changeUnfinished,
+      message:
+        "change \(escaped(change.id)) will be rolled back in \(seconds) s unless you confirm it",
+      cure: .confirmOrRollBack(canConfirm: canConfirm, on: machine.place))
   }
 
   /// Returns a member without ssh if only that could tell the right file or key; nil otherwise.

@@ -247,7 +247,11 @@ extension Survey {
 
 extension Diagnosis {
   /// The faults and notes; only the change that the repair has to wait for, if there is one.
-  fileprivate var repairFindings: [Finding] { plan.awaitedChange.map { [$0] } ?? faults() }
+  fileprivate var repairFindings: [Finding] {
+    guard var change = plan.awaitedChange else { return faults() }
+    if let request = survey.awaitedConfirmation(here: named) { change.cause = request }
+    return [change]
+  }
 
   /// True if no fault remains that costs a member or a vote.
   fileprivate var isHealthy: Bool {
