@@ -177,6 +177,8 @@ extension TargetFile {
   }
 
   private func warningAboutOpenSeries() throws -> [String] {
+    // While the last step waits for confirmation, `recover` is refused.
+    if try dryRunEditor().unconfirmedEntry() != nil { return [] }
     do {
       try dryRunEditor().refuseDuringSeries()
       return []
