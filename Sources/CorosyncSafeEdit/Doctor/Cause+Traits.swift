@@ -121,7 +121,8 @@ extension Cause.Kind {
 
     // Problems that only matter later.
     case .notAsked: [.explainsShortfall, .ofUnaskedMachine]
-    case .repairPending, .outsideService, .keyExposed, .clockWrong, .releaseOld, .notAtBoot,
+    case .checkFailed, .repairPending, .outsideService, .keyExposed, .clockWrong, .releaseOld,
+      .notAtBoot,
       .pastLoss:
       []
     case .fileNotLoaded, .versionNotLoaded: [.ofFiles, .symptomOfEdit, .endedByMove]

@@ -94,6 +94,7 @@ package struct Cause: Sendable, Hashable {
 
     // Problems that only matter later.
     case notAsked = "not-asked"
+    case checkFailed = "check-failed"
     case repairPending = "repair-pending"
     case outsideService = "outside-service"
     case fileNotLoaded = "file-not-loaded"

@@ -62,6 +62,9 @@ struct Consequence: Sendable {
     .init({ $0.cure == .returnOfAbsentNodes }, of: trait(.ofNetwork), .anywhere),
     .init(kind(.repairPending), of: { $0.isRepairable && $0.kind != .repairPending }, .anywhere),
     .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
+
+    // Most faults make some reads fail; alone, a failed read must not pass for an all-clear.
+    .init(kind(.checkFailed), of: { $0.kind != .checkFailed }, .anywhere),
   ]
 
   /// Returns the findings that no other one explains.

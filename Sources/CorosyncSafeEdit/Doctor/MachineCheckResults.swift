@@ -26,8 +26,17 @@ package struct MachineCheckResults: Sendable {
   /// Checks a machine; `obstacle` is the plan's reason to leave a fault there.
   init(_ machine: MachineCheckInput, obstacle: Cause?) {
     for check in Self.checks {
+      let failure = machine.diagnostics?.failedReads?[check.subject]
+      if let failure {
+        causes.append(
+          Cause(
+            kind: .checkFailed,
+            message:
+              "\(check.subject) could not be checked: \(printable(failure, asOneLine: true))",
+            advice: "try again; if it persists, check that machine's load and its logs"))
+      }
       guard case .found(let found) = check.check(machine) else { continue }
-      if found.isEmpty { sound.append(check.subject) }
+      if found.isEmpty, failure == nil { sound.append(check.subject) }
       causes += found
     }
     causes += [obstacle].compactMap(\.self) + machine.steps.causes + machine.postponed

@@ -50,12 +50,14 @@ extension MachineDiagnostics {
     if isRunning, machine.cluster != nil {
       diagnostics.readQuorum(loaded)
       machine.workloads = .known(.here())
-      diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
+      diagnostics.keysForRestart = diagnostics.read(for: PendingRestartCheck.self) {
+        try live?.editor().pendingRestart()?.keys
+      }
       if let loaded, let daemon = RealMachineEnvironment().daemon {
         diagnostics.readPingTimers(of: loaded, on: daemon)
       }
       diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
-      diagnostics.proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
+      diagnostics.readPmxcfsMembership(of: machine)
     }
 
     let logStart = LocalDateTime(seconds: LocalDateTime.now.seconds - logAge)
@@ -95,22 +97,45 @@ extension MachineDiagnostics {
     return diagnostics
   }
 
-  /// Returns nil if the file is missing or pmxcfs is dead, which other checks report.
-  private func openStore() -> StoreAndDaemon? {
+  /// Returns a fact that a check needs; if it can't be read, notes the reason and returns nil.
+  private mutating func read<Fact>(for check: any MachineCheck.Type, _ fact: () throws -> Fact?)
+    -> Fact?
+  {
+    do {
+      return try fact()
+    } catch {
+      var failures = failedReads ?? [:]
+      failures[check.subject] = Objection(error).message
+      failedReads = failures
+      return nil
+    }
+  }
+
+  private mutating func openStore() -> StoreAndDaemon? {
     if proxmox?.isDead == true { return nil }
-    return try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+    return read(for: UnfinishedChangeCheck.self) {
+      try StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+    }
+  }
+
+  private mutating func readPmxcfsMembership(of machine: MachineState) {
+    proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
+    guard proxmox != nil, proxmox?.absence == nil, let node = machine.nodeID else { return }
+    let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
+    proxmox?.hasLeftCluster = left?.contains(node)
   }
 
   mutating func readRecords(of live: StoreAndDaemon) {
-    openChange = Self.openChange(in: live.store)
-    openSeries = Self.openSeries(of: live)
+    openChange = read(for: UnfinishedChangeCheck.self) { try Self.openChange(in: live.store) }
+    openSeries = read(for: UnfinishedChangeCheck.self) { try Self.openSeries(of: live) }
     unreadableRecords = Self.unreadableRecords(in: live.store)
   }
 
   mutating func readPingTimers(of file: Configuration, on daemon: any ClusterRuntime) {
-    // Another check reports a daemon that does not answer.
-    let failures = try? PingTimerVerifier.failures(
-      of: file, on: daemon, toleratingOneNode: true, within: LocalDaemonProcess.askLimit)
+    let failures = read(for: PingTimerCheck.self) {
+      try PingTimerVerifier.failures(
+        of: file, on: daemon, toleratingOneNode: true, within: LocalDaemonProcess.askLimit)
+    }
     let links: [UInt8] = (failures ?? []).compactMap { failure in
       if case .pingsDiffer(let link) = failure { link.rawValue } else { nil }
     }
@@ -160,11 +185,13 @@ extension MachineDiagnostics {
   }
 
   private mutating func readQuorum(_ file: Configuration?) {
-    daemon = try? QuorumOfDaemon.here()
+    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
     if daemon?.quorum?.isQuorate == false {
       resourceManager = Workloads.manager(in: WorkloadFileReader())
     }
-    outdatedDeviceSettings = file.flatMap(Self.outdatedDeviceSettings(besides:))
+    outdatedDeviceSettings = read(for: DeviceCheck.self) {
+      try file.flatMap(Self.outdatedDeviceSettings(besides:))
+    }
     if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
       probeHost(of: device.net)
     }
@@ -181,11 +208,9 @@ extension MachineDiagnostics {
     isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
   }
 
-  private static func outdatedDeviceSettings(besides file: Configuration) -> [String]? {
-    // Another check reports a corosync-qdevice that does not run or answer.
-    guard let device = file.quorum.device, let status = try? QdeviceStatusReader.status() else {
-      return nil
-    }
+  private static func outdatedDeviceSettings(besides file: Configuration) throws -> [String]? {
+    guard let device = file.quorum.device else { return nil }
+    let status = try QdeviceStatusReader.status()
     let clauses = DeviceSettingsToShow(device, in: file).differences(from: status).map {
       "\($0.key) \(redacted($0.running)) instead of \(redacted($0.file))"
     }
@@ -224,21 +249,19 @@ extension MachineDiagnostics {
     }
   }
 
-  private static func openChange(in store: ConfigurationStore) -> OpenChange? {
-    guard let entry = try? store.openEntries().first else { return nil }
-    let isHeld = try? store.journal.isHeldByLivingProcess(entry.id)
+  private static func openChange(in store: ConfigurationStore) throws -> OpenChange? {
+    guard let entry = try store.openEntries().first else { return nil }
+    let isHeld = try store.journal.isHeldByLivingProcess(entry.id)
     return OpenChange(
-      id: entry.id.description, isWorkedOn: isHeld == true,
+      id: entry.id.description, isWorkedOn: isHeld,
       secondsToConfirm: entry.secondsToConfirm(at: store.clock.now()))
   }
 
-  private static func openSeries(of live: StoreAndDaemon) -> OpenSeries? {
-    // A failure shows in `unreadableRecords`.
-    let open = try? live.store.journal.openSeries(of: live.store.file.realPath)
-    guard let open, !open.isEmpty else { return nil }
+  private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {
+    if try live.store.journal.openSeries(of: live.store.file.realPath).isEmpty { return nil }
     var options = EditOptions()
     options.isDryRun = true
-    do {
+    do throws(SafeEditError) {
       try live.editor(options).refuseDuringSeries()
       return nil
     } catch {
@@ -247,7 +270,7 @@ extension MachineDiagnostics {
       case .seriesElsewhere: OpenSeries(description: error.seriesProgress, isOwn: false)
       case .seriesBusy(let series):
         OpenSeries(description: "\"\(series.plan.purpose)\" is in progress", isWorkedOn: true)
-      default: nil
+      default: throw error
       }
     }
   }

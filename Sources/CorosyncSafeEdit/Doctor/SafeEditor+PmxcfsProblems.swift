@@ -16,10 +16,24 @@ extension SafeEditor {
     }
     // A pmxcfs outside the cluster knows nothing about the other nodes.
     if let own = ownPmxcfsFault() { return [problem(own, on: nil)] + reported }
-    guard others.isEmpty, running.state.quorum?.isQuorate == true else { return reported }
-    return membersWithoutPmxcfs(in: running.configuration).map {
-      problem("its corosync is a member, but its pmxcfs is not in the cluster", on: $0)
+    guard running.state.quorum?.isQuorate == true else { return reported }
+    var problems = reported
+    if others.isEmpty {
+      problems += membersWithoutPmxcfs(in: running.configuration).map {
+        problem("its corosync is a member, but its pmxcfs is not in the cluster", on: $0)
+      }
     }
+    guard ProxmoxMembers.here() != nil else { return problems }
+    do {
+      let left = try PmxcfsGroups.unsynchronizedNodes(among: running.state.joinedIDs)
+      for node in running.configuration.nodes(in: left) {
+        let isOwn = node.id?.value == running.state.localNode
+        problems.append(problem(PmxcfsState.Absence.left.message, on: isOwn ? nil : node.label))
+      }
+    } catch {
+      problems.append(problem("pmxcfs could not be checked: \(error)", on: nil))
+    }
+    return problems
   }
 
   /// Returns the labels of the other members that run Proxmox VE, and are offline in pmxcfs.

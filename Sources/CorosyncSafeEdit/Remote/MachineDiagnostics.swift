@@ -151,6 +151,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// All machines get it at once, so the differences between these times are those of the clocks.
   var requestTime = 0.0
 
+  /// The reasons why facts could not be read, by the subjects of their checks; nil if there are none.
+  var failedReads: [String: String]?
+
   /// The names in the protocol; a property that is missing here is not sent.
   private enum CodingKeys: String, CodingKey {
     case daemon = "sight"
@@ -158,7 +161,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
-    case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings
+    case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
   }
 }

@@ -38,6 +38,7 @@ extension MachineDiagnostics {
   func unboundLinks(of file: Configuration) -> [LinkNumber] {
     // knet opens a socket only for a peer.
     guard file.nodes.count > 1 else { return [] }
+    guard failedReads?[PendingRestartCheck.subject] == nil else { return [] }
     // A daemon with other ports has not restarted since they were changed.
     guard file.totem.transport == .knet, let boundPorts, portHolders.isEmpty,
       boundPorts.isSubset(of: file.links.map(file.port)), keysForRestart == nil

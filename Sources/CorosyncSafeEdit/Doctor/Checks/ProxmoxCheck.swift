@@ -43,7 +43,11 @@ enum ProxmoxCheck: MachineCheck {
       if proxmox.file != nil, machine.runsWithoutClusterName { return namelessCluster(machine) }
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
       return .found([standalone(machine, stop: stop, start: start)])
-    case .notJoined:
+    case .left where diagnostics.folderFaults.contains { $0.kind == .full }:
+      return .problem(
+        .pmxcfsNotJoined, absence.message,
+        advice: "free disk space first, or pmxcfs won't start again")
+    case .notJoined, .left:
       if let unusable { return .found(waiting(.pmxcfsNotJoined, absence, for: unusable)) }
       return .problem(
         .pmxcfsNotJoined, absence.message, commands: isService ? [restart] : [stop, start])

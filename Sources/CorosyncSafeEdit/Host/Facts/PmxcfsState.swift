@@ -39,6 +39,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// True if `/etc/pve/nodes` has no directory for the host name; nil means false.
   var lacksOwnDirectory: Bool?
 
+  /// True if pmxcfs gets no files any more: see ``PmxcfsGroups``; nil means false.
+  var hasLeftCluster: Bool?
+
   /// The time that pmxcfs gets to join a corosync that has just started; it tries every 5 seconds.
   static let joinLimit = Duration.seconds(15)
 
@@ -127,7 +130,7 @@ extension PmxcfsState {
     case dead, stopped
     /// pmxcfs was started with `-l`, as this process.
     case forcedLocal(Int32)
-    case standalone, notJoined
+    case standalone, notJoined, left
 
     /// The reason, as one clause.
     var message: String {
@@ -137,6 +140,7 @@ extension PmxcfsState {
       case .forcedLocal: "pmxcfs is running in local mode (pmxcfs -l)"
       case .standalone: "pmxcfs is running in local mode, so /etc/pve is not that of the cluster"
       case .notJoined: "corosync has quorum, but pmxcfs has not joined the cluster"
+      case .left: "pmxcfs has left the cluster, so /etc/pve gets no updates, and writes to it hang"
       }
     }
   }
@@ -150,6 +154,7 @@ extension PmxcfsState {
     if !isMounted { return .stopped }
     if let localProcess { return .forcedLocal(localProcess) }
     if isStandalone == true { return .standalone }
+    if hasLeftCluster == true { return .left }
     return failsToJoin == true ? .notJoined : nil
   }
 }

@@ -1,0 +1,55 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The members of the two process groups of pmxcfs, as corosync-cpgtool(8) lists them.
+///
+/// A pmxcfs that fails to write its database leaves the group for files until it is restarted.
+/// `/etc/pve/.members` does not show that, because it follows the group for status.
+struct PmxcfsGroups {
+  private var ofFiles: Set<NodeID> = []
+  private var ofStatus: Set<NodeID> = []
+
+  /// Reads the name of each group, and below it an indented line "PID NODEID (…)" for each member.
+  init(listing: String) {
+    var group: Substring = ""
+    for line in listing.split(separator: "\n") {
+      guard line.first?.isWhitespace == true else {
+        group = line
+        continue
+      }
+      let words = line.split(whereSeparator: \.isWhitespace)
+      guard words.count > 1, let number = UInt32(words[1]) else { continue }
+      if group.hasPrefix("pve_dcdb_v") { ofFiles.insert(NodeID(rawValue: number)) }
+      if group.hasPrefix("pve_kvstore_v") { ofStatus.insert(NodeID(rawValue: number)) }
+    }
+  }
+
+  /// The nodes whose pmxcfs is connected to corosync, but gets no files.
+  var unsynchronized: Set<NodeID> { ofStatus.subtracting(ofFiles) }
+
+  /// Returns those of some members that stay ``unsynchronized``; throws if corosync can't be asked.
+  static func unsynchronizedNodes(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
+    var suspects = members
+    // A pmxcfs that is joining tries each group every 5 seconds.
+    _ = try SystemClock().poll(every: .milliseconds(500), within: .seconds(6)) {
+      () throws(Objection) -> Bool? in
+      suspects.formIntersection(try here().unsynchronized)
+      return suspects.isEmpty ? true : nil
+    }
+    return suspects
+  }
+
+  private static func here() throws(Objection) -> PmxcfsGroups {
+    let result: ExternalProgram.Result
+    do {
+      result = try ExternalProgram("corosync-cpgtool", []).run()
+    } catch {
+      throw Objection(error)
+    }
+    guard result.isSuccess else {
+      throw Objection(
+        message: "corosync-cpgtool failed: \(escaped(result.lastError ?? "no message"))")
+    }
+    return PmxcfsGroups(listing: result.text)
+  }
+}
