@@ -66,7 +66,11 @@ extension Diagnosis {
   private func withSharers(_ finding: Finding) -> Finding {
     let labels = Set(faults.filter { $0.cause.kind == finding.cause.kind }.compactMap(\.node))
     var finding = finding
-    if labels.count > 1 { finding.sharers = labels }
+    guard labels.count > 1 else { return finding }
+    finding.sharers = labels
+    // What all machines report alike is a fault of the cluster, and needs no names.
+    let alike = faults.filter { $0.cause.message == finding.cause.message }.compactMap(\.node)
+    finding.namedSubjects = alike.count < machines.count ? alike : []
     return finding
   }
 

@@ -30,6 +30,7 @@ extension Diagnosis {
       findings.map { $0.seen(from: here) }, next: next, notAsked: missing.compactMap(\.failure),
       soundSubjects: soundSubjects(on: shown), machineCount: shown.count { results[$0] != nil },
       history: since == nil ? nil : history)
+    report.summary = QuorumSummary(self)?.description
     // The faults of the network come first if other work has to wait for them.
     if !plan.cutOff.isEmpty || hasRecordedMove {
       let causes = report.causes
@@ -84,6 +85,9 @@ extension Diagnosis {
     }
     if faults.contains(where: { $0.cause.kind == .changeUnfinished }) {
       subjects.removeAll { $0 == UnfinishedChangeCheck.subject }
+    }
+    if QuorumSummary(self)?.hasOneQuorum != true {
+      subjects.removeAll(where: [QuorumCheck.subject, PacemakerCheck.subject].contains)
     }
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }

@@ -14,6 +14,16 @@ public struct DoctorReport: Sendable, Encodable {
     /// The labels of all machines that have the problem, if it is listed once for several.
     var sharers: Set<String> = []
 
+    /// The ``subjects`` if they don't follow from ``node``.
+    var namedSubjects: [String]?
+
+    /// The labels that precede the message in the text; a message about the network names its own.
+    var subjects: [String] {
+      if let namedSubjects { return namedSubjects }
+      guard let node, concerned.isEmpty else { return [] }
+      return [node]
+    }
+
     /// The commands of the next step if that solves the problem, and the one that needs no choice.
     var steps: [AdvisedStep] = []
     var usualStep: AdvisedStep?
@@ -47,7 +57,7 @@ public struct DoctorReport: Sendable, Encodable {
       return isBlocking || cause.has(.costsQuorum) || cause.has(.costsPmxcfs)
     }
 
-    private var severity: String {
+    var severity: String {
       if cause.isNote { return "note" }
       return isBlocking ? "error" : "warning"
     }
@@ -60,7 +70,7 @@ public struct DoctorReport: Sendable, Encodable {
     }
 
     /// The way to fix the problem by hand, as a line below it; nil if there is none.
-    private var hint: String? {
+    func hint(on node: String?) -> String? {
       if cause.commands.isEmpty { return cause.advice.map { "hint: \($0)" } }
       let place = (cause.place ?? node).map { " on \(escaped($0))" } ?? ""
       return "run\(place): \(ShellCommand(inOrder: cause.commands))"
@@ -69,7 +79,7 @@ public struct DoctorReport: Sendable, Encodable {
     /// The commands or the advice, as one clause; nil for a note that has neither.
     var remedy: String? {
       if let usualStep { return usualStep.clause }
-      if !cause.commands.isEmpty { return hint }
+      if !cause.commands.isEmpty { return hint(on: node) }
       return cause.isNote && cause.advice == nil && steps.isEmpty ? nil : advice
     }
 
@@ -84,12 +94,6 @@ public struct DoctorReport: Sendable, Encodable {
 
     /// The problem and what to do about it, as one line.
     public var description: String { headline + (remedy.map { "; \($0)" } ?? "") }
-
-    /// The problem, and below it what to do by hand; only a note has its steps there too.
-    package var lines: [String] {
-      let offers = cause.isNote ? steps.flatMap(\.lines) : []
-      return [headline] + (cause.details + [hint].compactMap(\.self) + offers).map { "  \($0)" }
-    }
 
     /// Returns this finding with the commands of the next step, if that solves it.
     func solved(by next: NextStep) -> Finding {
@@ -106,6 +110,7 @@ public struct DoctorReport: Sendable, Encodable {
     /// Returns this finding as it is printed on a machine.
     func seen(from here: String?) -> Finding {
       var finding = self
+      finding.namedSubjects = subjects
       if node == here { finding.node = nil }
       if node == here, cause.place == here { finding.cause.place = nil }
       return finding
@@ -129,6 +134,9 @@ public struct DoctorReport: Sendable, Encodable {
   ///
   /// A node that should have been examined and could not be asked is a problem, too.
   public internal(set) var causes: [Finding]
+
+  /// The quorum and the missing nodes in one line; nil if no machine knows a cluster.
+  package internal(set) var summary: String?
 
   /// The things that are worth knowing, and are no problems.
   package internal(set) var notes: [Finding]

@@ -34,7 +34,7 @@ extension RepairOutcome {
   }
 
   fileprivate var lines: [String] {
-    var lines = losses.map { "error: \($0)" } + remaining.flatMap(\.lines)
+    var lines = losses.map { "error: \($0)" } + remaining.lines
     for (node, paths) in backups.sorted(by: { $0.key < $1.key }) {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }
     }

@@ -99,7 +99,10 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
       case .invalidNode: throw ValidationError(error.description)
       }
     }
-    if console.format == .text { console.note(report.unmentioned.notCheckedLines) }
+    if console.format == .text {
+      if let summary = report.summary { console.output(summary) }
+      console.note(report.unmentioned.notCheckedLines)
+    }
     try console.print(report, report.lines)
     if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }

@@ -8,7 +8,7 @@ extension DoctorReport {
     "release": "version",
   ]
 
-  /// The report as text.
+  /// The report as text, without its ``summary``.
   var lines: [String] {
     var lines: [String] = []
     if let history { lines += history.lines + [""] }
@@ -16,7 +16,7 @@ extension DoctorReport {
       let verdict = history == nil ? "no problems found" : "no current problems found"
       lines.append("\(verdict) on \(counted(machineCount, "node"))")
     }
-    lines += causeLines + notes.flatMap(\.lines)
+    lines += causeLines + notes.lines
     if isPlanNext { lines += plan?.lines(showsDifferences: false) ?? [] }
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
@@ -30,9 +30,9 @@ extension DoctorReport {
     let refused = notAsked.filter { node in
       node.refusedLogin != nil && causes.contains { $0.isNotChecked && $0.node == node.label }
     }
-    guard let login = RefusedLoginText(refused) else { return causes.flatMap(\.lines) }
+    guard let login = RefusedLoginText(refused) else { return causes.lines }
     let labels = Set<String?>(refused.map(\.label))
     let others = causes.filter { !($0.isNotChecked && labels.contains($0.node)) }
-    return others.flatMap(\.lines) + ["warning: \(login.problem)"] + login.hints
+    return others.lines + ["warning: \(login.problem)"] + login.hints
   }
 }

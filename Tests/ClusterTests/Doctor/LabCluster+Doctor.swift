@@ -36,8 +36,10 @@ extension LabCluster {
 }
 
 extension CommandResult {
-  /// The first line that `doctor` has printed, with the indented remedy below it.
-  var firstFinding: String { Self.paragraph(startingAt: lines[...]) }
+  /// The first fault or note that `doctor` has printed, with the indented remedy below it.
+  var firstFinding: String {
+    Self.paragraph(startingAt: lines.drop { !$0.starts(with: /error:|warning:|note:/) })
+  }
 
   /// The next step that `doctor` has printed; empty if there is none.
   var nextStep: String { Self.paragraph(startingAt: lines.drop { !$0.hasPrefix("next step") }) }

@@ -9,7 +9,7 @@ struct LinkFaultText {
   var finding: DoctorReport.Finding {
     DoctorReport.Finding(
       node: hub.flatMap { $0.isHere ? nil : $0.label }, cause: cause,
-      concerned: Set(ends.map(\.label)))
+      concerned: Set(ends.map(\.label)), namedSubjects: hub?.subjects)
   }
 
   private var cause: Cause {

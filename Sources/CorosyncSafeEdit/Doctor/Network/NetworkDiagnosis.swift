@@ -39,7 +39,9 @@ struct NetworkDiagnosis {
     for node in picture.nodes {
       guard let cause = cause(node) else { continue }
       findings.append(
-        .init(node: node.isHere ? nil : node.label, cause: cause, concerned: [node.label]))
+        .init(
+          node: node.isHere ? nil : node.label, cause: cause, concerned: [node.label],
+          namedSubjects: node.subjects))
       picture.nodes.removeAll { $0.id == node.id }
     }
   }
@@ -154,7 +156,10 @@ struct NetworkDiagnosis {
       return
     }
     let cause = IsolationText(own: own, others: silent).cause
-    findings.append(.init(node: nil, cause: cause, concerned: Set(whole.nodes.map(\.label))))
+    findings.append(
+      .init(
+        node: nil, cause: cause, concerned: Set(whole.nodes.map(\.label)),
+        namedSubjects: own.subjects))
   }
 
   // MARK: The whole cluster

@@ -30,6 +30,9 @@ struct NetworkMeasurements {
 
     /// The name for messages.
     var name: String { escaped(label) }
+
+    /// The label before a message that calls the node "this machine"; empty for other nodes.
+    var subjects: [String] { isHere ? [label] : [] }
   }
 
   /// Two nodes on one link, with what each has seen of the other.

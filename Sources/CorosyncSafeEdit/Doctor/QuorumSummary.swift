@@ -1,0 +1,94 @@
+import CorosyncConf
+
+/// The state of a surveyed cluster in one line, in the words of `status`.
+struct QuorumSummary: CustomStringConvertible {
+  private let survey: Survey
+  private let file: Configuration
+
+  /// The machines of the cluster whose corosync has answered, or is known to be stopped.
+  private let witnesses: [SurveyedMachine]
+
+  /// The machine whose view is shown: a quorate one, or else one of the largest partition.
+  private let speaker: SurveyedMachine?
+
+  /// Returns nil if no machine knows a cluster.
+  init?(_ diagnosis: Diagnosis) {
+    survey = diagnosis.survey
+    let nodes = diagnosis.machines.filter { [.own, .blank].contains($0.kinship) }
+    witnesses = nodes.filter { $0.state.cluster != nil || !$0.state.isRunning }
+    var running = witnesses.filter { machine in
+      machine.kinship == .own && machine.state.cluster != nil && !machine.runsExample
+    }
+    running.prefer { !$0.hasStaleCopy }
+    running.prefer { $0.state.cluster?.isQuorate == true }
+    if let partition = survey.quoratePartitions.first { running.prefer(where: partition.contains) }
+    speaker = running.max { $0.memberIDs.count < $1.memberIDs.count }
+    let known = diagnosis.plan.target?.file ?? nodes.flatMap(\.configurations).first
+    guard let file = speaker?.configurations.first ?? known else { return nil }
+    self.file = file
+  }
+
+  /// True if exactly one partition is known to be quorate.
+  var hasOneQuorum: Bool {
+    speaker?.state.cluster?.isQuorate == true && survey.quoratePartitions.count < 2
+  }
+
+  var description: String {
+    let name = file.totem.clusterName.map { redacted($0.value) } ?? "cluster"
+    if witnesses.isEmpty { return "\(name): state unknown: no corosync could be queried" }
+    guard speaker != nil || areAllAsked else {
+      return "\(name): state unknown: the cluster is not running on \(namesOfWitnesses)"
+    }
+    let state = survey.quoratePartitions.count > 1 ? splitBrain : membership
+    return "\(name): \(state)" + (areAllAsked ? "" : " (as seen from \(namesOfWitnesses))")
+  }
+
+  private var areAllAsked: Bool {
+    Set(witnesses.map(\.label)).isSuperset(of: file.nodes.map(\.label))
+  }
+  private var namesOfWitnesses: String { list(witnesses.map { escaped($0.label) }) }
+
+  private var membership: String {
+    let members = speaker?.memberIDs ?? []
+    let all = counted(file.nodeIDs.union(members).count, "node")
+    let state = "\(quorum), \(members.count) of \(all) online"
+    return members.isEmpty ? state : state + missing(from: members)
+  }
+
+  private var quorum: String {
+    guard let speaker else { return "NOT quorate" }
+    if let daemon = speaker.diagnostics?.daemon, daemon.quorum == nil {
+      return "no quorum provider"
+    }
+    guard let isQuorate = speaker.state.cluster?.isQuorate else { return "quorum unknown" }
+    return isQuorate ? "quorate" : "NOT quorate"
+  }
+
+  private func missing(from members: Set<NodeID>) -> String {
+    let names = file.nodes(in: file.nodeIDs.subtracting(members)).map { escaped($0.label) }
+    return names.isEmpty ? "" : "; missing: \(list(names))"
+  }
+
+  private var splitBrain: String {
+    let partitions = survey.quoratePartitions
+    let sides = partitions.map { partition in
+      let labels = partition.machines.map(\.label) + partition.unreachedMembers
+      return "[\(labels.map { escaped($0) }.joined(separator: ", "))]"
+    }
+    var state = "SPLIT BRAIN, \(partitions.count) partitions are quorate: \(list(sides))"
+    state += missing(from: Set(partitions.flatMap(\.ids)))
+    let twice = resources(runningInSeveralOf: partitions).sorted().map { escaped($0) }
+    return twice.isEmpty ? state : "\(state); running twice: \(list(twice))"
+  }
+
+  private func resources(runningInSeveralOf partitions: [Partition]) -> Set<String> {
+    var seen: Set<String> = []
+    var repeated: Set<String> = []
+    for partition in partitions {
+      let active = partition.machines.flatMap(\.activeResources)
+      repeated.formUnion(seen.intersection(active))
+      seen.formUnion(active)
+    }
+    return repeated
+  }
+}
