@@ -42,8 +42,14 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
   public static func all(in output: String, on desk: String) -> [NamedCause] {
     let finding = /(?m)^(?:error:|warning:|note:(?=.* could not be checked)) (.*)(\n  hint: .*)?/
     return output.matches(of: finding).flatMap { match in
-      causes(in: match.1, hint: match.2 ?? "", on: desk)
+      messages(forEachMachineIn: match.1).flatMap { causes(in: $0, hint: match.2 ?? "", on: desk) }
     }
+  }
+
+  /// Splits "node1, node2: TEXT", so that the claim is checked on each of the machines.
+  private static func messages(forEachMachineIn entry: Substring) -> [Substring] {
+    guard let match = entry.wholeMatch(of: /(\w+(?:, \w+)+): (.*)/) else { return [entry] }
+    return match.1.split(separator: ", ").map { "\($0): \(match.2)" }
   }
 
   private static func causes(in message: Substring, hint: Substring, on desk: String)
