@@ -135,6 +135,9 @@ package struct Cause: Sendable, Hashable {
   /// The link that it concerns; nil if it concerns none, or several.
   var link: LinkNumber?
 
+  /// True if the machine still reaches some nodes on that link, through other NICs.
+  var sparesSomePeers = false
+
   /// The lines that show the problem, such as those of an edit.
   var details: [String] = []
 

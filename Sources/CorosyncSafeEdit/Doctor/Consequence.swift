@@ -54,7 +54,7 @@ struct Consequence: Sendable {
     .init(kind(.nameUnknown, .fileRefused, .nodeUnknown), of: kind(.nameServerDown), .sameMachine),
     .init(kind(.nodePaused), of: trait(.ofNameServer), .sameMachine),
     .init(kind(.noRoute), of: kind(.interfaceDown, .cableOut), .sameLink),
-    .init({ $0.isOfDeadNode }, of: trait(.ofOwnLink), .everyLink),
+    .init({ $0.isOfDeadNode }, of: { $0.has(.ofOwnLink) && !$0.sparesSomePeers }, .everyLink),
     .init(kind(.portFiltered), of: kind(.addressOutdated), .sameMachine),
     .init(kind(.bigFramesLost), of: kind(.mtuDiffers), .anywhere),
 

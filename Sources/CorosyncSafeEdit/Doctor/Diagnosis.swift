@@ -45,6 +45,7 @@ struct Diagnosis {
   init(
     _ survey: Survey, _ goal: RepairGoal = RepairGoal(), here: String? = nil, named: String? = nil
   ) {
+    let survey = survey.explainingRefusedLogins()
     let plan = RepairPlanner.plan(for: survey, goal)
     self.named = named
     self.survey = survey

@@ -80,14 +80,15 @@ extension MachineDiagnostics {
     func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
     let services = SystemdUnitState.all()
     let installer = ["apt", "dnf", "zypper"].first { isInstalled($0) }
+    let hasLockFile = exists("/run/corosync.pid")
     var diagnostics = MachineDiagnostics(
       time: 0, release: Release.installed()?.description, manager: .here, installer: installer,
       firewall: .here, services: services, interfaces: NetworkInterface.all(), names: names,
       process: process, isStopped: isStopped, folderFaults: folderFaults(file), portHolders: [],
       hasDeviceCertificates: exists(QdeviceStatusReader.certificateFolder),
-      logged: logged(file, services), proxmox: PmxcfsState.here())
+      logged: logged(file, services, hasLockFile: hasLockFile), proxmox: PmxcfsState.here())
     diagnostics.hasRemovedFile = exists("\(machine.path).removed")
-    diagnostics.hasEndedAbruptly = process == nil && exists("/run/corosync.pid")
+    diagnostics.hasEndedAbruptly = process == nil && hasLockFile
     if let file {
       let host = HostReader.system(beside: machine.path) { nil }
       let own = machine.facts(names: names).node(in: file)
@@ -308,11 +309,17 @@ extension MachineDiagnostics {
   }
 
   private static func logged(
-    _ file: Configuration?, _ services: [String: SystemdUnitState]?
+    _ file: Configuration?, _ services: [String: SystemdUnitState]?, hasLockFile: Bool
   ) -> [String: [String]] {
     var logged = (services ?? [:]).mapValues { $0.loggedErrors() }
     if let errors = file.flatMap({ DaemonLogReader.errorsSinceStart($0.logging.settings) }) {
       logged["corosync"] = errors
+    }
+    let hasUnitFailed = !["success", "", nil].contains(services?["corosync"]?.result)
+    let hasLoggedFailure = logged["corosync"]?.contains(where: \.isExit) == true
+    if !hasLockFile, !hasUnitFailed, !hasLoggedFailure {
+      // corosync has outlived its errors. Only an outdated config_version makes it exit normally.
+      logged["corosync"]?.removeAll { VersionMismatch(logged: $0.text) == nil }
     }
     return logged.mapValues { lines in
       lines.filter { !$0.isExit }.suffix(100).map { line in

@@ -42,6 +42,11 @@ enum AddressCheck: MachineCheck {
     }
     var cause = fault
     cause.commands = addition(of: address, to: machine)
+    if !cause.commands.isEmpty {
+      cause.details = [
+        "make the address permanent in the network configuration too, or a reboot removes it"
+      ]
+    }
     let down = (machine.diagnostics?.interfaces ?? []).filter { !$0.isUp }.map { escaped($0.name) }
     cause.advice =
       (down.isEmpty ? "" : "bring \(list(down, "or")) up, or ")
@@ -57,16 +62,22 @@ enum AddressCheck: MachineCheck {
   static func faultOfInterface(
     with address: IPAddress, on link: LinkNumber, _ machine: MachineCheckInput
   ) -> Cause? {
-    guard let interface = machine.diagnostics?.interfaces.first(with: address) else { return nil }
+    // In a full mesh, each NIC has the same address and leads to another node.
+    let interfaces = (machine.diagnostics?.interfaces ?? []).filter { interface in
+      interface.addresses.contains { $0.address == address }
+    }
+    guard let interface = interfaces.first(where: { !$0.hasCable }) else { return nil }
     let name = "\(escaped(interface.name)) (\(address), link \(link))"
+    let sparesSomePeers = interfaces.contains(where: \.hasCable)
     if interface.isUp {
+      let otherEnd = sparesSomePeers ? "the machine at its other end" : "the switch port"
       return Cause(
         kind: .cableOut, message: "\(name) has no carrier",
-        advice: "check the cable and the switch port")
+        advice: "check the cable and \(otherEnd)", sparesSomePeers: sparesSomePeers)
     }
     return Cause(
       kind: .interfaceDown, message: "\(name) is down",
-      commands: ["ip link set \(interface.name) up"])
+      commands: ["ip link set \(interface.name) up"], sparesSomePeers: sparesSomePeers)
   }
 
   /// True if the machine has the addresses of its node, in the chosen file and in its own.

@@ -6,7 +6,9 @@ enum PacemakerCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
-    if let status = machine.state.workloads.value?.pacemaker { return .found(causes(in: status)) }
+    if let status = machine.state.workloads.value?.pacemaker {
+      return speaksForCluster(machine, status) ? .found(causes(in: status)) : .skipped
+    }
     // With the example configuration, Pacemaker would run as a cluster of its own.
     if machine.steps.startsCorosync || machine.runsExample { return .skipped }
     // The file that the user chooses may restart corosync here, or leave this node out.
@@ -43,6 +45,21 @@ enum PacemakerCheck: MachineCheck {
       kind: .sbdMissing, message: objection.message + ManualStop.missingSBD.cost(on: machine.state),
       advice: "\(Workloads.sbdSetup) && \(machine.state.systemctl(.stop)) && "
         + "systemctl start corosync pacemaker")
+  }
+
+  /// A Pacemaker that is cut off takes all other nodes for unclean, even those that have fenced it.
+  private static func speaksForCluster(_ machine: MachineCheckInput, _ status: PacemakerStatus)
+    -> Bool
+  {
+    if let working = machine.target?.working {
+      return working.machines.contains { $0.label == machine.place.name }
+    }
+    guard status.nodes.contains(where: \.isUnclean) else { return true }
+    let cluster = machine.state.cluster
+    let hasRival = machine.others.contains { other in
+      other.isQuorate && other.state.cluster?.members != cluster?.members
+    }
+    return cluster?.isQuorate != false && !hasRival
   }
 
   private static func causes(in status: PacemakerStatus) -> [Cause] {

@@ -25,17 +25,24 @@ struct RouteCheck {
       return nil
     }
     let hasMoved = moves.contains { $0.link == link && $0.labels.contains(label) }
+    // If only this node's host name was given a new address, the other nodes are where they were.
+    let hasMovedAlone =
+      machines.count == 1 && moves.allSatisfy { $0.followsNames && $0.labels == [label] }
     let leftOut = survey[label]?.repairRecord?.move?.absent ?? []
     let targets: [IPAddress] = file.nodes.compactMap { node in
       guard node !== own, let address = node.addresses[link].flatMap({ machine.address($0.value) })
       else { return nil }
       // Nobody needs a route to an address that its machine has lost, or may have left with the others.
-      let peer = machines.first { $0.label == node.label }?.input
-      let mayHaveLeft =
-        hasMoved || leftOut.contains(node.label) || machine.formerNetwork(of: address) != nil
-      return peer?.state.ipAddresses.contains(address) ?? !mayHaveLeft ? address : nil
+      if let peer = machines.first(where: { $0.label == node.label })?.input {
+        return peer.state.ipAddresses.contains(address) ? address : nil
+      }
+      if leftOut.contains(node.label) || machine.formerNetwork(of: address) != nil { return nil }
+      return hasMoved && !hasMovedAlone ? nil : address
     }
-    let refused = (machine.diagnostics?.watch?.paths ?? []).filter { $0.echo?.refusal == .noRoute }
+    // No packet leaves from a loopback address, whatever routes there are.
+    let refused = (machine.diagnostics?.watch?.paths ?? []).filter { path in
+      path.echo?.refusal == .noRoute && path.local?.isLoopback != true
+    }
     let unroutable = (survey[label]?.facts.unroutable ?? []) + refused.compactMap(\.remoteAddress)
     let missing = targets.map(\.description).filter(unroutable.contains)
     if missing.isEmpty { return nil }

@@ -53,6 +53,8 @@ struct LinkMoveFinder {
     if old == nil, location.hasMovedName {
       old = location.inUse.first { $0 != location.agreedAddress }
     }
+    // A daemon on a loopback address has never been anywhere, and only needs a restart.
+    if old?.isLoopback == true, machine?.isWorkingMember == false { return nil }
     return old.map {
       MovedNode(
         node: node, location: location, oldAddress: $0, interfaces: machine?.interfaces ?? [])
