@@ -40,13 +40,21 @@ struct QuorumSummary: CustomStringConvertible {
       return "\(name): state unknown: the cluster is not running on \(namesOfWitnesses)"
     }
     let state = survey.quoratePartitions.count > 1 ? splitBrain : membership
-    return "\(name): \(state)" + (areAllAsked ? "" : " (as seen from \(namesOfWitnesses))")
+    return "\(name): \(state)" + (areAllAsked ? "" : " (as seen from \(viewpoint))")
   }
 
-  private var areAllAsked: Bool {
-    Set(witnesses.map(\.label)).isSuperset(of: file.nodes.map(\.label))
+  private var unasked: [String] {
+    let asked = Set(witnesses.map(\.label))
+    return file.nodes.map(\.label).filter { !asked.contains($0) }
   }
+
+  private var areAllAsked: Bool { unasked.isEmpty }
   private var namesOfWitnesses: String { list(witnesses.map { escaped($0.label) }) }
+
+  private var viewpoint: String {
+    if witnesses.count <= max(3, unasked.count) { return namesOfWitnesses }
+    return "all nodes except \(list(unasked.map { escaped($0) }))"
+  }
 
   private var membership: String {
     let members = speaker?.memberIDs ?? []

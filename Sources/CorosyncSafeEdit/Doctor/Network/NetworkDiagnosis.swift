@@ -22,26 +22,30 @@ struct NetworkDiagnosis {
     explain { Self.takenAddress(of: $0, in: whole) }
     notes = picture.nodes.compactMap { Self.noteOnSeveralAnswers(for: $0, in: whole) }
     explain { Self.pauses(of: $0) }
-    explain { Self.outdatedAddress(on: $0, in: whole) }
+    explain(namesNode: true) { Self.outdatedAddress(on: $0, in: whole) }
     findSilence(in: whole)
+    let heard = picture
+    explain(namesNode: true) { Self.stall(by: $0, in: heard) }
     findings += LinkFault.all(in: picture).map {
       LinkFaultText(fault: $0, picture: picture).finding
     }
     // These only say what was seen, and any other finding may be their reason.
-    guard findings.isEmpty, let cause = stalledMembers ?? lostMessages ?? differentMembers else {
+    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else {
       return
     }
     findings = [.init(node: nil, cause: cause, concerned: Set(picture.nodes.map(\.label)))]
   }
 
   /// Adds the cause that a function finds for each node, and leaves these nodes out from then on.
-  private mutating func explain(_ cause: (Node) -> Cause?) {
+  ///
+  /// `namesNode` is true if the messages never say "this machine".
+  private mutating func explain(namesNode: Bool = false, _ cause: (Node) -> Cause?) {
     for node in picture.nodes {
       guard let cause = cause(node) else { continue }
       findings.append(
         .init(
           node: node.isHere ? nil : node.label, cause: cause, concerned: [node.label],
-          namedSubjects: node.subjects))
+          namedSubjects: namesNode ? [] : node.subjects))
       picture.nodes.removeAll { $0.id == node.id }
     }
   }
@@ -144,6 +148,24 @@ struct NetworkDiagnosis {
     return nil
   }
 
+  /// Returns the cause if an outsider's configuration lets it reach some members, but not all.
+  private static func stall(by outsider: Node, in picture: NetworkMeasurements) -> Cause? {
+    let largest = picture.nodes.compactMap(\.members).max { $0.count < $1.count } ?? []
+    guard picture.isKnet, !largest.contains(outsider.id) else { return nil }
+    // The measurements lack the paths that a configuration rules out; a dead one is the network's fault.
+    let paths = (outsider.watch?.paths ?? []).filter { largest.contains($0.peer) }
+    guard paths.allSatisfy(\.works) else { return nil }
+    let peers = Set(paths.map(\.peer))
+    let members = picture.nodes.filter { largest.contains($0.id) }
+    let reached = members.filter { peers.contains($0.id) }.map(\.name)
+    let missed = members.filter { !peers.contains($0.id) }.map(\.name)
+    if reached.isEmpty || missed.isEmpty { return nil }
+    return .repairable(
+      .membersDiffer,
+      "\(outsider.name) stalls the members: its corosync reaches \(list(reached)), but not "
+        + "\(list(missed, "or")), so they keep forming new memberships")
+  }
+
   /// Leaves out the nodes that nobody hears; if these are all others, the fault is rather here.
   private mutating func findSilence(in whole: NetworkMeasurements) {
     let silent = picture.nodes.filter(whole.isSilent)
@@ -188,27 +210,6 @@ struct NetworkDiagnosis {
         "pings get through, so look for a filter or rate limit on UDP or large packets, or for an "
         + "overloaded node"
     )
-  }
-
-  /// The cause if an outsider's configuration lets it reach some members of a partition, but not all.
-  private var stalledMembers: Cause? {
-    guard picture.isKnet else { return nil }
-    let memberships = picture.nodes.compactMap(\.members)
-    guard let largest = memberships.max(by: { $0.count < $1.count }) else { return nil }
-    let members = picture.nodes.filter { largest.contains($0.id) }
-    for outsider in picture.nodes where !largest.contains(outsider.id) {
-      let peers = Set((outsider.watch?.paths ?? []).filter(\.works).map(\.peer))
-      let reached = members.filter { peers.contains($0.id) }.map(\.name)
-      let missed = members.filter { !peers.contains($0.id) }.map(\.name)
-      if reached.isEmpty || missed.isEmpty { continue }
-      return Cause(
-        kind: .membersDiffer,
-        message:
-          "\(outsider.name) stalls the members: its corosync reaches \(list(reached)), but not "
-          + "\(list(missed, "or")), so they keep forming new memberships",
-        cure: .repair)
-    }
-    return nil
   }
 
   /// The cause if nodes reach each other on all links, and still are not in one cluster.

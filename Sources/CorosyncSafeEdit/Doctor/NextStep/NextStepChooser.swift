@@ -100,7 +100,7 @@ struct NextStepChooser {
       return .heldBack()
     }
     do {
-      let absent = diagnosis.missing.map(\.label)
+      let absent = diagnosis.missing.compactMap(\.node).filter { !survey.isMember($0) }.map(\.label)
       let steps = try MoveAdvisor(move: move, survey: survey).steps(at: desk)
         .map { $0.leavingBehind(absent) }
       return .accepted(.offering(steps), solving: link.filter { $0.cure == .move })
