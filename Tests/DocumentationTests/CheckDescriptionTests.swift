@@ -12,6 +12,7 @@ struct CheckDescriptionTests {
 
   /// Texts that look like the name of a check, in files that make objections.
   private static let otherNames: Set = [
+    "corosync-cpgtool",
     "corosync-qdevice-tool", "dry-run", "maintenance-mode", "name-lookups-checked", "needs-choice",
   ]
 

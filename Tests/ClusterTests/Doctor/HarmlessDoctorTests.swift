@@ -34,7 +34,7 @@ extension PlainClusterTests {
       try lab.ssh("start", "dos")
       for node in ["uno", "dos"] {
         let result = try lab.edit("doctor", on: node)
-        #expect(result.lines.first?.contains("was left unfinished") == true, "\(result)")
+        #expect(result.firstFinding.contains("was left unfinished"), "\(result)")
         #expect(result.nextStep.hasSuffix("corosync-edit recover"), "\(result)")
         #expect(!result.output.contains("sync --from"), "\(result)")
       }

@@ -15,6 +15,20 @@ extension LabCluster {
     return try #require(report, "\(String(describing: last))", sourceLocation: sourceLocation)
   }
 
+  /// Types the commands of other programs that a report has below its faults.
+  func followHints(of report: CommandResult, on desk: String = "uno") throws {
+    let faults = report.lines.prefix { !$0.hasPrefix("next step") }
+    let hints = faults.compactMap { $0.wholeMatch(of: /\ \ run(?: on (\w+))?: (.*)/) }
+    try #require(!hints.isEmpty, "\(report)")
+    for hint in hints { try require(String(hint.2), on: hint.1.map(String.init) ?? desk) }
+  }
+
+  func renumber(_ node: String, to address: String, on interface: String = "net0") throws {
+    try require(
+      "ip address flush dev \(interface) && ip address add \(address)/24 dev \(interface)", on: node
+    )
+  }
+
   /// Types the first change in the next step of a report, and agrees to its question.
   ///
   /// A repair beside other faults may end incomplete.

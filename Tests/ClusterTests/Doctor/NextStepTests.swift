@@ -189,13 +189,3 @@ import Testing
     #expect(try lab.value("totem.max_messages", on: "dos") == "14")
   }
 }
-
-extension LabCluster {
-  fileprivate func renumber(_ node: String, to address: String, on interface: String = "net0")
-    throws
-  {
-    try require(
-      "ip address flush dev \(interface) && ip address add \(address)/24 dev \(interface)", on: node
-    )
-  }
-}

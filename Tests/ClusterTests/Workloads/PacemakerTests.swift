@@ -32,7 +32,7 @@ extension MovingClusterTests {
       try lab.stopDaemon("tres")
       try lab.leavePacemakerConfiguration(of: "debian", on: "tres")
       try lab.withPacemaker(on: "uno") {
-        let advice = try lab.edit("doctor", on: "tres").lines.first ?? ""
+        let advice = try lab.edit("doctor", on: "tres").firstFinding
         #expect(advice.contains("the CIB of cluster \"debian\""), "\(advice)")
       }
       // A node that only missed changes keeps what it has.

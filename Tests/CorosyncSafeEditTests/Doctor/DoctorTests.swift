@@ -10,19 +10,20 @@ struct DoctorTests {
   static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(TwinBench.old.utf8),
     running: UInt64 = 7,
-    cluster: String = "demo", members: [UInt32] = [1, 2, 3]
+    cluster: String = "demo", members: [UInt32] = [1, 2, 3], isQuorate: Bool? = nil,
+    unplugged: [String] = []
   ) -> ExaminedMachine {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
     let machine = MachineState(
-      hostName: name, addresses: ["127.0.0.1", address], unplugged: [],
+      hostName: name, addresses: ["127.0.0.1", address], unplugged: unplugged,
       path: "/etc/corosync/corosync.conf", file: file,
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
       cluster: MachineState.CurrentCluster(
         name: cluster, node: number, version: running, members: members,
-        isQuorate: members.count > 1),
+        isQuorate: isQuorate ?? (members.count > 1)),
       diskFault: nil, needsSudo: false)
     let diagnostics = MachineDiagnostics(
       time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
@@ -318,6 +319,7 @@ struct DoctorTests {
     let move = present.map { "corosync-edit link move 0 --addr tres=\($0)" }
     #expect(causes.map(\.kind) == [present == nil ? .addressMissing : .networkRenumbered])
     #expect(causes.first?.commands == [move ?? "ip addr add 10.0.0.3/24 dev eth0"])
+    #expect(causes.lines.joined().contains("make the address permanent") == (present == nil))
   }
 
   @Test func anAddressAtWhichAStrangerAnswersIsNotAdded() {

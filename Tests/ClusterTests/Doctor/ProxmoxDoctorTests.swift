@@ -1,0 +1,88 @@
+import TestSupport
+import Testing
+
+/// States of Proxmox VE nodes that look harmless, or look like something else.
+@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+struct ProxmoxDoctorTests {
+  @Test(arguments: [false, true])
+  func aStaleLocalCopyIsReplaced(hasForcedQuorum: Bool) throws {
+    let lab = try LabCluster.withSSH(["--like-hosts", "--nodes", "2"])
+    defer { lab.takeDown() }
+    let shared = try lab.require("cat /etc/pve/corosync.conf")
+    try lab.require(
+      """
+      systemctl stop corosync
+      sed -i 's/config_version: .*/config_version: 8/; s/name: uno/name: viejo/; s/10.10.0.1$/10.10.0.9/' \
+        /etc/corosync/corosync.conf
+      systemctl start corosync
+      """, on: "dos")
+    if hasForcedQuorum { try lab.require("corosync-quorumtool -e 1", on: "dos") }
+    let words = "lists other nodes than /etc/pve/corosync.conf"
+    let reports = try ["uno", "dos"].map { try lab.doctor(on: $0, saying: words) }
+    for report in reports {
+      #expect(!report.output.contains(/quorum expected|reinstall|another cluster/), "\(report)")
+      #expect(report.nextStep.contains("--force quorum") == hasForcedQuorum, "\(report)")
+    }
+    try lab.takeStep(of: reports[1], on: "dos")
+    try lab.expectOneCluster(["uno", "dos"], "after the repair")
+    #expect(try lab.require("cat /etc/pve/corosync.conf", on: "dos") == shared)
+  }
+
+  @Test func newAddressesInTheFileAreNoReasonToRestart() throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    let file = "/etc/pve/corosync.conf"
+    try lab.require(
+      "sed 's/10.10.0./10.10.1./; s/config_version: .*/config_version: 9/' \(file) >\(file).new")
+    #expect(try !lab.edit("lint", file).errors.contains("--dry-run"))
+    let lint = try lab.edit("lint", "\(file).new")
+    let dryRun = try #require(lint.errors.firstMatch(of: /corosync-edit apply .*/), "\(lint)")
+    try lab.require(String(dryRun.0), status: 1, prints: "--in-steps")
+
+    try lab.require("mv \(file).new \(file)")
+    let warning = "don't restart corosync or reboot"
+    let report = try lab.doctor(saying: warning)
+    try lab.require("corosync-edit status", prints: warning)
+    try lab.takeStep(of: report)
+    try lab.expectOneCluster(ClusterTests.nodes, "after the move")
+    #expect(try !lab.require("corosync-edit status").contains(warning))
+  }
+
+  @Test(arguments: ["link move 0 --network 10.10.1.0/24", "set totem.max_messages 14"])
+  func aChangeThatWaitsForConfirmationShowsItsDeadline(change: String) throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    let command = try lab.start(
+      ["sh", "-c", "corosync-edit \(change) --confirm-within 5m --yes >/run/out 2>&1"], on: "uno")
+    try lab.require("until grep -q 'unless you run' /run/out; do sleep 1; done")
+    let report = try lab.doctor(on: "dos", saying: "will be rolled back in")
+    #expect(report.status == (change.hasPrefix("set") ? 0 : 1), "\(report)")
+    for text in [report.output, try lab.require("corosync-edit status", on: "dos")] {
+      #expect(text.contains("corosync-edit rollback") && !text.contains(/recover|try again/))
+    }
+    let step = try #require(report.output.firstMatch(of: /to keep the change: (.*)/), "\(report)")
+    try lab.require(String(step.1), on: "dos")
+    #expect(try command.wait().status == 0)
+    try lab.require("corosync-edit verify")
+  }
+
+  @Test func aPmxcfsThatHasLeftAfterAFullDiskIsRestarted() throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    let disk = "/var/lib/pve-cluster"
+    try lab.require(
+      """
+      systemctl stop pve-cluster && cp -a \(disk) /run/saved &&
+      mount -t tmpfs -o size=8m tmpfs \(disk) && cp -a /run/saved/. \(disk) &&
+      systemctl start pve-cluster && until touch /etc/pve/before; do sleep 1; done &&
+      ! cat /dev/zero >\(disk)/filler
+      """)
+    try lab.require("head -c 90000 /dev/zero >/etc/pve/during", on: "dos")
+    let words = "uno: pmxcfs has left the cluster"
+    let report = try lab.doctor(on: "dos", saying: words)
+    try lab.require("rm \(disk)/filler")
+    try lab.require("corosync-edit verify", on: "dos", status: 1, prints: words)
+    try lab.followHints(of: report, on: "dos")
+    try lab.require("until [ -s /etc/pve/during ]; do sleep 1; done; corosync-edit verify")
+  }
+}
