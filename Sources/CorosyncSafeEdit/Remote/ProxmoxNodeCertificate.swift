@@ -34,10 +34,18 @@ struct ProxmoxNodeCertificate {
   /// Reads the certificate of a node in `/etc/pve`; nil if it has none, or was removed from the cluster.
   init?(of node: String) {
     let path = "\(Pmxcfs().root.string)/nodes/\(node)/pve-ssl.pem"
-    guard SSHTarget(node)?.host == node, ProxmoxMembers.here()?.mayHave(node) == true,
+    guard SSHTarget(node)?.host == node, Self.isListed(node),
       let pem = try? FileReader.readInTime(path)
     else { return nil }
     self.init(pem: pem)
+  }
+
+  /// `.members` has the nodes that corosync runs with, which may come from a stale local copy.
+  private static func isListed(_ node: String) -> Bool {
+    guard let members = ProxmoxMembers.here() else { return false }
+    if members.mayHave(node) { return true }
+    guard let shared = try? FileReader.readInTime(Pmxcfs().sharedFile.string) else { return false }
+    return Configuration(Document(shared)).nodes.contains { $0.name?.value == node }
   }
 }
 
