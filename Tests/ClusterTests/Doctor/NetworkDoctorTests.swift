@@ -6,7 +6,7 @@ extension MovingClusterTests {
   ///
   /// `make test-all` tries every third fault, and `COROSYNC_LABS=all` tries all of them.
   @Suite(.lab("--ssh")) struct NetworkDoctorTests {
-    /// Rules of nftables for the switch, and a part of the first line of `doctor` on tres.
+    /// Rules of nftables for the switch, and a part of the first fault of `doctor` on tres.
     private static let faults = [
       (["oifname dos-1 numgen random mod 100 lt 10 drop"], "link 1 of dos loses packets"),
       (["oifname dos-1 meta length gt 1400 drop"], "link 1 of dos has an MTU mismatch"),
@@ -51,7 +51,7 @@ extension MovingClusterTests {
       // A link that went down before counts as flapping for a minute.
       let isSaid = try poll(within: .seconds(90)) {
         last = try lab.edit(command, on: node)
-        return last?.lines.first?.contains(words) == true ? true : nil
+        return last?.lines.dropFirst().first?.contains(words) == true ? true : nil
       }
       #expect(
         isSaid == true, "\(words): \(String(describing: last))", sourceLocation: sourceLocation)

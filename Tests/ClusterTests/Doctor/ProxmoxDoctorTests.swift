@@ -18,6 +18,9 @@ struct ProxmoxDoctorTests {
       """, on: "dos")
     if hasForcedQuorum { try lab.require("corosync-quorumtool -e 1", on: "dos") }
     let words = "lists other nodes than /etc/pve/corosync.conf"
+    let alone = try lab.require(
+      "corosync-edit doctor --ssh uno=10.10.8.99", on: "dos", status: 1, prints: words)
+    #expect(!alone.contains(/quorum expected|--fix/), "\(alone)")
     let reports = try ["uno", "dos"].map { try lab.doctor(on: $0, saying: words) }
     for report in reports {
       #expect(!report.output.contains(/quorum expected|reinstall|another cluster/), "\(report)")

@@ -105,7 +105,7 @@ enum ProxmoxCheck: MachineCheck {
   }
 
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
-    if machine.hasDisputedCopy, machine.state.cluster?.isQuorate == false {
+    if machine.hasDisputedCopy, machine.state.isRunning {
       return [
         Cause(
           kind: .fileDiffers, message: SurveyedMachine.copyContradiction,

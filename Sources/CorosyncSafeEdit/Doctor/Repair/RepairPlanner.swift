@@ -236,6 +236,8 @@ struct RepairPlanner {
       $0.sharedFile?.document.bytes != target.file.document.bytes
     }
     guard let outdated, let shared = outdated.sharedFile else { return }
+    // Without a peer, nothing shows that the local copy is the right one.
+    if machines.count == 1, outdated.contradictsSharedFile { return }
     plan.sharedFile = (outdated.label, shared.document.bytes)
     let running = target.original ?? target.file
     plan.keepsEditOfCopies =

@@ -29,9 +29,15 @@ extension Survey {
   func awaitedConfirmation(here: String?) -> Cause? {
     // A job takes the user's decision itself.
     if possibleNodes.contains(where: { $0.state.job != nil }) { return nil }
-    var waiting = possibleNodes.filter { $0.diagnostics?.openChange?.secondsToConfirm ?? 0 > 0 }
+    var running = machines.filter(\.runsOwnCluster)
+    running.prefer { $0.isQuorate }
+    var waiting = running.filter { $0.diagnostics?.openChange != nil }
+    // A node that has missed the rollback still believes that the change is waiting.
+    guard Set(running.map(\.runningVersion)).count == 1,
+      waiting.allSatisfy({ $0.diagnostics?.openChange?.secondsToConfirm ?? 0 > 0 })
+    else { return nil }
     waiting.prefer { $0.label == here }
-    guard let machine = waiting.first, machine.runsOwnCluster,
+    guard let machine = waiting.first,
       let change = machine.diagnostics?.openChange, let seconds = change.secondsToConfirm
     else { return nil }
     let canConfirm = partition(of: machine).unreachedMembers.isEmpty
