@@ -66,7 +66,8 @@ private struct DaemonView: Hashable {
 }
 
 private func machines(in text: Substring) -> Set<String> {
-  Set(text.matches(of: /node\d|spare/).map { String($0.0) })
+  // Some files have a node "spare" with nodeid 9, which has no machine.
+  Set(text.replacing("spare", with: "node9").matches(of: /node\d/).map { String($0.0) })
 }
 
 extension World.State {
