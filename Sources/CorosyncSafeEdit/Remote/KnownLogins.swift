@@ -11,6 +11,7 @@ final class KnownLogins: Sendable {
   private struct State {
     var recorded: [String: SSHTarget] = [:]
     var reached: [String: SSHTarget] = [:]
+    var hostNames: [String: String] = [:]
     var hasReadRecords = false
   }
 
@@ -26,6 +27,16 @@ final class KnownLogins: Sendable {
   func note(_ target: SSHTarget?, of label: String) {
     state.withLock { $0.reached[label] = target }
   }
+
+  /// Notes where a member was reached, and its host name.
+  func note(_ member: NodeConnection) {
+    note(member.target, of: member.label)
+    let hostName = member.hostName
+    state.withLock { $0.hostNames[member.label] = hostName }
+  }
+
+  /// Returns the host name with which a member has answered; nil if none was noted.
+  func hostName(of label: String) -> String? { state.withLock { $0.hostNames[label] } }
 
   /// Adds the valid targets of a record.
   func recall(_ stored: Stored?) {

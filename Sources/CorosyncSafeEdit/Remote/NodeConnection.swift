@@ -36,6 +36,12 @@ final class NodeConnection: Sendable {
     return node.shell ?? .plain
   }
 
+  /// The host name of the machine; nil if the program there is too old to send it.
+  var hostName: String? {
+    guard case .success(.node(let node)) = greeting.value else { return machine?.hostName }
+    return node.hostName
+  }
+
   /// The state of the last request; `isLost` is true once the other side is known to be gone.
   private struct State {
     var number = 0

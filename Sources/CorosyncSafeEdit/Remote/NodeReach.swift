@@ -67,7 +67,7 @@ public struct NodeReach: Sendable {
     var started = start(destinations.filter { open($0) == nil })[...]
     return destinations.map { destination in
       let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
-      if case .success(let node) = connection { logins.note(node.target, of: node.label) }
+      if case .success(let node) = connection { logins.note(node) }
       return connection.mapError { UnreachableNode(destination, $0) }
     }
   }

@@ -36,4 +36,7 @@ struct NodeGreeting: Codable, Hashable, Sendable {
 
   /// The way to type a command on the node; nil if the program there is too old to say so.
   var shell: ShellCommandPrefix? = .here
+
+  /// Nil if the program there is too old to send it.
+  var hostName: String? = CorosyncStore.hostName()
 }
