@@ -3,6 +3,9 @@ extension Configuration {
   /// The host names in `ringX_addr`, in the order of the file; a repeated name is listed again.
   package var hostNames: [String] { nodes.flatMap(\.hostNames) }
 
+  /// The values among which corosync looks for its own machine, in the order of its search.
+  package var nodeIdentifiers: [String] { nodes.inMapOrder.flatMap(LocalNodeFinder.names) }
+
   /// The only address family that corosync asks the resolver for; nil if it asks for both.
   package var lookupFamily: IPAddress.Family? {
     let families = ConfiguredLinks.families(self)

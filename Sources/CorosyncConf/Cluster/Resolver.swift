@@ -9,6 +9,9 @@ public struct Resolver: Sendable {
   /// Returns the addresses of the name servers that are asked, for messages; empty if unknown.
   package var nameServers: @Sendable () -> [String] = { [] }
 
+  /// The machine on which the names are looked up; nil if it is unknown.
+  package var localHost: LocalHost?
+
   /// Creates a resolver from a function that returns all addresses of a name, the preferred one
   /// first; none for an unknown name.
   public init(_ lookUp: @escaping @Sendable (_ name: String) -> [IPAddress]) {
@@ -37,6 +40,42 @@ public struct Resolver: Sendable {
   ///
   /// A resolver that remembers its answers then waits for a slow name server only once.
   package func prefetch(_ names: [String]) { _ = lookups(of: names) }
+}
+
+extension Resolver {
+  /// The name and the addresses of a machine, by which corosync finds it in a nodelist.
+  package struct LocalHost: Sendable {
+    package let name: String
+
+    /// Returns the addresses of all interfaces, in the order of the kernel.
+    package let addresses: @Sendable () -> [IPAddress]
+
+    /// Looks up addresses at the same time; returns the results in their order.
+    package let reverseLookups: @Sendable ([IPAddress]) -> [ReverseLookup]
+
+    package init(
+      name: String, addresses: @escaping @Sendable () -> [IPAddress],
+      reverseLookups: @escaping @Sendable ([IPAddress]) -> [ReverseLookup]
+    ) {
+      self.name = name
+      self.addresses = addresses
+      self.reverseLookups = reverseLookups
+    }
+  }
+}
+
+/// The result of looking up the name of one address.
+package struct ReverseLookup: Sendable {
+  /// Nil if the address has no name, or if no name server has answered.
+  package let name: String?
+
+  /// The time until the lookup ended, or until it was given up.
+  package let duration: Duration
+
+  package init(finding name: String?, after duration: Duration) {
+    self.name = name
+    self.duration = duration
+  }
 }
 
 /// The result of looking up one host name.

@@ -22,15 +22,32 @@ struct HostsFileAdvice {
     }
   }
 
-  /// Returns the advice to add names of a file on a member; it must end its line.
-  func advice(toAdd names: [String], of file: Configuration, on member: MemberLookups) -> String {
-    "repair DNS, or \(member.place.advice(toRun: command(toAdd: names, of: file)))"
+  /// Returns the advice to add names of a file on a member, and the lookups of its search for its
+  /// own node; it must end its line.
+  func advice(
+    toAdd names: [String], and search: [LocalNodeSearch.Lookup] = [], of file: Configuration,
+    on member: MemberLookups
+  ) -> String {
+    "repair DNS, or \(member.place.advice(toRun: command(toAdd: names, and: search, of: file)))"
   }
 
-  func command(toAdd names: [String], of file: Configuration) -> ShellCommand {
-    let lines = names.map { "\(address(of: $0, in: file)?.description ?? "ADDRESS") \($0)" }
+  func command(
+    toAdd names: [String], and search: [LocalNodeSearch.Lookup] = [], of file: Configuration
+  ) -> ShellCommand {
+    func line(_ address: String?, _ name: String) -> String { "\(address ?? "ADDRESS") \(name)" }
+    let ofLinks = names.map { line(address(of: $0, in: file)?.description, $0) }
+    let ofSearch = search.filter { $0.isReverse || !names.contains($0.name) }.map { lookup in
+      line(lookup.address ?? address(ofNode: lookup.name, in: file)?.description, lookup.name)
+    }
+    let lines = (ofLinks + ofSearch).uniqued()
     // The empty line ends a last line that has no line end.
     return #"printf '%s\n' '' \#(lines) >>/etc/hosts"#
+  }
+
+  /// Returns the address of a node on its first link.
+  private func address(ofNode name: String, in file: Configuration) -> IPAddress? {
+    let written = file.nodes.first { $0.name?.value == name }?.addresses.texts.first ?? name
+    return IPAddress(written) ?? address(of: written, in: file)
   }
 
   /// Returns the address in use, unless all answers show that the name has been moved on purpose.

@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 
-/// The time for which a member's corosync is blocked at a reload, because it resolves host names.
+/// The time for which a member's corosync is blocked at a reload, because it waits for DNS.
 ///
 /// It makes the lookups one after the other in its main thread, and passes no token meanwhile.
 struct ReloadPause {
@@ -21,6 +21,9 @@ struct ReloadPause {
 
   /// The names that the daemon resolves; its own are there twice.
   private let names: [String]
+
+  /// The lookups with which the daemon finds its own node, as often as it makes them.
+  private let search: [LocalNodeSearch.Lookup]
   private let tokenTimeout: Duration
   private let duration: Duration
 
@@ -41,7 +44,9 @@ struct ReloadPause {
     self.file = file
     names = file.namesResolved(by: member.node)
     tokenTimeout = .milliseconds(token.rawValue)
-    duration = names.map(member.lookups.duration).reduce(.zero, +)
+    let once = file.node(member.node) == nil ? [] : member.lookups.search(in: file)
+    search = Array(repeatElement(once, count: LocalNodeSearch.countPerReload).joined())
+    duration = (names.map(member.lookups.duration) + search.map(\.duration)).reduce(.zero, +)
   }
 
   /// Returns the longest time that lookups can block a daemon which loads a file and stays a member.
@@ -56,16 +61,26 @@ struct ReloadPause {
 
   private var unanswered: [String] { names.filter(member.lookups.isUnanswered).uniqued() }
 
+  /// True if a lookup of the search was given up, so that corosync would wait for an unknown time.
+  private var isOpenEnded: Bool { search.contains { $0.duration >= Resolver.usualTimeLimit } }
+
   private var isDangerous: Bool {
-    !unanswered.isEmpty || duration > tokenTimeout * Self.dangerousShare
+    !unanswered.isEmpty || isOpenEnded || duration > tokenTimeout * Self.dangerousShare
   }
 
-  /// The names that belong into `/etc/hosts`; all others together take at most half of the timeout.
+  /// True if a lookup belongs into `/etc/hosts`; all others together take at most half of the timeout.
+  private func isSlow(_ lookup: Duration) -> Bool {
+    lookup >= Resolver.usualTimeLimit || lookup * 2 * (names.count + search.count) > tokenTimeout
+  }
+
   private var slowNames: [String] {
-    let harmless = tokenTimeout / (2 * names.count)
-    return names.uniqued().filter { name in
-      member.lookups.isUnanswered(name) || member.lookups.duration(of: name) > harmless
+    names.uniqued().filter { name in
+      member.lookups.isUnanswered(name) || isSlow(member.lookups.duration(of: name))
     }
+  }
+
+  private var slowSearch: [LocalNodeSearch.Lookup] {
+    search.uniqued().filter { isSlow($0.duration) }
   }
 
   // MARK: Messages
@@ -81,15 +96,24 @@ struct ReloadPause {
       return
         "the lookup of \"\(redacted(name))\" gets no answer (\(source)), so corosync can't reload"
     }
-    return "a reload blocks corosync for \(duration.inSeconds) to resolve host names (\(source)), "
+    let time = (isOpenEnded ? "more than " : "") + duration.inSeconds
+    return "a reload blocks corosync for \(time) to \(work) (\(source)), "
       + "and the token timeout is \(tokenTimeout.inSeconds)"
+  }
+
+  private var work: String {
+    let addresses = slowSearch.filter(\.isReverse).compactMap(\.address).map { escaped($0) }
+    if addresses.isEmpty { return "resolve host names" }
+    let search = "find its own node by reverse lookups of \(list(addresses))"
+    return slowNames.isEmpty ? search : "resolve host names and \(search)"
   }
 
   /// Returns the objection, with the lines for `/etc/hosts`.
   func objection(_ hosts: HostsFileAdvice) -> Objection {
     var objection = Objection(
       node: member.place.name, id: Self.checkName, message: problem,
-      advice: hosts.advice(toAdd: slowNames, of: file, on: member), isForcible: unanswered.isEmpty)
+      advice: hosts.advice(toAdd: slowNames, and: slowSearch, of: file, on: member),
+      isForcible: unanswered.isEmpty)
     objection.risk = "the node drops out of the cluster at each reload, and may be fenced"
     return objection
   }

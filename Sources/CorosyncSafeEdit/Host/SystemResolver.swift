@@ -4,6 +4,12 @@ import Glibc
 import Synchronization
 
 extension Resolver {
+  /// Long enough for glibc to pass over one silent name server, which takes 5 s by default.
+  static let usualTimeLimit = Duration.seconds(8)
+
+  /// The number of lookups that run at the same time, each on a thread of its own.
+  static let lookupsAtOnce = 128
+
   /// A new resolver of this machine, which looks up each name only once; nil in a build that can't
   /// look up names.
   package static var system: Resolver? { system(within: nil) }
@@ -11,9 +17,13 @@ extension Resolver {
   /// Returns such a resolver that gives up each lookup after a time; nil for the usual one.
   static func system(within limit: Duration?) -> Resolver? {
     #if Runtime
-    let system = SystemResolver(timeLimit: limit ?? SystemResolver.usualTimeLimit)
+    let system = SystemResolver(timeLimit: limit ?? usualTimeLimit)
     var resolver = Resolver(timed: { system.lookups(of: $0, family: $1) })
     resolver.nameServers = { SystemResolver.nameServers }
+    let reverse = ReverseResolver(timeLimit: limit ?? usualTimeLimit)
+    resolver.localHost = LocalHost(
+      name: hostName(), addresses: { NetworkInterface.addresses() },
+      reverseLookups: { reverse.lookups(of: $0) })
     return resolver
     #else
     return nil
@@ -33,12 +43,6 @@ private final class SystemResolver: Sendable {
     let name: String
     let family: IPAddress.Family?
   }
-
-  /// Long enough for glibc to pass over one silent name server, which takes 5 s by default.
-  static let usualTimeLimit = Duration.seconds(8)
-
-  /// The number of lookups that run at the same time, each on a thread of its own.
-  private static let atOnce = 128
 
   /// The time for which a name whose lookup has timed out is not waited for again.
   private static let retryInterval = Duration.seconds(20)
@@ -62,8 +66,8 @@ private final class SystemResolver: Sendable {
   func lookups(of names: [String], family: IPAddress.Family?) -> [String: HostLookup] {
     let questions = names.map { Question(name: $0, family: family) }
     let open = known.withLock { known in questions.filter { known[$0] == nil } }
-    for start in stride(from: 0, to: open.count, by: Self.atOnce) {
-      let part = open.dropFirst(start).prefix(Self.atOnce)
+    for start in stride(from: 0, to: open.count, by: Resolver.lookupsAtOnce) {
+      let part = open.dropFirst(start).prefix(Resolver.lookupsAtOnce)
       let pending = part.map { question in
         BackgroundResult(onThread: part.count > 1) { self.lookUp(question) }
       }
@@ -88,7 +92,7 @@ private final class SystemResolver: Sendable {
       let answer = Self.answer(to: question)
       return HostLookup(answer, after: ContinuousClock.now - start)
     }
-    if lookup == nil, timeLimit >= Self.usualTimeLimit {
+    if lookup == nil, timeLimit >= Resolver.usualTimeLimit {
       Self.timeouts.withLock { $0[question.name] = .now }
     }
     return lookup ?? timeout

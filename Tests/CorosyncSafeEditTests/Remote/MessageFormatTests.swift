@@ -13,7 +13,7 @@ struct MessageFormatTests {
     DependentUnits.self, DoctorMachineState.self, JoinProgress.self, MachineState.self,
     MemberChange.Progress.self, PacemakerForecast.self, PacemakerNodeAttribute.self,
     PacemakerSnapshot.self, PendingRestart.self, PortableFileAccess.self, RepairFacts.self,
-    SeparationBackup.self, SeparationFacts.self, Workloads.self,
+    NameLookups.self, SeparationBackup.self, SeparationFacts.self, Workloads.self,
     // Parts with many cases, for each of which the whole message would be repeated.
     FirewallTool.self, InitSystem.self, LogEvent.self, MachineTask.self, ObservedSettings.self,
     PathSample.self, RepairTask.self,

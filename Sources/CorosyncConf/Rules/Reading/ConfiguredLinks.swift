@@ -195,7 +195,7 @@ enum LocalNodeFinder {
     return nodes.first { names($0).contains(where: isOwn) }
   }
 
-  private static func names(_ node: Node) -> [String] {
+  static func names(_ node: Node) -> [String] {
     [node.name?.value, node.addresses[.lowest]?.value].compactMap(\.self)
   }
 }

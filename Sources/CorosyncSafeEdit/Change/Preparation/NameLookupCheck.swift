@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// Lets all members time the lookups of a file's host names, before their daemons reload it.
+/// Lets all members time the lookups that their daemons will make when they reload a file.
 ///
 /// Only work that has not begun is checked: a rollback or a recovery must go on whatever DNS does.
 struct NameLookupCheck: ReadsLocalNode {
@@ -18,12 +18,14 @@ struct NameLookupCheck: ReadsLocalNode {
   {
     let rollback = hasRollback ? [running] : []
     let request = NameLookups.Request(for: rollback + contents)
-    guard !request.names.isEmpty, !forced.contains(ReloadPause.waiver),
+    let needLookups = running.nodes.filter { mayNeedLookups($0, for: request) }
+    guard !needLookups.isEmpty, !forced.contains(ReloadPause.waiver),
       let last = contents.last, let state = try clusterState()
     else { return [] }
 
     // A node that leaves may be the one whose lookups are slow.
-    let nodes = running.nodes(in: state.joinedIDs.intersection(last.nodeIDs))
+    let staying = state.joinedIDs.intersection(last.nodeIDs)
+    let nodes = running.nodes(in: staying.intersection(needLookups.compactMap { $0.id?.value }))
     let members = ask(nodes, request, from: state.localNode)
     let known = state.addingOfflineNodes(of: running, from: cluster)
     let hosts = HostsFileAdvice(for: running.locations(in: known, nil), among: members)
@@ -39,12 +41,24 @@ struct NameLookupCheck: ReadsLocalNode {
         "\(escaped(member.place.name)) is at risk if this change is rolled back: \(pause.problem)"
       }
     }
-    let unasked = nodes.filter { node in !members.contains { $0.node == node.id?.value } }
-    if !unasked.isEmpty, contents.contains(where: { !$0.hostNames.isEmpty }) {
+    let withoutRollback = NameLookups.Request(for: contents)
+    let unasked = nodes.filter { node in
+      !members.contains { $0.node == node.id?.value } && mayNeedLookups(node, for: withoutRollback)
+    }
+    if !unasked.isEmpty {
       let names = list(unasked.map { escaped($0.label) })
       warnings.append("could not check how long it takes to resolve host names on \(names)")
     }
     return warnings
+  }
+
+  /// False if a node's corosync makes no lookups, so that the node need not be asked.
+  private func mayNeedLookups(_ node: Node, for request: NameLookups.Request) -> Bool {
+    if !request.names.isEmpty { return true }
+    guard let ownName = localNode.host?.resolver?.localHost?.name else { return false }
+    if let name = reach?.logins.hostName(of: node.label) { return request.needsSearch(on: name) }
+    // A machine that ssh has not reached is taken to be named in the same way as this one.
+    return reach?.logins.reached[node.label] != nil || request.needsSearch(on: ownName)
   }
 
   /// Throws the objections of all members if this node gets no answer for a name that stays in use.

@@ -108,11 +108,13 @@ extension CheckDescription {
       "slow-name-lookup",
       """
       At every reload, corosync resolves the host names in ringX_addr one after the other, and \
-      passes no token meanwhile. On a member, these lookups take nearly as long as the token \
-      timeout or longer, as they do if its first name server is silent. The node could be evicted \
-      and fenced. Repair DNS, add the names to /etc/hosts there, or replace them with the addresses \
-      in use. If a lookup gets no answer at all, corosync would refuse the reload, so there is no \
-      override. Rollbacks and recover skip this check.
+      passes no token meanwhile. If no node has its host name, it also makes reverse lookups of \
+      its local addresses. On a member, these lookups take nearly as long as the token timeout or \
+      longer, as they do if its first name server is silent. The node could be evicted and fenced. \
+      Repair DNS, or add the printed lines to /etc/hosts there. corosync needs no lookups if the \
+      links have IP addresses and each node is named after its host. If a name in ringX_addr gets \
+      no answer at all, corosync would refuse the reload, so there is no override. Rollbacks and \
+      recover skip this check.
       """),
     CheckDescription(
       "link-quality",
