@@ -105,7 +105,9 @@ extension MachineRepairer {
     }
     let resolver = request.isPreliminary == true ? machine.impatientResolver : machine.resolver
     let names = Array(request.hostNames.sorted().prefix(Self.nameLimit))
-    facts.lookups = resolver.map { NameLookups(of: names, by: $0) }
+    // Only a running daemon reloads.
+    let nodelists = running == nil ? [] : Array(request.nodelists ?? [])
+    facts.lookups = resolver.map { NameLookups(of: names, nodelists: nodelists, by: $0) }
     facts.names = facts.lookups?.addresses ?? [:]
     if let file = running?.configuration, file.hasHostNames, let cluster {
       resolver?.prefetch(file.hostNames)

@@ -90,7 +90,9 @@ extension NodeAgent {
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
-    let patience = min(ReloadPause.longestHarmless(for: content), staged.options.proofLimit)
+    let pause = ReloadPause.longestHarmless(
+      for: content, on: staged.options.host?.resolver?.localHost?.name)
+    let patience = min(pause, staged.options.proofLimit)
     let now = try cluster.state(within: max(LocalDaemonProcess.askLimit, patience))
     let before =
       isRollback ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before

@@ -50,8 +50,11 @@ struct ReloadPause {
   }
 
   /// Returns the longest time that lookups can block a daemon which loads a file and stays a member.
-  static func longestHarmless(for file: Configuration) -> Duration {
-    file.hasHostNames ? .milliseconds(file.timers.token.rawValue) : .zero
+  ///
+  /// Without the host name of its machine, only the names in `ringX_addr` count.
+  static func longestHarmless(for file: Configuration, on hostName: String? = nil) -> Duration {
+    let searches = hostName.map { LocalNodeSearch.isNeeded(on: $0, among: file.nodeIdentifiers) }
+    return file.hasHostNames || searches == true ? .milliseconds(file.timers.token.rawValue) : .zero
   }
 
   /// True if a logged pause has begun with a reload; both are in seconds, to which logs round.

@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// The check that DNS answers for the host names in the file, and fast enough for a reload.
+/// The check that DNS answers the lookups that corosync makes, and fast enough for a reload.
 struct NameServerCheck {
   let file: Configuration
   let survey: Survey
@@ -8,7 +8,6 @@ struct NameServerCheck {
   private var members: [MemberLookups] { survey.possibleNodes.compactMap(\.memberLookups) }
 
   var findings: [DoctorReport.Finding] {
-    guard file.hasHostNames else { return [] }
     let members = members
     let hosts = HostsFileAdvice(for: survey.locations(in: file), among: members)
     let unanswered = members.filter { file.hostNames.contains(where: $0.lookups.isUnanswered) }

@@ -262,6 +262,7 @@ final class Surveyor {
       request.hostNames.formUnion(
         file.nodes.flatMap(\.addresses.texts).filter { IPAddress($0) == nil })
     }
+    request.nodelists = (request.nodelists ?? []).union(files.map(\.nodeIdentifiers))
     request.routeTargets = (request.routeTargets ?? []).union(routeTargets)
     return request != before
   }

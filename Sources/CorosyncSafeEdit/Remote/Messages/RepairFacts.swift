@@ -7,6 +7,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
     var keyPaths: Set<String> = []
     var hostNames: Set<String> = []
 
+    /// The `Configuration.nodeIdentifiers` of the files; nil for none.
+    var nodelists: Set<[String]>?
+
     /// The addresses to which the machine may need a route; nil for none.
     var routeTargets: Set<String>?
 
