@@ -52,8 +52,14 @@ struct HostsFileAdvice {
 
   /// Returns the address in use, unless all answers show that the name has been moved on purpose.
   private func address(of name: String, in file: Configuration) -> IPAddress? {
-    let answers = members.compactMap { file.address(of: name, $0.lookups.addresses.resolver) }
-      .filter { !$0.isLoopback }
+    let answers = members.compactMap { member -> IPAddress? in
+      let resolver = member.lookups.addresses.resolver
+      // Such an answer is only the list of the machine's own addresses, from nss-myhostname.
+      if resolver.addresses(of: name).contains(where: { $0.family == .v6 && $0.isLinkLocal }) {
+        return nil
+      }
+      return file.address(of: name, resolver)
+    }.filter { !$0.isLoopback }
     if let used = inUse[name], answers.isEmpty || answers.contains(used) { return used }
     return answers.first
   }

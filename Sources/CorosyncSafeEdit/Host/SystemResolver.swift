@@ -19,7 +19,7 @@ extension Resolver {
     #if Runtime
     let system = SystemResolver(timeLimit: limit ?? usualTimeLimit)
     var resolver = Resolver(timed: { system.lookups(of: $0, family: $1) })
-    resolver.nameServers = { SystemResolver.nameServers }
+    resolver.nameServers = { ResolverSettings().nameServers }
     let reverse = ReverseResolver(timeLimit: limit ?? usualTimeLimit)
     resolver.localHost = LocalHost(
       name: hostName(), addresses: { NetworkInterface.addresses() },
@@ -53,16 +53,6 @@ private final class SystemResolver: Sendable {
 
   init(timeLimit: Duration) { self.timeLimit = timeLimit }
 
-  /// The name servers in resolv.conf(5), which glibc asks in this order.
-  static var nameServers: [String] {
-    let bytes = (try? FileReader.readInTime("/etc/resolv.conf")) ?? []
-    return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
-      .compactMap { line in
-        let words = line.split(whereSeparator: \.isWhitespace)
-        return words.first == "nameserver" ? words.dropFirst().first.map(String.init) : nil
-      }
-  }
-
   func lookups(of names: [String], family: IPAddress.Family?) -> [String: HostLookup] {
     let questions = names.map { Question(name: $0, family: family) }
     let open = known.withLock { known in questions.filter { known[$0] == nil } }
@@ -90,7 +80,12 @@ private final class SystemResolver: Sendable {
     let lookup = TimeLimitedCall.run(within: timeLimit) {
       let start = ContinuousClock.now
       let answer = Self.answer(to: question)
-      return HostLookup(answer, after: ContinuousClock.now - start)
+      let duration = ContinuousClock.now - start
+      let settings = ResolverSettings()
+      let isOutage =
+        settings.mayHideOutage(answer, for: question.name, on: hostName())
+        && NameServerProbe.areSilent(settings.nameServers)
+      return HostLookup(isOutage ? .noAnswer : answer, after: duration)
     }
     if lookup == nil, timeLimit >= Resolver.usualTimeLimit {
       Self.timeouts.withLock { $0[question.name] = .now }

@@ -89,4 +89,14 @@ struct ReloadPauseTests {
       .filter { $0.rule == "address-invalid" }.map(\.message)
     #expect(messages.map { $0.hasSuffix("no name server answers") } == [true, false, false])
   }
+
+  @Test func `the list of a machine's own addresses is no sign of a move`() throws {
+    let own = ["fe80::1", "192.0.2.1", "10.0.0.1"].compactMap { IPAddress($0) }
+    let resolver = Resolver(timed: { _, _ in ["ring1": HostLookup(finding: own, after: .seconds(5))]
+    })
+    let member = MemberLookups(
+      node: NodeID(rawValue: 1), place: CommandPlace(name: "n1", shell: .plain),
+      lookups: NameLookups(of: ["ring1"], by: resolver))
+    #expect(try objection(of: member, inUse: "10.0.0.1").advice.contains("'10.0.0.1 ring1'"))
+  }
 }
