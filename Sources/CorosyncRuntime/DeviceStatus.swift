@@ -61,6 +61,18 @@ public struct DeviceStatus: Hashable, Sendable {
   /// The result of the heuristics: `pass`, `fail` or `undefined`; nil if they are off.
   public let heuristicsResult: String?
 
+  /// `keep_active_partition_tie_breaker`: `on` or `off`; nil unless ffsplit reports it.
+  package let keepsActivePartition: String?
+
+  /// The `connect_timeout` in effect, in milliseconds; nil if it is not reported.
+  package let connectTimeout: UInt32?
+
+  /// The milliseconds between two heartbeats to corosync-qnetd; nil if they are not reported.
+  package let heartbeatInterval: UInt32?
+
+  /// The `force_ip_version` in effect; nil if it is not reported.
+  package let forcedIPVersion: String?
+
   /// Parses the output of the tool; nil if the text has no `Model` line.
   public init?(output: String) {
     let lines = QdeviceToolOutput(output)
@@ -81,7 +93,18 @@ public struct DeviceStatus: Hashable, Sendable {
     castsVote = poll?.hasSuffix("(cast vote)") ?? false
     heuristics = lines["Heuristics"].map { Self.modes[$0] ?? $0 }
     heuristicsResult = lines["Heuristics result"].map { Self.firstWord(of: $0).lowercased() }
+    let preference = algorithm == "ffsplit" ? lines["KAP Tie-breaker"] : nil
+    keepsActivePartition = preference.flatMap { Self.preferences[$0] }
+    connectTimeout = lines.milliseconds("Connect timeout")
+    let ofConnection = output.firstRange(of: "QNetd host:").map { output[$0.lowerBound...] }
+    heartbeatInterval = QdeviceToolOutput(String(ofConnection ?? "")).milliseconds("HB interval")
+    // Verbose output always has the timeout, but the version only if one is forced.
+    forcedIPVersion = connectTimeout == nil ? nil : lines["Force IP version"] ?? "0"
   }
+
+  private static let preferences = [
+    "Enabled": "on", "Unsupported by QNetd": "on", "Disabled": "off",
+  ]
 
   private static let connections: [String: Connection] = [
     "Connected": .connected, "Connecting": .connecting, "Connect failed": .failed,

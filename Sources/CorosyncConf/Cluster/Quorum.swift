@@ -123,6 +123,12 @@ public final class QuorumDeviceNet: Sendable {
   /// `keep_active_partition_tie_breaker`: `on` or `off`.
   public let keepsActivePartition: Sourced<String>?
 
+  /// `connect_timeout`: in milliseconds; the default is the heartbeat interval of the connection.
+  package let connectTimeout: Sourced<String>?
+
+  /// `force_ip_version`: 4, 6, or the default 0 for either.
+  package let forcedIPVersion: Sourced<String>?
+
   /// The port of corosync-qnetd if the file names none.
   package static let defaultPort: UInt16 = 5403
 
@@ -138,6 +144,8 @@ public final class QuorumDeviceNet: Sendable {
     tls = projection["quorum.device.net.tls"].text
     algorithm = projection["quorum.device.net.algorithm"].text
     tieBreaker = projection["quorum.device.net.tie_breaker"].text
+    connectTimeout = projection["quorum.device.net.connect_timeout"].text
+    forcedIPVersion = projection["quorum.device.net.force_ip_version"].text
     keepsActivePartition = projection["quorum.device.net.keep_active_partition_tie_breaker"].text
   }
 }

@@ -17,9 +17,15 @@ package struct DeviceSettingsToShow: Encodable {
   package let syncTimeout: UInt32
   package let heuristics: String
   package let commands: [String: String]
+  private let net: QuorumDeviceNet
+
+  private enum CodingKeys: CodingKey {
+    case model, host, port, algorithm, tieBreaker, tls, votes, timeout, syncTimeout, heuristics
+    case commands
+  }
 
   package init(_ device: QuorumDevice, in configuration: Configuration) {
-    let net = device.net
+    net = device.net
     model = device.model.value
     host = net.host?.value
     port = net.effectivePort
@@ -37,12 +43,17 @@ package struct DeviceSettingsToShow: Encodable {
   package func differences(
     from status: DeviceStatus
   ) -> [(key: String, running: String, file: String)] {
+    let connectTimeout = net.connectTimeout.map { UInt32($0.value) } ?? status.heartbeatInterval
+    let keepsActivePartition = Self.plain(net.keepsActivePartition?.value ?? "on")
     let pairs: [(String, String?, String?)] = [
       ("host", status.host, host), ("port", status.port.map { "\($0)" }, port),
       ("algorithm", status.algorithm, algorithm), ("tie_breaker", status.tieBreaker, tieBreaker),
       ("tls", status.tls, Self.plain(tls)),
       ("timeout", status.timeout.map { "\($0)" }, "\(timeout)"),
       ("sync_timeout", status.syncTimeout.map { "\($0)" }, "\(syncTimeout)"),
+      ("connect_timeout", status.connectTimeout?.description, connectTimeout?.description),
+      ("force_ip_version", status.forcedIPVersion, net.forcedIPVersion?.value ?? "0"),
+      ("keep_active_partition_tie_breaker", status.keepsActivePartition, keepsActivePartition),
       // Without a command corosync-qdevice switches heuristics off.
       ("heuristics", status.heuristics, commands.isEmpty ? "off" : Self.plain(heuristics)),
     ]

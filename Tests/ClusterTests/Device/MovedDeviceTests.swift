@@ -56,6 +56,28 @@ extension DeviceTests {
       #expect(try Set(lab.joinCounts(on: "uno")) == ["1"])
     }
 
+    @Test func everySettingOfTheConnectionIsAppliedByARestart() throws {
+      let lab = try cluster()
+      defer { lab.takeDown() }
+      try lab.require("corosync-edit qdevice setup 10.10.0.100 --yes")
+      let settings = [
+        ("keep_active_partition_tie_breaker", "no", "KAP.*Disabled"),
+        ("connect_timeout", "7000", "Connect timeout.*7000"),
+        ("force_ip_version", "4", "Force IP version.*4"),
+      ]
+      for (key, value, line) in settings {
+        let isInUse = "corosync-qdevice-tool -sv | grep '\(line)'"
+        try lab.require("corosync-edit set quorum.device.net.\(key) \(value) --restart --yes")
+        for node in ["uno", "dos"] { try lab.require(isInUse, on: node) }
+
+        try lab.require("corosync-edit unset quorum.device.net.\(key) --yes")
+        let report = try lab.require("corosync-edit doctor", status: 1, prints: key)
+        let advice = try #require(report.firstMatch(of: /corosync-edit restart.*/), "\(report)").0
+        try lab.require("\(advice) --yes && \(Self.hasVote)")
+        for node in ["uno", "dos"] { try lab.require(isInUse, on: node, status: 1) }
+      }
+    }
+
     @Test func aDeadDeviceIsReplaced() throws {
       let lab = try cluster()
       defer { lab.takeDown() }
