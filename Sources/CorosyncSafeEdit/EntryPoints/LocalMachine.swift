@@ -29,6 +29,11 @@ package struct LocalMachine: Sendable {
     return ServicesAtBoot.commandToStart(withPacemaker: withPacemaker, enabledOnMembers: enabled)
   }
 
+  /// True if this machine starts corosync at boot; nil if its services can't be read.
+  package var startsCorosyncAtBoot: Bool? {
+    try? ServicesAtBoot.startCorosync { try environment.state(of: $0) }
+  }
+
   /// Returns new ssh settings, without open connections.
   package func reach() -> NodeReach {
     var reach = NodeReach()

@@ -41,6 +41,9 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   /// corosync and the services that need it, in the order in which they are stopped.
   static let stack: [SystemService] = [.pacemaker, .device, .corosync]
 
+  /// corosync, and the services that start it at boot even if it is disabled.
+  static let startersOfCorosync: [SystemService] = [.corosync, .pacemaker, .pveCluster]
+
   package init(_ name: String) { self.name = name }
 
   package var description: String { name }

@@ -48,3 +48,16 @@ package struct ServicesAtBoot {
       + "\(newcomer.state.line("systemctl disable \(own)"))"
   }
 }
+
+extension ServicesAtBoot {
+  /// True if corosync starts at boot on a machine, given the states of its services.
+  ///
+  /// Only there may corosync-qdevice be enabled, because its unit starts corosync too.
+  static func startCorosync(_ state: (SystemService) throws -> SystemService.State) rethrows -> Bool
+  {
+    if try state(.corosync).isMasked { return false }
+    return try SystemService.startersOfCorosync.map(state).contains {
+      $0.isInstalled && $0.isEnabled
+    }
+  }
+}

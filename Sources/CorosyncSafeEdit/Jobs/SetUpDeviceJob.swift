@@ -33,16 +33,24 @@ struct SetUpDeviceJob: Job {
   /// True if the nodes had no valid certificates when the job began.
   var makesCertificates = true
 
+  /// The members that start corosync at boot; nil in earlier records, where it means all.
+  var startingAtBoot: [String]?
+
   /// True if a running corosync-qdevice must start again, for new settings or certificates.
   fileprivate var needsRestart: Bool { makesCertificates || contents.first != contents.last }
 
   var steps: [any JobStep] {
-    [
+    let starting: [any JobStep] = [
       MakeCertificates(job: self),
       ChangeFile(title: "add the device to the file", contents: contents),
       StartDevice(job: self),
-      EnableService(service: .device, machines: \.members, former: former),
     ]
+    if startingAtBoot == [] { return starting }
+    return starting + [EnableService(service: .device, machines: machinesToEnable, former: former)]
+  }
+
+  private func machinesToEnable(_ context: JobContext) -> [Participant] {
+    context.members.filter { startingAtBoot?.contains($0.name) ?? true }
   }
 
   var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
@@ -106,10 +114,15 @@ extension SetUpDeviceJob {
     let unversioned = live.configVersion.flatMap {
       try? SetConfigVersion($0).apply(to: change.edit.candidate.document)
     }
+    let states = try context.states(
+      of: context.members, services: [.device] + SystemService.startersOfCorosync)
     var job = SetUpDeviceJob(
       host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
-      former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
+      former: ServiceStatesBeforeJob(states))
+    job.startingAtBoot = states.filter { member in ServicesAtBoot.startCorosync { member.state[$0] }
+    }
+    .map(\.machine.name)
     var notes = try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
@@ -122,7 +135,7 @@ extension SetUpDeviceJob {
     if job.makesCertificates {
       notes.append("certificates: new ones on \(names), signed on \(redacted(host))")
     }
-    notes.append("service: corosync-qdevice will be enabled and started on \(names)")
+    notes += job.notesOnService(of: states)
     if isOdd {
       notes.append(
         "note: algorithm lms is used for an odd number of nodes (\(live.nodes.count)): with the "
@@ -130,6 +143,29 @@ extension SetUpDeviceJob {
       )
     }
     return JobPlan(job: job, notes: notes, change: change)
+  }
+
+  /// Returns the lines of the plan about corosync-qdevice, now and at the next boot.
+  private func notesOnService(of members: [ParticipantState]) -> [String] {
+    func names(_ members: [ParticipantState]) -> String {
+      list(members.map { escaped($0.machine.name) })
+    }
+    let manual = members.filter { startingAtBoot?.contains($0.machine.name) == false }
+    let action = manual.isEmpty ? "enabled and started" : "started"
+    var notes = ["service: corosync-qdevice will be \(action) on \(names(members))"]
+    let disabled = manual.filter { !$0.state[.device].isEnabled }
+    if !disabled.isEmpty {
+      notes.append(
+        "note: corosync does not start at boot on \(names(disabled)), so corosync-qdevice won't either"
+      )
+    }
+    for member in manual where member.state[.device].isEnabled {
+      notes.append(
+        "warning: corosync-qdevice is enabled on \(names([member])), and starts the disabled "
+          + "corosync at boot; to prevent that, run there: "
+          + "\(member.state.line("systemctl disable corosync-qdevice"))")
+    }
+    return notes
   }
 
   /// Throws if the settings don't work on this node, or if the running corosync excludes a device.

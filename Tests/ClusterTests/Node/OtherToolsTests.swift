@@ -107,4 +107,27 @@ import Testing
     #expect(try lab.value("totem.token", on: "tres") == "11000")
     try lab.commonFile()
   }
+
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func theDeviceIsEnabledOnlyWhereCorosyncStartsAtBoot() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--qnetd", "--pacemaker"])
+    defer { lab.takeDown() }
+    // crmsh enables only Pacemaker, as on uno, and pcs nothing, as on dos.
+    try lab.require("systemctl disable corosync && systemctl disable corosync-qdevice")
+    try lab.require("systemctl disable corosync && systemctl disable pacemaker", on: "dos")
+    try lab.require(
+      "corosync-edit qdevice add 10.10.0.100 --algorithm ffsplit --dry-run", on: "dos",
+      prints: "systemctl start corosync-qdevice")
+    let setup = "corosync-edit qdevice setup 10.10.0.100"
+    let plan = try lab.require("\(setup) --dry-run")
+    let advice = try #require(plan.firstMatch(of: /enabled on dos.*run there: (.*)/), "\(plan)").1
+    try lab.require(String(advice), on: "dos")
+
+    try lab.require("\(setup) --yes", prints: "does not start at boot on dos")
+    try lab.require("systemctl is-enabled corosync-qdevice")
+    try lab.require("systemctl is-enabled corosync-qdevice", on: "dos", status: 1)
+    try lab.require(
+      "systemctl stop corosync-qdevice; corosync-edit doctor", on: "dos", status: 1,
+      prints: "systemctl start corosync-qdevice")
+  }
 }

@@ -290,6 +290,7 @@ struct ManualDeviceStepsText {
   private let cluster: String
   private let host: String?
   private let isProxmox: Bool
+  private let isOnCluster: Bool
 
   /// Takes the names from the current file; there are none if it can't be read.
   init(_ target: TargetFile) {
@@ -298,6 +299,7 @@ struct ManualDeviceStepsText {
     cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
     host = configuration?.quorum.device?.net.host.map { redacted($0.value) }
     isProxmox = target.store.backend.distributes
+    isOnCluster = target.cluster != nil
   }
 
   /// The steps before a device is added.
@@ -310,8 +312,10 @@ struct ManualDeviceStepsText {
   }
 
   func afterAdding(isDone: Bool) -> [String] {
-    [
-      "\(Self.start(isDone)): systemctl enable --now corosync-qdevice",
+    let startsByHand = isOnCluster && Invocation.machine.startsCorosyncAtBoot == false
+    let action = startsByHand ? "start" : "enable --now"
+    return [
+      "\(Self.start(isDone)): systemctl \(action) corosync-qdevice",
       "the device has no vote until then; \"corosync-edit qdevice show\" shows when it votes",
     ]
   }
