@@ -40,10 +40,11 @@ enum DeviceCheck: MachineCheck {
       if machine.steps.startedServices.contains(.device), !isDisabled {
         return .found([.repairable(.deviceStopped, message)])
       }
+      let enables = isDisabled && diagnostics.startsCorosyncAtBoot
       return .problem(
         .deviceStopped, message,
         commands: [
-          isDisabled ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
+          enables ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
         ])
     }
     let host = device.net.host?.value ?? ""

@@ -79,7 +79,6 @@ extension MachineDiagnostics {
   /// True if corosync is enabled, or Pacemaker or pve-cluster, which start even a disabled corosync.
   var startsCorosyncAtBoot: Bool {
     guard let services, services["corosync"]?.load != "masked" else { return false }
-    let starters: [SystemService] = [.corosync, .pacemaker, .pveCluster]
-    return starters.contains { services[$0.name]?.file == "enabled" }
+    return SystemService.startersOfCorosync.contains { services[$0.name]?.file == "enabled" }
   }
 }
