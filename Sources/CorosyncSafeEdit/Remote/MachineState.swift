@@ -171,7 +171,8 @@ extension MachineState {
     } catch {
       jobFault = Objection(error)
     }
-    let csync2 = Csync2Group.all(copying: path, configuration, in: WorkloadFileReader())
+    let csync2 = Csync2Group.all(
+      copying: path, configuration, on: CorosyncStore.hostName(), in: WorkloadFileReader())
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),

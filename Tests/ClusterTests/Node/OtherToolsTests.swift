@@ -21,9 +21,12 @@ import Testing
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
     func list(_ hosts: String, on nodes: [String]) throws {
-      let group = "group ha { host \(hosts); include /etc/corosync; }"
+      let groups = """
+        group ha { host \(hosts); include /etc/corosync/; }
+        group other { host alpha beta; include /etc/corosync; }
+        """
       for node in nodes {
-        try lab.require("mkdir -p /etc/csync2; echo '\(group)' >\(Self.csync2)", on: node)
+        try lab.require("mkdir -p /etc/csync2; echo '\(groups)' >\(Self.csync2)", on: node)
       }
     }
     try list("uno dos tres", on: ClusterTests.nodes)

@@ -16,13 +16,22 @@ struct Csync2Group: Codable, Sendable, Hashable {
   let copiesAuthkey: Bool
 
   /// Returns the groups of a machine that copy the file at `path`, or the authkey that it names.
-  static func all(copying path: String, _ file: Configuration?, in files: WorkloadFileReader)
+  ///
+  /// Groups of other clusters are left out: csync2 ignores a group that does not list the machine.
+  /// One that lists another node counts, because the machine may be new or have a new name.
+  static func all(
+    copying path: String, _ file: Configuration?, on hostName: String, in files: WorkloadFileReader
+  )
     -> [Csync2Group]
   {
     let authkey = file?.namedKeyPath() ?? Configuration.usualKeyPath
+    let nodes = file?.nodes.flatMap(\.possibleHostNames) ?? []
+    let own = Set(([hostName] + nodes).map(ComparableHost.init))
     // One path may be a link to the other.
     return paths.uniqued(on: files.bytes(of:)).flatMap { settings in
-      Csync2Section.groups(at: settings, in: files).compactMap { section -> Csync2Group? in
+      Csync2Section.groups(at: settings, on: hostName, in: files).compactMap {
+        section -> Csync2Group? in
+        if own.isDisjoint(with: section.hosts.map(ComparableHost.init)) { return nil }
         guard section.copies(path) || section.copies(authkey) else { return nil }
         return Csync2Group(
           path: settings, hosts: section.hosts, keyFile: section.keyFile,

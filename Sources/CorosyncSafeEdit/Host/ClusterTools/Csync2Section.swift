@@ -3,7 +3,8 @@ import SystemPackage
 
 /// The statements of a `group` in the configuration of csync2.
 ///
-/// Source: csync2's `cfgfile_scanner.l`, and `match_pattern_list` in its `groups.c`.
+/// Source: csync2's `cfgfile_scanner.l` and `cfgfile_parser.y`, and
+/// `match_pattern_list` in its `groups.c`.
 struct Csync2Section {
   private typealias Statement = [String]
 
@@ -12,17 +13,20 @@ struct Csync2Section {
   private var patterns: [(text: String, includes: Bool)] = []
 
   /// Returns the groups of a file, with the files that it includes; empty if there is no file.
-  static func groups(at path: String, in files: WorkloadFileReader) -> [Csync2Section] {
+  static func groups(at path: String, on hostName: String, in files: WorkloadFileReader)
+    -> [Csync2Section]
+  {
     let all = statements(in: files.bytes(of: path) ?? []).flatMap { statement in
       guard statement.first == "config", statement.count == 2 else { return [statement] }
       return statements(in: files.bytes(of: statement[1]) ?? [])
     }
+    let prefixes = prefixes(in: all, on: hostName)
     var groups: [Csync2Section] = []
     for statement in all {
       if statement.first == "group" {
         groups.append(Csync2Section())
       } else if !groups.isEmpty {
-        groups[groups.count - 1].add(statement)
+        groups[groups.count - 1].add(statement, prefixes)
       }
     }
     return groups
@@ -46,15 +50,49 @@ struct Csync2Section {
     return forPath?.includes == true && forName?.includes != false
   }
 
-  private mutating func add(_ statement: Statement) {
+  private mutating func add(_ statement: Statement, _ prefixes: [String: String]) {
     let values = statement.dropFirst()
     switch statement.first {
-    case "host": hosts += values.map { host in String(host.prefix { $0 != "@" }) }
+    case "host":
+      // The name of an interface follows an at sign, which may stand between blanks.
+      let entries = values.joined(separator: " ").replacing(/\s?@\s?/, with: "@").split(
+        separator: " ")
+      hosts += entries.map { host in String(host.prefix { $0 != "@" }) }
     case "key": keyFile = values.first
-    case "include": patterns += values.map { ($0, true) }
-    case "exclude": patterns += values.map { ($0, false) }
+    case "include": patterns += values.map { (Self.expanding($0, prefixes), true) }
+    case "exclude": patterns += values.map { (Self.expanding($0, prefixes), false) }
     default: break
     }
+  }
+
+  /// Returns a pattern with the path of its `%prefix%`, and without slashes at its end.
+  private static func expanding(_ pattern: String, _ prefixes: [String: String]) -> String {
+    let name = pattern.dropFirst().prefix { $0 != "%" }
+    guard pattern.hasPrefix("%"), let path = prefixes[String(name)] else {
+      return withoutTrailingSlashes(pattern)
+    }
+    return withoutTrailingSlashes(path + pattern.dropFirst("%\(name)%".count))
+  }
+
+  private static func withoutTrailingSlashes(_ path: String) -> String {
+    guard let last = path.lastIndex(where: { $0 != "/" }) else { return String(path.prefix(1)) }
+    return String(path[...last])
+  }
+
+  /// Returns the path of each `prefix` on a host: that of the first `on HOSTS: PATH` that matches.
+  private static func prefixes(in statements: [Statement], on hostName: String) -> [String: String]
+  {
+    var paths: [String: String] = [:]
+    var current: String?
+    for statement in statements {
+      if statement.first == "prefix" { current = statement.last }
+      guard statement.first == "on", let current, paths[current] == nil else { continue }
+      let parts = statement.dropFirst().joined().split(separator: ":", maxSplits: 1).map(
+        String.init)
+      guard parts.count == 2, fnmatch(parts[0], hostName.lowercased(), 0) == 0 else { continue }
+      paths[current] = withoutTrailingSlashes(parts[1])
+    }
+    return paths
   }
 
   /// Splits a file into statements, which end at a semicolon or a brace, and these into words.

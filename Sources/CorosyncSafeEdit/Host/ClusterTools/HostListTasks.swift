@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncStore
 
 /// Finds what has to change in the host lists of csync2 and crmsh when the nodelist changes.
 ///
@@ -15,7 +16,7 @@ package struct HostListTasks {
   }
 
   init(for file: Configuration, at path: String, in files: WorkloadFileReader) {
-    groups = Csync2Group.all(copying: path, file, in: files)
+    groups = Csync2Group.all(copying: path, file, on: hostName(), in: files)
     crmsh = CrmshHosts(in: files)
     members = Set(file.nodes.flatMap(\.possibleHostNames).map(ComparableHost.init))
     unreadableFiles = files.failures.map { "check by hand: \($0)" }

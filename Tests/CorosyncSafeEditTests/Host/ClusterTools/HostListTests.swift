@@ -46,7 +46,7 @@ struct HostListTests {
   }
 
   private func groups(in files: [String: String]) throws -> [Csync2Group] {
-    try read(files) { Csync2Group.all(copying: Self.path, Self.file, in: $0) }
+    try read(files) { Csync2Group.all(copying: Self.path, Self.file, on: "server1", in: $0) }
   }
 
   private func tasks(_ files: [String: String] = ofCrmsh) throws -> HostListTasks {
@@ -57,6 +57,9 @@ struct HostListTests {
     ("include /etc/corosync;", [true]), ("include /etc/*/auth*;", [true]),
     ("include /etc; exclude authkey;", [false]), ("include /**/corosync.conf;", [false]),
     ("include /etc; exclude /etc/corosync;", []), ("include /*/corosync.conf;", []),
+    ("include /etc/corosync//;", [true]), ("include /etc; exclude /etc/corosync/;", []),
+    ("include %c%/authkey; } prefix c { on www: /srv; on server*: /etc/corosync/; }", [true]),
+    ("include %c%; } prefix c { on server1 : /srv; on *: /etc; }", []),
     ("include authkey;", []), ("# include /etc/corosync;\n", []), ("include \"/etc", [true]),
   ])
   func `patterns decide what a group copies`(patterns: String, copiesAuthkey: [Bool]) throws {
@@ -71,9 +74,15 @@ struct HostListTests {
       group ha { host uno dos@dos-1 (tres); # host gone;
         config /etc/more.cfg; include /etc/corosync; }
       """,
-      "etc/more.cfg": "host cuatro;",
+      "etc/more.cfg": "host cuatro @ cuatro-1;",
     ])
     #expect(found.map(\.hosts) == [["uno", "dos", "tres", "cuatro"]])
+  }
+
+  @Test func `the group of another cluster is ignored`() throws {
+    let text = ["alpha beta", "SERVER1 server2"].map { "group { host \($0); include /etc; }" }
+    let found = try groups(in: ["etc/csync2.cfg": text.joined()])
+    #expect(found.map(\.hosts) == [["SERVER1", "server2"]])
   }
 
   @Test func `a file at both paths counts once`() throws {
