@@ -8,7 +8,8 @@ struct ProxmoxAdviceTests {
   private static let standIns = """
     set -ex
     hostnamectl() { hostname "$2"; }
-    systemctl() { [ "$2" = pvedaemon ] || command systemctl "$@"; }
+    systemctl() { if [ "$2" = pvedaemon ]; then echo "$@" >/run/restarted; else command systemctl "$@"; fi; }
+    reboot() { systemctl restart pve-cluster && pvecm updatecerts; }
     pvecm() { timeout 60 sh -c 'until touch /etc/pve/probe; do sleep 0.2; done'; }
 
     """
@@ -17,21 +18,30 @@ struct ProxmoxAdviceTests {
   private static let hostsEdit =
     "sed s/tres/drei/g /etc/hosts >/run/hosts; cat /run/hosts >/etc/hosts"
 
-  @Test func `after the list of a rename, the node has its guests under the new name`() throws {
+  @Test(arguments: [true, false])
+  func `after the list of a rename, the node has its guests under the new name`(
+    othersKeepQuorum: Bool
+  ) throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
+    if !othersKeepQuorum {
+      try lab.require(
+        "corosync-edit set 'nodelist.node[name=tres].quorum_votes' 2 --in-steps --yes")
+    }
     let files = "qemu-server/100.conf lxc/101.conf host.fw"
     try lab.require("cd /etc/pve/nodes/tres && mkdir -p qemu-server lxc && touch \(files)")
     let said = try lab.require("corosync-edit node rename tres drei --yes")
     let tasks = said.split(separator: "\n").drop { !$0.hasPrefix("left to do on drei") }.dropFirst()
+    try #require(tasks.first?.contains("shut down all of its guests") == true, "\(said)")
     try #require(
-      tasks.first?.contains("replace tres with drei in its /etc/hosts") == true, "\(said)")
-    let commands = tasks.dropFirst().compactMap { $0.split(separator: ": ").last }
-    #expect(commands.last == "pvecm updatecerts")
+      tasks.dropFirst().first?.contains("with drei in its /etc/hosts") == true, "\(said)")
+    let commands = tasks.dropFirst(2).compactMap { $0.split(separator: ": ").last }
+    #expect(commands.last?.hasSuffix("reboot") == othersKeepQuorum, "\(said)")
 
-    // Whoever skips the first task keeps a running pmxcfs.
-    let restart = try #require(commands.first { $0.contains("pve-cluster") })
-    try lab.require("\(restart); grep '\"nodename\": \"tres\"' /etc/pve/.members", on: "tres")
+    // Whoever skips the hosts file keeps a running pmxcfs.
+    let restart = try #require(commands.first { $0.contains(/pve-cluster|reboot/) })
+    try lab.require(
+      "\(Self.standIns)\(restart); grep '\"nodename\": \"tres\"' /etc/pve/.members", on: "tres")
 
     try lab.require(Self.hostsEdit, on: "tres")
     for command in commands { try lab.require(Self.standIns + command, on: "tres") }
@@ -44,6 +54,10 @@ struct ProxmoxAdviceTests {
       corosync-edit doctor --here
       """, on: "tres")
     try lab.require("grep kept /etc/pve/nodes/drei/qemu-server/100.conf")
+    try lab.require("test -e /etc/pve/nodes/tres/host.fw")
+    for daemon in ["pve-firewall", "pve-ha-lrm", "pve-ha-crm"] where !othersKeepQuorum {
+      try lab.require("grep -w \(daemon) /run/restarted", on: "tres")
+    }
   }
 
   @Test func `doctor names the host name with which pmxcfs does not start`() throws {

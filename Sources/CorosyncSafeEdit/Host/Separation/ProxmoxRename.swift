@@ -1,6 +1,9 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// The tasks on a node of Proxmox VE after it got another name in `corosync.conf`.
+///
+/// The daemons read the host name once, and pve-firewall drops the rules of guests and of a `host.fw`
+/// that it no longer finds under that name. So no guest may run, and a reboot is the safest end.
 ///
 /// The order matters. pmxcfs does not start unless the host name resolves, and ssh logins end with
 /// it. After its restart `/etc/pve` is read-only for a while, which only `pvecm` waits for.
@@ -14,6 +17,24 @@ package struct ProxmoxRename {
   /// The files with a node's own settings in its directory.
   private static let settingsFiles = ["config", "host.fw"]
 
+  /// The daemons besides pmxcfs that are known to keep the host name.
+  private static let daemons = [
+    "pvedaemon", "pveproxy", "pvestatd", "pvescheduler", "pve-firewall", "pve-ha-crm", "pve-ha-lrm",
+  ]
+
+  /// True if the reboot of a node costs no other member its quorum; `file` is the one that runs.
+  package static func canReboot(_ node: NodeID, of file: Configuration, in state: ClusterState)
+    -> Bool
+  {
+    let others = state.joinedIDs.subtracting([node])
+    if others.isEmpty { return true }
+    let hasDevice = state.quorum?.device == .cast
+    return QuorumSettings(file).verdicts(
+      of: [others], device: hasDevice ? nil : [], after: .running
+    )
+    .contains(where: \.isQuorate)
+  }
+
   /// Creates the tasks; `isOnCluster` is true if this machine has the cluster's `/etc/pve`.
   package init(from old: String, to name: String, isOnCluster: Bool) {
     self.init(from: old, to: name, in: isOnCluster ? WorkloadFileReader() : nil)
@@ -26,7 +47,9 @@ package struct ProxmoxRename {
   }
 
   /// Returns the tasks, one clause each; `hostNameTask` is nil if the machine has its new name.
-  package func tasks(hostNameTask: String?) -> [String] {
+  package func tasks(hostNameTask: String?, canReboot: Bool) -> [String] {
+    let guests =
+      "shut down all of its guests until this list is done, or they lose their firewall rules"
     let hosts =
       "replace \(escaped(old)) with \(escaped(name)) in its /etc/hosts, or pmxcfs won't start; "
       + "other nodes may have that line too"
@@ -35,14 +58,16 @@ package struct ProxmoxRename {
     let references = files.map {
       StaleReferenceFinder(in: $0).tasks(afterRenaming: old, to: name, skippingHostsFile: true)
     }
-    return [hosts, hostNameTask].compactMap(\.self) + (references ?? []) + moves + restarts
+    let ending = canReboot ? [reboot] : restarts
+    return [guests, hosts, hostNameTask].compactMap(\.self) + (references ?? []) + moves + ending
   }
 
   private var moves: [String] {
     let (source, target) = ("/etc/pve/nodes/\(old)", "/etc/pve/nodes/\(name)")
     guard let files else {
       return [
-        "move the files in qemu-server and lxc from \(escaped(source)) to \(escaped(target))"
+        "move the files in qemu-server and lxc from \(escaped(source)) to \(escaped(target))",
+        "copy \(list(Self.settingsFiles)) there too, if they exist",
       ]
     }
     var tasks: [String] = []
@@ -51,18 +76,23 @@ package struct ProxmoxRename {
     let settings = Self.settingsFiles.map { "\(source)/\($0)" }.filter(files.exists)
     if !settings.isEmpty {
       tasks.append(
-        "move its settings: \(command: "mkdir -p \(target) && mv \(settings) \(target)")")
+        "copy its settings: \(command: "mkdir -p \(target) && cp \(settings) \(target)")")
     }
     return tasks
   }
 
+  /// pveproxy runs `pvecm updatecerts` when it starts.
+  private var reboot: String {
+    "to reboot it if the name resolves, run: \(command: "getent hosts \(name) && reboot")"
+  }
+
   private var restarts: [String] {
     let pmxcfs: ShellCommand = "getent hosts \(name) && systemctl restart pve-cluster"
-    let services: ShellCommand = "systemctl restart pvedaemon pveproxy pvestatd pvescheduler"
+    let services: ShellCommand = "systemctl restart \(Self.daemons)"
     return [
       "to restart pmxcfs if the name resolves, run: \(pmxcfs)",
-      "restart the services that run under the old name: \(services)",
       "renew its certificate and ssh_known_hosts: \(PvecmCommand.updatecerts)",
+      "a reboot could cost the other nodes their quorum, so restart its services: \(services)",
     ]
   }
 }

@@ -224,7 +224,10 @@ struct ManualNodeStepsPrinter {
       ? nil : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
     if isForProxmox {
       let rename = ProxmoxRename(from: old, to: name, isOnCluster: target.store.isOfProxmox)
-      return print(rename.tasks(hostNameTask: naming), at: " on \(escaped(name)), in this order")
+      // In a dry run, the file still has the old name.
+      let node = id(of: name) ?? id(of: old)
+      let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(node))
+      return print(tasks, at: " on \(escaped(name)), in this order")
     }
     var steps = [naming].compactMap(\.self)
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
@@ -236,6 +239,12 @@ struct ManualNodeStepsPrinter {
         "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
     print(steps + references + listTasks, at: " for \(name)")
+  }
+
+  /// False also if the members are unknown.
+  private func isSafeToReboot(_ node: NodeID?) -> Bool {
+    guard let node, let state = try? target.clusterState() else { return false }
+    return ProxmoxRename.canReboot(node, of: configuration, in: state)
   }
 
   /// Prints what else has the addresses from which a finished change has moved links away.

@@ -115,7 +115,8 @@ struct ProxmoxNodeAdvice {
     let name = escaped(name)
     return [
       "warning: Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them under "
-        + "the new name: migrate them to other nodes first, or move their files to /etc/pve/nodes/\(name) afterwards"
+        + "the new name: first migrate them to other nodes, or shut them down and move "
+        + "their files to /etc/pve/nodes/\(name) afterwards"
     ]
   }
 }

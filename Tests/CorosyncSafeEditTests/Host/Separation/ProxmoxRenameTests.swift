@@ -15,14 +15,14 @@ struct ProxmoxRenameTests {
       try folder.write(path, text)
     }
     return ProxmoxRename(from: "tres", to: "drei", in: WorkloadFileReader(root: folder.path))
-      .tasks(hostNameTask: nil)
+      .tasks(hostNameTask: nil, canReboot: true)
   }
 
   @Test(arguments: ["10.0.0.1 uno", "10.0.0.3 tres"])
-  func `the hosts file comes first and once, on whichever node`(hosts: String) throws {
+  func `the hosts file comes once, after the guests, on whichever node`(hosts: String) throws {
     let tasks = try tasks(with: ["etc/hosts": hosts])
-    #expect(tasks.indices.filter { tasks[$0].contains("/etc/hosts") } == [0])
-    #expect(tasks.last?.hasSuffix(": pvecm updatecerts") == true)
+    #expect(tasks.indices.filter { tasks[$0].contains("/etc/hosts") } == [1])
+    #expect(tasks.last?.hasSuffix(" && reboot") == true)
     #expect(!tasks.contains { $0.contains("mv ") })
   }
 
