@@ -123,7 +123,7 @@ package struct MachineAgent {
       let units = try DependentUnits(state: machine.state(of:))
       return .output(try JSONEncoder().encode(units))
     case .readPendingRestart:
-      return .output(try JSONEncoder().encode(live().editor().pendingRestart()))
+      return .output(try JSONEncoder().encode(live().editor().possiblyPendingRestart()))
     case .checkFile(let file): try check(Array(file))
     case .readKey(let path):
       guard let key = try files.contentIfPresent(of: FilePath(path)) else {

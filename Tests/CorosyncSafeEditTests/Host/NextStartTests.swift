@@ -62,6 +62,18 @@ struct NextStartTests {
     #expect(try bench.editor().pendingRestart()?.keys == ["totem.knet_compression_model"])
   }
 
+  @Test func `a damaged journal does not show that no restart is needed`() throws {
+    var bench = try TwinBench()
+    bench.options.host = HostReader(
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      daemonStart: { .zero })
+    let entry = try #require(try bench.setToken().entry)
+    #expect(try bench.editor().possiblyPendingRestart() == nil)
+    let folder = try bench.store().journal.path(of: entry)
+    try LocalFileSystem().removeFile(folder.appending(RecordedContent.old.rawValue))
+    #expect(try bench.editor().possiblyPendingRestart()?.readFailure != nil)
+  }
+
   @Test func `a reboot keeps what tmpfiles creates`() throws {
     let folder = try CommandFolder()
     let files = try root(with: ["etc/tmpfiles.d/a.conf": "d /run/made 0755"], in: folder)

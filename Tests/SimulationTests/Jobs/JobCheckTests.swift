@@ -41,13 +41,27 @@ import Testing
   }
 
   /// Leaves a job as a program does that dies before the first step.
-  private func abandon(_ job: ClusterJob, _ runner: JobRunner) throws {
+  private func abandon(_ job: ClusterJob, _ runner: JobRunner, on node: String = "node1") throws {
     let prepared = try runner.prepare(job)
     let record = JobRecord(
-      run: .init(job: "a", node: "node1", process: 1), kind: type(of: prepared.job).name,
+      run: .init(job: "a", node: node, process: 1), kind: type(of: prepared.job).name,
       details: try JSONEncoder().encode(prepared.job), subject: job.subject, command: "test",
       machines: prepared.context.machines, forced: [])
     try prepared.context.perform(.record(record, replaced: nil), on: record.machines)
+  }
+
+  @Test func aRunnerThatOnlyOtherDaemonsSeeMayStillBeAtWork() {
+    simulate(Simulation.content(nodes: 3), members: 3) { program, runner in
+      try abandon(.restart(), runner, on: "node3")
+      program.world.state.withLock { state in
+        state.stopCorosync(0, "a crash")
+        state.nodes[2].hasSSH = false
+      }
+      let context = JobContext(runner)
+      let record = try #require(try context.folder.record())
+      let records = JobRecordsOfMachines(of: record.machines, context)
+      #expect(throws: StepFailure.self) { try records.refuseIfRunning() }
+    }
   }
 
   @Test func aResumedJoinDoesNotStopAnotherCluster() {

@@ -10,7 +10,7 @@ import SystemPackage
 /// The daemon's map shows most of them as if they were in use. So the file is compared with the
 /// content that it had when the daemon started, which the journal has.
 struct PendingRestart: Codable, Hashable, Sendable {
-  /// The names of the keys, sorted; at least one.
+  /// The names of the keys, sorted; at least one, unless there is a ``readFailure``.
   let keys: [String]
 
   /// True if nodes with these values and nodes with the former ones don't work together.
@@ -18,6 +18,9 @@ struct PendingRestart: Codable, Hashable, Sendable {
 
   /// The file with the values that the daemon uses; nil if it can't be made.
   let formerFile: Data?
+
+  /// The reason why more keys may need a restart; nil if the journal could be read.
+  var readFailure: String?
 }
 
 extension ReadsLocalNode {
@@ -28,6 +31,22 @@ extension ReadsLocalNode {
     let map = try rethrowing(
       cluster.configuration(within: localNode.timeLimit), as: SafeEditError.cluster)
     return try pendingRestart(of: file, in: map)
+  }
+
+  /// Like ``pendingRestart()``, but nil only if the journal shows that no restart is needed.
+  func possiblyPendingRestart() throws(SafeEditError) -> PendingRestart? {
+    guard cluster != nil else { return nil }
+    let known = try pendingRestart()
+    do throws(StoreError) {
+      for entry in try entriesSinceStart() where entry.mayHaveBeenLoaded {
+        for content in entry.contentsInUse { _ = try store.journal.content(content, of: entry) }
+      }
+      return known
+    } catch {
+      var pending = known ?? PendingRestart(keys: [], needsAllStopped: false, formerFile: nil)
+      pending.readFailure = error.description
+      return pending
+    }
   }
 
   /// Returns the values of a file that a daemon with this map will use only after a restart.
@@ -75,24 +94,36 @@ extension ReadsLocalNode {
     // The id of an entry has only whole seconds, and a restart can follow a change sooner.
     return try journal.list().entries.prefix { entry in
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
-      return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
+      let written = try? journal.directory.fileSystem.status(at: path).modified
+      return written ?? .seconds(entry.id.time.secondsSince1970 + 1) > start
     }.filter(store.isAbout)
   }
 
-  /// Returns the content that the earliest of these changes replaced; nil if there are none.
+  /// Returns the content that the earliest readable change replaced; nil if there is none.
   private func contentAtStart(before entries: [JournalEntry]) -> [UInt8]? {
-    entries.last.flatMap { try? store.journal.content($0.isRepair ? .new : .old, of: $0) }
+    for entry in entries.reversed() {
+      if let bytes = try? store.journal.content(entry.isRepair ? .new : .old, of: entry) {
+        return bytes
+      }
+    }
+    return nil
   }
 
   /// Returns true if the daemon compressed before or after a change, and so does until it restarts.
   private func hadCompression(_ entry: JournalEntry) -> Bool {
-    if entry.stage == .abandoned || entry.stage == .staged { return false }
-    let contents: [RecordedContent] = entry.isRepair ? [.new] : [.old, .new]
-    return contents.contains { content in
+    guard entry.mayHaveBeenLoaded else { return false }
+    return entry.contentsInUse.contains { content in
       guard let bytes = try? store.journal.content(content, of: entry) else { return false }
       // A search is much faster than parsing each content of a long history.
       let hasKey = strstr(String(decoding: bytes, as: UTF8.self), "knet_compression_model") != nil
       return hasKey && configuration(bytes).compressionModel != nil
     }
   }
+}
+
+extension JournalEntry {
+  fileprivate var mayHaveBeenLoaded: Bool { stage != .abandoned && stage != .staged }
+
+  /// The contents that the daemon has run; the file that a repair replaces is not among them.
+  fileprivate var contentsInUse: [RecordedContent] { isRepair ? [.new] : [.old, .new] }
 }

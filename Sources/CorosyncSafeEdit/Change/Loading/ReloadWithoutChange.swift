@@ -45,7 +45,13 @@ struct ReloadWithoutChange: UsesEditContext {
     }
     let loaded = try running(besides: configuration)
     // The map alone does not show keys that the file has lost, or that a refused reload has deleted.
-    let found = try? RunningFileFinder(context: context).find(asksAll: false)
+    var found: RunningFile?
+    var warnings: [String] = []
+    do throws(SafeEditError) {
+      found = try RunningFileFinder(context: context).find(asksAll: false)
+    } catch {
+      warnings = [error.warningOfUnknownEdits]
+    }
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
     var edit = context.contentCheck.check(
@@ -55,7 +61,8 @@ struct ReloadWithoutChange: UsesEditContext {
     let situation = Situation(request: request, edit: edit, work: .reload)
     try context.nameLookupCheck.refuseUnansweredNames(of: loaded, keptIn: configuration)
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
-    edit.warningsOfChecks = try context.nameLookupCheck
+    edit.warningsOfChecks = warnings
+    edit.warningsOfChecks += try context.nameLookupCheck
       .run(loading: [configuration], over: loaded, hasRollback: false)
     edit.warningsOfChecks += try context.memberHostCheck.check(edit)
     if let machine = localNode.setup.machine, let check = KnetMTUCheck(of: edit, options, perChange)

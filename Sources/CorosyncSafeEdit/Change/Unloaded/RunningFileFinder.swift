@@ -237,3 +237,11 @@ extension RunningFileFinder {
     return ([own] + others).compactMap { label, bytes in bytes.map { (label, configuration($0)) } }
   }
 }
+
+extension SafeEditError {
+  /// The warning of a command that goes on although ``RunningFileFinder`` has thrown this error.
+  var warningOfUnknownEdits: String {
+    "could not check the file for unloaded edits, which may split the cluster: "
+      + reasons.map(\.description).joined(separator: "; ")
+  }
+}

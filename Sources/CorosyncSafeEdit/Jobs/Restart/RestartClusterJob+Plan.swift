@@ -95,13 +95,13 @@ private struct RestartPlanner {
     // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
     let isOfProxmox = try context.editor().store.isOfProxmox
     let chosen = onlyIfNeeded && !isOfProxmox ? pending.map(\.machine) : context.members
-    let former = pending.first?.restart.formerFile.flatMap { bytes in
+    let former = pending.first { !$0.restart.keys.isEmpty }?.restart.formerFile.flatMap { bytes in
       // A node with a lower config_version than the others would stop at once.
       try? SetConfigVersion(live.configVersion ?? 0).apply(
         to: Document(ofClusterNode: Array(bytes)))
     }
     let stopsAll = allAtOnce || needsAllStopped
-    let edit = try unloadedEdit()
+    let (edit, warning) = try unloadedEdit()
     if !stopsAll, let edit, edit.maySplitCluster { try context.refuse([Objection(edit.finding)]) }
     if !stopsAll { try refuseOutdatedNames() }
     let change = change(pendingOn: pending.map(\.machine), former: former, edit: edit)
@@ -111,6 +111,13 @@ private struct RestartPlanner {
     if let edit { plan.notes.insert("warning: \(edit.summary); the restart loads it", at: 0) }
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
     if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
+    if let warning { plan.notes.append("warning: \(warning)") }
+    for (machine, restart) in pending {
+      guard let failure = restart.readFailure else { continue }
+      plan.notes.append(
+        "warning: it is unknown which settings wait for a restart on \(escaped(machine.name)): "
+          + printable(failure))
+    }
     return plan
   }
 
@@ -134,12 +141,17 @@ private struct RestartPlanner {
   }
 
   /// Returns the edit in this node's file that the cluster has not loaded; nil if none is known.
-  private func unloadedEdit() throws(StepFailure) -> UnloadedEdit? {
+  ///
+  /// A restart stays possible if the running file can't be established, but gets a warning.
+  private func unloadedEdit() throws(StepFailure) -> (edit: UnloadedEdit?, warning: String?) {
     let editor = try context.editor()
-    // A restart stays possible if the running file can't be established.
-    var edit = (try? editor.unloadedEdits(asksAll: false))?.first(where: \.isOwn)
-    edit?.effectOfForce = .applies
-    return edit
+    do throws(SafeEditError) {
+      var edit = try editor.unloadedEdits(asksAll: false).first(where: \.isOwn)
+      edit?.effectOfForce = .applies
+      return (edit, nil)
+    } catch {
+      return (nil, error.warningOfUnknownEdits)
+    }
   }
 
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {

@@ -237,7 +237,7 @@ extension RestartClusterJob {
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
     try context.note(try refusing(editor.applyUnattended(request)))
-    for (machine, _) in try context.pendingRestarts() {
+    for (machine, restart) in try context.pendingRestarts() where !restart.keys.isEmpty {
       try stopForRollback([machine], context)
       try start(context)
     }

@@ -48,10 +48,21 @@ struct JobRecordsOfMachines {
     // A machine that has left the cluster can't change its file.
     for record in records {
       guard let (machine, reason) = lost.first(where: { $0.machine.name == record.run.node }),
-        (try? context.cluster())?.state.joinedIDs.contains(NodeID(rawValue: machine.id)) == true
+        mayBeMember(machine)
       else { continue }
       throw StepFailure([UnfinishedJob(record, isRunning: false).objection, reason])
     }
+  }
+
+  /// False if a daemon shows that a machine is not a member, or if none is running.
+  private func mayBeMember(_ machine: Participant) -> Bool {
+    if let own = try? context.cluster().state {
+      return own.joinedIDs.contains(NodeID(rawValue: machine.id))
+    }
+    let running = reached.filter { $0.machine.isMember && $0.state.isRunning }
+    let memberships = running.compactMap(\.state.cluster?.members)
+    if memberships.isEmpty { return !running.isEmpty }
+    return memberships.contains { $0.contains(machine.id) }
   }
 
   static let otherRunner = Objection(

@@ -64,12 +64,13 @@ struct SeparateNodeJob: Job {
 
   /// A record that is only closed may leave the extra vote.
   func leftovers(_ context: JobContext) -> [Objection] {
-    guard let fileWithMoreVotes, let live = try? context.cluster().live,
-      live.document.unversionedBytes == Document(Array(fileWithMoreVotes)).unversionedBytes
-    else { return [] }
+    guard let fileWithMoreVotes else { return [] }
+    let live = try? context.cluster().live.document.unversionedBytes
+    if let live, live != Document(Array(fileWithMoreVotes)).unversionedBytes { return [] }
+    let verb = live == nil ? "may still have" : "still has"
     return [
       Objection(
-        message: "the remaining node still has an extra vote",
+        message: "the remaining node \(verb) an extra vote",
         advice: "once \(escaped(name)) is back, correct quorum_votes: \(here: "corosync-edit edit")"
       )
     ]
