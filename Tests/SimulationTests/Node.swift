@@ -330,7 +330,7 @@ extension World.State {
   }
 
   /// True if the corosync of a node knows another node, and can read its messages.
-  private func accepts(_ node: Int, _ other: Int) -> Bool {
+  func accepts(_ node: Int, _ other: Int) -> Bool {
     let own = nodes[node].corosync
     let theirs = nodes[other].corosync
     return own.loaded?.votes[other] != nil && own.loaded?.name == theirs.loaded?.name

@@ -16,6 +16,9 @@ struct AdviceSimulation: AdvisedCluster {
   /// Changes what the program prints, to test the follower.
   var garble: (String) -> String = { $0 }
 
+  /// Does harm on behalf of each repair, to test the judge.
+  var sabotage: (inout World.State) -> Void = { _ in }
+
   /// The program that acts as the user.
   private let director = 0
 
@@ -34,12 +37,16 @@ struct AdviceSimulation: AdvisedCluster {
   func run(_ command: TypedCommand) -> AdviceFollower.Reply {
     world.state.withLock { $0.beginWatch() }
     let before = now
-    // To finish a job or to undo it may stop nodes, which the job has announced.
-    let endsJob = command.words.contains("recover") && before.nodes.contains(where: \.hasJobRecord)
+    let hadJob = before.nodes.contains(where: \.hasJobRecord)
     var reply = reply(to: command)
+    if command.isInquiry { return reply }
+    let isRepair = command.words.contains(["doctor", "--fix"])
+    if isRepair { world.state.withLock { sabotage(&$0) } }
     // A key that a reload has changed takes effect only after the token timeout.
-    if !command.isInquiry { pause(seconds: 12) }
-    if !endsJob, !command.isInquiry { reply.losses = now.losses(since: before) }
+    pause(seconds: 12)
+    reply.endsJob = command.words.contains("recover") && hadJob
+    reply.losses = now.losses(since: before)
+    if isRepair { reply.losses += now.needlessRestarts(since: before) }
     return reply
   }
 
@@ -108,9 +115,10 @@ struct AdviceSimulation: AdvisedCluster {
 
   func faults() -> [String] {
     let state = now
-    guard state.quoratePartitions.count == 1, let members = state.quoratePartitions.first,
+    let partitions = state.livingQuoratePartitions
+    guard partitions.count == 1, let members = partitions.first,
       let file = members.min().flatMap({ state.nodes[$0].corosync.loaded })
-    else { return ["\(state.quoratePartitions.count) partitions are quorate"] }
+    else { return ["\(partitions.count) partitions are quorate"] }
     return state.nodes.filter { file.votes[$0.number] != nil }.compactMap { node in
       let name = Site.name(of: node.number)
       if !members.contains(node.number) { return "\(name) is not a member" }
@@ -135,6 +143,33 @@ struct AdviceSimulation: AdvisedCluster {
     pause(seconds: 15)
   }
 
+  func runningPeers(outsidePartitionOf desk: String) -> [String] {
+    let state = now
+    let desk = machine(named: desk)
+    let own = state.nodes[desk].corosync
+    let running = state.nodes.indices.filter { node in
+      state.runsCluster(node) && state.hasSSH(from: desk, to: node)
+        && own.loaded?.votes[node] != nil
+    }
+    return running.filter { !own.members.contains($0) }.map(Site.name(of:))
+  }
+
+  func reconnectUnpluggedNode(stopsFirst: (String) -> Bool) -> [Loss]? {
+    let before = now
+    guard
+      let node = before.nodes.indices.first(where: { before.isDead($0) && before.runsCluster($0) })
+    else { return nil }
+    let name = Site.name(of: node)
+    let stops = stopsFirst(name)
+    world.state.withLock { state in
+      if stops { state.stopCorosync(node, "as advised") }
+      state.beginWatch()
+      state.reconnect(node)
+    }
+    pause(seconds: 20)
+    return now.losses(since: before) + (now.stallsMembers(node) ? [.stall(by: name)] : [])
+  }
+
   /// The operator knows the names of the nodes, and logs in on one that has a file of the cluster.
   func fillingPlaceholders(in output: String, on desk: String) -> String {
     let state = now
@@ -144,16 +179,5 @@ struct AdviceSimulation: AdvisedCluster {
     }
     guard let informed else { return output }
     return output.replacing("--from NODE", with: "--from \(Site.name(of: informed))")
-  }
-}
-
-extension World.State {
-  fileprivate func losses(since before: World.State) -> [String] {
-    let former = Set(before.quoratePartitions.joined())
-    let members = former.subtracting(quoratePartitions.joined())
-    let witness = site?.witness ?? RepairWitness()
-    return members.sorted().map { "\(Site.name(of: $0)) is no longer quorate" }
-      + witness.lost.map { "\($0.sorted().map(Site.name(of:))) lost quorum" }
-      + witness.disrupted.sorted().map { "a resource was stopped on \(Site.name(of: $0))" }
   }
 }

@@ -9,7 +9,10 @@ import Testing
   private static let seedWithoutCluster: UInt64 = 1_000_000_026
 
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
+  ///
+  /// In every second broken cluster, a node that does not answer is only unplugged.
   private static func trouble(_ seed: UInt64, _ variety: BrokenCluster.Variety) -> any Trouble {
+    if seed.isMultiple(of: 4) { return BrokenCluster(seed: seed, variety).withDeadMachineUnplugged }
     if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, variety) }
     return InterruptedCommand(seed: seed)
   }

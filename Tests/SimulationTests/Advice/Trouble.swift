@@ -17,14 +17,15 @@ extension Trouble {
   /// Follows every offered command; returns the transcripts, or throws ``AdviceFollower/Failure``.
   @discardableResult
   func followAdvice(
-    results: KnownResults = KnownResults(), garbledBy garble: @escaping (String) -> String = { $0 }
+    results: KnownResults = KnownResults(), garbledBy garble: @escaping (String) -> String = { $0 },
+    sabotage: @escaping (inout World.State) -> Void = { _ in }
   ) throws -> [[String]] {
     var follower = AdviceFollower(faultCount: faultCount)
     var transcripts: [[String]] = []
     while follower.needsSession {
       let world = World(
         seed: seed, nodes: machineCount, content: [], tellsStory: false, results: results)
-      let simulation = AdviceSimulation(world: world, garble: garble)
+      let simulation = AdviceSimulation(world: world, garble: garble, sabotage: sabotage)
       let session = world.run("the simulation") { director in
         defer { Simulation(world: world).end(director) }
         return begin(in: simulation).map { first in

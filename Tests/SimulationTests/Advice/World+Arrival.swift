@@ -8,9 +8,9 @@ extension World.State {
   /// They need quorum only if they have the votes. Without it, nobody can take a machine of another
   /// cluster out of the nodelist either.
   var shortfallsOfLivingNodes: [String] {
-    let running = nodes.indices.filter(runsCluster)
-    guard quoratePartitions.count < 2 else { return ["several partitions are quorate"] }
-    guard let first = quoratePartitions.first?.min() ?? running.first,
+    let running = nodes.indices.filter { runsCluster($0) && !isDead($0) }
+    guard livingQuoratePartitions.count < 2 else { return ["several partitions are quorate"] }
+    guard let first = livingQuoratePartitions.first?.min() ?? running.first,
       let file = nodes[first].corosync.loaded
     else { return ["corosync runs nowhere"] }
     var living = nodes.indices.filter { file.votes[$0] != nil && !isDead($0) }
@@ -24,6 +24,9 @@ extension World.State {
       }
     }
   }
+
+  /// The quorate partitions, except for an unplugged node that has quorum by `two_node`.
+  var livingQuoratePartitions: [Set<Int>] { quoratePartitions.filter { !$0.allSatisfy(isDead) } }
 
   private func haveMajority(_ living: [Int], in file: Loaded) -> Bool {
     let votes = living.compactMap { file.votes[$0] }.reduce(file.deviceVotes, +)

@@ -46,6 +46,9 @@ extension World.State {
     switch cause.kind {
     case .ssh: return namesDeadNode
     case .silence, .path:
+      // The symptom is true even if its cause is not among the parts that were named.
+      var mended = site
+      if mended?.correct(Set(NamedCause.Part.allCases), of: suspects) == true { return true }
       return namesDeadNode || suspects.contains { isRenumbered($0) }
     case .address: return machines.contains { lacks(cause.address, $0) }
     case .route:
@@ -53,7 +56,7 @@ extension World.State {
       return machines.contains { !$0.hasRoute(to: address) }
     // Only a machine that was not asked has a key, and the hint says to copy that first.
     case .lastKey: return true
-    case .cable, .interface, .nameServer, .hostName, .deviceHost: return false
+    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost: return false
     }
   }
 
@@ -74,11 +77,14 @@ extension World.State {
     case .interface: return site.correctNICs(of: suspects) { $0.isUp = true }
     case .route: return site.correctNICs(of: suspects) { $0.hasRoute = true }
     case .address: return site.correctNICs(of: suspects) { $0.restoreAddresses() }
-    case .path: return site.openPaths(of: suspects)
+    case .filter: return site.removeFilters(of: suspects, where: \.passesPings)
+    case .path: return site.correct(cause.parts, of: suspects)
     case .silence:
-      // The hint has the machine checked at its console, where a broken sshd shows too.
-      guard site.openPaths(of: suspects) else { return false }
-      for node in suspects { site.machines[node].hasSSH = true }
+      guard site.correct(cause.parts, of: suspects) else { return false }
+      // A broken sshd shows at the console too.
+      for node in suspects where cause.parts.contains(.console) {
+        site.machines[node].hasSSH = true
+      }
       return true
     case .ssh:
       let ends = (suspects.isEmpty ? [] : suspects + [desk]).filter { !site.machines[$0].hasSSH }
@@ -115,18 +121,32 @@ extension Site {
     return machines.map(\.nics) != before
   }
 
-  /// Repairs the NICs of machines, and removes the filters between them, or all of a single one.
-  fileprivate mutating func openPaths(of suspects: [Int]) -> Bool {
+  /// Repairs only these parts of machines; returns true if that has made a difference.
+  fileprivate mutating func correct(_ parts: Set<NamedCause.Part>, of suspects: [Int]) -> Bool {
+    let hasRepairedNIC = correctNICs(of: suspects) { nic in
+      if parts.contains(.cable) { nic.hasCable = true }
+      if parts.contains(.route) { nic.hasRoute = true }
+      guard parts.contains(.nic) else { return }
+      nic.isUp = true
+      nic.restoreAddresses()
+    }
+    // A filter that passes pings is a firewall rule, and any other one a fault of the switch.
+    let hasRemovedFilter = removeFilters(of: suspects) { filter in
+      !parts.isDisjoint(with: filter.passesPings ? [.firewall, .filter] : [.switch])
+    }
+    return hasRemovedFilter || hasRepairedNIC
+  }
+
+  /// Removes the filters between machines, or all of a single one; returns true if there were any.
+  fileprivate mutating func removeFilters(
+    of suspects: [Int], where isNamed: (BrokenCluster.Filter) -> Bool
+  ) -> Bool {
     let before = filters
     filters.removeAll { filter in
       [filter.source, filter.target].count(where: suspects.contains) == min(2, suspects.count)
-        && !suspects.isEmpty
+        && !suspects.isEmpty && isNamed(filter)
     }
-    let hasRepairedNIC = correctNICs(of: suspects) { nic in
-      (nic.hasCable, nic.isUp, nic.hasRoute) = (true, true, true)
-      nic.restoreAddresses()
-    }
-    return hasRepairedNIC || filters != before
+    return filters != before
   }
 }
 

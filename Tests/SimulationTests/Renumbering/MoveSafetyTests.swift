@@ -16,6 +16,31 @@ import Testing
     }
   }
 
+  /// The test words the precaution itself, because it is about the judge.
+  @Test(arguments: ["", "note: stop corosync on node5 before it is connected again\n"])
+  func `an unplugged node stalls the members after a move unless it is stopped`(advice: String) {
+    Cluster.run(nodes: 5) { cluster in
+      cluster.change { state in
+        state.site?.machines[4].isDead = true
+        state.site?.machines[4].hasSSH = false
+        state.site?.machines[4].nics[0].hasCable = false
+      }
+      cluster.renumber(2, to: "10.0.0.33")
+      var simulation = AdviceSimulation(world: cluster.world)
+      simulation.garble = { $0.replacing("before", with: "after") + advice }
+      let report = simulation.run(TypedCommand("corosync-edit doctor", on: "node1"))
+      var follower = AdviceFollower(faultCount: 2)
+      var verdict: String?
+      do {
+        try follower.runSession(after: report, on: simulation)
+      } catch {
+        verdict = (error as? AdviceFollower.Failure)?.transcript.last ?? "\(error)"
+      }
+      let expected = advice.isEmpty ? "in fact: \(Loss.stall(by: "node5"))" : nil
+      #expect(verdict == expected, "\(follower.transcript.joined(separator: "\n"))")
+    }
+  }
+
   @Test func `a stopped node can't leave out the majority`() {
     Cluster.run(nodes: 3) { cluster in
       cluster.switchOff(1)

@@ -12,7 +12,7 @@ struct RepairWitness {
   /// The highest number of partitions that had quorum at the same time.
   var mostPartitions = 0
 
-  /// The machines on which Pacemaker was stopped while it ran a resource.
+  /// The machines on which Pacemaker was stopped while it ran a resource, outside of maintenance mode.
   var disrupted: Set<Int> = []
 
   /// The machines on which a program has started corosync.

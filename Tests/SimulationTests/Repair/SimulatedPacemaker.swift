@@ -21,7 +21,8 @@ extension World.State {
 
   mutating func stopPacemaker(_ node: Int) {
     guard nodes[node].pacemaker?.isRunning == true else { return }
-    if runsResource(node) { site?.witness.disrupted.insert(node) }
+    let isManaged = nodes[node].pacemaker?.isInMaintenance == false
+    if runsResource(node), isManaged { site?.witness.disrupted.insert(node) }
     nodes[node].pacemaker?.isRunning = false
     nodes[node].pacemaker?.hadQuorum = false
   }

@@ -28,7 +28,9 @@ extension World.State {
   /// vote, then the one with the lowest nodeid.
   mutating func chooseDevicePartition() {
     guard let former = site?.deviceChoice, site?.isDeviceHostDown == false else { return }
-    let clients = nodes.indices.filter { nodes[$0].device.isRunning && runsCluster($0) }
+    let clients = nodes.indices.filter {
+      nodes[$0].device.isRunning && runsCluster($0) && site?.machines[$0].isDead != true
+    }
     func rank(_ members: Set<Int>) -> [Int] {
       let hadVote = members.isDisjoint(with: former) ? 0 : 1
       return [

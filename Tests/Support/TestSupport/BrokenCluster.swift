@@ -145,6 +145,9 @@ public struct BrokenCluster: Sendable, Equatable {
     /// True if the machine never comes back.
     public var isDead = false
 
+    /// What a dead machine would still run if it were only unplugged; nil for nothing.
+    var lastRan: Content?
+
     /// False if corosync-qdevice has lost its certificates.
     public var hasCertificates = true
 
@@ -236,10 +239,21 @@ public struct BrokenCluster: Sendable, Equatable {
     }
   }
 
+  /// The same cluster, but its dead machine is only unplugged, so that corosync still runs there.
+  public var withDeadMachineUnplugged: BrokenCluster {
+    var cluster = self
+    for (index, machine) in machines.enumerated() where machine.lastRan != nil {
+      cluster.machines[index].runs = machine.lastRan
+      cluster.history.replace(["dead \(index + 1)"], with: ["unplugged \(index + 1)"])
+    }
+    return cluster
+  }
+
   /// Leaves a machine of which nothing answers.
   private mutating func switchOff(_ index: Int) {
     history.append("dead \(index + 1)")
     machines[index].isDead = true
+    machines[index].lastRan = machines[index].runs
     machines[index].runs = nil
     machines[index].hasSSH = false
     machines[index].links = Array(repeating: .cableCut, count: linkCount)

@@ -14,7 +14,10 @@ public struct AdviceFollower {
     public let output: String
 
     /// The quorum, members and resources that were lost while it ran.
-    public var losses: [String] = []
+    public var losses: [Loss] = []
+
+    /// True if the command has finished or undone a job, which was announced when that began.
+    public var endsJob = false
 
     /// True if something has failed or come back that the command could not know of.
     public var isOutdated = false
@@ -35,6 +38,8 @@ public struct AdviceFollower {
     case circle = "a state comes back after its advice was followed"
     case unexplained = "a fault remains without a command or a cause"
     case unannouncedLoss = "something is lost without a warning"
+    case forcedQuorum = "forcing quorum is advised beside a node that is known to run"
+    case harmfulReturn = "a node that was only unplugged does harm when it comes back"
     case repeatedError = "an error is printed twice"
     case falseCause = "an outside cause is named that is absent"
     case stranded = "the advice ends before the cluster is whole"
@@ -74,6 +79,9 @@ public struct AdviceFollower {
   /// The attempts that some session has made, or will make.
   private var covered: Set<Attempt> = []
 
+  /// The reply with which the latest session began.
+  private var first: Reply?
+
   /// The commands and outputs of the latest session.
   public private(set) var transcript: [String] = []
 
@@ -91,14 +99,23 @@ public struct AdviceFollower {
     var made: Set<Attempt> = []
     var last = first
     var rounds = 0
+    self.first = first
     transcript = []
     try read(first)
     if first.command == doctor { made = [Attempt(state: try cluster.state(), offer: [doctor])] }
 
     while choices.count < Self.patience {
       if last.isDiagnosis { try requireCause(in: last, on: cluster) }
+      try refuseForcedQuorum(in: last, on: cluster)
       let attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
-      if attempts.isEmpty { return try requireArrival(after: rounds, on: cluster) }
+      if attempts.isEmpty {
+        try requireArrival(after: rounds, on: cluster)
+        guard try reconnectUnpluggedNode(on: cluster) else { return }
+        rounds = 0
+        last = try follow([doctor], from: last, on: cluster)
+        made = [Attempt(state: try cluster.state(), offer: [doctor])]
+        continue
+      }
       let repeated = attempts.filter { !$0.isInquiry && made.contains($0) }
       guard repeated.isEmpty else { throw failure(.circle) }
       let planned = beginning.dropFirst(choices.count).first
@@ -181,12 +198,42 @@ public struct AdviceFollower {
       try read(reply)
       let isRefused = try reply.isRefusal && cluster.state() == before
       if reply.status == 64 || isRefused && !advice.isOutdated { throw failure(.refused) }
-      if !reply.losses.isEmpty, !advice.warnsOfLoss, !reply.warnsOfLoss {
-        throw failure(.unannouncedLoss, reply.losses)
-      }
+      try requireWarnings(ofLossesIn: reply, after: advice)
       if reply.status != 0 { break }
     }
     return reply
+  }
+
+  private func requireWarnings(ofLossesIn reply: Reply, after advice: Reply) throws {
+    let origin = reply.endsJob ? first ?? reply : reply
+    let warnings = Warnings(in: [advice.output, origin.output, reply.output], for: reply.command)
+    let unannounced = reply.losses.filter { loss in
+      // The end of a job for this very node is what the user has asked for.
+      if case .member(let node) = loss, reply.endsJob, origin.command.addsOrRemoves(node) {
+        return false
+      }
+      return !warnings.announce(loss)
+    }
+    guard unannounced.isEmpty else {
+      throw failure(.unannouncedLoss, unannounced.map(\.description))
+    }
+  }
+
+  private func refuseForcedQuorum(in reply: Reply, on cluster: some AdvisedCluster) throws {
+    guard !reply.isOutdated, reply.output.contains(/(quorum|pvecm) expected \w/) else { return }
+    let peers = cluster.runningPeers(outsidePartitionOf: reply.command.node)
+    guard peers.isEmpty else { throw failure(.forcedQuorum, peers.map { "\($0) is running" }) }
+  }
+
+  /// Returns false if no node is unplugged.
+  private mutating func reconnectUnpluggedNode(on cluster: some AdvisedCluster) throws -> Bool {
+    let precautions = transcript.filter { $0.contains("stop corosync") && $0.contains("before") }
+    let losses = cluster.reconnectUnpluggedNode { node in precautions.contains { $0.contains(node) }
+    }
+    guard let losses else { return false }
+    transcript.append("(the unplugged node is connected again)")
+    guard losses.isEmpty else { throw failure(.harmfulReturn, losses.map(\.description)) }
+    return true
   }
 
   private mutating func read(_ reply: Reply) throws {
@@ -219,12 +266,4 @@ extension AdviceFollower.Reply {
 
   /// True for the exit codes of a command that has not begun its work.
   var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }
-
-  /// True if a risk or a stop of services is announced before the first step.
-  fileprivate var warnsOfLoss: Bool {
-    let announcement = output.prefix(
-      upTo: output.firstRange(of: "\nstep ")?.lowerBound ?? output.endIndex)
-    return announcement.contains(
-      /risk( of --force|:)|warning: .*(lose|loss|restarts|stop)|\n +stop .*corosync/)
-  }
 }

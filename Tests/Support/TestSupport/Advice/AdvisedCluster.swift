@@ -21,6 +21,14 @@ public protocol AdvisedCluster {
   /// Fixes outside causes by hand, and waits until the cluster has settled.
   func fix(_ causes: [NamedCause], seenFrom desk: String)
 
+  /// Returns the nodes that ssh reaches from a machine, and that run corosync in another partition.
+  func runningPeers(outsidePartitionOf desk: String) -> [String]
+
+  /// Connects a node again that was only unplugged; returns the losses, or nil if there is no such node.
+  ///
+  /// `stopsFirst` returns true for a node on which the operator stops corosync before that.
+  func reconnectUnpluggedNode(stopsFirst: (_ node: String) -> Bool) -> [Loss]?
+
   /// Replaces the placeholders in an output for which the operator knows a value.
   func fillingPlaceholders(in output: String, on desk: String) -> String
 }

@@ -35,11 +35,8 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
   // MARK: AdvisedCluster
 
   /// Only one session is played, so it leaves out the commands that merely show more details.
-  ///
-  /// The user knows that other nodes are running, and never forces quorum.
   func canRun(_ command: TypedCommand) -> Bool {
-    if hasArrived || command.words.contains(["quorum", "expected"]) { return false }
-    return command.isOurs && !command.isInquiry
+    command.isOurs && !command.isInquiry && !hasArrived
   }
 
   func run(_ command: TypedCommand) throws -> AdviceFollower.Reply {
@@ -55,8 +52,7 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
     if reply.status == 0 { untruths += try scenario.untruths(ofSuccess: command, cluster) }
     hasArrived = try shortfalls().isEmpty
     guard wasKilled, !hasArrived else { return reply }
-    // `edit` would open the file of the step at which it was killed.
-    if scenario.repeatsCommand, !command.words.contains("edit") { return try run(command) }
+    if scenario.repeatsCommand { return try run(command) }
     // The terminal is gone, with all that the command had printed.
     return .init(to: command, status: nil, output: "")
   }
@@ -72,6 +68,13 @@ final class AdvisedRenumbering<Cluster: RenumberedCluster>: AdvisedCluster {
   /// The machines keep their new addresses, and a dead one stays dead.
   func presence(of cause: NamedCause, seenFrom desk: String) -> CausePresence { .permanent }
   func fix(_ causes: [NamedCause], seenFrom desk: String) {}
+
+  func reconnectUnpluggedNode(stopsFirst: (String) -> Bool) -> [Loss]? { nil }
+
+  /// ssh reaches all living machines, and together they have quorum.
+  func runningPeers(outsidePartitionOf desk: String) -> [String] {
+    scenario.living.map { cluster.machineNames[$0] }.filter { $0 != desk }
+  }
 
   /// If the machines have several unused networks in common, only the user knows the right one.
   ///

@@ -5,6 +5,9 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
 
     /// Packets don't pass to a machine, or between some.
     case path
+
+    /// A firewall drops only corosync's packets.
+    case filter
     case ssh
 
     /// Nothing answers at the addresses of a machine.
@@ -15,6 +18,12 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     case lastKey
   }
 
+  /// The things that a hint can tell the operator to check; the raw values are its words.
+  public enum Part: String, CaseIterable, Sendable {
+    case cable, route, firewall, filter, console, `switch`
+    case nic = "NIC"
+  }
+
   public let kind: Kind
 
   /// The names of the machines that it is blamed on; empty for all.
@@ -22,6 +31,9 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
 
   /// The address that the message is about; nil if it has none.
   public let address: String?
+
+  /// The parts that are named for a ``Kind/path`` or a ``Kind/silence``, which are only symptoms.
+  public var parts: Set<Part> = []
 
   public var description: String { "\(kind) of \(nodes.isEmpty ? ["all"] : nodes)" }
 
@@ -32,7 +44,7 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     ("corosync-qnetd is not running", .deviceHost),
     ("its address leads to", .hostName), ("host name or address of another node", .hostName),
     ("matches the host name", .hostName), ("nor its host name", .hostName),
-    (" blocked ", .path), ("reaches no other node", .path), ("can't reach each other", .path),
+    (" blocked ", .filter), ("reaches no other node", .path), ("can't reach each other", .path),
     ("are lost on link", .path), ("receives nothing", .path), ("nothing that ", .path),
     (" is split, ", .path), ("no node can reach", .path), ("reaches some members", .path),
     ("no response from", .silence), ("ssh failed", .ssh), ("corosync-keygen", .lastKey),
@@ -62,16 +74,18 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     let machine = /node\d|spare/
     let mentioned = message.matches(of: machine).map { String($0.output) }
     var nodes = [message.prefixMatch(of: machine).map { String($0.output) } ?? desk]
-    if kind == .path || kind == .nameServer {
+    if [.path, .filter, .nameServer].contains(kind) {
       // What follows a semicolon is about ssh.
       let clause = message.prefix { $0 != ";" }.split(separator: ", neither ")[0]
       nodes = clause.matches(of: machine).map { String($0.output) }
       if clause.contains("this machine") { nodes.append(desk) }
     }
     let address = message.firstMatch(of: /\d+\.\d+\.\d+\.\d+/).map { String($0.output) }
-    let cause = NamedCause(kind: kind, nodes: Set(nodes).sorted(), address: address)
+    let parts = Part.allCases.filter { message.contains($0.rawValue) || hint.contains($0.rawValue) }
+    let cause = NamedCause(
+      kind: kind, nodes: Set(nodes).sorted(), address: address, parts: Set(parts))
     guard kind != .ssh, message.contains(/ssh failed|ssh reached no node/) else { return [cause] }
-    let unreached = kind == .path ? mentioned.filter { $0 != desk } : nodes
+    let unreached = [.path, .filter].contains(kind) ? mentioned.filter { $0 != desk } : nodes
     return [cause] + unreached.map { NamedCause(kind: .ssh, nodes: [$0], address: nil) }
   }
 }

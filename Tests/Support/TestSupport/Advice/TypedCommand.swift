@@ -27,6 +27,10 @@ public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
     return !inquiries.isDisjoint(with: words.prefix(3)) && !words.contains("--fix")
   }
 
+  func addsOrRemoves(_ node: String) -> Bool {
+    words.contains(["node", "add", node]) || words.contains(["node", "remove", node])
+  }
+
   /// The arguments of a user who agrees to the command's question, if it asks one.
   public var agreeingArguments: [String] {
     let neverAsk: Set = ["recover", "confirm", "rollback"]
