@@ -100,6 +100,8 @@ import Testing
       1_500_000_216,
       // All nodes on pmxcfs close the record of the steps at the same time.
       1_500_000_104,
+      // A killed `edit` is repeated: while its step is still open, and when its file is complete.
+      1_500_000_071, 1_500_000_094,
     ])
   func theAdviceFinishesARareRenumbering(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {

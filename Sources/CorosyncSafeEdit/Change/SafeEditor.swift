@@ -275,7 +275,7 @@ extension SafeEditor {
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
-  func awaitOpenChange() throws(SafeEditError) {
+  package func awaitOpenChange() throws(SafeEditError) {
     context.awaitOwnPmxcfs()
     try context.openChangeWait.run()
   }

@@ -79,10 +79,19 @@ struct EditCommand: ChangingCommand {
   private func refuseDuringSeries(_ runner: ChangeRunner) throws {
     do {
       try runner.editor.refuseDuringSeries()
-    } catch {
-      console.complain(error.advice)
-      throw error
+    } catch SafeEditError.unfinishedSeries where !change.dryRun {
+      // How far the steps have got is known only when the nodes have ended the interrupted one.
+      try runner.editor.awaitOpenChange()
+      try runner.editor.refuseDuringSeries()
     }
+  }
+
+  /// The file can have the new addresses although the move of renumbered nodes is not finished.
+  private func refuseDuringMove(_ runner: ChangeRunner) throws {
+    guard let command = runner.editor.unfinishedMove else { return }
+    throw CommandError(
+      .refused, "nothing was changed, and \"\(escaped(command))\" is not finished",
+      hints: ["to finish it: \(here: "corosync-edit recover")"])
   }
 
   /// Lists the copies from other edits, and asks before a new edit begins.
@@ -127,6 +136,7 @@ struct EditCommand: ChangingCommand {
       let bytes = try copy.read()
       if bytes == copy.original, !(try choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner))
       {
+        try refuseDuringMove(runner)
         console.output("nothing was changed")
         return nil
       }
