@@ -45,13 +45,11 @@ enum LinksShareNetworkRule: Rule {
       var high = first.number
       for text in addresses {
         guard let address = text.meaning.address(subject.links.families, nil),
-          address.family == first.family
+          AssumedNetwork(of: address) == AssumedNetwork(of: first)
         else { return nil }
         low = min(low, address.number)
         high = max(high, address.number)
       }
-      let bits: UInt128 = isV4 ? 8 : 64
-      guard low >> bits == high >> bits else { return nil }
       numbers = low...high
     }
 

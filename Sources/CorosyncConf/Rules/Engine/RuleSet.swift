@@ -182,7 +182,8 @@ extension RuleSet {
     // Addresses of nodes and of sections `interface`.
     AddressInvalidRule.self, InterfaceAddressInvalidRule.self, MulticastAddressMissingRule.self,
     MulticastAddressInvalidRule.self, AddressFamiliesMixedRule.self, DuplicateAddressRule.self,
-    AddressOnTwoLinksRule.self, LinksShareNetworkRule.self, AddressUnusableRule.self,
+    AddressOnTwoLinksRule.self, LinksShareNetworkRule.self, LinkAddressesSwappedRule.self,
+    AddressUnusableRule.self,
     AddressNotationRule.self, BindnetaddrWithNodeListRule.self, MemberSectionRule.self,
     NozzleUnusableRule.self,
     // Section `totem` and what the host does.

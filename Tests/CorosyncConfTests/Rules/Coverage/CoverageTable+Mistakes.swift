@@ -104,6 +104,12 @@ extension CoverageTable {
       of: "links-share-network", twoLinks("10.0.0.", "10.0.0.", 4),
       twoLinks("10.0.0.", "10.0.1.", 4)),
     CoverageRow(
+      of: "link-addresses-swapped",
+      twoLinks("10.0.0.", "10.0.1.", 0)
+        .replacing("ring0_addr: 10.0.0.9", with: "ring0_addr: 10.0.1.9")
+        .replacing("ring1_addr: 10.0.1.9", with: "ring1_addr: 10.0.0.9"),
+      twoLinks("10.0.0.", "10.0.1.", 0)),
+    CoverageRow(
       of: "address-on-two-links", twoLinks("10.0.0.", "10.0.0.", 0),
       twoLinks("10.0.0.", "10.1.0.", 0)),
     CoverageRow(
