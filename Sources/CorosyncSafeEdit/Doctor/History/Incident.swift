@@ -30,6 +30,10 @@ struct Incident: Sendable {
   /// The origin as one clause, which names the node.
   let message: String
   let results: [Result]
+
+  /// What was lost, one clause each: members and quorum, or else links; may be empty.
+  let losses: [String]
+  private let followsChange: Bool
   private let signs: [IncidentTimeline.Entry]
 
   /// The node that probably missed the messages which were sent again; nil if none were.
@@ -44,17 +48,38 @@ struct Incident: Sendable {
     message = first.message
     node = first.node.flatMap { analyzer.names[$0] }
     end = signs.last?.time ?? first.time
-    results = analyzer.results.filter { $0.text != first.message }
+    results = analyzer.results(of: first)
+    losses = analyzer.losses
+    followsChange = analyzer.recentChange != nil
   }
 
-  /// True if nothing on a node explains the incident, or if a NIC does.
-  var isOfNetwork: Bool { [.card, .linkDown, .overload, .bigFrames, .unknown].contains(origin) }
+  /// True if neither a node nor a change can explain the incident, or if a NIC does.
+  var isOfNetwork: Bool {
+    if origin == .card { return true }
+    return !followsChange && [.linkDown, .overload, .bigFrames, .unknown].contains(origin)
+  }
 
   /// True if somebody wanted it to happen.
   var isIntended: Bool { [.shutdown, .stop, .change].contains(origin) }
 
-  /// True if a link or a member was lost.
-  var isLoss: Bool { signs.contains { $0.kind == .linkDown || $0.kind == .membersLeft } }
+  /// True if more than a link was lost: a member, a daemon or quorum.
+  var isOutage: Bool { signs.showOutage }
+
+  /// How bad an incident is, the least first.
+  enum Severity: Comparable {
+    case harmless, plannedOutage, outage
+
+    /// Quorum was lost, a node was fenced, or several nodes were reset.
+    case severeOutage
+  }
+
+  var severity: Severity {
+    if !isOutage { return .harmless }
+    if [.stop, .shutdown].contains(origin) { return .plannedOutage }
+    let isWorst = signs.contains { [.quorumLost, .fenced, .watchdog].contains($0.kind) }
+    let hasHitSeveralNodes = signs.count { $0.kind == .uncleanRestart } > 1
+    return isWorst || hasHitSeveralNodes ? .severeOutage : .outage
+  }
 
   /// The number of lines about messages that were sent again.
   var retransmits: Int { signs.retransmits }
@@ -70,9 +95,20 @@ struct Incident: Sendable {
 extension IncidentTimeline.Entry {
   /// The node that logged the event, and those that it is about.
   var pair: Set<UInt32> { Set([node] + event.nodes) }
+
+  /// The time at which the event was over; only a pause has a duration.
+  var end: Double { kind == .pause ? time + event.amount : time }
 }
 
 extension [IncidentTimeline.Entry] {
+  /// True if a member, a daemon or quorum was lost.
+  var showOutage: Bool {
+    let kinds: [LogEvent.Kind] = [
+      .membersLeft, .quorumLost, .fenced, .watchdog, .crash, .uncleanRestart, .stop, .peerStop,
+    ]
+    return contains { kinds.contains($0.kind) }
+  }
+
   var retransmits: Int {
     Int(Swift.min(filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +), 1e12))
   }

@@ -10,6 +10,12 @@ extension IncidentAnalyzer {
     if let first = signs.first, first.kind == .fenced, let text = text(ofFencing: first) {
       return Beginning(.fence, at: start, text)
     }
+    if departure == nil, let lossOfQuorum {
+      return Beginning(
+        .unknown, at: start,
+        "\(lossOfQuorum.text) although no member left; possible causes: a lost vote of the quorum "
+          + "device, or more expected votes")
+    }
     if let isolatedNode {
       return Beginning(
         .unknown, on: isolatedNode, at: start,
@@ -24,7 +30,7 @@ extension IncidentAnalyzer {
     guard let sender = signs.first(where: { $0.kind == .bigFramesLost })?.node else { return nil }
     return Beginning(
       .bigFrames, on: isolatedNode ?? sender, at: start,
-      "large packets from \(name(sender)) were lost: the path MTU is probably too small")
+      "large packets from \(name(sender)) were lost, and knet reported a possible MTU mismatch")
   }
 
   private var overload: Beginning? {
@@ -40,11 +46,17 @@ extension IncidentAnalyzer {
 
   private var linkFailure: Beginning? {
     guard let faultyLinks, !linkLosses.isEmpty else { return nil }
-    let part = isolatedNode == nil ? "a switch in between" : "its cable, NIC or switch port"
+    let silent = Set(departure?.event.nodes ?? []).subtracting(signs.map(\.node))
+    guard silent.isEmpty else {
+      return Beginning(
+        .linkDown, on: isolatedNode, at: start,
+        "\(faultyLinks) went down, and no log of \(names(silent)) shows that time; possible causes: "
+          + "a crash, a reset or the network")
+    }
     return Beginning(
       .linkDown, on: isolatedNode, at: start,
-      "\(faultyLinks) went down while the nodes were running: probably \(part) failed, or it was "
-        + "saturated")
+      "\(faultyLinks) went down while the nodes were running; possible causes: cable, NIC, switch, "
+        + "firewall, overload, or a changed address or key")
   }
 
   /// The node that the lost paths have in common; nil if there is no single one.
@@ -65,7 +77,7 @@ extension IncidentAnalyzer {
     case .node(let id): "\(link) of \(name(id))"
     case .between(let near, let far): "\(link) between \(names(near)) and \(names(far))"
     case .everywhere: "\(link) between all nodes"
-    case nil: missingNode.map { "\(link), probably that of \(name($0))," }
+    case nil: missingNode.map { "\(link) to \(name($0))" }
     }
   }
 

@@ -42,12 +42,13 @@ extension IncidentAnalyzer {
     return upToFirstSign.filter { entry in
       let lead = entry.kind == .shutdown ? Self.leadOfShutdown : Self.lead
       guard entry.time >= max(start - lead, lastRecovery?.time ?? 0) else { return false }
+      if entry.kind == .pause, entry.end < start - 3 { return false }
       if entry.kind == .peerStop { return entry.event.nodes == [node] }
       return entry.node == node
     }
   }
 
-  private func text(ofCrash crash: Entry, among causes: [Entry]) -> String {
+  func text(ofCrash crash: Entry, among causes: [Entry]) -> String {
     let daemon = "corosync on \(name(crash.node))"
     if let killer = crash.event.killer { return "\(daemon) was killed by \(name(killer))" }
     let ending = escaped(crash.event.name ?? "an error")
@@ -97,43 +98,66 @@ extension IncidentAnalyzer {
 
   // MARK: Logs that break off
 
-  /// Returns the origin if a node's log breaks off, and goes on with a start or not at all.
-  func unloggedEnd(of node: UInt32) -> Beginning? {
-    guard scope != nil, scope != .everywhere else { return nil }
-    let nextEvent = events.first { entry in
-      entry.node == node && entry.time >= start - 1 && entry.kind != .change
-    }
-    guard let continuation = quickRestart(of: node) ?? nextEvent else { return silence(of: node) }
-    switch continuation.kind {
-    case .boot:
+  /// The origin if the logs of some nodes break off, and go on with a start.
+  var unloggedEnd: Beginning? {
+    let nodes = nodesWithUnloggedEnd
+    if nodes.isEmpty { return nil }
+    let node = nodes.count == 1 ? nodes.first : nil
+    let areAll = nodes.count > 1 && Set(nodes) == Set(names.keys)
+    let subject = areAll ? "all nodes" : names(nodes)
+    let when = lostNodes.isEmpty ? " before this time" : ""
+    if nodes.allSatisfy(hasBooted) {
       return Beginning(
         .reset, on: node, at: start,
-        "\(name(node)) rebooted without a shutdown: a reset, a power failure or a kernel crash")
-    case .start:
-      return Beginning(
-        .crash, on: node, at: start,
-        "corosync on \(name(node)) exited unexpectedly: it crashed or was killed")
-    default: return nil
+        "\(subject) rebooted without a shutdown\(when): a reset, a power failure or a kernel crash")
     }
+    let machines = nodes.count == 1 ? "machine was" : "machines were"
+    return Beginning(
+      .crash, on: node, at: start,
+      "corosync on \(subject) ended without a shutdown\(when): it crashed or was killed, or the "
+        + "\(machines) reset")
   }
 
-  /// Returns a restart that was over before the others missed the node.
-  private func quickRestart(of node: UInt32) -> Entry? {
+  /// The nodes that have restarted without logging a stop, or any of the trouble.
+  var nodesWithUnloggedEnd: [UInt32] {
+    let silent = uncleanRestarts.filter { restart in
+      signs.first { $0.node == restart.node && $0.kind != .fenced }?.kind == .uncleanRestart
+    }
+    // If a log has nothing of the previous run, only the other nodes show that there was one.
+    let restarted = (departure?.event.nodes ?? []).filter { node in
+      hasRestartedQuickly(node) || [.boot, .start].contains(nextEvent(of: node)?.kind)
+    }
+    return Set(silent.map(\.node) + restarted).sorted()
+  }
+
+  /// The first boot or line of corosync on a node from the first sign on.
+  private func nextEvent(of node: UInt32) -> Entry? {
     events.first { entry in
-      let isRestart = entry.node == node && [.boot, .start].contains(entry.kind)
-      let isJustBefore = entry.time > start - 10 && entry.time <= start
-      return isRestart && isJustBefore && !hasJoined(node, during: entry.time..<start)
+      let isSignOfLife = entry.kind == .boot || entry.kind.showsRunningDaemon
+      return entry.node == node && entry.time >= start - 1 && isSignOfLife
     }
   }
 
-  private func hasJoined(_ node: UInt32, during period: Range<Double>) -> Bool {
-    events.contains { entry in
-      entry.kind == .membersJoined && entry.pair.contains(node) && period.contains(entry.time)
+  /// True if a machine has booted between the two runs of its corosync.
+  private func hasBooted(_ node: UInt32) -> Bool {
+    let lastBefore = events.last { entry in
+      let isSignOfLife = entry.kind == .boot || entry.kind.showsRunningDaemon
+      return entry.node == node && entry.time < start && isSignOfLife
     }
+    return lastBefore?.kind == .boot || nextEvent(of: node)?.kind == .boot
   }
 
-  /// Returns the origin if there is no event of a node after the first sign.
-  private func silence(of node: UInt32) -> Beginning? {
+  /// True if a restart was over before the others missed the node.
+  private func hasRestartedQuickly(_ node: UInt32) -> Bool {
+    let restart = events.last { $0.node == node && $0.kind == .start && $0.time <= start }
+    guard let restart, restart.time > start - 10 else { return false }
+    guard let join = rejoin(of: node, since: restart.time) else { return true }
+    return join.time >= start
+  }
+
+  /// Returns the origin if a node has logged nothing after the first sign.
+  func silence(of node: UInt32) -> Beginning? {
+    guard nextEvent(of: node) == nil else { return nil }
     // Only a node that says goodbye leaves without a lost token.
     let isTokenLost = signs.contains { $0.kind == .tokenLost }
     if departure?.event.nodes == [node], !isTokenLost {
@@ -150,6 +174,6 @@ extension IncidentAnalyzer {
     guard isLostToAllOthers, departure != nil, !asked.contains(node) else { return nil }
     return Beginning(
       .silence, on: node, at: start,
-      "\(name(node)) stopped responding: it lost power or its network")
+      "\(name(node)) stopped responding: it may have crashed, or lost power or its network")
   }
 }

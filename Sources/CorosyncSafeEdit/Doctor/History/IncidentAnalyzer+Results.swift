@@ -2,21 +2,58 @@ import CorosyncConf
 
 /// What followed the origin of an incident.
 extension IncidentAnalyzer {
-  /// The later events, each kind once, in the order of time.
-  var results: [Incident.Result] {
-    var results = signs.compactMap { entry in
+  /// Returns the events that the origin does not state, in the order of time.
+  func results(of beginning: Beginning) -> [Incident.Result] {
+    var results = lostLinks + departures + [lossOfQuorum, voteOfDevice].compactMap(\.self)
+    results += fencings + restarts(after: beginning) + comebacks
+    if let recoveryOfLink { results.append(recoveryOfLink) }
+    if let recentChange, ![.change, .stop, .shutdown].contains(beginning.origin) {
+      results.append(.init(time: recentChange.time, text: "earlier, \(recentChange.message)"))
+    }
+    return results.filter { $0.text != beginning.message }.uniqued().sorted { $0.time < $1.time }
+  }
+
+  /// What was lost, without a cause: members and quorum, or else daemons, or else links.
+  var losses: [String] {
+    let outages = departures + [lossOfQuorum].compactMap(\.self) + fencings
+    if !outages.isEmpty { return outages.map(\.text).uniqued() }
+    if uncleanRestarts.isEmpty { return lostLinks.map(\.text) }
+    return ["corosync on \(names(Set(uncleanRestarts.map(\.node)))) restarted without a shutdown"]
+  }
+
+  private var fencings: [Incident.Result] {
+    signs.compactMap { entry in
       text(ofFencing: entry).map { Incident.Result(time: entry.time, text: $0) }
+    }.uniqued(on: \.text)
+  }
+
+  private var departures: [Incident.Result] {
+    var results: [Incident.Result] = []
+    var inPartitions: Set<UInt32> = []
+    if membership.isEvenSplit, let departure {
+      let sides = membership.sides.map { names($0) }
+      let text = "the cluster split into partitions: \(sides.joined(separator: "; "))"
+      results.append(.init(time: departure.time, text: text))
+      inPartitions = Set(membership.sides.joined())
     }
-    results += lostLinks
-    if let lossOfQuorum { results.append(lossOfQuorum) }
-    if let departure {
-      let nodes = departure.event.nodes
+    for departure in membership.departures {
+      let nodes = Set(departure.event.nodes).subtracting(inPartitions)
+      if nodes.isEmpty { continue }
       results.append(.init(time: departure.time, text: "\(names(nodes)) left the cluster"))
-      results += nodes.flatMap { comeback(of: $0, after: departure) }
-    } else if let recoveryOfLink {
-      results.append(recoveryOfLink)
     }
-    return results.sorted { $0.time < $1.time }.uniqued(on: \.text)
+    return results
+  }
+
+  /// The unclean restarts, and the crashes that followed the origin.
+  private func restarts(after beginning: Beginning) -> [Incident.Result] {
+    let told = [.crash, .reset].contains(beginning.origin) ? nodesWithUnloggedEnd : []
+    let restarts = uncleanRestarts.map { restart in
+      let verb = told.contains(restart.node) ? "started again" : "restarted without a shutdown"
+      return Incident.Result(time: restart.time, text: "corosync on \(name(restart.node)) \(verb)")
+    }
+    let crashes = signs.filter { $0.kind == .crash }.uniqued(on: \.node)
+      .filter { beginning.origin != .crash || $0.node != beginning.node }
+    return restarts + crashes.map { .init(time: $0.time, text: text(ofCrash: $0, among: [])) }
   }
 
   /// Returns nil unless the entry says that Pacemaker or a watchdog has fenced a node.
@@ -47,37 +84,68 @@ extension IncidentAnalyzer {
     }
   }
 
-  private var lossOfQuorum: Incident.Result? {
-    // Every node begins without quorum.
-    let losses = signs.filter { $0.kind == .quorumLost && !followsStart($0) }
+  var lossOfQuorum: Incident.Result? {
+    let losses = signs.filter { $0.kind == .quorumLost }
     guard let first = losses.first else { return nil }
-    let nodes = Set(losses.map(\.node))
-    return .init(time: first.time, text: "\(names(nodes)) lost quorum")
+    return .init(time: first.time, text: "\(names(Set(losses.map(\.node)))) lost quorum")
   }
 
-  private func followsStart(_ sign: Entry) -> Bool {
-    events.contains { entry in
-      entry.node == sign.node && entry.kind == .start && (0..<5).contains(sign.time - entry.time)
+  /// The decision of the quorum device between two sides.
+  ///
+  /// corosync-qdevice logs its vote only for debugging. But corosync logs that it waits for the vote,
+  /// and a side without a majority of its own keeps quorum only if it gets the vote.
+  private var voteOfDevice: Incident.Result? {
+    let losers = Set(signs.filter { $0.kind == .quorumLost }.map(\.node))
+    guard haveEqualVotes, let departure, let lossOfQuorum,
+      losers.isSubset(of: departure.event.nodes),
+      let winners = membership.sides.first(where: { $0.contains(departure.node) })
+    else { return nil }
+    let hasOwnMajority = 2 * departure.event.nodes.count < names.count
+    let hasAskedDevice = events.contains { entry in
+      let isAtDeparture = abs(entry.time - departure.time) <= 1
+      return entry.kind == .devicePoll && entry.node == departure.node && isAtDeparture
     }
+    guard hasAskedDevice, !hasOwnMajority else { return nil }
+    return .init(
+      time: lossOfQuorum.time,
+      text: "the quorum device gave its vote to \(names(winners)), not to \(names(losers))")
   }
 
-  /// The first return of a lost link after the last loss, for an incident in which no member left.
+  /// The first return of a lost link after the last loss, for an incident that cost only links.
   private var recoveryOfLink: Incident.Result? {
-    guard let lastLoss = linkLosses.last else { return nil }
+    guard !signs.showOutage, let lastLoss = linkLosses.last else { return nil }
     let recovery = events.first { entry in
       guard entry.kind == .linkUp, entry.time >= lastLoss.time else { return false }
       return linkLosses.contains { $0.pair == entry.pair && $0.event.link == entry.event.link }
     }
     guard let recovery else { return nil }
-    let link = recovery.event.link ?? 0
-    return .init(time: recovery.time, text: "link \(link) came back up, and no member had left")
+    let text = "link \(recovery.event.link ?? 0) came back up"
+    // Another incident can have happened while the link was down.
+    let meanwhile = events.filter { $0.time >= start && $0.time <= recovery.time }
+    return .init(
+      time: recovery.time, text: meanwhile.showOutage ? text : "\(text), and no member had left")
   }
 
-  private func comeback(of node: UInt32, after departure: Entry) -> [Incident.Result] {
-    let join = events.first { entry in
-      let isSeenByPeer = entry.node != node && entry.event.nodes.contains(node)
-      return entry.kind == .membersJoined && isSeenByPeer && entry.time >= departure.time - 0.1
+  private var comebacks: [Incident.Result] {
+    guard let departure else {
+      return uncleanRestarts.flatMap { comeback(of: $0.node, since: $0.time) }
     }
+    let ofWitness =
+      membership.isEvenSplit ? comeback(of: departure.node, since: departure.time) : []
+    return ofWitness
+      + membership.departures.flatMap { departure in
+        departure.event.nodes.flatMap { comeback(of: $0, since: departure.time) }
+      }
+  }
+
+  /// Returns the first arrival of a node that another node has logged from a time on.
+  func rejoin(of node: UInt32, since time: Double) -> Entry? {
+    // If a node leaves and joins in one step, corosync logs the arrival first.
+    events.first { $0.reports(.membersJoined, of: node) && $0.time >= time - 0.1 }
+  }
+
+  private func comeback(of node: UInt32, since time: Double) -> [Incident.Result] {
+    let join = rejoin(of: node, since: time)
     let endOfAbsence = join?.time ?? .infinity
     let boot = events.first { entry in
       let isDuringAbsence = entry.time >= start && entry.time <= endOfAbsence
@@ -85,7 +153,9 @@ extension IncidentAnalyzer {
     }
     var results: [Incident.Result] = []
     if let boot { results.append(.init(time: boot.time, text: "\(name(node)) booted")) }
-    if let join { results.append(.init(time: join.time, text: "\(name(node)) rejoined")) }
+    if let join {
+      results.append(.init(time: max(join.time, time), text: "\(name(node)) rejoined"))
+    }
     return results
   }
 }

@@ -37,6 +37,7 @@ struct IncidentAnalyzer {
   /// The nodes whose logs were read, and those of them whose corosync does not work now.
   let asked: Set<UInt32>
   let idle: Set<UInt32>
+  let haveEqualVotes: Bool
 
   /// The events from shortly before the first sign on, without the floods of retransmits.
   let events: [Entry]
@@ -47,14 +48,18 @@ struct IncidentAnalyzer {
 
   /// The part of the cluster that lost links or left; nil if none did.
   let scope: LinkFaultScope?
+  let membership: MembershipLoss
 
   init(
-    signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>, idle: Set<UInt32>
+    signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>,
+    idle: Set<UInt32>,
+    haveEqualVotes: Bool
   ) {
     self.signs = signs
     self.names = names
     self.asked = asked
     self.idle = idle
+    self.haveEqualVotes = haveEqualVotes
     start = signs.first?.time ?? 0
     let earliestCause = start - Self.leadOfShutdown
     let recent = entries.drop { $0.time < earliestCause }
@@ -64,6 +69,7 @@ struct IncidentAnalyzer {
     let lostPairs = Set(losses.flatMap { Self.pairs(of: $0.node, with: $0.event.nodes) })
     let observedPairs = asked.flatMap { Self.pairs(of: $0, with: names.keys) }
     scope = LinkFaultScope.explaining(lostPairs, among: lostPairs.union(observedPairs)).first
+    membership = MembershipLoss(signs: signs, scope: scope)
   }
 
   private static func pairs(of node: UInt32, with peers: some Sequence<UInt32>) -> [Set<UInt32>] {
@@ -73,24 +79,22 @@ struct IncidentAnalyzer {
   func name(_ id: UInt32) -> String { names[id].map { escaped($0) } ?? "nodeid \(id)" }
   func names(_ ids: some Sequence<UInt32>) -> String { list(ids.sorted().map(name)) }
 
-  /// The departure of members as the largest part of the cluster saw it.
-  var departure: Entry? {
-    var departures = signs.filter { $0.kind == .membersLeft }
-    departures.prefer { scope != .node($0.node) }
-    return departures.min { $0.event.nodes.count < $1.event.nodes.count }
-  }
+  /// The first departure of members, as the rest of the cluster saw it.
+  var departure: Entry? { membership.departures.first }
 
   // MARK: The origin
 
   /// The explanation with the best evidence.
   var beginning: Beginning {
+    if let fencingOfMember { return fencingOfMember }
     if let node = signs.first?.stoppedNode, let cause = loggedCause(on: node) { return cause }
     let loggedCauses = suspects.compactMap(loggedCause)
     if let earliest = loggedCauses.min(by: { $0.time < $1.time }) { return earliest }
+    if let unloggedEnd { return unloggedEnd }
     if let changeOfFile { return changeOfFile }
     if let removalOfNode { return removalOfNode }
-    for node in suspects {
-      if let end = unloggedEnd(of: node) { return end }
+    for node in lostNodes {
+      if let silence = silence(of: node) { return silence }
     }
     if let lossOfUnaskedNodes { return lossOfUnaskedNodes }
     return networkFault
@@ -101,12 +105,29 @@ struct IncidentAnalyzer {
     switch scope {
     case .node(let id): [id]
     case .between(let near, let far): near + far
+    case nil where !uncleanRestarts.isEmpty: uncleanRestarts.map(\.node)
     case .everywhere, nil: names.keys.sorted()
     }
   }
 
-  /// The origin if the file was changed just before.
+  /// The nodes that another node has lost, on a link or as members.
+  var lostNodes: [UInt32] {
+    let losses = signs.filter { [.linkDown, .membersLeft].contains($0.kind) }
+    return Set(losses.flatMap(\.event.nodes)).sorted()
+  }
+
+  var uncleanRestarts: [Entry] { signs.filter { $0.kind == .uncleanRestart } }
+
+  /// The origin if the trouble began with a change, within the time that knet needs to notice it.
   private var changeOfFile: Beginning? {
+    let isImmediate = events.contains { entry in
+      [.change, .reload].contains(entry.kind) && (0..<4).contains(start - entry.time)
+    }
+    return isImmediate ? recentChange : nil
+  }
+
+  /// The change of the file shortly before the first sign, which need not be the cause.
+  var recentChange: Beginning? {
     let justBefore = (start - Self.lead / 2)...start
     let recent = events.filter { justBefore.contains($0.time) }
     if let change = recent.last(where: { $0.kind == .change }) {

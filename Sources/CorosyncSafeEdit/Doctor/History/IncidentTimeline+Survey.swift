@@ -1,9 +1,6 @@
 import CorosyncConf
 
 extension IncidentTimeline {
-  /// The difference in seconds from which the times of a machine's events are corrected.
-  private static let clockTolerance = 3.0
-
   /// Merges the events of the machines of a file, on the clock of `reference`.
   ///
   /// A `removed` machine counts if another node has killed its corosync, which only its log shows.
@@ -40,16 +37,20 @@ extension IncidentTimeline {
         return event
       }
     }
-    self.init(logs: logs, names: names, idle: idle)
+    let votes = Set((file?.nodes ?? []).map { $0.votes?.value ?? 1 })
+    self.init(logs: logs, names: names, idle: idle, haveEqualVotes: votes.count == 1)
   }
 }
 
 extension MachineEventLog? {
   /// Returns what a timeline lacks of the logs of a machine, as one clause; nil if it lacks nothing.
-  func gap(on label: String) -> String? {
+  func gap(on label: String, since: LocalDateTime) -> String? {
     let name = escaped(label)
     guard let log = self else { return "the logs of \(name) were not read" }
     if !log.hasCorosync { return "no log of corosync was found on \(name)" }
-    return log.isCut ? "\(name) has logged so much that the oldest lines were left out" : nil
+    if log.isCut { return "\(name) has logged so much that the oldest lines were left out" }
+    guard let beginning = log.beginning, beginning > since.seconds else { return nil }
+    return "the log of \(name) only begins at \(LocalDateTime(seconds: beginning)): it is new, was "
+      + "rotated, or does not survive a reboot"
   }
 }

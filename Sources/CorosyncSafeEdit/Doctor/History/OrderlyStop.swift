@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// A deliberate stop of corosync on one node, with the lost links and members that follow from it.
 ///
 /// These are set apart before the other events are grouped. Otherwise a rolling restart would look
@@ -19,11 +21,16 @@ struct OrderlyStop {
   /// The time at which corosync started again; nil if it has not.
   private var restart: Double?
 
-  /// Adds a ``LogEvent/Kind/peerStop`` for each orderly departure of a node whose log was not read.
+  /// The time at which the node was a member again; nil if it is not.
+  private var rejoin: Double?
+
+  /// Adds a ``LogEvent/Kind/peerStop`` for each orderly departure of a node whose log lacks that time.
   ///
   /// Only a node's own log records a stop by a signal, and the log of a removed node is never read.
   /// The others see such a node leave before the token or a link to it is lost.
-  static func addingUnlogged(to entries: [Entry], asked: Set<UInt32>) -> [Entry] {
+  static func addingUnlogged(to entries: [Entry]) -> [Entry] {
+    let firstLines = Dictionary(
+      keepingFirst: entries.filter(\.kind.showsRunningDaemon).map { ($0.node, $0.time) })
     var completed: [Entry] = []
     var lastTokenLoss = -Double.infinity
     var lastLinkLoss: [UInt32: Double] = [:]
@@ -33,7 +40,9 @@ struct OrderlyStop {
       case .linkDown: for node in entry.event.nodes { lastLinkLoss[node] = entry.time }
       case .membersJoined: for node in entry.event.nodes { lastLinkLoss[node] = nil }
       case .membersLeft:
-        for node in entry.event.nodes where !asked.contains(node) {
+        for node in entry.event.nodes {
+          let firstLine = firstLines[node] ?? .infinity
+          guard firstLine > entry.time + IncidentTimeline.clockTolerance else { continue }
           let lastLoss = max(lastTokenLoss, lastLinkLoss[node] ?? -.infinity)
           guard entry.time - lastLoss > timeToNotice else { continue }
           let stop = LogEvent(time: entry.time, kind: .peerStop, nodes: [node])
@@ -55,9 +64,9 @@ struct OrderlyStop {
       ended += recent.filter { $0.end < entry.time }
       recent.removeAll { $0.end < entry.time }
       if let node = entry.stoppedNode {
-        // Several lines tell of the same stop.
-        if recent.contains(where: { $0.node == node && $0.restart == nil }) { continue }
-        recent.append(OrderlyStop(node: node, signs: [entry]))
+        if recent.contains(where: { $0.isToldAgain(by: entry) }) { continue }
+        let results = takeEarlyResults(ofStopOf: node, at: entry.time, from: &others)
+        recent.append(OrderlyStop(node: node, signs: [entry] + results))
       } else if entry.kind == .start, let index = recent.lastIndex(where: { $0.node == entry.node })
       {
         recent[index].restart = entry.time
@@ -65,6 +74,7 @@ struct OrderlyStop {
         // This is the only sign of the start of a node whose log was not read.
         for index in recent.indices where entry.event.nodes.contains(recent[index].node) {
           recent[index].restart = recent[index].restart ?? entry.time
+          if entry.node != recent[index].node { recent[index].rejoin = entry.time }
         }
         others.append(entry)
       } else if let index = cause(of: entry, among: recent) {
@@ -76,9 +86,36 @@ struct OrderlyStop {
     return (ended + recent, others)
   }
 
+  /// True for another line about this stop, of which each node logs some.
+  private func isToldAgain(by entry: Entry) -> Bool {
+    guard entry.stoppedNode == node else { return false }
+    guard let restart else { return true }
+    // With whole seconds or different clocks, the line of a peer can be sorted after the restart.
+    return entry.node != node && entry.time <= restart + IncidentTimeline.clockTolerance
+  }
+
+  /// Removes and returns the results of a stop that were sorted before the stop itself.
+  private static func takeEarlyResults(
+    ofStopOf node: UInt32, at time: Double, from entries: inout [Entry]
+  ) -> [Entry] {
+    let lastOlder = entries.lastIndex { $0.time < time - IncidentTimeline.clockTolerance }
+    let recent = Array(entries[((lastOlder ?? -1) + 1)...])
+    let hasLeft = recent.contains { $0.reports(.membersLeft, of: node) }
+    let hasFailed = recent.contains { $0.kind == .tokenLost }
+    guard hasLeft, !hasFailed else { return [] }
+    func isResult(_ entry: Entry) -> Bool {
+      let isLoss = entry.reports(.membersLeft, of: node) || entry.reports(.linkDown, of: node)
+      return isLoss || entry.kind == .quorumLost
+    }
+    entries.removeLast(recent.count)
+    entries += recent.filter { !isResult($0) }
+    return recent.filter(isResult)
+  }
+
   /// The time after which events no longer follow from the stop.
   private var end: Double {
-    restart.map { $0 + Self.timeToReconnect } ?? signs[0].time + Self.timeToNotice
+    if let rejoin { return rejoin + 2 }
+    return restart.map { $0 + Self.timeToReconnect } ?? signs[0].time + Self.timeToNotice
   }
 
   /// Returns the index of the stop that explains an event; nil if none does.

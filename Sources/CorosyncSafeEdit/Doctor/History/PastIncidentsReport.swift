@@ -3,8 +3,8 @@ import CorosyncStore
 
 /// The incidents of a cluster since some time; encodes as `history` in the JSON of `doctor`.
 package struct PastIncidentsReport: Sendable, Encodable {
-  /// The number of incidents that the text shows.
-  private static let limit = 8
+  /// The number of different incidents that the text shows; the worst and newest stay.
+  private static let limit = 20
 
   let since: LocalDateTime
 
@@ -17,46 +17,46 @@ package struct PastIncidentsReport: Sendable, Encodable {
   /// False if corosync's log was read on no machine.
   let hasLog: Bool
 
-  /// Each incident with its results; those with the same origin are told once.
+  /// Each incident with its results, in the order of time; equal incidents are told once.
   package var lines: [String] {
-    let kinds = Dictionary(grouping: incidents, by: \.kind).values.sorted {
-      $0[0].time < $1[0].time
+    let ranked = IncidentSeries.grouping(incidents).sorted { left, right in
+      (left.last.severity, left.last.time) > (right.last.severity, right.last.time)
     }
-    // What somebody did on purpose comes after what went wrong.
-    let ordered = kinds.filter { !$0[0].isIntended } + kinds.filter { $0[0].isIntended }
-    var lines: [String] = []
-    for same in ordered.prefix(Self.limit) {
-      lines.append(same[0].headline)
-      for result in same[0].results.prefix(8) {
-        lines.append("  \(LocalDateTime(seconds: result.time).timeOfDay) \(result.text)")
-      }
-      if same.count > 1 {
-        let last = LocalDateTime(seconds: same[same.count - 1].time)
-        lines.append("  this happened \(same.count) times, last at \(last)")
-      }
-    }
+    var lines = ranked.prefix(Self.limit).sorted { $0.first.time < $1.first.time }.flatMap(\.lines)
     if lines.isEmpty, !hasLog {
       lines.append("no log of corosync was read, so incidents since \(since) are unknown")
     } else if lines.isEmpty {
       let logs = gaps.isEmpty ? "the logs" : "the logs that were read"
       lines.append("\(logs) show no incidents since \(since)")
     }
-    let rest = ordered.dropFirst(Self.limit).joined().count
-    if rest > 0 {
-      lines.append("and \(counted(rest, "more incident")); --format json lists all of them")
+    let rest = ranked.dropFirst(Self.limit).flatMap(\.incidents)
+    if !rest.isEmpty {
+      lines.append(
+        "and \(counted(rest.count, "more incident")), \(rest.count(where: \.isOutage)) with the "
+          + "loss of a member or of quorum; --format json lists them")
     }
-    return lines + gaps.map { "note: \($0)" }
+    return lines + allGaps.map { "note: \($0)" }
+  }
+
+  private var allGaps: [String] {
+    if incidents.count < IncidentTimeline.limit { return gaps }
+    return gaps + ["only the \(IncidentTimeline.limit) worst and newest incidents were examined"]
   }
 
   /// A note about the links and members that were lost against everybody's will; nil if none were.
   var note: Cause? {
-    let losses = incidents.filter { $0.isLoss && !$0.isIntended }
-    guard let last = losses.last else { return nil }
-    let time = LocalDateTime(seconds: last.time).timeOfDay
-    let when = losses.count == 1 ? "at \(time)" : "the latest at \(time)"
+    let faults = incidents.filter { !$0.losses.isEmpty && !$0.isIntended }
+    guard let worst = faults.max(by: { ($0.severity, $0.time) < ($1.severity, $1.time) }) else {
+      return nil
+    }
+    var when = "at \(LocalDateTime(seconds: worst.time).timeOfDay)"
+    if faults.count > 1 {
+      when = worst.time == faults.last?.time ? "the latest \(when)" : "the worst \(when)"
+    }
     return Cause(
       kind: .pastLoss,
-      message: "\(counted(losses.count, "incident")) in the last hour, \(when): \(last.message)",
+      message: "\(counted(faults.count, "incident")) in the last hour, \(when): "
+        + worst.losses.joined(separator: "; "),
       advice: "for details: \(here: "corosync-edit doctor --since 1h")", isNote: true)
   }
 
@@ -71,14 +71,7 @@ package struct PastIncidentsReport: Sendable, Encodable {
         "results": incident.results.map { ["time": utc($0.time), "message": $0.text] },
       ]
     }
-    let json: JSONObject = ["since": utc(since.seconds), "incidents": all, "gaps": gaps]
+    let json: JSONObject = ["since": utc(since.seconds), "incidents": all, "gaps": allGaps]
     try json.encode(to: encoder)
   }
-}
-
-extension Incident {
-  fileprivate var headline: String { "\(LocalDateTime(seconds: time)) \(message)" }
-
-  /// Equal for incidents with the same origin at the same node.
-  fileprivate var kind: String { node.map { "\(origin) \($0)" } ?? message }
 }

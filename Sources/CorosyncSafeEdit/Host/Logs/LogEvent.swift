@@ -9,6 +9,9 @@ struct LogEvent: Codable, Sendable, Hashable {
     // The process of corosync.
     case start, stop, crash, pause
 
+    /// corosync starts, and the log has no end of its previous run.
+    case uncleanRestart
+
     /// A job of this program is about to stop corosync.
     case plannedStop
 
@@ -20,6 +23,12 @@ struct LogEvent: Codable, Sendable, Hashable {
 
     // The cluster.
     case membersLeft, membersJoined, quorumLost, fenced
+
+    /// Pacemaker has decided to fence a node, or was told to.
+    case fenceRequest
+
+    /// The members have changed, and corosync waits for the vote of the quorum device.
+    case devicePoll
 
     /// This program has changed the file, or corosync has loaded it.
     case change, reload
@@ -38,6 +47,9 @@ struct LogEvent: Codable, Sendable, Hashable {
 
   /// The name of the NIC, process, signal, node or command that the event is about, not escaped.
   var name: String?
+
+  /// Pacemaker's reason for a ``Kind/fenceRequest``, not escaped.
+  var reason: String?
 }
 
 extension LogEvent {
@@ -45,6 +57,7 @@ extension LogEvent {
   private typealias Sign = (text: String, program: String, kind: Kind)
 
   private static let killText = "Killed by node "
+  private static let fenceDecisionText = " will be fenced: "
 
   /// The node that has told corosync to exit, as `pvecm delnode` does; nil for other events.
   var killer: UInt32? { kind == .crash ? nodes.first : nil }
@@ -57,7 +70,9 @@ extension LogEvent {
     ("Failed to receive the leave message", "TOTEM", .tokenLost),
     ("Sync joined[", "QUORUM", .membersJoined), ("non-primary component", "QUORUM", .quorumLost),
     ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
-    ("Node was shut down by a signal", "MAIN", .stop), ("Engine exiting normally", "MAIN", .stop),
+    ("Node was shut down by a signal", "MAIN", .stop),
+    // Not "exiting normally", which "corosync -t" logs too.
+    ("Unloading all Corosync service engines", "SERV", .stop),
     ("Engine exiting with status", "MAIN", .crash), ("shut down by sysadmin", "CFG", .peerStop),
     ("Config reload requested", "CFG", .reload), (killText, "CFG", .crash),
     ("possible MTU misconfiguration", "KNET", .bigFramesLost),
@@ -72,6 +87,9 @@ extension LogEvent {
     ("soft lockup", "kernel", .kernelStall), ("detected stall", "kernel", .kernelStall),
     ("watchdog expired", "watchdog-mux", .watchdog), ("Rebooting system", "sbd", .watchdog),
     ("node lost quorum", "pmxcfs", .quorumLost), (" was terminated (", "Peer ", .fenced),
+    (fenceDecisionText, "Cluster node ", .fenceRequest),
+    (" wants to fence (", "Client ", .fenceRequest),
+    ("waiting for quorum device", "VOTEQ", .devicePoll),
   ]
 
   /// The texts of which each line with an event has one.
@@ -93,6 +111,9 @@ extension LogEvent {
     case .peerStop: nodes = [UInt32(line.word(after: "Node "))].compactMap(\.self)
     case .pause:
       amount = Double(UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0) / 1000
+      // The message has the time in milliseconds, even if the log has whole seconds.
+      let exactEnd = Double(UInt64(line.text(after: "(@").prefix { $0 != ")" }) ?? 0) / 1000
+      if abs(exactEnd - self.time) < 1 { self.time = exactEnd }
       self.time -= amount
     case .crash where sign.text == Self.killText:
       nodes = [UInt32(line.word(after: sign.text).prefix { $0 != ":" })].compactMap(\.self)
@@ -100,6 +121,16 @@ extension LogEvent {
     case .cardDown, .cardHang: name = Self.card(in: line)
     case .outOfMemory: name = String(line.text(after: " (").prefix { $0 != ")" }.prefix(32))
     case .fenced: name = String(line.word(after: "Peer ").prefix(64))
+    case .fenceRequest where sign.text == Self.fenceDecisionText:
+      name = String(line.word(after: sign.program).prefix(64))
+      reason = String(line.text(after: sign.text).prefix(120))
+    case .fenceRequest:
+      let client = line.word(after: sign.program).prefix { $0 != "." }
+      // The controller only carries out a decision, whose own line has the reason.
+      if client == "pacemaker-controld" { return nil }
+      let target = String(line.text(after: sign.text)).word(after: ") ")
+      name = String(target.prefix(64)).replacing("'", with: "")
+      reason = "requested by \(client.prefix(32))"
     default: break
     }
   }
@@ -117,6 +148,21 @@ extension LogEvent {
       ["en", "eth", "ib", "bond", "net", "nic", "em", "p"].contains(where: word.hasPrefix)
         && word.count < 16 && word.contains(where: \.isNumber)
     }.map(String.init)
+  }
+}
+
+extension LogEvent.Kind {
+  /// True for the events that only a running corosync logs.
+  var showsRunningDaemon: Bool {
+    switch self {
+    case .start, .stop, .pause, .peerStop, .linkDown, .linkUp, .retransmits, .tokenLate, .tokenLost,
+      .bigFramesLost, .membersLeft, .membersJoined, .devicePoll, .reload:
+      true
+    // pmxcfs logs a loss of quorum too.
+    case .boot, .shutdown, .cardDown, .cardHang, .outOfMemory, .kernelStall, .watchdog, .crash,
+      .uncleanRestart, .plannedStop, .quorumLost, .fenced, .fenceRequest, .change:
+      false
+    }
   }
 }
 

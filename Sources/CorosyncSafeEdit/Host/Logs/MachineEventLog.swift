@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import Glibc
 import SystemPackage
 
 /// The events in the logs of a machine since some time, even from before its last boot.
@@ -13,37 +12,47 @@ struct MachineEventLog: Codable, Sendable, Hashable {
 
   /// True if there were too many lines, so that the oldest are missing.
   var isCut = false
+
+  /// The time to which corosync's log reaches back, in seconds since 1970; nil if it is unknown.
+  var beginning: Double?
 }
 
 extension MachineEventLog {
-  /// The highest number of lines that are read from one source, and of events that are kept.
-  private static let limit = (lines: 50_000, events: 5000)
+  /// The highest number of events that are kept.
+  private static let eventLimit = 5000
 
-  private static let programs = [
-    "corosync", "kernel", "systemd", "systemd-logind", "pmxcfs", "watchdog-mux", "sbd",
-    "pacemaker-controld",
-  ]
+  private static let syslogFiles: [FilePath] = ["/var/log/syslog", "/var/log/messages"]
+  private static let pacemakerFile: FilePath = "/var/log/pacemaker/pacemaker.log"
 
-  /// Reads the system journal, or else the files of syslog, and corosync's own log file.
+  /// Reads the systemd journal and corosync's own log file.
+  ///
+  /// For the time before the journal begins, it reads the files of syslog and of Pacemaker.
   static func here(since: LocalDateTime, _ settings: LogSettings?) -> MachineEventLog {
-    let filter = ["-q", "-o", "short-unix", "--since", "@\(Int(since.seconds))"]
-    let hasJournal =
-      ExternalProgram("journalctl", ["-q", "-n", "1"]).successfulRun()?.output.isEmpty == false
-    let syslog = hasJournal ? [] : files(["/var/log/syslog", "/var/log/messages"], since: since)
-    let system =
-      if hasJournal {
-        lines(of: ["journalctl"] + filter + programs.flatMap { ["-t", $0] })
-      } else {
-        lines(in: syslog)
+    let journal = LogExcerpt.journal(since: since)
+    let journalStart = journal?.beginning ?? .infinity
+    var systemLogs = [journal].compactMap(\.self)
+    var earlierLines: [String] = []
+    if journalStart > since.seconds {
+      let syslog = syslogFiles.compactMap { LogExcerpt.file($0, since: since) }
+      let pacemaker = LogExcerpt.file(pacemakerFile, since: since)?.lines ?? []
+      systemLogs += syslog
+      // Where both files of syslog exist, they have the same lines.
+      let lines = syslog.compactMap(\.lines).first { !$0.isEmpty } ?? []
+      earlierLines = (lines + pacemaker).filter { line in
+        let time = LocalDateTime(startOf: line[...], now: .now)?.seconds ?? .infinity
+        return time < journalStart.rounded(.down)
       }
-    let path = settings.flatMap(DaemonLogReader.file)?.string
-    let file = lines(in: files([path].compactMap(\.self), since: since))
-    var log = MachineEventLog(system: system ?? [], file: file ?? [], since: since, now: .now)
+    }
+    let file = settings.flatMap(DaemonLogReader.file).flatMap { path in
+      LogExcerpt.file(path, since: since, earlierCopies: 1)
+    }
+    var log = MachineEventLog(
+      system: earlierLines + (journal?.lines ?? []), file: file?.lines ?? [], since: since,
+      now: .now)
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)
-    let canReadFile = path.map { access($0, R_OK) == 0 } ?? false
-    let hasSystemLog = hasJournal || !syslog.isEmpty
-    log.hasCorosync = canReadFile || (usesSyslog && hasSystemLog)
-    if system == nil || file == nil { log.hasCorosync = false }
+    let corosyncLogs = [file].compactMap(\.self) + (usesSyslog ? systemLogs : [])
+    log.hasCorosync = !corosyncLogs.isEmpty && corosyncLogs.allSatisfy { $0.lines != nil }
+    log.beginning = corosyncLogs.map(\.beginning).min()
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
     return log
@@ -59,8 +68,9 @@ extension MachineEventLog {
     let first = both.min() ?? .infinity
     let last = both.max() ?? .infinity
     let own = events(in: file).filter { $0.time < first - 1 || $0.time > last + 1 }
-    self.init(isCut: max(system.count, file.count) >= Self.limit.lines)
-    add((events(in: system) + own).filter { $0.time + $0.amount >= since.seconds })
+    self.init(isCut: max(system.count, file.count) >= LogExcerpt.lineLimit)
+    let all = Self.markingUncleanRestarts(in: events(in: system) + own)
+    add(all.filter { $0.time + $0.amount >= since.seconds })
   }
 
   /// Adds events; the retransmits of a few seconds become one event.
@@ -77,39 +87,31 @@ extension MachineEventLog {
       }
       merged.append(event)
     }
-    isCut = isCut || merged.count > Self.limit.events
-    events = merged.suffix(Self.limit.events)
+    isCut = isCut || merged.count > Self.eventLimit
+    events = merged.suffix(Self.eventLimit)
   }
 
-  /// Returns log files and their rotated copies that were written since a time, the oldest first.
-  private static func files(_ paths: [String], since: LocalDateTime) -> [String] {
-    paths.map { FilePath($0) }.flatMap { path -> [(path: String, time: Int)] in
-      let folder = path.removingLastComponent()
-      return ((try? LocalFileSystem().names(in: folder)) ?? []).compactMap { name in
-        let file = folder.appending(name).string
-        var status = stat()
-        guard file.hasPrefix(path.string), stat(file, &status) == 0,
-          status.st_mode & S_IFMT == S_IFREG, Double(status.st_mtim.tv_sec + 1) >= since.seconds
-        else { return nil }
-        return (file, status.st_mtim.tv_sec)
+  /// Adds a ``LogEvent/Kind/uncleanRestart`` before each start of a corosync that had not ended.
+  private static func markingUncleanRestarts(in events: [LogEvent]) -> [LogEvent] {
+    var marked: [LogEvent] = []
+    // Nil until the log shows it: a start at the beginning of a log proves nothing.
+    var isRunning: Bool?
+    var lastStart = -Double.infinity
+    for event in events.sorted(by: { $0.time < $1.time }) {
+      switch event.kind {
+      case .start:
+        // Under systemd, a line can reach the journal both by syslog and by the error output.
+        let isRepeatedLine = marked.last?.kind == .start && event.time - lastStart < 1
+        if isRunning == true, !isRepeatedLine {
+          marked.append(LogEvent(time: event.time, kind: .uncleanRestart))
+        }
+        isRunning = true
+        lastStart = event.time
+      case .stop, .crash, .shutdown: isRunning = false
+      default: if isRunning == nil, event.kind.showsRunningDaemon { isRunning = true }
       }
-    }.sorted { $0.time < $1.time }.map(\.path)
-  }
-
-  private static func lines(in files: [String]) -> [String]? {
-    if files.isEmpty { return [] }
-    let reader = isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]
-    return lines(of: reader + ["--"] + files)
-  }
-
-  /// Returns the last lines in the output of a command that may have an event; nil if it fails.
-  private static func lines(of command: [String]) -> [String]? {
-    let search = ShellCommand(words: ["grep", "-aF"] + LogEvent.texts.flatMap { ["-e", $0] })
-    let script: ShellCommand =
-      "\(command) 2>/dev/null | LC_ALL=C \(search) | cut -b -300 | tail -n \(limit.lines)"
-    var program = ExternalProgram("sh", ["-c", script.description], limit: 30)
-    program.outputLimit = 301 * limit.lines
-    return program.successfulRun()?.output.split(separator: 0x0A)
-      .map { String(decoding: $0, as: UTF8.self) }
+      marked.append(event)
+    }
+    return marked
   }
 }

@@ -98,7 +98,7 @@ struct IncidentTimelineTests {
           "97 kernel: Out of memory: Killed process 71 (corosync) total-vm:1kB",
           "98 systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL",
         ], 98, "corosync on tres exited with SIGKILL, when the OOM killer killed \"corosync\""
-      ), ([start], 100, "corosync on tres exited unexpectedly"),
+      ), ([start], 100, "corosync on tres ended without a shutdown"),
       (["280 kernel: Linux version 6.8.12", start], 100, "tres rebooted without a shutdown"),
       (
         ["90 watchdog-mux[5]: client watchdog expired - disable watchdog updates", start], 90,
@@ -139,7 +139,10 @@ struct IncidentTimelineTests {
   @Test func fencingIsAResult() {
     let fence = "160 pacemaker-controld[7]: notice: Peer tres was terminated (reboot) by uno: OK"
     let incidents = Self.incidents([1: Self.loss + [fence], 2: Self.loss])
-    #expect(incidents.map(\.message) == ["tres stopped responding: it lost power or its network"])
+    #expect(
+      incidents.map(\.message) == [
+        "tres stopped responding: it may have crashed, or lost power or its network"
+      ])
     #expect(
       incidents.first?.results.contains(.init(time: 160, text: "Pacemaker fenced tres")) == true)
   }

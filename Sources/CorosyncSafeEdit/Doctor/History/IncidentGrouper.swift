@@ -1,0 +1,118 @@
+/// Splits the signs of trouble into one group for each incident.
+struct IncidentGrouper {
+  typealias Entry = IncidentTimeline.Entry
+
+  /// The seconds without a sign after which an incident is over.
+  private static let patience = 20.0
+
+  /// The same while a link is down: a watchdog or a fence device acts about a minute later.
+  private static let patienceForResults = 150.0
+
+  /// The same if nothing has happened but a delay.
+  private static let patienceAfterDelay = 5.0
+
+  /// One direction of a link between two nodes.
+  private struct Path: Hashable {
+    let node: UInt32
+    let peer: UInt32
+    let link: UInt8?
+  }
+
+  private var signs: [Entry] = []
+  private var lastActivity = -Double.infinity
+  private var pathsDown: Set<Path> = []
+
+  /// The pairs of nodes that have lost a link or each other.
+  private var affectedPairs: Set<Set<UInt32>> = []
+  private var hasLostMember = false
+  private var hasRecovered = false
+  private var isOnlyDelay = true
+  private var isFollowedByJoin = false
+
+  /// Returns the groups among events that are in the order of time; no group is empty.
+  static func groups(in entries: [Entry]) -> [[Entry]] {
+    var groups: [IncidentGrouper] = []
+    var current = IncidentGrouper()
+    for entry in entries {
+      guard let role = entry.kind.role else {
+        current.noteRecovery(entry)
+        continue
+      }
+      if current.isOver(before: entry, role) {
+        groups.append(current)
+        current = IncidentGrouper()
+      }
+      current.add(entry)
+    }
+    return (groups + [current]).filter(\.isTrouble).map(\.signs)
+  }
+
+  /// False for a few retransmits, and for a token that is late because nodes are joining.
+  private var isTrouble: Bool {
+    var harmless: [LogEvent.Kind] = [.retransmits]
+    if isFollowedByJoin { harmless += [.tokenLate, .tokenLost] }
+    return signs.contains { !harmless.contains($0.kind) } || signs.retransmits >= 10
+  }
+
+  private func isOver(before entry: Entry, _ role: LogEvent.Kind.RoleInIncident) -> Bool {
+    let silence = entry.time - lastActivity
+    let canBeginIncident = role == .onset || entry.kind == .fenced
+    if canBeginIncident, hasRecovered, silence > 1 { return true }
+    if entry.kind == .linkDown {
+      let hitsSurvivors = hasLostMember && !affectedPairs.contains(entry.pair)
+      if hitsSurvivors { return true }
+      if isOnlyDelay { return silence > Self.patienceAfterDelay }
+    }
+    let isAwaited = role == .result && !pathsDown.isEmpty
+    return silence > (isAwaited ? Self.patienceForResults : Self.patience)
+  }
+
+  private mutating func add(_ sign: Entry) {
+    signs.append(sign)
+    lastActivity = max(lastActivity, sign.end)
+    for peer in sign.event.nodes { affectedPairs.insert([sign.node, peer]) }
+    if sign.kind == .membersLeft { hasLostMember = true }
+    if ![.pause, .tokenLate].contains(sign.kind) { isOnlyDelay = false }
+    if sign.kind == .linkDown {
+      pathsDown.formUnion(Self.paths(of: sign))
+      hasRecovered = false
+    }
+  }
+
+  private mutating func noteRecovery(_ entry: Entry) {
+    let wasDown = !pathsDown.isEmpty
+    switch entry.kind {
+    case .linkUp where wasDown: pathsDown.subtract(Self.paths(of: entry))
+    case .membersJoined where entry.pair.count > 1:
+      if entry.time - lastActivity <= Self.patienceAfterDelay { isFollowedByJoin = true }
+      // knet does not log the return of every link.
+      pathsDown = pathsDown.filter { !entry.pair.isSuperset(of: [$0.node, $0.peer]) }
+    default: return
+    }
+    guard pathsDown.isEmpty else { return }
+    hasRecovered = true
+    if wasDown { lastActivity = entry.time }
+  }
+
+  private static func paths(of entry: Entry) -> [Path] {
+    entry.event.nodes.map { Path(node: entry.node, peer: $0, link: entry.event.link) }
+  }
+}
+
+extension LogEvent.Kind {
+  fileprivate enum RoleInIncident {
+    /// An incident can begin with such an event.
+    case onset
+    /// Such an event follows from others, if there are any.
+    case result
+  }
+
+  /// The role in an incident; nil for events that are no trouble by themselves.
+  fileprivate var role: RoleInIncident? {
+    switch self {
+    case .linkDown, .tokenLate, .pause, .crash, .bigFramesLost: .onset
+    case .retransmits, .tokenLost, .membersLeft, .quorumLost, .fenced, .watchdog: .result
+    default: nil
+    }
+  }
+}
