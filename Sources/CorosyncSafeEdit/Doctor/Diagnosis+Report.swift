@@ -67,7 +67,7 @@ extension Diagnosis {
     let logs = machines.keyed(by: \.label).compactMapValues(\.diagnostics?.eventLog)
     return PastIncidentsReport(
       since: start, incidents: incidents.filter { $0.end >= start.seconds },
-      gaps: labels.compactMap { logs[$0].gap(on: $0) },
+      gaps: labels.compactMap { logs[$0].gap(on: $0, since: start) },
       hasLog: logs.values.contains(where: \.hasCorosync))
   }
 
