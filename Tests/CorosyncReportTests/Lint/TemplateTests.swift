@@ -213,4 +213,14 @@ struct TemplateTests {
       #expect(!report.isTemplate || report.findings.allSatisfy(\.fixes.isEmpty), "seed \(seed)")
     }
   }
+
+  @Test(arguments: [
+    ("", true), ("{{ nodelist }}", false), ("{% include 'nodes.j2' %}", false),
+    ("{% if a %}\nnodelist {\nnode {\nring0_addr: {{ b }}\n}\n}\n{% endif %}", false),
+    ("nodelist {\n{{ nodes }}\n}", false),
+  ])
+  func `a nodelist is missing if no rendering can have one`(rest: String, isMissing: Bool) {
+    let text = "totem {\nversion: 2\ninterface {\nbindnetaddr: {{ network }}\n}\n}\n\(rest)\n"
+    #expect(found(text).contains { $0.hasSuffix("node-list-missing") } == isMissing)
+  }
 }

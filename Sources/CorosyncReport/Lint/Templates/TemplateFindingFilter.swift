@@ -88,6 +88,9 @@ struct TemplateFindingFilter {
     if finding.rule == "consensus-below-join", finding.range.isEmpty {
       return .inputs(RuleReach.timers)
     }
+    if finding.rule == "node-list-missing", nodeCount == 0, document.hasBalancedBraces {
+      return .inputs(RuleReach.nodeCount)
+    }
     if finding.rule == "node-list-missing", nodeCount > 0 {
       return .inputs(
         RuleReach.links + [.presence("nodelist.node.name"), .presence("totem.interface")])

@@ -84,6 +84,11 @@ struct TemplateVariant {
       bytes += text
       origins += repeatElement(cell.origin, count: text.count)
     }
+    // Without a newline, an empty last line would not be a line of the document.
+    if unknown == .everything, let last = cells.last, last.byte != .lineFeed {
+      bytes.append(.lineFeed)
+      origins.append(last.origin)
+    }
     lines.append(
       LineFacts(
         branch: visible.map(\.branch).max() ?? 0, condition: visible.map(\.condition).max() ?? 0,
