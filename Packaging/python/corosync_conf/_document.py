@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+import warnings
 from ctypes import c_bool, c_char_p, c_void_p
 from ipaddress import IPv4Address, IPv6Address
 from itertools import islice
@@ -23,6 +25,9 @@ _Default = TypeVar("_Default")
 # The library refuses more bytes or paths than these, so one more is all that has to be read.
 _SIZE_LIMIT = 1 << 20
 _PATH_LIMIT = 20_000
+
+# One line with a slash or ".conf", and with none of the syntax of corosync.conf.
+_FILE_NAME = re.compile(r"(?=.*(/|\.conf))[^\n{}:#]+")
 
 
 class Document(_Operations):
@@ -51,6 +56,12 @@ class Document(_Operations):
         is the version of corosync whose rules apply, such as "3.1.7"; None for the newest.
         """
         if isinstance(data, str):
+            if _FILE_NAME.fullmatch(data):
+                warnings.warn(
+                    "Document() takes a str as the content, but this one looks like a file name; "
+                    "to read a file, call Document(pathlib.Path(name))",
+                    stacklevel=2,
+                )
             data = data.encode("utf-8", "surrogateescape")
         elif isinstance(data, PathLike):
             with open(data, "rb") as file:

@@ -5,6 +5,7 @@ import dataclasses
 import pickle
 import sys
 import unittest
+import warnings
 from pathlib import Path
 
 from corosync_conf import (
@@ -37,7 +38,14 @@ class DocumentTests(unittest.TestCase):
 
     def test_a_path_is_read_and_a_string_is_content(self):
         self.assertEqual(Document(EXAMPLE_PATH), self.document)
-        self.assertEqual(Document(str(EXAMPLE_PATH)).text, str(EXAMPLE_PATH))
+        for name in str(EXAMPLE_PATH), "/etc/pve/corosync.conf", "corosync.conf":
+            with self.assertWarnsRegex(UserWarning, r"Document\(pathlib.Path") as caught:
+                self.assertEqual(Document(name).text, name)
+            self.assertEqual(caught.filename, __file__)
+        with warnings.catch_warnings():
+            warnings.simplefilter("error")
+            for content in "", "# /etc/pve/corosync.conf", "keyfile: /a", EXAMPLE.decode():
+                Document(content)
         self.assertRaises(FileNotFoundError, Document, EXAMPLE_PATH.with_name("missing"))
 
     def test_the_text_has_every_byte_and_str_has_no_secret(self):
