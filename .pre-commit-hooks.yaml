@@ -14,7 +14,7 @@
 - id: corosync-edit-fmt
   name: format corosync.conf
   description: Corrects the indentation, spacing and line endings of corosync.conf files.
-  entry: Packaging/hook fmt
+  entry: Packaging/hook fmt --discover
   require_serial: true
   language: script
   files: (^|/)([^/]+\.)?corosync\.conf$
@@ -34,6 +34,6 @@
 - id: corosync-edit-fmt-wheel
   name: format corosync.conf
   description: Corrects the indentation, spacing and line endings of corosync.conf files.
-  entry: corosync-edit fmt
+  entry: corosync-edit fmt --discover
   language: python
   files: (^|/)([^/]+\.)?corosync\.conf$

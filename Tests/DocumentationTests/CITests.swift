@@ -235,4 +235,21 @@ import Testing
     ])
     #expect(result.status == 0, "\(result)")
   }
+
+  @Test(.enabled(if: Pipeline.System.installed.contains(.hooks), "pre-commit is not installed"))
+  func `the fmt hook changes only what a check of the directory lists`() throws {
+    let pipeline = try Pipeline(.hooks)
+    try pipeline.commit(
+      """
+      for folder in old .hidden role; do mkdir $folder; cp \(Pipeline.file) $folder; done
+      echo 'exclude: old' >.corosync-edit
+      sed -i 's/example/{{ name }}/' role/corosync.conf
+      """)
+    let hook = "pre-commit run -c ../hooks.yaml --all-files corosync-edit-fmt"
+    #expect(
+      try pipeline.shell("corosync-edit fmt --check .", in: "server").lines == [Pipeline.file])
+    let changed = try pipeline.shell("\(hook) >&2 || git diff --name-only", in: "server")
+    #expect(changed.lines == [Pipeline.file], "\(changed)")
+    try pipeline.require(hook, in: "server")
+  }
 }

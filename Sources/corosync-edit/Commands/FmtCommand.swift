@@ -23,6 +23,9 @@ struct FmtCommand: CommandWithConsole {
   @Flag(help: "Write nothing; print the changes as a unified diff.")
   var diff = false
 
+  @Flag(help: "Skip the named files that \"fmt .\" would not pick; for hooks.")
+  var discover = false
+
   @OptionGroup var layout: FileLayoutOptions
   @OptionGroup var target: ReleaseOptions
   @OptionGroup var shown: ConsoleOptions
@@ -34,7 +37,7 @@ struct FmtCommand: CommandWithConsole {
   func run() throws {
     let release = target.release
     let settings = RepositorySettings()
-    let found = FilesToFormat(at: input.all, settings)
+    let found = FilesToFormat(at: input.all, settings, discovers: discover)
     console.complain(found.warnings.map { "warning: \($0)" })
     console.complain(found.failures.map { "error: \($0)" })
     var worst: ExitStatus = found.failures.isEmpty ? .done : .files

@@ -4,7 +4,7 @@ import SystemPackage
 
 /// The files that the user has named, and those that `lint` finds in the named directories.
 ///
-/// Templates and excluded paths are skipped only in directories.
+/// Templates and excluded paths are skipped only in directories, or with `discovers`.
 package struct FilesToFormat {
   /// The named files in their order, then those of the directories.
   package let files: [String]
@@ -15,13 +15,15 @@ package struct FilesToFormat {
   /// The mistakes in the settings of the named files.
   package let warnings: [String]
 
-  package init(at paths: [String], _ settings: RepositorySettings) {
+  package init(at paths: [String], _ settings: RepositorySettings, discovers: Bool = false) {
     var named: [String] = []
-    var directories: [String] = []
+    var searched: [String] = []
     for path in paths {
-      if Self.isDirectory(path) { directories.append(path) } else { named.append(path) }
+      let isSearched = Self.isDirectory(path) || (discovers && path != "-")
+      if isSearched { searched.append(path) } else { named.append(path) }
     }
-    let search = ConfigurationFileSearch(directories, settings: settings.finder, scope: .named)
+    let search = ConfigurationFileSearch(
+      searched, settings: settings.finder, scope: discovers ? .discovered : .named)
     let realPathsOfNamed = Set(named.map(Self.realPath))
     var found: [String] = []
     var mistakes: Set<String> = []
