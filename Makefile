@@ -16,7 +16,7 @@
 # make static     builds one file that runs on any Linux, but can't talk to a running cluster
 # make archive, make static-wheel, make image
 #                 pack that file: with tar, as a wheel, and the archive as a container image
-# make dist, make test-dist, make release, make publish
+# make dist, make test-dist, make release, make publish, make publish-image, make publish-pypi, make announce
 #                 the steps of a release; see Packaging/README.md
 # make packages   installs the Debian packages that "make test" needs
 #
@@ -72,7 +72,8 @@ install_for = AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install $(1)
 
 .PHONY: build quick test test-all check simulate bench docs demo picture outputs
 .PHONY: install install-library uninstall packages $(release) $(static)
-.PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
+.PHONY: deb rpm wheel static archive static-wheel image dist test-dist
+.PHONY: release publish publish-image publish-pypi announce
 
 build:
 	$(SWIFT) build
@@ -224,6 +225,12 @@ release:
 
 publish:
 	@Packaging/publish "$(VERSION)" "$(PACKAGES)"
+
+publish-image publish-pypi:
+	@Packaging/republish $(@:publish-%=%) "$(VERSION)"
+
+announce:
+	@Packaging/announce "$(UPLOAD)"
 
 packages:
 	@$(call install_for,test)

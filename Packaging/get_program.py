@@ -2,7 +2,7 @@
 """Puts the program into a folder: get_program.py FOLDER | --version
 
 It downloads the release that has the version of this source, and checks its digest. If there is no
-such release, it builds the static program, with Swift or with Docker.
+such release for this machine, it builds the static program, with Swift or with Docker.
 
 COROSYNC_EDIT_RELEASES  the address of a mirror, which has the files of a release in VERSION/
 COROSYNC_EDIT_SHA256    the digest that the release's file SHA256SUMS must have
@@ -43,8 +43,12 @@ def version() -> str:
     return str(re.findall(rb'static let release = "(.*)"', source)[0].decode())
 
 
+def no_release() -> str:
+    return f"there is no release {version()} for {platform.machine()}"
+
+
 def download_wheel() -> Wheel | None:
-    """The wheel of the release for this machine, with a correct digest; None without a release."""
+    """The wheel of the release for this machine, with a correct digest; None if there is none."""
     if platform.system() != "Linux":
         fail("the program runs only on Linux")
     releases = os.environ.get("COROSYNC_EDIT_RELEASES")
@@ -64,7 +68,9 @@ def download_wheel() -> Wheel | None:
     name = wheel_name()
     digests = re.findall(r"^(\S+) [ *](\S+)$", listing.decode(errors="replace"), re.MULTILINE)
     digest = next((digest for digest, file in digests if file == name), None)
-    content = download(folder, name) if digest else None
+    content = download(folder, name)
+    if digest is None and content is None:
+        return None
     if digest is None or content is None:
         fail(f"release {version()} lacks {name} or its digest")
     check_digest(name, content, digest)
@@ -112,20 +118,20 @@ def build_static(program: Path) -> None:
             "docker", "build", "--file", "Examples/ci/Containerfile", "--target", "program",
             "--output", str(program.parent), ".")
     else:
-        fail(f"there is no release {version()}; to build it, install Swift 6.3 and make, or Docker")
+        fail(f"{no_release()}; to build it, install Swift 6.3 and make, or Docker")
 
 
 def refuse_build_if_pinned() -> None:
     """A digest asks for one particular release, so a build is no substitute."""
     if os.environ.get("COROSYNC_EDIT_SHA256"):
-        fail(f"a digest is given, but there is no release {version()}")
+        fail(f"a digest is given, but {no_release()}")
 
 
 def run_build(*command: str) -> None:
     # In a hook these name the user's repository, and would mislead git in the build.
     for variable in "GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE":
         os.environ.pop(variable, None)
-    print(f"corosync-edit: there is no release {version()}; building takes minutes", file=sys.stderr)
+    print(f"corosync-edit: {no_release()}; building takes minutes", file=sys.stderr)
     if subprocess.run(command, check=False, cwd=ROOT, stdout=sys.stderr).returncode != 0:
         fail("the build failed; the lines above say why")
 

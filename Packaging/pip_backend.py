@@ -16,9 +16,9 @@ from get_program import (
     download_wheel,
     fail,
     has_swift,
+    no_release,
     refuse_build_if_pinned,
     run_build,
-    version,
 )
 
 
@@ -37,7 +37,7 @@ def build_from_source() -> Wheel:
     missing = missing_tools()
     if missing:
         fail(
-            f"there is no release {version()} to download, so the program must be built.\n"
+            f"{no_release()}, so the program must be built.\n"
             f"Not found in PATH: {', '.join(missing)}"
         )
     with tempfile.TemporaryDirectory() as folder:

@@ -15,11 +15,14 @@ jobs:
     with:
       target: test-all
 
+  # If arm64 fails here or in the next job, the release is published without it.
   build:
     strategy:
+      fail-fast: false
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
+    continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     container: swift:6.3-bookworm
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends make
@@ -35,9 +38,11 @@ jobs:
   try:
     needs: build
     strategy:
+      fail-fast: false
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
+    continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
@@ -48,29 +53,54 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" make test-dist PACKAGES=dist
       - run: make image PACKAGES=dist
+        continue-on-error: true
       - uses: actions/upload-artifact@v4
         with:
-          name: image-${{ matrix.runner }}
-          path: dist/*-image.tar.gz
+          name: tested-${{ matrix.runner }}
+          path: dist
 
   publish:
     needs: [test, try]
     runs-on: ubuntu-24.04
-    environment: release
     permissions:
       contents: write
-      packages: write
-      # PyPI trusts this workflow, so no password is stored.
-      id-token: write
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with:
+          pattern: tested-*
           path: dist
           merge-multiple: true
+      - run: make publish VERSION="$GITHUB_REF_NAME" PACKAGES=dist
+        env:
+          GH_TOKEN: ${{ github.token }}
+
+  image:
+    needs: publish
+    if: vars.PUBLISH_IMAGE == 'true'
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v4
       - run: |
-          docker login "$(cut -d / -f 1 Packaging/image-name)" \
-            --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          make publish VERSION="$GITHUB_REF_NAME" PACKAGES=dist
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          make publish-image VERSION="$GITHUB_REF_NAME"
+        env:
+          GH_TOKEN: ${{ github.token }}
+
+  pypi:
+    needs: publish
+    if: vars.PUBLISH_PYPI == 'true'
+    runs-on: ubuntu-24.04
+    environment: release
+    permissions:
+      contents: read
+      # PyPI trusts this workflow, so no password is stored.
+      id-token: write
+    steps:
+      - uses: actions/checkout@v4
+      - run: make publish-pypi VERSION="$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}

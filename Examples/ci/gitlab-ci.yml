@@ -1,7 +1,7 @@
 # Finds mistakes in the corosync.conf files of a repository with GitLab CI, and changes that a running
 # cluster would refuse or not survive. The merge request shows them as code quality and as failed tests.
 #
-# There is no release to download yet, so build the image, push it to a registry of yours, and write
+# No image is published yet, so build the image, push it to a registry of yours, and write
 # its name below.
 #
 # Copy this file to .gitlab-ci.yml, or add its content to yours.

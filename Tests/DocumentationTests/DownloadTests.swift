@@ -72,9 +72,12 @@ struct DownloadTests {
       install -D \(release.folder["start"]) .build-static/release/corosync-edit
 
       """, mode: 0o755)
-    let built = try run("pre-commit clean; \(lint)", in: pipeline)
-    expect(built, says: "building takes minutes")
-    expect(built, says: "link-address-changed")
+    let releaseForOtherCPU = "(cd ~/served/*; mv *.whl other.whl; sha256sum *.whl >SHA256SUMS)"
+    for preparation in ["true", releaseForOtherCPU] {
+      let built = try run("\(preparation); pre-commit clean; \(lint)", in: pipeline)
+      expect(built, says: "building takes minutes")
+      expect(built, says: "link-address-changed")
+    }
   }
 
   @Test(

@@ -23,12 +23,41 @@ import Testing
       echo https://github.com/Some-One/corosync-edit >Packaging/repository
       git init -q && git add . && git commit -qm first
       """, in: ".")
-    for tool in ["gh", "docker", "pipx"] {
-      try folder.write(
-        "bin/\(tool)",
-        "#!/bin/sh\n[ \"$2\" != view ] || exec cat ~/is-draft\necho \(tool) $* >>~/calls\n",
-        mode: 0o755)
+    for (tool, script) in Self.standIns {
+      try folder.write("bin/\(tool)", "#!/bin/bash\nset -e\n\(script)\n", mode: 0o755)
     }
+  }
+
+  /// Each keeps its uploads in the home directory; a file `outage` there makes all but GitHub fail.
+  private static let standIns = [
+    "gh": """
+    [ "$2" != view ] || exec cat ~/is-draft
+    echo gh $* >>~/calls
+    case $2 in
+      upload) mkdir -p ~/github; cp "${@:5}" ~/github ;;
+      edit) echo false >~/is-draft ;;
+      download) cp ~/github/* "$5" ;;
+    esac
+    """,
+    "docker": """
+    [ ! -e ~/outage ]
+    [ "$1" != manifest ] || exec grep -q "create --tag $3 " ~/calls
+    echo docker $* >>~/calls
+    """,
+    "pipx": #"[ ! -e ~/outage ]; mkdir -p ~/pypi; cp "${@:6}" ~/pypi"#,
+    "pip": #"cp ~/pypi/*34_x86_64.whl "$3""#,
+  ]
+
+  private static let publish = "make publish VERSION=9.8.7 PACKAGES=../dist"
+
+  private func build(_ machine: String, _ debianName: String) throws {
+    try require(
+      """
+      mkdir -p dist; cd dist; machine=\(machine)
+      touch corosync-edit-9.8.7-{1.$machine.rpm,$machine-static.tar.gz,$machine-image.tar.gz}
+      touch corosync_edit-9.8.7-py3-none-manylinux_2_{34,17_$machine.musllinux_1_1}_$machine.whl
+      touch corosync-edit_9.8.7-1_\(debianName).deb
+      """, in: ".")
   }
 
   private func shell(_ script: String, in place: String = "repository") throws -> CommandResult {
@@ -62,13 +91,13 @@ import Testing
     let heading = try require("grep '^## ' CHANGELOG.md").first ?? ""
     #expect(heading.wholeMatch(of: /## 9\.8\.7 \(\d{4}-\d\d-\d\d\)/) != nil)
     let examples = try require("cat Examples/ci/*").joined(separator: "\n")
-    for text in ["One/corosync-edit@9.8.7", "example.org/tool:9.8.7", "edit\n    rev: 9.8.7"] {
+    for text in ["One/corosync-edit@9.8.7", "REGISTRY/IMAGE:9.8.7", "edit\n    rev: 9.8.7"] {
       #expect(examples.contains(text))
     }
-    let placeholders = "(/path/to|[.][.]|actions)/corosync-edit|REGISTRY/|no release to download"
+    let placeholders = "(/path/to|[.][.]|actions)/corosync-edit|no release to download"
     try require("! grep -E '\(placeholders)' -r README.md Documentation Examples")
     try require("! grep -r 'Until the first release' Documentation")
-    try require("grep -q 'pipx run corosync-edit lint' README.md")
+    try require("! git show | grep -E '^[+].*(pipx|arm64|example.org/tool)'")
     try require("grep -q '^To build the package' README.md")
 
     #expect(try errors(of: "git tag 9.8.7; make release VERSION=9.8.7").contains("is released"))
@@ -77,7 +106,7 @@ import Testing
 
   @Test func `the placeholder is no address`() throws {
     try require("echo REGISTRY/IMAGE >Packaging/image-name; git commit -qam none")
-    #expect(try errors(of: "make release VERSION=9.8.7").contains("Packaging/image-name"))
+    #expect(try errors(of: "make publish-image VERSION=9.8.7").contains("Packaging/image-name"))
     try require(": >Packaging/repository; git commit -qam none")
     for target in ["release", "publish"] {
       #expect(
@@ -85,33 +114,76 @@ import Testing
     }
   }
 
-  @Test func `only a complete release is published, and becomes visible last`() throws {
-    let publish = "make publish VERSION=9.8.7 PACKAGES=../dist"
-    #expect(try errors(of: "mkdir ../dist; \(publish)").contains("was not prepared"))
+  @Test(arguments: [
+    ("https://name:secret@github.com/Some-One/corosync-edit.git", true),
+    ("git@github.com:Some-One/corosync-edit.git", true),
+    ("ssh://git@github.com:22/Some-One/corosync-edit/", true),
+    ("https://secret@github.com.example.org/Some-One/corosync-edit", false),
+  ])
+  func `the repository is the origin, without credentials`(url: String, isGitHub: Bool) throws {
     try require(
       """
-      make release VERSION=9.8.7 && cd ../dist
-      for machine in x86_64 aarch64; do
-        touch corosync-edit-9.8.7-{1.$machine.rpm,$machine-static.tar.gz,$machine-image.tar.gz}
-        touch corosync_edit-9.8.7-py3-none-manylinux_2_{34,17_$machine.musllinux_1_1}_$machine.whl
-      done
-      touch corosync-edit_9.8.7-1_amd64.deb
+      : >Packaging/repository; echo REGISTRY/IMAGE >Packaging/image-name
+      git commit -qam none; git remote add origin \(url)
       """)
-    #expect(try errors(of: publish).contains("no corosync-edit_9.8.7-1_arm64.deb"))
-    try require("touch ../dist/corosync-edit_9.8.7-1_arm64.deb")
-    #expect(try errors(of: "echo HTTP 502 >~/is-draft; \(publish)").contains("did not say"))
+    let result = try shell("make release VERSION=9.8.7")
+    #expect((result.status == 0) == isGitHub, "\(result)")
+    #expect(!(result.output + result.errors).contains("secret"))
+    let expected = isGitHub ? ["https://github.com/Some-One/corosync-edit"] : []
+    #expect(try require("git status --porcelain; cat Packaging/repository") == expected)
+  }
+
+  @Test func `a release needs all packages for x86-64, and becomes visible last`() throws {
+    try build("aarch64", "arm64")
+    #expect(try errors(of: Self.publish).contains("was not prepared"))
+    try require("make release VERSION=9.8.7")
+    #expect(try errors(of: Self.publish).contains("no corosync-edit_9.8.7-1_amd64.deb"))
+    try build("x86_64", "amd64")
+    #expect(try errors(of: "echo HTTP 502 >~/is-draft; \(Self.publish)").contains("did not say"))
+    #expect(try errors(of: "make publish-pypi VERSION=9.8.7").contains("is not published"))
     #expect(try !folder.names().contains("calls"))
 
-    try require("echo release not found >~/is-draft; \(publish)")
-    #expect(try require("sha256sum --check SHA256SUMS", in: "dist").count == 12)
+    try require("echo release not found >~/is-draft; \(Self.publish)")
+    #expect(try require("sha256sum --check SHA256SUMS", in: "github").count == 12)
     let calls = try require("cat ~/calls")
     #expect(calls.first?.contains(/^gh release create 9.8.7 --draft .* --notes - New.$/) == true)
-    #expect(calls.contains { $0.hasPrefix("gh release upload") && $0.hasSuffix(" SHA256SUMS") })
-    #expect(calls.contains("docker push example.org/tool:9.8.7-aarch64"))
-    #expect(calls.contains { $0.contains("twine upload") && $0.ranges(of: ".whl").count == 4 })
     #expect(calls.last == "gh release edit 9.8.7 --draft=false")
 
-    #expect(try errors(of: "echo false >~/is-draft; \(publish)").contains("must not change"))
+    #expect(try errors(of: Self.publish).contains("must not change"))
     #expect(try require("cat ~/calls") == calls)
+  }
+
+  @Test func `a release is published although arm64, the registry and PyPI fail`() throws {
+    try build("x86_64", "amd64")
+    try require("touch ~/outage ../dist/corosync-edit_9.8.7-1_arm64.deb")
+    try require("make release VERSION=9.8.7; echo release not found >~/is-draft; \(Self.publish)")
+    for upload in ["image", "pypi"] { try require("! make publish-\(upload) VERSION=9.8.7") }
+    #expect(try require("cat ~/is-draft") == ["false"])
+    #expect(try require("sha256sum --check SHA256SUMS", in: "github").count == 6)
+
+    for upload in ["arm64", "image", "pypi"] {
+      #expect(try errors(of: "make announce UPLOAD=\(upload)").contains("pages are unchanged"))
+    }
+    #expect(try require("git status --porcelain; git log -1 --format=%s") == ["Release 9.8.7"])
+  }
+
+  @Test func `the pages name an upload after it has arrived`() throws {
+    try build("x86_64", "amd64")
+    try build("aarch64", "arm64")
+    try require("make release VERSION=9.8.7; echo release not found >~/is-draft; \(Self.publish)")
+    try require("mkdir ~/pypi; echo stranger >~/pypi/$(basename ~/dist/*34_x86_64.whl)")
+    #expect(try errors(of: "make announce UPLOAD=pypi").contains("is not that of the release"))
+
+    try require("make publish-image publish-pypi VERSION=9.8.7")
+    #expect(try require("ls ~/pypi").count == 4)
+    #expect(try require("cat ~/calls").contains("docker push example.org/tool:9.8.7-aarch64"))
+    for upload in ["arm64", "image", "pypi", "pypi"] {
+      try require("make announce UPLOAD=\(upload)")
+    }
+    #expect(try require("grep -E 'pipx run corosync-edit|x86-64 and arm64' README.md").count == 2)
+    try require("grep -q example.org/tool:9.8.7 Examples/ci/gitlab-ci.yml")
+    try require(
+      "! grep -rE 'REGISTRY/|No image is published|not reserved on' Documentation Examples")
+    #expect(try require("git status --porcelain") == [])
   }
 }
