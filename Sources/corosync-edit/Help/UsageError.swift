@@ -9,43 +9,20 @@ struct UsageError {
   /// What to run instead, one line each.
   private(set) var hints: [String]
 
-  private static let check = [
-    "to check a file: corosync-edit lint FILE", "to check the cluster: corosync-edit verify",
-    "to check a change: add --dry-run",
-  ]
-  private static let plan = [
-    "to preview a change, add --dry-run: corosync-edit set totem.token 5000 --dry-run",
-    "to preview a new file: corosync-edit diff FILE",
-  ]
-
-  /// The names that other tools have for commands, with what to run here.
-  private static let otherNames: [(names: [String], hints: [String])] = [
-    (["check", "validate", "test"], check),
-    (["plan", "preview"], plan),
-    (["init", "new"], ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]),
-    (["undo", "revert"], ["to undo the last change: corosync-edit restore last"]),
-    (
-      ["cluster"],
-      [
-        "to show the state of the cluster: corosync-edit status",
-        "to list the commands: corosync-edit --help",
-      ]
-    ),
-    (["config"], ["to show the configuration: corosync-edit show"]),
-    (["log"], ["to list the changes: corosync-edit history"]),
-    (["version"], ["to print the version: corosync-edit --version"]),
-  ]
+  private static let check = CommandGuess.waysToCheck
 
   /// Explains wrong arguments; `parserMessage` is used unless a better message is known.
   init(_ parserMessage: String, in arguments: [String]) {
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
     var path = ""
+    let hasSecret = Self.hasSecret(arguments)
     for word in arguments.prefix(while: { !$0.hasPrefix("-") && $0 != "help" }) {
       let commands = command.configuration.subcommands
       if commands.isEmpty { break }
       guard let next = commands.first(where: { $0._commandName == word }) else {
         message = "unknown command \"\(path)\(redacted(word))\""
-        hints = Self.hints(for: word, command, path)
+        let guessed = hasSecret ? nil : CommandGuess.hints(for: arguments)
+        hints = guessed ?? Self.hints(for: word, command, path)
         return
       }
       command = next
@@ -62,22 +39,27 @@ struct UsageError {
     } else if let later = own.first(where: Self.names(in: command).contains) {
       message = "an option precedes the command"
       hints = ["put options after the command: corosync-edit \(path)\(later) OPTIONS"]
-    } else if !parserMessage.hasPrefix("Unknown option"),
-      let option = Self.unknownOption(among: own, of: command)
-    {
+    } else if !hasSecret, let hint = OptionGuess(for: command).hint(forAddressesIn: arguments) {
+      hints = [hint]
+    } else if !hasSecret, let option = Self.unknownOption(among: own, of: command) {
       // ArgumentParser reports it last, after it has taken its value for another argument.
       message = "unknown option '\(escaped(option))'"
+      if let meant = OptionGuess(for: command).option(meantBy: option) {
+        hints = ["did you mean \(meant)?"]
+      }
     }
   }
 
-  /// Returns the first option that a command does not have; nil if it could be part of a secret.
+  private static func hasSecret(_ arguments: [String]) -> Bool {
+    let line = arguments.joined(separator: " ")
+    return Secrets(inCommand: arguments).hidden(in: line) != line
+  }
+
+  /// Returns the first option that a command does not have.
   private static func unknownOption(
     among words: ArraySlice<String>, of command: any ParsableCommand.Type
   ) -> String? {
-    let line = words.joined(separator: " ")
-    guard command.configuration.subcommands.isEmpty,
-      Secrets(inCommand: Array(words)).hidden(in: line) == line
-    else { return nil }
+    guard command.configuration.subcommands.isEmpty else { return nil }
     var kinds: [String: CommandArgument.Kind] = ["--version": .flag]
     for argument in CommandArgument.all(of: command) {
       for name in (argument.names ?? []).map(\.name) {
@@ -95,7 +77,7 @@ struct UsageError {
 
   /// A sentence of ArgumentParser in the form of this program's messages.
   private static func clause(_ sentence: String) -> String {
-    var text = sentence
+    var text = sentence.replacing(/\ Did you mean '-.*/, with: "")
     // A word in capitals, such as PATH, stays as it is.
     if text.dropFirst().first?.isUppercase == false {
       text = text.prefix(1).lowercased() + text.dropFirst()
@@ -124,9 +106,6 @@ struct UsageError {
   private static func hints(for word: String, _ group: any ParsableCommand.Type, _ path: String)
     -> [String]
   {
-    if path.isEmpty, let other = otherNames.first(where: { $0.names.contains(word) }) {
-      return other.hints
-    }
     let inGroups = group.configuration.subcommands.filter { names(in: $0).contains(word) }
     var meant = inGroups.map { "\($0._commandName) \(word)" }
     if meant.isEmpty { meant = Catalogue.nearest(to: word, in: names(in: group)) }

@@ -1,0 +1,126 @@
+import CorosyncConf
+
+/// Everyday words, and the verbs of `pvecm`, `pcs cluster` and `pcs quorum`.
+extension CommandGuess {
+  static let all = general + ofNodes + ofLinks + ofQuorum
+
+  static let waysToCheck = [
+    "to check a file: corosync-edit lint FILE", "to check the cluster: corosync-edit verify",
+    "to check a change: add --dry-run",
+  ]
+
+  private static let remove = "remove|delete|del|rm|drop"
+  private static let show = "status|show|list|ls|info"
+  private static let change = "update|change|edit|modify"
+  private static let link = "link|links|ring|network"
+
+  private static let general: [CommandGuess] = [
+    CommandGuess("check|validate|test|verify") { _ in waysToCheck },
+    CommandGuess("plan|preview") { _ in
+      [
+        "to preview a change, add --dry-run: corosync-edit set totem.token 5000 --dry-run",
+        "to preview a new file: corosync-edit diff FILE",
+      ]
+    },
+    CommandGuess("cluster|pvecm|pcs|crm") { _ in
+      [
+        "to show the state of the cluster: corosync-edit status",
+        "to list the commands: corosync-edit --help",
+      ]
+    },
+    CommandGuess("init|new|setup|create") { _ in
+      ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]
+    },
+    CommandGuess("version") { _ in ["to print the version: corosync-edit --version"] },
+    CommandGuess("status|info|health|state", to: "show the state of the cluster") { _ in "status" },
+    CommandGuess("undo|revert", to: "undo the last change") { _ in "restore last" },
+    CommandGuess("config|corosync|cat|dump", to: "show the configuration") { _ in "show" },
+    CommandGuess("config set|\(change)", to: "change a setting") { _ in "set KEY VALUE" },
+    CommandGuess("log", to: "list the changes") { _ in "history" },
+    CommandGuess("logs|events|why", to: "list past incidents") { _ in "doctor --since 12h" },
+    CommandGuess("backup|backups|snapshot", to: "list the backups, which every change makes") { _ in
+      "history"
+    },
+    CommandGuess("fix|repair|diagnose", to: "find faults and their repair") { _ in "doctor" },
+    CommandGuess("sync", to: "give all nodes the same file") { _ in "sync" },
+    CommandGuess("reload", to: "reload the file") { _ in "reload" },
+    CommandGuess("keygen|authkey|rekey, key rotate|new|generate|\(change)", to: "replace the key") {
+      _ in "key renew"
+    },
+    // The argument could be a key or a link as well as a node.
+    CommandGuess("delete|del|rm") { _ in
+      [#"say what to remove: "node remove NODE", "link remove LINK" or "unset KEY""#]
+    },
+  ]
+
+  private static let ofNodes: [CommandGuess] = [
+    CommandGuess("nodes|members, node|nodes \(show)", to: "list the nodes") { _ in "node list" },
+    CommandGuess("addnode|add-node, node|nodes add|join|new|create", to: "add a node") {
+      "node add \($0.node) \($0.addressesOfNewNode + $0.onCluster("--start"))"
+    },
+    // The argument of such a command is a member, not the new node.
+    CommandGuess("join, pvecm add", to: "add a node, run on a member") {
+      "node add NODE \(["--addr", "ADDRESS"] + $0.onCluster("--start"))"
+    },
+    CommandGuess("delnode|remove-node, node|nodes leave|\(remove)", to: "remove a node") {
+      "node remove \([$0.node] + $0.onCluster("--stop"))"
+    },
+    CommandGuess("set-ip|change-ip, node set|move|ip|addr|address|set-ip|renumber|\(change)") {
+      let move: ShellCommand = "link move \($0.linkOfNode) \($0.addressesOfNodes)"
+      let address = hint(to: "change a node's address", run: move, $0)
+      if $0.hasAddresses { return [address] }
+      return [
+        address, hint(to: "change its votes", run: "quorum set --votes \($0.node)=VOTES", $0),
+      ]
+    },
+  ]
+
+  private static let ofLinks: [CommandGuess] = [
+    CommandGuess("links|rings, \(link) \(show)", to: "list the links") { _ in "link list" },
+    CommandGuess("\(link) test|check|ping", to: "measure the links") { _ in "doctor" },
+    CommandGuess("addlink|add-link, \(link) add|new|create", to: "add a link") {
+      "link add \([$0.givenLink].compactMap(\.self) + $0.addressesOfLink)"
+    },
+    CommandGuess("\(link) \(remove)", to: "remove a link") { "link remove \($0.link)" },
+    CommandGuess("migrate|renumber, \(link) move|migrate|renumber|replace") { [moveOfLink($0)] },
+    CommandGuess("prefer, \(link) prefer|priority|primary|switch") { [priorityOfLink($0)] },
+    CommandGuess("\(link) \(change)") {
+      $0.hasAddresses ? [moveOfLink($0)] : [priorityOfLink($0), moveOfLink($0)]
+    },
+  ]
+
+  static func moveOfLink(_ given: GuessedArguments) -> String {
+    hint(
+      to: "change a link's addresses", run: "link move \(given.link) \(given.addressesOfLink)",
+      given)
+  }
+
+  private static func priorityOfLink(_ given: GuessedArguments) -> String {
+    hint(
+      to: "prefer a link, give it the highest priority",
+      run: "link set \(given.link) --priority \(given.priority)", given)
+  }
+
+  private static let ofQuorum: [CommandGuess] = [
+    CommandGuess("votes, quorum config|\(show)", to: "show the votes") { _ in "quorum show" },
+    CommandGuess("quorum \(change)", to: "change quorum options") { "quorum set \($0.settings)" },
+    CommandGuess("quorum test|check", to: "simulate failures") { _ in "quorum simulate" },
+    CommandGuess("expected, quorum expected-votes", to: "set the expected votes") {
+      "quorum expected \($0.votes)"
+    },
+    CommandGuess(ofDevice(show), to: "show the quorum device") { _ in "qdevice show" },
+    CommandGuess(ofDevice("add|setup|create"), to: "add a quorum device") {
+      "qdevice \($0.onCluster("setup").first ?? "add") \($0.host)"
+    },
+    CommandGuess(ofDevice(remove), to: "remove the quorum device") {
+      "qdevice \(["remove"] + $0.onCluster("--with-service"))"
+    },
+    CommandGuess(ofDevice(change)) { _ in
+      ["to change the quorum device, see: corosync-edit qdevice set --help"]
+    },
+  ]
+
+  private static func ofDevice(_ verbs: String) -> String {
+    "qdevice|device \(verbs), quorum device \(verbs)"
+  }
+}

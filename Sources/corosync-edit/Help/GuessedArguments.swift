@@ -1,0 +1,112 @@
+import CorosyncConf
+
+/// The values in a command line that could not be parsed, recognized by their form.
+///
+/// A value that is missing or ambiguous becomes a placeholder in capitals.
+struct GuessedArguments {
+  private static let fillers = ["addr", "address", "ip", "link", "model", "net", "options", "to"]
+  private static let keptOptionsWithValue = ["--file", "--cluster", "--output", "--ssh"]
+
+  private var names: [String] = []
+  private var numbers: [String] = []
+  private var namedLinks: [String] = []
+  private var addresses: [String] = []
+  private var networks: [String] = []
+  private var nodeAddresses: [String] = []
+  private var priorities: [String] = []
+  private var assignments: [String] = []
+
+  /// The options without which a suggestion would change something that the user did not mean.
+  private(set) var keptOptions: [String] = []
+
+  init(_ words: [String]) {
+    for (previous, word) in zip([""] + words, words) {
+      let option = String(word.prefix { $0 != "=" })
+      if Self.keptOptionsWithValue.contains(previous) || Self.keptOptionsWithValue.contains(option)
+      {
+        keptOptions.append(word)
+      } else if word == "--dry-run" {
+        keptOptions.append(word)
+      } else {
+        read(word, after: previous)
+      }
+    }
+  }
+
+  private mutating func read(_ word: String, after previous: String) {
+    if let match = word.wholeMatch(of: /-*(?:ring|link)([0-7])(?:_addr)?(?:=(.*))?/) {
+      namedLinks.append(String(match.1))
+      if let address = match.2 { read(String(address), after: "--addr") }
+    } else if let match = word.wholeMatch(of: /-*(addr|host|network|[a-z_]*priority)=(.+)/) {
+      read(String(match.2), after: match.1 == "host" ? "" : "--\(match.1)")
+    } else if IPAddress(word) != nil {
+      addresses.append(word)
+    } else if IPNetwork(word) != nil {
+      networks.append(word)
+    } else if Self.isNodeWithAddresses(word) {
+      nodeAddresses.append(word)
+    } else if previous.hasSuffix("priority"), UInt8(word) != nil {
+      priorities.append(word)
+    } else if previous == "--link" {
+      namedLinks.append(word)
+    } else if !previous.hasPrefix("-") {
+      readPositional(word)
+    }
+  }
+
+  private mutating func readPositional(_ word: String) {
+    if word.hasPrefix("-") || Self.fillers.contains(word) { return }
+    if UInt32(word) != nil {
+      numbers.append(word)
+    } else if word.wholeMatch(of: /[a-z_]+=\d{1,6}/) != nil {
+      assignments.append(word)
+    } else if word.wholeMatch(of: /[\w.-]+/) != nil {
+      names.append(word)
+    }
+  }
+
+  /// True for `NODE=ADDRESS`, also with several addresses.
+  static func isNodeWithAddresses(_ word: String) -> Bool {
+    guard let match = word.wholeMatch(of: /\w[\w.-]*=([^,].*)/) else { return false }
+    return match.1.split(separator: ",").allSatisfy { IPAddress($0) != nil }
+  }
+
+  private func only(_ values: [String]) -> String? { values.count == 1 ? values[0] : nil }
+
+  var node: String { only(names) ?? "NODE" }
+  var host: String { only(names + addresses) ?? "HOST" }
+  var givenLink: String? { only(namedLinks + numbers) }
+  var link: String { givenLink ?? "LINK" }
+  var votes: String { only(numbers) ?? "VOTES" }
+  var priority: String { only(priorities) ?? "PRIORITY" }
+  var settings: [String] { assignments.isEmpty ? ["KEY=VALUE"] : assignments }
+  var hasAddresses: Bool { !(addresses + networks + nodeAddresses).isEmpty }
+
+  /// The link in a command about a node, where a bare number could be a nodeid.
+  var linkOfNode: String { namedLinks.isEmpty ? "0" : only(namedLinks) ?? "LINK" }
+
+  /// The options of `node add` for the addresses.
+  var addressesOfNewNode: [String] {
+    if addresses.isEmpty { return ["--addr", "ADDRESS"] }
+    guard namedLinks.count == addresses.count else { return addresses.flatMap { ["--addr", $0] } }
+    return zip(namedLinks, addresses).flatMap { link, address in ["--addr", "\(link)=\(address)"] }
+  }
+
+  /// The options of `link move` for single nodes.
+  var addressesOfNodes: [String] {
+    if nodeAddresses.isEmpty { return ["--addr", "\(node)=\(only(addresses) ?? "ADDRESS")"] }
+    return nodeAddresses.flatMap { ["--addr", $0] }
+  }
+
+  /// The options of `link add` and `link move` for the addresses.
+  var addressesOfLink: [String] {
+    let isForSingleNodes = !(names + addresses + nodeAddresses).isEmpty
+    return isForSingleNodes ? addressesOfNodes : ["--network", only(networks) ?? "NETWORK"]
+  }
+
+  /// Returns an option that starts or stops services, unless the command is only about a file.
+  func onCluster(_ option: String) -> [String] {
+    let isAboutFile = keptOptions.contains { $0.hasPrefix("--file") || $0.hasPrefix("--output") }
+    return isAboutFile ? [] : [option]
+  }
+}

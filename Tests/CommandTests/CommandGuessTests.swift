@@ -1,0 +1,67 @@
+import TestSupport
+import Testing
+
+struct CommandGuessTests {
+  private func run(_ line: String) throws -> CommandResult {
+    try runProgram(line.split(separator: " ").map(String.init))
+  }
+
+  @Test(arguments: [
+    ("node set dos ring1_addr 10.1.0.22", "link move 1 --addr dos=10.1.0.22"),
+    ("node move dos --addr 10.0.0.22", "link move 0 --addr dos=10.0.0.22"),
+    ("node move dos 10.0.0.22/24", "link move 0 --addr dos=ADDRESS"),
+    ("delnode tres", "node remove tres --stop"),
+    ("pcs cluster node delete tres --dry-run", "node remove tres --stop --dry-run"),
+    ("delete node tres --file a.conf", "node remove tres --file a.conf"),
+    ("node rm dos tres", "node remove NODE --stop"),
+    ("addnode cuatro --link0 10.0.0.4", "node add cuatro --addr 0=10.0.0.4 --start"),
+    ("node add cuatro 10.0.0.4", "node add cuatro --addr 10.0.0.4"),
+    ("node add cuatro=10.0.0.4", "node add cuatro --addr 10.0.0.4"),
+    ("link add 1 10.1.0.0/24 --dry-run", "link add 1 --network 10.1.0.0/24 --dry-run"),
+    ("link add a=10.1.0.1 b=10.1.0.2", "link add --addr a=10.1.0.1 --addr b=10.1.0.2"),
+    ("create demo a=10.0.0.1,10.1.0.1", "create demo --node a=10.0.0.1,10.1.0.1"),
+    ("link update 0 dos=10.0.0.22", "link move 0 --addr dos=10.0.0.22"),
+    ("link set 0 --network 10.1.0.0/24", "link move 0 --network 10.1.0.0/24"),
+    ("link prefer 1", "link set 1 --priority PRIORITY"), ("rm link 1", "link remove 1"),
+    ("link move 10.1.0.0/24", "link move LINK --network 10.1.0.0/24"),
+    ("add link 2 10.1.0.0/24", "link add 2 --network 10.1.0.0/24"),
+    ("pvecm add 10.0.0.1", "node add NODE --addr ADDRESS --start"),
+    ("link status", "link list"), ("link test", "doctor"), ("backup", "history"),
+    ("pvecm expected 1", "quorum expected 1"), ("qdevice status", "qdevice show"),
+    ("quorum update wait_for_all=1", "quorum set wait_for_all=1"),
+    ("quorum device add model net host=qnetd algorithm=lms", "qdevice setup qnetd"),
+  ])
+  func `a wrong guess gets one command`(guess: String, command: String) throws {
+    let result = try run(guess)
+    #expect(result.status == 64 && result.errors.ranges(of: "hint:").count == 1, "\(result)")
+    #expect(result.errors.hasSuffix(": corosync-edit \(command)\n"), "\(result)")
+  }
+
+  @Test func `the suggestion for a node's address changes that address`() throws {
+    let folder = try CommandFolder()
+    try folder.write("a.conf", goodFile)
+    let name = try #require(goodFile.firstMatch(of: /\sname: (\S+)/)).1
+    let guess = try run("node set \(name) ip 10.0.0.22 --file \(folder["a.conf"]) --output -")
+    let command = try #require(guess.errors.firstMatch(of: /corosync-edit (.*)/)).1
+    let result = try run(String(command))
+    #expect(result.status == 0 && result.output.contains("ring0_addr: 10.0.0.22"), "\(result)")
+    #expect(try run("node --help").output.contains("link move 0 --addr"))
+  }
+
+  @Test(
+    arguments: [
+      ("confirm --all", nil), ("lint --force x", nil), ("status --fix", nil),
+      ("set totem.token 1 --dryrun", "--dry-run"), ("link add --subnet 10.1.0.0/24", "--network"),
+    ] as [(String, String?)])
+  func `only an option with the same meaning is suggested`(line: String, meant: String?) throws {
+    let result = try run(line)
+    let suggestion = result.errors.firstMatch(of: /id you mean '?([a-z-]+)/).map { String($0.1) }
+    #expect(result.status == 64 && suggestion == meant, "\(result)")
+  }
+
+  @Test(arguments: ["delete totem.key Zq8Xw3Kp9Lm2", "quorum update key=Zq8Xw3Kp9Lm2"])
+  func `no suggestion repeats a secret`(line: String) throws {
+    let result = try run(line)
+    #expect(result.status == 64 && !result.errors.contains("Zq8X"), "\(result)")
+  }
+}
