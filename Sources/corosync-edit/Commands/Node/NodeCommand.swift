@@ -14,6 +14,10 @@ struct NodeCommand: ParsableCommand {
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node remove cuatro --stop
         corosync-edit node rename tres tre
+
+      To change the address of a node, move its link:
+
+        corosync-edit link move 0 --addr tres=10.10.0.33
       """,
     subcommands: [
       NodeListCommand.self, NodeAddCommand.self, NodeReplaceCommand.self, NodeRemoveCommand.self,
