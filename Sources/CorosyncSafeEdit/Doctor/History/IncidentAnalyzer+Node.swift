@@ -20,7 +20,7 @@ extension IncidentAnalyzer {
     if let shutdown = first(.shutdown) {
       return found(.shutdown, shutdown, "\(name(node)) was shut down or rebooted cleanly")
     }
-    if let stop = first(.stop, .peerStop) {
+    if let stop = first(.stop, .peerStop), stop.time <= start {
       return found(.stop, stop, text(ofStop: stop, on: node))
     }
     if let pause = first(.pause) {

@@ -28,12 +28,15 @@ struct IncidentGrouper {
   private var hasRecovered = false
   private var isOnlyDelay = true
   private var isFollowedByJoin = false
+  private var beginsWithJoin = false
 
   /// Returns the groups among events that are in the order of time; no group is empty.
   static func groups(in entries: [Entry]) -> [[Entry]] {
     var groups: [IncidentGrouper] = []
     var current = IncidentGrouper()
+    var lastJoin = -Double.infinity
     for entry in entries {
+      if entry.kind == .membersJoined { lastJoin = entry.time }
       guard let role = entry.kind.role else {
         current.noteRecovery(entry)
         continue
@@ -41,17 +44,21 @@ struct IncidentGrouper {
       if current.isOver(before: entry, role) {
         groups.append(current)
         current = IncidentGrouper()
+        current.beginsWithJoin = entry.time - lastJoin <= 1
       }
       current.add(entry)
     }
     return (groups + [current]).filter(\.isTrouble).map(\.signs)
   }
 
-  /// False for a few retransmits, and for a token that is late because nodes are joining.
+  /// False for a few retransmits, and for the retransmits and late tokens that come with a join.
   private var isTrouble: Bool {
     var harmless: [LogEvent.Kind] = [.retransmits]
     if isFollowedByJoin { harmless += [.tokenLate, .tokenLost] }
-    return signs.contains { !harmless.contains($0.kind) } || signs.retransmits >= 10
+    if signs.contains(where: { !harmless.contains($0.kind) }) { return true }
+    let isBrief = lastActivity - (signs.first?.time ?? 0) < Self.patienceAfterDelay
+    if isBrief, beginsWithJoin || isFollowedByJoin { return false }
+    return signs.retransmits >= 10
   }
 
   private func isOver(before entry: Entry, _ role: LogEvent.Kind.RoleInIncident) -> Bool {

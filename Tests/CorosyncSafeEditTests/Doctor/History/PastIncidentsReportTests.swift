@@ -187,4 +187,13 @@ struct PastIncidentsReportTests {
     logs.add(join, [1, 2], "[QUORUM] Sync joined[1]: 3")
     #expect(logs.origins.count == incidents)
   }
+
+  @Test(arguments: [(100, [.stop]), (60, [.overload, .stop])] as [(Int, [Incident.Origin])])
+  func `retransmits before a stop are no second stop`(join: Int, origins: [Incident.Origin]) {
+    var logs = Logs()
+    logs.add(join, [1, 2], "[QUORUM] Sync joined[1]: 3")
+    for _ in 1...10 { logs.add(100, [1], "[TOTEM ] Retransmit List: 4a") }
+    logs.add(102, [2], "[MAIN  ] Node was shut down by a signal")
+    #expect(logs.report.incidents.map(\.origin) == origins)
+  }
 }
