@@ -126,6 +126,7 @@ extension Cause.Kind {
       .pastLoss:
       []
     case .fileNotLoaded, .versionNotLoaded: [.ofFiles, .symptomOfEdit, .endedByMove]
+    case .linksShareNIC, .bondDiscouraged, .addressTransient: []
     case .runningFileLost: [.explainsShortfall]
     case .restartNeeded, .deviceLeftOver, .pacemakerInMaintenance, .csync2HostNotNode,
       .csync2HostMissing:

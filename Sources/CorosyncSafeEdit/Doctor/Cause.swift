@@ -110,6 +110,9 @@ package struct Cause: Sendable, Hashable {
     case clockWrong = "clock-wrong"
     case releaseOld = "release-old"
     case notAtBoot = "not-at-boot"
+    case linksShareNIC = "links-share-nic"
+    case bondDiscouraged = "bond-discouraged"
+    case addressTransient = "address-transient"
     case pastLoss = "past-loss"
 
     static func < (lhs: Kind, rhs: Kind) -> Bool { lhs.rank < rhs.rank }

@@ -24,6 +24,7 @@ extension Diagnosis {
       return note
     }
     if let note = noteAgainstRestart { findings.append(note) }
+    findings += notesOnWeakLinks(of: shown)
     let history = history(since: since)
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(

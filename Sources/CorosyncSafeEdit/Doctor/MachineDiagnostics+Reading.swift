@@ -44,6 +44,9 @@ extension MachineDiagnostics {
     if let live { diagnostics.readRecords(of: live) }
     if let file { diagnostics.test(file, after: lookups) }
     diagnostics.watch = watch.value
+    diagnostics.linkEndpoints = watch.value.map {
+      KernelNetwork().endpoints(for: $0.endpointRequests)
+    }
 
     // corosync is asked last, because the members may have found each other meanwhile.
     if isRunning, diagnostics.watch?.isHeldUp != true { machine = .here() }

@@ -90,6 +90,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   var folderFaults: [FolderFault]
   var portHolders: [ProgramOnPort]
 
+  /// The machine's ends of the links that corosync runs; nil if they were not watched.
+  var linkEndpoints: [LinkEndpoint]?
+
   /// The state that corosync reports; nil if it does not run or answer.
   var daemon: QuorumOfDaemon?
 

@@ -19,6 +19,14 @@ import Testing
     let unlisted = "tres: 10.10.1.3 is not in /etc/network/interfaces"
     let plan = try lab.require("\(move) --yes", prints: unlisted)
     #expect(plan.contains("uno: 10.10.1.1 is leased") && !plan.contains("dos:"), "\(plan)")
+    try lab.requireOnEachNode("ip address add 10.10.7.$k/24 dev net1")
+    try lab.require("corosync-edit link add --network 10.10.7.0/24 --yes")
+    let notes = try lab.require("corosync-edit doctor", prints: "links 0 and 1 both use net1")
+    #expect(
+      notes.contains(unlisted) && notes.matches(of: /note: .*reboot.*/).count == 1, "\(notes)")
+    #expect(try !lab.require("corosync-edit verify").contains("net1"))
+
+    try lab.require("corosync-edit link remove 1 --yes")
     try lab.require("corosync-edit node remove tres --stop --with-files --yes")
     try lab.require(
       "corosync-edit node add tres --addr 0=10.10.1.3 --start --dry-run", prints: unlisted)
