@@ -93,8 +93,8 @@ struct UsageError {
       if option == "--check" { return check }
       return ["use --format json after a command: corosync-edit status --format json"]
     }
+    if option == "--json" { return nil }
     let names = CommandArgument.all(of: command).filter(\.shouldDisplay).map(\.name)
-    if option == "--json" { return names.contains("format") ? ["use --format json"] : nil }
     if names.contains("check") { return nil }
     return names.contains("dry-run") ? ["to check without changing anything, use --dry-run"] : check
   }
