@@ -47,6 +47,14 @@ import Testing
     try lab.require("\(stay) \(option)", prints: "-> 10.10.0.53")
   }
 
+  @Test func aMemberIsMovedInsteadOfReplaced() throws {
+    let lab = try LabCluster.withSSH()
+    try lab.require("ip address add 10.10.0.22/24 dev net0", on: "dos")
+    _ = try follow(
+      lab.require("corosync-edit node replace dos --addr 10.10.0.22", status: 1), in: lab)
+    #expect(try lab.commonFile().contains("10.10.0.22"))
+  }
+
   @Test func anIPv6LinkWaitsForTheRestartWithAnotherIPVersion() throws {
     let file = try LabCluster.configuration().replacing(
       "totem {", with: "totem {\nip_version: ipv4")

@@ -38,11 +38,32 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     let name = steps.label(of: node)
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
+    try refuseToReaddressMember(steps.configuration.node(steps.id(of: node)), to: places, target)
     if let proxmox = ProxmoxNodeAdvice(target) {
       throw proxmox.refusalToReplace(name, addresses: places)
     }
     try JobReporter(job, target).perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
     steps.printAfterJoining(name)
+  }
+
+  /// Whoever gives a running node another address most likely wants to keep its machine.
+  private func refuseToReaddressMember(
+    _ member: Node?, to addresses: [LinkNumber: String], _ target: TargetFile
+  ) throws {
+    guard let member, let id = member.id?.value,
+      try target.clusterState()?.joinedIDs.contains(id) == true
+    else { return }
+    let moves = member.addresses.compactMap { link, old -> ShellCommand? in
+      guard let new = addresses[link], new != old.value else { return nil }
+      return "corosync-edit link move \(link) --addr \(node + "=" + new)"
+    }
+    if moves.isEmpty { return }
+    let reason = "\(escaped(member.label)) is a member, and need not be replaced for a new address"
+    try console.printIfJSON(JSONObject(failed: target.path, [reason]))
+    throw CommandError(
+      .refused, reason,
+      hints: moves.map { "to change its address: \(here: $0)" }.sorted()
+        + ["to replace its machine, shut the old one down first, and repeat this command"])
   }
 }
