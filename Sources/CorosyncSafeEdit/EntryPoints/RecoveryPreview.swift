@@ -19,6 +19,10 @@ package struct RecoveryPreview: Sendable {
   init(going direction: SeriesDirection, with editor: SafeEditor) throws(SafeEditError) {
     changes = try rethrowing(editor.openEntries())
     guard let open = try editor.openSeries().first else { return }
+    if let node = try editor.context.seriesRecords.nodeAtWork(on: open) {
+      throw .seriesElsewhere(open, node: node)
+    }
+    if try rethrowing(editor.store.journal.isHeldByLivingProcess(open)) { throw .seriesBusy(open) }
     let titles = open.plan.titles
     let steps = try editor.position(in: open).map { position in
       let all = titles.indices.map {

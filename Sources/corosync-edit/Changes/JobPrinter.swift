@@ -93,7 +93,7 @@ struct JobPrinter {
     return outcome.steps.enumerated().map { index, step in
       let state = step.isDone.map { $0 ? " (done)" : " (not done)" } ?? " (unknown)"
       let line = "step \(index + 1) of \(outcome.steps.count): \(step.title)"
-      return outcome.result == .dryRun ? line : line + state
+      return outcome.result == .dryRun && step.isDone == false ? line : line + state
     }
   }
 }

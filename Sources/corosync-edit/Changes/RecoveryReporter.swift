@@ -119,6 +119,15 @@ struct RecoveryReporter: RecoveryCaller {
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
     try console.printIfJSON(json)
     guard let outcome else { return }
+    if outcome.result == .dryRun, console.format == .text {
+      let fate =
+        switch direction {
+        case .onward: "the steps that are not done would be made"
+        case .back: "the steps that are done would be rolled back"
+        case .stay: "only its record would be closed"
+        }
+      console.output("a job is unfinished; \(fate):")
+    }
     reporter.printer.showText(outcome)
     if direction == .back, outcome.result == .rolledBack { return }
     try outcome.exitStatus.throwUnlessDone()

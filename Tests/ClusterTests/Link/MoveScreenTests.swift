@@ -6,7 +6,7 @@ extension MovingClusterTests {
   struct MoveScreenTests {
     private static let move = ["link", "move", "0", "--network", "10.10.1.0/24"]
 
-    /// Without the rehearsal, a closed port shows only after the reload.
+    /// With the rehearsal overridden, a closed port stops the move only after a reload.
     private static let forcedMove = move + ["--force", "links"]
 
     /// The lines below the table of the addresses.

@@ -51,6 +51,16 @@ import Testing
     }
   }
 
+  @Test func eachOverrideCoversOnlyItsOwnFault() throws {
+    let lab = try LabCluster.withSSH()
+    try lab.filter(["udp dport 5407 drop", "oifname tres-1 ip length gt 1400 drop"])
+    try lab.require("\(move) --dry-run --force link-quality", status: 1, prints: "[links]")
+    try lab.require("\(move) --dry-run --force links", status: 1, prints: "[link-quality]")
+    try lab.require(
+      "\(move) --dry-run --force links --force link-quality",
+      prints: "warning: temporary link 2 would not connect")
+  }
+
   @Test func jumboFramesAreMeasuredWithoutPings() throws {
     let lab = try LabCluster.withSSH()
     try lab.requireOnEachNode("ip link set net0 mtu 9000; ip link set net1 mtu 9000")

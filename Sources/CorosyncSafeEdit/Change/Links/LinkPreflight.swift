@@ -39,8 +39,6 @@ struct LinkPreflight: UsesEditContext {
     if links == nil, probes == nil, packetSize == nil { return nil }
   }
 
-  private var testsPorts: Bool { !perChange.forced.contains(Preflight.Check.links.rawValue) }
-
   /// Lets all members take part.
   func run(on group: [NodeConnection]) throws(SafeEditError) -> Findings {
     guard let links else {
@@ -54,21 +52,22 @@ struct LinkPreflight: UsesEditContext {
     let quality = LinkQuality(of: file, isProxmox: store.isOfProxmox)
     let rehearsal = LinkRehearsal(
       links: links, quality: quality, packetSize: file.knetMTU, group: group)
-    let results = testsPorts ? try rehearsal.run() : RehearsalResults()
+    let results = try rehearsal.run()
     let verdict = RehearsalVerdict(
       links: links, results: results, quality: quality, configuration: file,
       networks: links.members.flatMap { endpoints[$0] ?? [] }.compactMap(\.network))
 
     // A missing route or neighbor explains a silence better than a closed port does.
     var warnings = try probes?.run(on: group, after: results) ?? []
-    try refuse(verdict.portObjections)
+    warnings += try overriding(verdict.portObjections)
     warnings += try packetSize?.run(on: group, after: results) ?? []
-    // Renumbered nodes have no other network to stay on.
-    if !role.isPartOfRepair, !perChange.forced.contains(NewLinkTrial.checkName) {
-      try refuse(verdict.qualityObjections)
+    if role.isPartOfRepair {
+      // Renumbered nodes have no other network to stay on.
+      warnings += verdict.qualityObjections.map(\.description)
+    } else {
+      warnings += try overriding(verdict.qualityObjections)
     }
-    warnings += verdict.qualityObjections.map(\.message)
-    if testsPorts { warnings += verdict.warnings }
+    warnings += verdict.warnings
     return findings(about: links, endpoints, results, after: warnings)
   }
 
@@ -79,7 +78,7 @@ struct LinkPreflight: UsesEditContext {
     warnings += try packetSize?.run(from: node, on: machine) ?? []
     guard let links else { return Findings(warnings: warnings) }
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
-    if testsPorts, !ports.isEmpty {
+    if !ports.isEmpty {
       warnings.append(
         "\(ports.count == 1 ? "port" : "ports") \(list(ports)) could not be tested in advance: "
           + "the other nodes were not asked")
@@ -89,8 +88,11 @@ struct LinkPreflight: UsesEditContext {
     return findings(about: links, [node: own], RehearsalResults(), after: warnings)
   }
 
-  private func refuse(_ objections: [Objection]) throws(SafeEditError) {
-    guard objections.isEmpty else { throw .objected(objections) }
+  /// Returns objections as warnings; throws those that the user has not overridden.
+  private func overriding(_ objections: [Objection]) throws(SafeEditError) -> [String] {
+    let standing = objections.filter { !$0.isOverridden(by: perChange.forced) }
+    guard standing.isEmpty else { throw .objected(standing) }
+    return objections.map(\.description)
   }
 
   private func findings(

@@ -116,3 +116,13 @@ extension [NodeConnection] {
     return values
   }
 }
+
+extension ReadsLocalNode {
+  /// Keeps rehearsals off this machine's ports while the result lives; nil if no link is added.
+  func reservePorts(for edit: PreparedEdit) -> RehearsalLock? {
+    guard cluster != nil, !edit.candidate.links.allSatisfy(edit.live.links.contains) else {
+      return nil
+    }
+    return localNode.setup.machine?.network?.awaitEndOfRehearsal()
+  }
+}

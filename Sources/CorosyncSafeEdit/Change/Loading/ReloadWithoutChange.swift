@@ -23,6 +23,8 @@ struct ReloadWithoutChange: UsesEditContext {
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
+    let ports = reservePorts(for: edit)
+    defer { withExtendedLifetime(ports) {} }
     let result = context.loader(cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(

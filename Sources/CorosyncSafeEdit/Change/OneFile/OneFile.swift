@@ -57,6 +57,9 @@ struct OneFile: FilesToChange, UsesEditContext {
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
       members: edit.state?.joined.map(\.id.rawValue).sorted()
     ).inJob(role.job, step: role.step)
+    // On Proxmox VE, the write itself makes corosync reload.
+    let ports = reservePorts(for: edit)
+    defer { withExtendedLifetime(ports) {} }
     do throws(StoreError) {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
@@ -66,9 +69,6 @@ struct OneFile: FilesToChange, UsesEditContext {
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
         allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: !isGood)
-      if !edit.newLinks.isEmpty || role.step != nil {
-        localNode.setup.machine?.network?.awaitEndOfRehearsal()
-      }
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))

@@ -96,7 +96,7 @@ struct PlannedLinks {
   /// Returns true if corosync has bound the first end of a path.
   func isLocalEndInUse(of path: Path) -> Bool {
     running.contains { link in
-      link.port == path.link.port && link.addresses[path.from] == path.link.addresses[path.from]
+      link.hasPort(of: path.link) && link.addresses[path.from] == path.link.addresses[path.from]
     }
   }
 
@@ -110,12 +110,16 @@ struct PlannedLinks {
     let parallel = running.filter { other in
       other.addresses[near] == link.addresses[near] && other.addresses[far] == link.addresses[far]
     }
-    if parallel.contains(where: { $0.port == link.port }) { return nil }
+    if parallel.contains(where: link.hasPort) { return nil }
     return Path(link: link, from: near, to: far, udp: udp, hasNewAddresses: parallel.isEmpty)
   }
 }
 
 extension PlannedLink {
+  fileprivate func hasPort(of other: PlannedLink) -> Bool {
+    port == other.port && isKnetOverUDP == other.isKnetOverUDP
+  }
+
   fileprivate func among(_ nodes: Set<NodeID>) -> PlannedLink {
     PlannedLink(
       number: number, port: port, isKnetOverUDP: isKnetOverUDP,
@@ -129,6 +133,7 @@ extension Configuration {
   {
     let own = addresses(on: link)
     let others = other.addresses(on: link)
-    return port(of: link) == other.port(of: link) && nodes.allSatisfy { own[$0] == others[$0] }
+    return port(of: link) == other.port(of: link) && usesSCTP(on: link) == other.usesSCTP(on: link)
+      && nodes.allSatisfy { own[$0] == others[$0] }
   }
 }

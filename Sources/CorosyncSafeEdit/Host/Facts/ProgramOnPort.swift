@@ -32,7 +32,8 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
     }
     // A rehearsal frees the ports within seconds.
     let rehearser = rehearsal.flatMap { holders[$0] }
-    return foreign.compactMap { socket -> ProgramOnPort? in
+    let stillOpen = Set(tables.flatMap(Self.sockets(in:)).map(\.inode))
+    return foreign.filter { stillOpen.contains($0.inode) }.compactMap { socket -> ProgramOnPort? in
       let holder = holders[socket.inode]
       if holder != nil, holder == rehearser { return nil }
       return ProgramOnPort(port: socket.port, process: holder, program: holder.flatMap(table.name))

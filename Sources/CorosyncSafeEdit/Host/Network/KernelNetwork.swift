@@ -10,6 +10,10 @@ struct KernelNetwork: Sendable {
 
   /// Waits until the rehearsal of another command has closed its sockets, which corosync may need.
   ///
-  /// The wait is bounded, because a suspended process must not block changes.
-  func awaitEndOfRehearsal() { _ = RehearsalLock.take(within: RehearsalSockets.lifetime) }
+  /// The wait is bounded, because a suspended process must not block changes. No other rehearsal
+  /// begins on this machine while the caller keeps the result.
+  @discardableResult
+  func awaitEndOfRehearsal() -> RehearsalLock? {
+    RehearsalLock.take(within: RehearsalSockets.lifetime)
+  }
 }

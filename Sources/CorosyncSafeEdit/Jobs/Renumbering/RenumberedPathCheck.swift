@@ -41,7 +41,16 @@ struct RenumberedPathCheck {
     }
     let weaknesses = LinkWeakness.all(
       of: endpoints, in: file, isProxmox: isProxmox, addressesOn: renumbering.links)
-    return LinkPreflight.Findings(links: links, warnings: weaknesses.map(\.message))
+    return LinkPreflight.Findings(links: links, warnings: untestedPorts + weaknesses.map(\.message))
+  }
+
+  /// Only members take part in a rehearsal.
+  private var untestedPorts: [String] {
+    let names = renumbering.outsiders.map { escaped($0) }
+    if names.isEmpty { return [] }
+    return renumbering.links.map { link in
+      "port \(file.port(of: link)) of link \(link) could not be tested in advance on \(list(names))"
+    }
   }
 
   private var paths: [NewPath] {

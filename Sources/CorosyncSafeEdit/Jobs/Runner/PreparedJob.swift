@@ -54,7 +54,10 @@ package struct PreparedJob: PreparedWork {
 
   package func run() throws(SafeEditError) -> JobOutcome {
     if !hasWork { return outcome(.unchanged) }
-    if context.runner.options.isDryRun { return outcome(.dryRun) }
+    if context.runner.options.isDryRun {
+      if context.isResumed { try rethrowing(checkResumption(), as: \StepFailure.error) }
+      return outcome(.dryRun)
+    }
     var run = self
     do {
       if let outcome = try context.folder.asRunner({ try run.runAlone() }) { return outcome }
@@ -63,6 +66,13 @@ package struct PreparedJob: PreparedWork {
     } catch {
       throw (error as? StepFailure)?.error ?? .objected([Objection(error)])
     }
+  }
+
+  /// Throws if ``runAlone()`` would refuse to take the job up.
+  private func checkResumption() throws(StepFailure) {
+    let survey = JobRecordsOfMachines(of: record.machines, context)
+    try survey.refuseIfRunning()
+    if direction != .stay, !survey.isOver(record) { try requireMachines(survey) }
   }
 
   private mutating func runAlone() throws(StepFailure) -> JobOutcome {
