@@ -7,7 +7,7 @@
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine
 # make picture    records the README's terminal session on such a cluster
-# make outputs    records the output of status, verify, diff and doctor for the guides
+# make outputs    records the output of cluster commands for the guides
 # make install    installs the program, its manual, completion for shells, a systemd unit that is
 #                 not enabled, and the library for C
 # make uninstall  removes them
