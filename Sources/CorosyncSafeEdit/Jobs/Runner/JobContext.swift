@@ -88,7 +88,6 @@ final class JobContext {
     throws(StepFailure) -> SafeEditor
   {
     var options = runner.options
-    options.isDryRun = false
     options.confirmWithin = nil
     options.forced.formUnion(forced)
     if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
