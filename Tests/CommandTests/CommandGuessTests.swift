@@ -26,6 +26,10 @@ struct CommandGuessTests {
     ("link move 10.1.0.0/24", "link move LINK --network 10.1.0.0/24"),
     ("add link 2 10.1.0.0/24", "link add 2 --network 10.1.0.0/24"),
     ("pvecm add 10.0.0.1", "node add NODE --addr ADDRESS --start"),
+    ("node add cuatro --link0 10.0.0.4", "node add cuatro --addr 0=10.0.0.4 --start"),
+    ("doctor --node tres", "doctor tres"), ("restart --rolling --dry-run", "restart --dry-run"),
+    ("rollback --to 3", "restore NUMBER"), ("get totem.token --runtime", "diff running"),
+    ("link disable 0", "link set OTHER --priority PRIORITY"),
     ("link status", "link list"), ("link test", "doctor"), ("backup", "history"),
     ("pvecm expected 1", "quorum expected 1"), ("qdevice status", "qdevice show"),
     ("quorum update wait_for_all=1", "quorum set wait_for_all=1"),
@@ -35,6 +39,11 @@ struct CommandGuessTests {
     let result = try run(guess)
     #expect(result.status == 64 && result.errors.ranges(of: "hint:").count == 1, "\(result)")
     #expect(result.errors.hasSuffix(": corosync-edit \(command)\n"), "\(result)")
+  }
+
+  @Test func `a list in one --addr is spelled out`() throws {
+    let result = try run("link add --addr a=10.1.0.1,b=10.1.0.2")
+    #expect(result.errors.contains("--addr a=10.1.0.1 --addr b=10.1.0.2"), "\(result)")
   }
 
   @Test func `the suggestion for a node's address changes that address`() throws {

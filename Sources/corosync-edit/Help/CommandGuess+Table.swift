@@ -14,6 +14,26 @@ extension CommandGuess {
   private static let change = "update|change|edit|modify"
   private static let link = "link|links|ring|network"
 
+  /// Options that people expect a command to have.
+  static let ofOptions: [CommandGuess] = [
+    CommandGuess(
+      "node add --link0|--link1|--ring0_addr|--ring1_addr", to: "add a node", run: nodeAddition),
+    CommandGuess("doctor|status|verify --node", to: "examine one node") { "doctor \($0.node)" },
+    CommandGuess("restart --rolling", to: "restart one node at a time") { _ in "restart" },
+    CommandGuess("get|show --running|--runtime|--live") { _ in
+      ["to compare the file with what corosync has loaded: corosync-edit diff running"]
+    },
+    CommandGuess("rollback|restore --to") { _ in
+      [
+        "to undo a change, find its number with \"corosync-edit history\", and run: corosync-edit restore NUMBER"
+      ]
+    },
+  ]
+
+  private static func nodeAddition(_ given: GuessedArguments) -> ShellCommand {
+    "node add \(given.node) \(given.addressesOfNewNode + given.onCluster("--start"))"
+  }
+
   private static let general: [CommandGuess] = [
     CommandGuess("check|validate|test|verify") { _ in waysToCheck },
     CommandGuess("plan|preview") { _ in
@@ -55,9 +75,8 @@ extension CommandGuess {
 
   private static let ofNodes: [CommandGuess] = [
     CommandGuess("nodes|members, node|nodes \(show)", to: "list the nodes") { _ in "node list" },
-    CommandGuess("addnode|add-node, node|nodes add|join|new|create", to: "add a node") {
-      "node add \($0.node) \($0.addressesOfNewNode + $0.onCluster("--start"))"
-    },
+    CommandGuess(
+      "addnode|add-node, node|nodes add|join|new|create", to: "add a node", run: nodeAddition),
     // The argument of such a command is a member, not the new node.
     CommandGuess("join, pvecm add", to: "add a node, run on a member") {
       "node add NODE \(["--addr", "ADDRESS"] + $0.onCluster("--start"))"
@@ -84,6 +103,11 @@ extension CommandGuess {
     CommandGuess("\(link) \(remove)", to: "remove a link") { "link remove \($0.link)" },
     CommandGuess("migrate|renumber, \(link) move|migrate|renumber|replace") { [moveOfLink($0)] },
     CommandGuess("prefer, \(link) prefer|priority|primary|switch") { [priorityOfLink($0)] },
+    CommandGuess("\(link) disable|down|standby|drain") { _ in
+      [
+        "to move the traffic away, give another link the highest priority: corosync-edit link set OTHER --priority PRIORITY"
+      ]
+    },
     CommandGuess("\(link) \(change)") {
       $0.hasAddresses ? [moveOfLink($0)] : [priorityOfLink($0), moveOfLink($0)]
     },

@@ -35,6 +35,17 @@ struct CommandGuess: Sendable {
     return spellings
   }
 
+  /// Returns what to run in place of a command with an option that it lacks; nil if that is unknown.
+  static func hints(forOption option: String, of command: String, in arguments: [String])
+    -> [String]?
+  {
+    let words = command.split(separator: " ").map(String.init)
+    guard let guess = ofOptions.first(where: { $0.spellings.contains(words + [option]) }) else {
+      return nil
+    }
+    return guess.hints(GuessedArguments(Array(arguments.dropFirst(words.count))))
+  }
+
   /// Returns what to run in place of a command line; nil if the table does not have its words.
   static func hints(for arguments: [String]) -> [String]? {
     let words = Array(arguments.drop(while: ["pvecm", "pcs", "crm", "cluster"].contains))

@@ -49,7 +49,7 @@ struct GuessedArguments {
       priorities.append(word)
     } else if previous == "--link" {
       namedLinks.append(word)
-    } else if !previous.hasPrefix("-") {
+    } else if previous == "--node" || !previous.hasPrefix("-") {
       readPositional(word)
     }
   }

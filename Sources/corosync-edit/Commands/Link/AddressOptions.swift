@@ -79,6 +79,11 @@ struct AddressOptions: ParsableArguments {
       guard let (node, address) = nameAndValue(text) else {
         throw ValidationError("--addr takes NODE=ADDRESS, not \"\(text)\"")
       }
+      guard !address.contains(",") else {
+        let options = text.split(separator: ",").flatMap { ["--addr", String($0)] }
+        throw ValidationError(
+          "--addr takes one address, so repeat it: \(ShellCommand(words: options))")
+      }
       guard nodes.insert(node).inserted else {
         throw ValidationError("--addr gives node \"\(node)\" two addresses")
       }
