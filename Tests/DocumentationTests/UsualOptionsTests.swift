@@ -7,7 +7,7 @@ struct UsualOptionsTests {
   private static let leavingClustersAlone: Set = [
     "status", "verify", "get", "show", "diff", "draw", "report", "explain", "history", "cmap",
     "lint",
-    "fmt", "lsp", "help", "link list", "node list", "quorum show", "quorum simulate",
+    "fmt", "lsp", "schema", "help", "link list", "node list", "quorum show", "quorum simulate",
     "qdevice show",
   ]
 

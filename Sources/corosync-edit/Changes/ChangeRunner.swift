@@ -19,6 +19,9 @@ struct ChangeRunner {
   /// More advice if the change would end quorum; nil for none.
   var adviceWithoutQuorum: String?
 
+  /// The errors to show in place of those of an operation, which does not know the cluster.
+  var clearerErrors: [EditError: CommandError] = [:]
+
   /// True to throw the error to the caller, and not show it, if others have changed the file
   /// meanwhile.
   var throwsStaleCandidates = false
@@ -145,6 +148,10 @@ struct ChangeRunner {
     } catch {
       if throwsStaleCandidates, case .staleCandidate = error { throw error }
       if throwsObjections, error.hasObjections { throw error }
+      if case .edit(let failure) = error, let cause = clearerErrors[failure] {
+        try console.printIfJSON(JSONObject(failed: target.path, [cause.description]))
+        throw cause
+      }
       try show(error, source)
       throw error.exitStatus.code
     }

@@ -92,6 +92,8 @@ import Testing
     try lab.crash("tres")
     try lab.waitForMembership()
     try lab.require("\(move) --dry-run", status: 1, prints: "tres is offline")
+    try lab.require(
+      "corosync-edit link add --network 10.10.1.0/24", status: 1, prints: "tres is offline")
 
     let unrouted = "corosync-edit link move 0 --addr tres=10.10.20.3 --force members --dry-run"
     try lab.require(unrouted, status: 1, prints: "no route from 10.10.0.1 to 10.10.20.3")

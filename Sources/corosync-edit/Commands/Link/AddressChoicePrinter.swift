@@ -12,7 +12,6 @@ struct AddressChoicePrinter {
   func show(_ choice: AddressChoice, from found: AddressesInNetwork) throws {
     console.note(notes(onLackIn: found))
     try refuse(unreachable: choice.unknownMembers)
-    try refuse(offline: choice.unknownOffline)
     try refuse(choice.ambiguities.filter { $0.chosen == nil })
     console.note(choice.ambiguities.compactMap(note))
     for (node, address) in choice.derived {
@@ -44,11 +43,13 @@ struct AddressChoicePrinter {
       hints: ["or give the addresses yourself: \(options(for: labels))"])
   }
 
-  private func refuse(offline nodes: [String]) throws {
-    if nodes.isEmpty { return }
-    try refuse(
-      because:
-        "\(names(nodes)) \(nodes.count == 1 ? "is" : "are") offline, and can't be asked for an "
+  /// Returns the error for offline nodes without an address.
+  ///
+  /// It counts only if the edit fails, because a renumbering has other ways to find their addresses.
+  func error(forOffline nodes: [String]) -> CommandError {
+    CommandError(
+      .refused,
+      "\(names(nodes)) \(nodes.count == 1 ? "is" : "are") offline, and can't be asked for an "
         + "address in \(network)",
       hints: [
         "to find out why: \(here: "corosync-edit doctor")",

@@ -40,29 +40,39 @@ struct AddressOptions: ParsableArguments {
     _ = try pairs()
   }
 
-  /// The addresses, and notes for the user about them.
+  /// Returns the addresses, and gives the runner what the user must be told about them.
   ///
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
-  func source(
-    _ target: TargetFile, by reach: NodeReach?
-  ) throws -> (addresses: LinkAddresses, notes: [String]) {
+  func source(for runner: inout ChangeRunner) throws -> LinkAddresses {
+    let target = runner.target
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
       given[node] = keepNames ? address : try HostNameLookup.address(of: address)
     }
     let wanted = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
-    guard let network else { return (wanted, []) }
-    guard let reach, target.cluster != nil else {
+    guard let network else { return wanted }
+    guard let reach = runner.reach, target.cluster != nil else {
       let note =
         "note: the other nodes were not asked for their addresses in "
         + "\(network); if one has another, give it with --addr NODE=ADDRESS"
-      return (wanted, [note])
+      runner.beforehand = [note]
+      return wanted
     }
     let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
     let choice = AddressChoice(completing: wanted, with: found)
-    try AddressChoicePrinter(network: network, target: target).show(choice, from: found)
-    return (choice.source, [])
+    let printer = AddressChoicePrinter(network: network, target: target)
+    try printer.show(choice, from: found)
+    if !choice.unknownOffline.isEmpty {
+      let live = try target.configuration()
+      let cause = printer.error(forOffline: choice.unknownOffline)
+      do throws(EditError) {
+        _ = try choice.source.addresses(in: live)
+      } catch {
+        runner.clearerErrors[error] = cause
+      }
+    }
+    return choice.source
   }
 
   private static func network(of text: String) throws -> IPNetwork {

@@ -75,14 +75,13 @@ struct LinkAddCommand: ChangingCommand {
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     var runner = ChangeRunner(target, change)
-    let (source, notes) = try addresses.source(target, by: runner.reach)
+    let source = try addresses.source(for: &runner)
     let file = files.file
     let isRunning = target.cluster != nil
     let addition = LazyEditOperation.addLink(
       link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven,
       advice: { $0.advice(for: file, isRunning: isRunning) })
-    runner.beforehand = notes
     try runner.run(.operations([addition]))
   }
 }
@@ -204,11 +203,10 @@ struct LinkMoveCommand: ChangingCommand {
     if let swap {
       return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
     }
-    let (source, notes) = try addresses.source(target, by: runner.reach)
+    let source = try addresses.source(for: &runner)
     let move = MoveLink(
       link, to: source, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks)
-    runner.beforehand = notes
     try runner.run(.operations([move]), inSteps: true)
   }
 }
