@@ -161,7 +161,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   private enum CodingKeys: String, CodingKey {
     case daemon = "sight"
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
-    case accessFault, process, isStopped, folderFaults, portHolders
+    case accessFault, process, isStopped, folderFaults, portHolders, linkEndpoints
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
     case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads
