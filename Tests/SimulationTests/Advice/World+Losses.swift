@@ -10,7 +10,7 @@ extension World.State {
       .subtracting(quoratePartitions.joined()).subtracting(witness.lost.joined())
     var losses = members.sorted().map { Loss.member(Site.name(of: $0)) }
     losses += witness.lost.map { .quorum(of: $0.sorted().map(Site.name(of:))) }
-    losses += witness.disrupted.sorted().map {
+    losses += witness.stoppedResources.sorted().map {
       .resource("service\($0 + 1)", on: Site.name(of: $0))
     }
     return losses

@@ -12,8 +12,11 @@ struct RepairWitness {
   /// The highest number of partitions that had quorum at the same time.
   var mostPartitions = 0
 
-  /// The machines on which Pacemaker was stopped while it ran a resource, outside of maintenance mode.
+  /// The machines on which Pacemaker was stopped while it ran a resource.
   var disrupted: Set<Int> = []
+
+  /// Those of them that were not in maintenance mode, so that the resource stopped too.
+  var stoppedResources: Set<Int> = []
 
   /// The machines on which a program has started corosync.
   var started: Set<Int> = []
@@ -51,6 +54,7 @@ extension World.State {
     site?.witness.lost = []
     site?.witness.mostPartitions = partitions.count
     site?.witness.disrupted = []
+    site?.witness.stoppedResources = []
     site?.witness.stopped = []
   }
 

@@ -22,7 +22,10 @@ extension World.State {
   mutating func stopPacemaker(_ node: Int) {
     guard nodes[node].pacemaker?.isRunning == true else { return }
     let isManaged = nodes[node].pacemaker?.isInMaintenance == false
-    if runsResource(node), isManaged { site?.witness.disrupted.insert(node) }
+    if runsResource(node) {
+      site?.witness.disrupted.insert(node)
+      if isManaged { site?.witness.stoppedResources.insert(node) }
+    }
     nodes[node].pacemaker?.isRunning = false
     nodes[node].pacemaker?.hadQuorum = false
   }
