@@ -90,6 +90,23 @@ import Testing
     }
   }
 
+  /// corosync exits after the verification, while the shared file is written.
+  @Test func aChangeIsNotDoneIfTheMembersCannotBeChecked() {
+    Cluster.run(onPmxcfs: true) { cluster in
+      let result = cluster.apply(.operations([SetKey("totem.join", to: "70")])) { _ in
+      } on: { event, state in
+        guard case .proving(version: 8) = event else { return }
+        _ = state.start("crash", on: 0) { number in
+          while cluster.nodes[0].pmxcfs?.content != cluster.nodes[0].content {
+            cluster.world.wait(number, for: .time(cluster.world.now + 50))
+          }
+          cluster.change { $0.stopCorosync(0, "it has crashed") }
+        }
+      }
+      #expect(result.file?.isSuccess == false)
+    }
+  }
+
   @Test(arguments: [false, true]) func aReplacedFileIsReportedWithItsVersion(onPmxcfs: Bool) {
     Cluster.run(onPmxcfs: onPmxcfs) { cluster in
       let result = cluster.apply(.operations([SetKey("totem.join", to: "70")])) { _ in

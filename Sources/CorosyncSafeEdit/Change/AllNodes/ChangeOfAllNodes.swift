@@ -92,13 +92,17 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     return outcome(.verified, version)
   }
 
-  /// Returns the reasons to roll back after all: this node has lost members.
+  /// Returns the reasons to roll back after all: this node has lost members, or can't tell.
   ///
   /// corosync needs seconds to notice a dead network, and the verification is faster. But calls to
   /// pmxcfs block until then.
   private mutating func lossesSinceVerification() -> [String] {
-    guard store.backend.distributes, let state = try? cluster?.state(within: .seconds(5)) else {
-      return []
+    guard store.backend.distributes, let cluster else { return [] }
+    let state: ClusterState
+    do {
+      state = try cluster.state(within: .seconds(5))
+    } catch {
+      return ["the members can't be checked: \(error)"]
     }
     noteQuorum(state.quorum?.isQuorate)
     let lost = edit.candidate.nodes(in: Set(group.map(\.node)).subtracting(state.joinedIDs))
