@@ -30,6 +30,21 @@ import Testing
     try lab.require("corosync-edit node remove tres --stop --with-files --yes")
     try lab.require(
       "corosync-edit node add tres --addr 0=10.10.1.3 --start --dry-run", prints: unlisted)
+    try lab.require(
+      "corosync-edit create other --node tres=10.10.1.3 --start --dry-run", prints: unlisted)
+  }
+
+  @Test func aReloadNamesThePortAndTheNICOfALinkThatWasAddedByHand() throws {
+    let lab = try LabCluster.withSSH()
+    try lab.requireOnEachNode(
+      #"""
+      ip address add 10.10.7.$k/24 dev net0
+      sed -i -e '/ring0_addr/ { p; s/ring0/ring1/; s/10.10.0/10.10.7/ }' \
+        -e 's/config_version: 1/config_version: 2/' /etc/corosync/corosync.conf
+      """#)
+    let plan = try lab.require(
+      "corosync-edit reload --dry-run", prints: "port 5406 could not be tested")
+    #expect(plan.contains("links 0 and 1 both use net0"), "\(plan)")
   }
 
   @Test func aSecondAddressIsSkippedNamedOrAskedAbout() throws {

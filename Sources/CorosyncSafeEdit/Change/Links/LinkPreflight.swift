@@ -76,7 +76,15 @@ struct LinkPreflight: UsesEditContext {
   {
     var warnings = try probes?.run(from: node, on: machine) ?? []
     warnings += try packetSize?.run(from: node, on: machine) ?? []
-    guard let links else { return Findings(warnings: warnings) }
+    var findings = findingsWithoutTest(from: node, on: machine)
+    findings.warnings.insert(contentsOf: warnings, at: 0)
+    return findings
+  }
+
+  /// Returns what this node knows of the links without sending a packet.
+  func findingsWithoutTest(from node: NodeID, on machine: any MachineEnvironment) -> Findings {
+    guard let links else { return Findings() }
+    var warnings: [String] = []
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
     if !ports.isEmpty {
       warnings.append(

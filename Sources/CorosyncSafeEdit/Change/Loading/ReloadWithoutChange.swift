@@ -67,9 +67,14 @@ struct ReloadWithoutChange: UsesEditContext {
     edit.warningsOfChecks += try context.nameLookupCheck
       .run(loading: [configuration], over: loaded, hasRollback: false)
     edit.warningsOfChecks += try context.memberHostCheck.check(edit)
-    if let machine = localNode.setup.machine, let check = KnetMTUCheck(of: edit, options, perChange)
-    {
+    guard let machine = localNode.setup.machine else { return edit }
+    if let check = KnetMTUCheck(of: edit, options, perChange) {
       edit.warningsOfChecks += try check.run(from: before.localNode, on: machine)
+    }
+    // Some members may already run the file, and a rehearsal would find their ports occupied.
+    if let links = LinkPreflight(of: edit, context) {
+      edit.warningsOfChecks +=
+        links.findingsWithoutTest(from: before.localNode, on: machine).warnings
     }
     return edit
   }
