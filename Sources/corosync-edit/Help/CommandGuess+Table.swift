@@ -20,6 +20,9 @@ extension CommandGuess {
       "node add --link0|--link1|--ring0_addr|--ring1_addr", to: "add a node", run: nodeAddition),
     CommandGuess("doctor|status|verify --node", to: "examine one node") { "doctor \($0.node)" },
     CommandGuess("restart --rolling", to: "restart one node at a time") { _ in "restart" },
+    CommandGuess("report --output|-o") { _ in
+      ["to write the page: corosync-edit report --html FILE"]
+    },
     CommandGuess("get|show --running|--runtime|--live") { _ in
       ["to compare the file with what corosync has loaded: corosync-edit diff running"]
     },

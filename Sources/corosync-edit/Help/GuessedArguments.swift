@@ -5,7 +5,11 @@ import CorosyncConf
 /// A value that is missing or ambiguous becomes a placeholder in capitals.
 struct GuessedArguments {
   private static let fillers = ["addr", "address", "ip", "link", "model", "net", "options", "to"]
-  private static let keptOptionsWithValue = ["--file", "--cluster", "--output", "--ssh"]
+  private static let keptOptionsWithValue = [
+    "--file", "--cluster", "--output", "--ssh", "--confirm-within", "--state-dir",
+  ]
+  private static let keptFlags = ["--dry-run", "--here", "--no-reload"]
+  private static let longOptions = ["-f": "--file", "-o": "--output"]
 
   private var names: [String] = []
   private var numbers: [String] = []
@@ -19,13 +23,14 @@ struct GuessedArguments {
   /// The options without which a suggestion would change something that the user did not mean.
   private(set) var keptOptions: [String] = []
 
-  init(_ words: [String]) {
+  init(_ arguments: [String]) {
+    let words = arguments.map { Self.longOptions[$0] ?? $0 }
     for (previous, word) in zip([""] + words, words) {
       let option = String(word.prefix { $0 != "=" })
       if Self.keptOptionsWithValue.contains(previous) || Self.keptOptionsWithValue.contains(option)
       {
         keptOptions.append(word)
-      } else if word == "--dry-run" {
+      } else if Self.keptFlags.contains(word) {
         keptOptions.append(word)
       } else {
         read(word, after: previous)
@@ -47,7 +52,7 @@ struct GuessedArguments {
       nodeAddresses.append(word)
     } else if previous.hasSuffix("priority"), UInt8(word) != nil {
       priorities.append(word)
-    } else if previous == "--link" {
+    } else if previous == "--link" || (previous == "link" && UInt8(word) != nil) {
       namedLinks.append(word)
     } else if previous == "--node" || !previous.hasPrefix("-") {
       readPositional(word)
@@ -100,13 +105,16 @@ struct GuessedArguments {
 
   /// The options of `link add` and `link move` for the addresses.
   var addressesOfLink: [String] {
+    let network = ["--network", only(networks) ?? "NETWORK"]
+    if !networks.isEmpty, !nodeAddresses.isEmpty { return network + addressesOfNodes }
     let isForSingleNodes = !(names + addresses + nodeAddresses).isEmpty
-    return isForSingleNodes ? addressesOfNodes : ["--network", only(networks) ?? "NETWORK"]
+    return isForSingleNodes ? addressesOfNodes : network
   }
 
   /// Returns an option that starts or stops services, unless the command is only about a file.
   func onCluster(_ option: String) -> [String] {
-    let isAboutFile = keptOptions.contains { $0.hasPrefix("--file") || $0.hasPrefix("--output") }
+    let fileOptions = ["--file", "--output", "--here", "--no-reload"]
+    let isAboutFile = keptOptions.contains { fileOptions.contains(where: $0.hasPrefix) }
     return isAboutFile ? [] : [option]
   }
 }
