@@ -55,8 +55,13 @@ package struct ClusterStatus {
     if let inUse = content?.encryption, inUse != cluster.configuration.encryptionText() {
       otherEncryption = inUse
     }
-    if let content, restartNeeded.isEmpty {
-      restartWarning = RestartWarning.text(for: cluster.configuration, running: content.file)
+    if let loaded = content?.file {
+      // A change of ours can leave another encryption waiting for a restart, but no other addresses.
+      let keepsAddresses = loaded.links(movedIn: cluster.configuration).isEmpty
+      let isRestartIntended = !restartNeeded.isEmpty && keepsAddresses
+      if !isRestartIntended {
+        restartWarning = RestartWarning.text(for: cluster.configuration, running: loaded)
+      }
     }
     if let state = cluster.state, state.quorum != nil {
       var votes = RunningVotes(of: content?.file ?? cluster.configuration, in: state)

@@ -51,6 +51,16 @@ struct ProxmoxDoctorTests {
     #expect(try !lab.require("corosync-edit status").contains(warning))
   }
 
+  @Test func aPendingRestartDoesNotHideTheWarningAboutNewAddresses() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit set totem.ip_version ipv4 --yes")
+    try lab.require("corosync-edit status", prints: "needs a restart")
+    try lab.require("sed -i s/10.10.0./10.10.1./ /etc/corosync/corosync.conf")
+    let status = try lab.require("corosync-edit status", prints: "don't restart corosync")
+    #expect(!status.contains("needs a restart"), "\(status)")
+  }
+
   @Test(arguments: ["link move 0 --network 10.10.1.0/24", "set totem.max_messages 14"])
   func aChangeThatWaitsForConfirmationShowsItsDeadline(change: String) throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])

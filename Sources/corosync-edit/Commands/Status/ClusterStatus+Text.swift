@@ -80,8 +80,7 @@ extension ClusterStatus {
         "warning: \(restartWarning)",
         hintLine("to apply or discard the edit: \(here: "corosync-edit doctor")"),
       ]
-    }
-    if !restartNeeded.isEmpty {
+    } else if !restartNeeded.isEmpty {
       lines += [
         "warning: corosync needs a restart on \(list(restartNeeded.map { escaped($0) })) to use "
           + "the file",
