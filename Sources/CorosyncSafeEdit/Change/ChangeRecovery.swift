@@ -107,7 +107,7 @@ struct ChangeRecovery: UsesEditContext {
   }
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
-  private func recoverOnAllNodes(withoutOfflineNodes: Bool = false) throws(SafeEditError) -> Bool {
+  func recoverOnAllNodes(withoutOfflineNodes: Bool = false) throws(SafeEditError) -> Bool {
     guard
       let (group, missing) = try context.members
         .connectEvenIfAlone(in: clusterState()),

@@ -18,6 +18,7 @@ package struct RecoveryPreview: Sendable {
 
   init(going direction: SeriesDirection, with editor: SafeEditor) throws(SafeEditError) {
     changes = try rethrowing(editor.openEntries())
+    for change in changes { try Self.requireInterrupted(change, going: direction, with: editor) }
     guard let open = try editor.openSeries().first else { return }
     if let node = try editor.context.seriesRecords.nodeAtWork(on: open) {
       throw .seriesElsewhere(open, node: node)
@@ -31,6 +32,19 @@ package struct RecoveryPreview: Sendable {
       return direction == .back
         ? Array(all.prefix(position).reversed()) : Array(all.dropFirst(position))
     }
+    if steps != nil, direction != .stay, editor.cluster == nil { throw .seriesNeedsCluster(open) }
     series = Series(purpose: open.plan.purpose, steps: steps)
+  }
+
+  /// Throws if a change is in progress, or waits for a confirmation or for offline nodes.
+  private static func requireInterrupted(
+    _ change: JournalEntry, going direction: SeriesDirection, with editor: SafeEditor
+  ) throws(SafeEditError) {
+    if change.isOfAllNodes {
+      // In a dry run, this only looks at the nodes.
+      if direction != .stay { _ = try ChangeRecovery(context: editor.context).recoverOnAllNodes() }
+    } else if try rethrowing(editor.store.journal.isHeldByLivingProcess(change.id)) {
+      throw .busy(change)
+    }
   }
 }

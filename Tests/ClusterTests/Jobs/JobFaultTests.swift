@@ -34,6 +34,9 @@ extension JobTests {
         #expect(text.contains("corosync-edit recover"), "\(result)")
         #expect(result.status != 0 || words == "status", "\(result)")
       }
+      let halfway = try lab.marks()
+      try lab.require("corosync-edit recover --dry-run", on: "dos", prints: "key")
+      #expect(try lab.marks() == halfway)
       let back = try lab.edit("recover", "--back", on: "dos")
       #expect(back.status == 1 && back.errors.contains("can no longer be rolled back"), "\(back)")
       let recovered = try lab.edit("recover", on: "dos")

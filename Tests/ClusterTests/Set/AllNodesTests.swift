@@ -360,6 +360,8 @@ extension PlainClusterTests {
 
     @Test func aChangeThatIsConfirmedStays() throws {
       _ = try change("set", "totem.token", "4500", "--confirm-within", "60s")
+      let preview = try lab.edit("recover", "--dry-run")
+      #expect(preview.status != 0 && preview.errors.contains("corosync-edit confirm"), "\(preview)")
       #expect(try lab.edit("confirm", "--in", "90s", on: "tres").status == 0)
       let confirmed = try lab.edit("confirm", on: "dos")
       #expect(confirmed.status == 0, "\(confirmed)")
