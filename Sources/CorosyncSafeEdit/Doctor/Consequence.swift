@@ -6,6 +6,9 @@ struct Consequence: Sendable {
   enum Scope {
     case sameLink, sameMachine, anywhere
 
+    /// The machine that the user has named, or else anywhere.
+    case sameReport
+
     /// Each link of each machine that has answered, so that none of them can reach anything.
     case everyLink
   }
@@ -64,13 +67,16 @@ struct Consequence: Sendable {
     .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
 
     // Most faults make some reads fail; alone, a failed read must not pass for an all-clear.
-    .init(kind(.checkFailed), of: { $0.kind != .checkFailed }, .anywhere),
+    .init(kind(.checkFailed), of: { $0.kind != .checkFailed }, .sameReport),
   ]
 
   /// Returns the findings that no other one explains.
   ///
   /// `machines` are the labels of those that have answered, and `links` those of the cluster.
-  static func removing(from findings: [Diagnosis.Finding], machines: [String], links: [LinkNumber])
+  /// `named` is the only machine that will be reported, if there is one.
+  static func removing(
+    from findings: [Diagnosis.Finding], machines: [String], links: [LinkNumber], named: String?
+  )
     -> [Diagnosis.Finding]
   {
     let faults = findings.filter { !$0.cause.isNote }
@@ -79,7 +85,7 @@ struct Consequence: Sendable {
       !rules.contains { rule, reasons in
         guard !reasons.isEmpty, rule.symptom(finding.cause) else { return false }
         guard rule.scope == .everyLink else {
-          return reasons.contains { rule.scope.connects($0, to: finding) }
+          return reasons.contains { rule.scope.connects($0, to: finding, named: named) }
         }
         return machines.allSatisfy { label in
           Set(reasons.filter { $0.node == label }.compactMap(\.cause.link)).isSuperset(of: links)
@@ -90,12 +96,15 @@ struct Consequence: Sendable {
 }
 
 extension Consequence.Scope {
-  fileprivate func connects(_ reason: Diagnosis.Finding, to symptom: Diagnosis.Finding) -> Bool {
+  fileprivate func connects(
+    _ reason: Diagnosis.Finding, to symptom: Diagnosis.Finding, named: String?
+  ) -> Bool {
     // A fault of the whole cluster is one of each machine.
     let shareMachine =
       symptom.machines.isEmpty || !symptom.machines.isDisjoint(with: reason.machines)
     return switch self {
     case .anywhere, .everyLink: true
+    case .sameReport: named.map(reason.machines.contains) ?? true
     case .sameMachine: shareMachine
     case .sameLink: shareMachine && symptom.cause.link == reason.cause.link
     }

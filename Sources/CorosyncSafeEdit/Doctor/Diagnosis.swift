@@ -114,7 +114,8 @@ struct Diagnosis {
 
     runningFile = findRunningFile()
     faults = Consequence.removing(
-      from: findings(ofChecks: found), machines: nodes.map(\.label), links: file?.links ?? [])
+      from: findings(ofChecks: found), machines: nodes.map(\.label), links: file?.links ?? [],
+      named: named)
   }
 
   /// Returns the links that a machine can't use because of its own outside causes.

@@ -93,7 +93,7 @@ struct QuorumSummary: CustomStringConvertible {
     var seen: Set<String> = []
     var repeated: Set<String> = []
     for partition in partitions {
-      let active = partition.machines.flatMap(\.activeResources)
+      let active = partition.machines.flatMap(\.exclusiveResources)
       repeated.formUnion(seen.intersection(active))
       seen.formUnion(active)
     }

@@ -18,13 +18,21 @@ struct ReportedStateTests {
     Diagnosis(of: machines.map(\.state), here: "uno", unreachable: unreachable).report()
   }
 
-  /// Lets Pacemaker run the resource "ip" on a machine, and take another node for unclean.
+  /// Lets Pacemaker run "ip" and a clone on a machine, and take another node for unclean.
   private func runPacemaker(on machine: inout ExaminedMachine, unclean: String) {
     let name = machine.report.hostName
     let xml = """
       <current_dc name="\(name)"/>
       <node name="\(name)" id="\(machine.report.cluster?.node ?? 0)" online="true" type="member"/>
       <node name="\(unclean)" unclean="true" type="member"/>
+      <clone id="storage">
+        <resource id="dlm" role="Started">
+          <node name="\(name)" cached="true"/>
+        </resource>
+        <resource id="drbd" role="Promoted">
+          <node name="\(name)" cached="true"/>
+        </resource>
+      </clone>
       <resource id="ip">
         <node name="\(name)" cached="true"/>
       </resource>
@@ -52,7 +60,8 @@ struct ReportedStateTests {
     let report = report(machines)
     #expect(
       report.summary
-        == "demo: SPLIT BRAIN, 2 partitions are quorate: [uno] and [dos, tres]; running twice: ip")
+        == "demo: SPLIT BRAIN, 2 partitions are quorate: [uno] and [dos, tres]; "
+        + "running twice: drbd and ip")
     #expect(!report.soundSubjects.contains("quorum"))
   }
 
@@ -83,6 +92,15 @@ struct ReportedStateTests {
     let report = report(machines)
     #expect(report.causes.map(\.problem) == ["dos: changes could not be checked: timed out"])
     #expect(!report.soundSubjects.contains(UnfinishedChangeCheck.subject))
+  }
+
+  @Test func `a fault elsewhere does not hide a failed read on the named node`() {
+    var machines = machines()
+    machines[0].folderFaults = [.init(path: "/var/lib/corosync", kind: .full)]
+    machines[1].failedReads = [UnfinishedChangeCheck.subject: "timed out"]
+    let survey = Diagnosis(of: machines.map(\.state), here: "uno").survey
+    let report = Diagnosis(survey, here: "uno", named: "dos").report()
+    #expect(report.causes.map(\.cause.kind) == [.checkFailed])
   }
 
   @Test func `in a mesh, the NIC without a carrier is named`() {

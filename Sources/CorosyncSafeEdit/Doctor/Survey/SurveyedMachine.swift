@@ -88,6 +88,11 @@ struct SurveyedMachine {
     state.cluster.flatMap { workloads.pacemaker?.activeResources(on: $0.node) } ?? []
   }
 
+  /// The ``activeResources`` that no other partition may run.
+  var exclusiveResources: Set<String> {
+    state.cluster.flatMap { workloads.pacemaker?.exclusiveResources(on: $0.node) } ?? []
+  }
+
   /// True if its corosync runs a file, with its `config_version`.
   func runs(_ file: Configuration) -> Bool {
     runsOwnCluster && runningVersion == file.version && running?.match(file) == .exact

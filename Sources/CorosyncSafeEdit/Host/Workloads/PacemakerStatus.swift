@@ -34,6 +34,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The ids of the active resources, without fence devices, by the names of their nodes.
   private var resources: [String: Set<String>]?
 
+  /// The ids of those ``resources`` that are unpromoted instances of clones.
+  private var cloneInstances: [String: Set<String>]?
+
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
@@ -46,12 +49,15 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
 
   init(xml: [UInt8]) {
     var resource: PacemakerXMLElement?
+    var isInClone = false
     for element in PacemakerXMLElement.all(in: xml) {
       switch element.name {
+      case "clone": isInClone = !element.isEmpty
+      case "/clone": isInClone = false
       case "resource": resource = element
       // The place on which the last resource runs.
       case "node" where element["cached"] != nil:
-        if let resource { add(resource, on: element["name"] ?? "") }
+        if let resource { add(resource, on: element["name"] ?? "", isInClone: isInClone) }
       case "current_dc": controller = element["name"]
       case "cluster_options": isInMaintenance = element["maintenance-mode"] == "true"
       case "node" where element["type"] == "member":
@@ -67,13 +73,22 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
     }
   }
 
-  private mutating func add(_ resource: PacemakerXMLElement, on node: String) {
+  private mutating func add(_ resource: PacemakerXMLElement, on node: String, isInClone: Bool) {
     if resource["managed"] == "false" { nodesWithUnmanaged.insert(node) }
     guard let id = resource["id"], resource["resource_agent"]?.hasPrefix("stonith:") != true else {
       return
     }
     if resources == nil { resources = [:] }
     resources?[node, default: []].insert(id)
+    guard isInClone, !["Promoted", "Master"].contains(resource["role"]) else { return }
+    if cloneInstances == nil { cloneInstances = [:] }
+    cloneInstances?[node, default: []].insert(id)
+  }
+
+  /// Returns the active resources of a node, without those that are meant to run on several nodes.
+  func exclusiveResources(on id: UInt32) -> Set<String> {
+    let cloned = nodes.filter { $0.id == id }.flatMap { cloneInstances?[$0.name] ?? [] }
+    return activeResources(on: id).subtracting(cloned)
   }
 
   /// Returns the ids of the resources that are active on a node, without fence devices.
