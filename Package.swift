@@ -280,14 +280,18 @@ for target in package.targets where target.type != .system {
 
 // MARK: Switches for Tests/Scripts/build-tests
 
-/// Compiles a target of a release build as a debug build would: file by file, without the optimizer.
+/// Compiles a target of a release build without the optimizer.
 let unoptimized = SwiftSetting.unsafeFlags(
   [
-    "-Onone", "-no-whole-module-optimization", "-num-threads", "0", "-incremental",
-    "-enable-batch-mode",
+    "-Onone",
     // The compiler's checks of its own output only cost time here.
     "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none",
   ],
+  .when(configuration: .release))
+
+/// Compiles a target file by file, which makes the first build slower and the later ones fast.
+let incremental = SwiftSetting.unsafeFlags(
+  ["-no-whole-module-optimization", "-num-threads", "0", "-incremental", "-enable-batch-mode"],
   .when(configuration: .release))
 
 /// Spares a test target a second expansion of its macros, and an index of the standard library.
@@ -298,10 +302,15 @@ let leanTestModule: [SwiftSetting] = [
 ]
 
 let skipsOptimizer = Context.environment["COROSYNC_EDIT_UNOPTIMIZED"] != nil
+let isBuiltOnce = Context.environment["COROSYNC_EDIT_BUILT_ONCE"] != nil
 for target in package.targets where target.type != .system {
+  // The tests spend over half of their time in this module, which repays one optimized build.
+  if isBuiltOnce, target.name == "CorosyncConf" { continue }
   // Optimizing a test takes longer than running it, except for the simulation.
   let isPlainTest = target.isTest && target.name != "SimulationTests"
-  if skipsOptimizer || isPlainTest { target.swiftSettings?.append(unoptimized) }
+  if skipsOptimizer || isPlainTest {
+    target.swiftSettings? += isBuiltOnce ? [unoptimized] : [unoptimized, incremental]
+  }
   if isPlainTest { target.swiftSettings? += leanTestModule }
 }
 
