@@ -209,6 +209,25 @@ extension MovingClusterTests {
       #expect(try running(3, lab, on: "dos") { $0.needed == 2 }.needed == 2)
     }
 
+    /// Whether the daemons really lose quorum depends on the order of their messages.
+    @Test func newVotesCostQuorumOnlyAfterAWarning() throws {
+      let lab = try lab(3, [])
+      defer { lab.takeDown() }
+      func warnsOfLoss(atVotes votes: Int) throws -> Bool {
+        let set = try lab.edit(
+          "quorum", "set", "--votes", "uno=\(votes)", "--force", "members", "--yes")
+        #expect(set.status == 0, "\(set)")
+        return set.errors.contains("may lose quorum for an instant")
+      }
+      #expect(try [4, 1].map(warnsOfLoss) == [false, false])
+      for node in ClusterTests.nodes {
+        #expect(try !lab.log(of: node).contains { $0.contains("non-primary") })
+      }
+      try lab.crash("tres")
+      try lab.waitForMembership()
+      #expect(try [2, 1].map(warnsOfLoss) == [true, true])
+    }
+
     @Test func optionsThatRunAreShownBesideTheFile() throws {
       let lab = try lab(2, ["two_node: 1"])
       defer { lab.takeDown() }

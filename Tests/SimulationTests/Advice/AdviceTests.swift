@@ -99,6 +99,15 @@ import Testing
     try arrives(from: Self.trouble(seed, .wide), KnownResults())
   }
 
+  @Test(
+    arguments: [
+      27_030_056,  // a move that is forced to stop a resource
+      27_030_383,  // new votes while a node is offline
+    ] as [UInt64])
+  func lossesThatOnceHadNoWarning(seed: UInt64) throws {
+    try arrives(from: Self.trouble(seed, .wide), KnownResults())
+  }
+
   /// Follows the advice, and records an issue unless it arrives.
   @discardableResult
   private func arrives(from trouble: any Trouble, _ results: KnownResults) throws -> Bool {

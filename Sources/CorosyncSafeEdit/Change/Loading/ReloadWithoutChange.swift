@@ -63,7 +63,8 @@ struct ReloadWithoutChange: UsesEditContext {
     let situation = Situation(request: request, edit: edit, work: .reload)
     try context.nameLookupCheck.refuseUnansweredNames(of: loaded, keptIn: configuration)
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
-    edit.warningsOfChecks = warnings
+    edit.warningsOfChecks =
+      warnings + QuorumDip.warnings(through: [loaded, configuration], in: before)
     edit.warningsOfChecks += try context.nameLookupCheck
       .run(loading: [configuration], over: loaded, hasRollback: false)
     edit.warningsOfChecks += try context.memberHostCheck.check(edit)

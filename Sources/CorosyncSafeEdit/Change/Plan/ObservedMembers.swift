@@ -60,6 +60,8 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     // This comes first, because slow lookups also hold up the nodes' own checks.
     var warnings = try checkNameLookups(for: plan)
     warnings += try change.check(&plan.edit, on: files)
+    let contents = plan.edit.intermediateContents.map(configuration) + [plan.edit.candidate]
+    warnings += QuorumDip.warnings(through: [plan.edit.live] + contents, in: plan.edit.state)
     plan.edit.warningsOfChecks = warnings
     plan.warnings += warnings
     return plan

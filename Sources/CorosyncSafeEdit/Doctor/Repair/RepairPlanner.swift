@@ -162,6 +162,9 @@ struct RepairPlanner {
     plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)
     if target.working == nil { plan.objections += lossOfEncryption(with: chosen.file) }
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
+    // Whoever allows resources to stop must still learn which ones will.
+    let allowedStops = goal.forced.intersection([Workloads.CheckID.resourcesDisrupted.rawValue])
+    plan.warnings += plan.objections.filter { $0.isOverridden(by: allowedStops) }.map(\.description)
     plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
   }
 
