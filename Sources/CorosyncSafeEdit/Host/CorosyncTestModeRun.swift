@@ -54,7 +54,12 @@ enum CorosyncTestModeRun {
   /// Throws if the test can't be run, or times out. Nobody else may write in `folder`.
   static func refusal(of bytes: [UInt8], in folder: FilePath) throws -> String? {
     guard isInstalled("corosync") else { return nil }
-    let file = try file(of: bytes + Array(logging.utf8), in: folder)
+    let file: FileDescriptor
+    do {
+      file = try Self.file(of: bytes + Array(logging.utf8), in: folder)
+    } catch let errno as Errno {
+      throw FileSystemError(call: "write", path: folder, errno: errno)
+    }
     defer { try? file.close() }
     let test = ExternalProgram(
       "corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
