@@ -100,9 +100,12 @@ import Testing
   }
 
   @Test(
+    .verySlow,
     arguments: [
       27_030_056,  // a move that is forced to stop a resource
       27_030_383,  // new votes while a node is offline
+      27_040_775,  // a member that rejoins by itself when its disk has space again
+      27_040_840,  // an unplugged node with the nodelist that a repair replaces
     ] as [UInt64])
   func lossesThatOnceHadNoWarning(seed: UInt64) throws {
     try arrives(from: Self.trouble(seed, .wide), KnownResults())

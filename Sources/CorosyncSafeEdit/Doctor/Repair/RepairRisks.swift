@@ -15,6 +15,7 @@ struct RepairRisks {
     assessNameLookups(&plan)
     assessStarts(&plan)
     assessUntouchedQuorum(&plan)
+    assessReturnOfAbsentNodes(&plan)
   }
 
   private func ids(_ steps: [RepairPlan.MachineSteps]) -> Set<NodeID> {
@@ -169,6 +170,23 @@ struct RepairRisks {
           + "quorate partition")
     }
     return starting.contains { becomeQuorate(bystanders.union([$0])) }
+  }
+
+  /// A node that is only unplugged may still run a nodelist that the repair replaces on the others.
+  private func assessReturnOfAbsentNodes(_ plan: inout RepairPlan) {
+    let absent = survey.absentNodes(of: target.file).filter { !survey.isMember($0) }
+    let replacesNodelist = survey.machines.contains { machine in
+      guard machine.kinship == .own, plan[machine.label] != nil else { return false }
+      return machine.configurations.contains { file in
+        let lacksNodes = !file.nodeIDs.isSuperset(of: target.file.nodeIDs)
+        return file.isUsable && (lacksNodes || !file.links(movedIn: target.file).isEmpty)
+      }
+    }
+    // A move says this itself.
+    guard !absent.isEmpty, replacesNodelist, goal.move == nil else { return }
+    plan.warnings.append(
+      "\(list(absent.map { escaped($0.label) })) may still run another nodelist; if so, "
+        + AbsentNodes.precaution)
   }
 
   /// Machines that the repair does not touch may have quorum, although no repairable one has.

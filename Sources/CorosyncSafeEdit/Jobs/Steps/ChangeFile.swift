@@ -81,8 +81,9 @@ struct ChangeFile: JobStep {
     _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
     // A node that has missed a change of the key can't hear the others, so its guard can't follow.
-    let file = try? context.states(of: [machine]).first?.state.configuration
-    guard let version = file?.configVersion, version < live.configVersion ?? 0,
+    // But a node whose disk has failed catches up by itself when the disk works again.
+    guard let state = try? context.states(of: [machine]).first?.state, state.diskFault == nil,
+      let version = state.configuration?.configVersion, version < live.configVersion ?? 0,
       let own = context.here, let reached = context[machine]
     else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
