@@ -24,7 +24,13 @@ extension SimulatedProgram: LinkRuntime {
     resolver.map { resolver in
       HostReader(
         users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
-        machine: { nil })
+        machine: { nil },
+        isAnyAnswering: { [self] hosts in
+          let addresses = hosts.flatMap { host in
+            IPAddress(host).map { [$0] } ?? resolver.addresses(of: host)
+          }
+          return !answering(addresses).isEmpty
+        })
     }
   }
 
