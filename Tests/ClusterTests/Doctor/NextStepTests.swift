@@ -31,6 +31,15 @@ import Testing
     try lab.doctor(saying: "no problems found")
   }
 
+  @Test func `a comment that blocks changes is a fault`() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("echo '# rack 2' >>\(Self.file)", on: "dos")
+    try lab.require("corosync-edit set totem.max_messages 14 --yes", status: 1)
+    try lab.takeStep(of: lab.doctor(saying: "its text differs"))
+    try lab.require("corosync-edit set totem.max_messages 14 --yes")
+  }
+
   /// With three nodes, the two members are tied.
   @Test(arguments: [3, 4])
   func `a host name moves while a member has missed a change`(count: Int) throws {

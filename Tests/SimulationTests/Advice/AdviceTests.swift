@@ -92,6 +92,7 @@ import Testing
     27_011_815,  // a lock in /etc/pve that the loss of quorum has left behind
     27_011_852,  // a new address on an interface that is down
     27_011_962,  // a renumbered member that runs another file than the others
+    1_500_000_076,  // a returning node whose file has the same settings in another order
   ]
 
   @Test(arguments: TestRun.inputs(formerDeadEnds, every: 8))

@@ -178,8 +178,9 @@ struct RepairRisks {
     let replacesNodelist = survey.machines.contains { machine in
       guard machine.kinship == .own, plan[machine.label] != nil else { return false }
       return machine.configurations.contains { file in
+        guard file.isUsable, file.isOfSameCluster(as: target.file) else { return false }
         let lacksNodes = !file.nodeIDs.isSuperset(of: target.file.nodeIDs)
-        return file.isUsable && (lacksNodes || !file.links(movedIn: target.file).isEmpty)
+        return lacksNodes || !file.links(movedIn: target.file).isEmpty
       }
     }
     // A move says this itself.

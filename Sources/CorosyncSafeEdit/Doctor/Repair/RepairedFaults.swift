@@ -22,7 +22,7 @@ struct RepairedFaults {
       return [.repairable(.fileDiffers, "split brain: it is quorate in a partition of its own")]
     }
     let ofFiles = [fileFault, keyFault].compactMap(\.self)
-    return ofFiles.isEmpty ? [daemonFault].compactMap(\.self) : ofFiles
+    return ofFiles.isEmpty ? [daemonFault ?? textFault].compactMap(\.self) : ofFiles
   }
 
   private var fileFault: Cause? {
@@ -51,6 +51,17 @@ struct RepairedFaults {
     return .repairable(
       .fileOutdated,
       "corosync.conf has config_version \(versionText(own.configVersion)), but \(versionOfCluster)")
+  }
+
+  /// A difference that the daemons don't show, such as a comment. Changes are refused while it lasts.
+  private var textFault: Cause? {
+    guard isMember, let own = steps.replacedFile, own != file.document.bytes,
+      let other = target.working?.machines.first(where: { $0.state.bytes == file.document.bytes })
+    else { return nil }
+    return .repairable(
+      .fileNotLoaded,
+      "corosync.conf matches the running configuration, but its text differs from the file on "
+        + escaped(other.label))
   }
 
   private var versionOfCluster: String {

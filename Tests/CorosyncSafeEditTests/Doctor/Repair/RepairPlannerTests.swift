@@ -99,6 +99,14 @@ struct RepairPlannerTests {
     #expect(!plan.hasWork && plan.obstacles.isEmpty && plan.lines(showsDifferences: true).isEmpty)
   }
 
+  @Test func aCommentIsAFaultUnlessAllMembersHaveIt() {
+    let commented = Machine(file: "# ours\n" + Self.file())
+    let steps = plan(Machine(), commented, Machine()).machines
+    #expect(steps.map(\.label) == ["dos"])
+    #expect(steps.flatMap(\.causes).map(\.kind) == [.fileNotLoaded])
+    #expect(!plan(commented, commented, commented).hasWork)
+  }
+
   @Test func aKeyIsRestoredIfCorosyncEncryptsByDefault() {
     let file = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
     let member = Machine(file: file, running: file, alwaysEncrypts: true)
