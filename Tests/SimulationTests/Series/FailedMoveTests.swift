@@ -90,20 +90,28 @@ import Testing
     }
   }
 
-  /// corosync exits after the verification, while the shared file is written.
-  @Test func aChangeIsNotDoneIfTheMembersCannotBeChecked() {
+  /// corosync hangs after the verification, while the write of the shared file waits for pmxcfs.
+  @Test func aChangeIsRolledBackIfTheMembersCannotBeChecked() {
     Cluster.run(onPmxcfs: true) { cluster in
       let result = cluster.apply(.operations([SetKey("totem.join", to: "70")])) { _ in
       } on: { event, state in
         guard case .proving(version: 8) = event else { return }
-        _ = state.start("crash", on: 0) { number in
-          while cluster.nodes[0].pmxcfs?.content != cluster.nodes[0].content {
-            cluster.world.wait(number, for: .time(cluster.world.now + 50))
-          }
-          cluster.change { $0.stopCorosync(0, "it has crashed") }
+        state.nodes[0].pmxcfs?.busyUntil = state.now + .seconds(4)
+        _ = state.start("hang", on: 0) { number in
+          cluster.world.wait(number, for: .time(cluster.world.now + .seconds(3)))
+          cluster.change { $0.nodes[0].corosync.busyUntil = $0.now + .seconds(8) }
         }
       }
-      #expect(result.file?.isSuccess == false)
+      guard case .single(let outcome) = result.file, case .rolledBack(let reasons) = outcome.result
+      else {
+        Issue.record(
+          "the change is not rolled back")
+        return
+      }
+      #expect(reasons.contains { $0.hasPrefix("the members can't be checked") })
+      for node in cluster.nodes {
+        #expect(node.corosync.version == 9 && node.pmxcfs?.content == node.content)
+      }
     }
   }
 
