@@ -14,6 +14,9 @@ enum ManualStop {
   /// They never touch a machine of another cluster.
   case otherCluster
 
+  /// A repair waits for the unfinished job whose change the node has missed.
+  case missedChangeOfJob
+
   /// Returns what the stop takes down on a machine, as a clause after a semicolon; empty for nothing.
   func cost(on machine: MachineState) -> String {
     let workloads = machine.workloads.value

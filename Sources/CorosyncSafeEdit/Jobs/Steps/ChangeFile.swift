@@ -90,7 +90,7 @@ struct ChangeFile: JobStep {
       reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
       reached.report.systemctl(.start),
     ]
-    return "it has an older file; "
+    return "it has an older file\(ManualStop.missedChangeOfJob.cost(on: state)); "
       + context.place(machine.name).advice(toRun: ShellCommand(inOrder: commands))
   }
 
