@@ -24,7 +24,7 @@ enum QuorumDip {
     from old: QuorumSettings, to new: QuorumSettings, in state: ClusterState
   ) -> Bool {
     let joined = state.joinedIDs
-    let before = Dictionary(old.members.map { ($0.id, $0.votes) }, uniquingKeysWith: min)
+    let before = Dictionary(keepingFirst: old.members.map { ($0.id, $0.votes) })
     let members = new.members.filter { joined.contains($0.id) }
     guard members.count > 1, members.contains(where: { $0.votes != before[$0.id] }) else {
       return false

@@ -74,17 +74,18 @@ struct LinkPreflight: UsesEditContext {
   /// Looks from this node only, for a change that starts no agents.
   func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> Findings
   {
-    var warnings = try probes?.run(from: node, on: machine) ?? []
-    warnings += try packetSize?.run(from: node, on: machine) ?? []
-    var findings = findingsWithoutTest(from: node, on: machine)
+    let warnings = try probes?.run(from: node, on: machine) ?? []
+    var findings = try runWithoutProbes(from: node, on: machine)
     findings.warnings.insert(contentsOf: warnings, at: 0)
     return findings
   }
 
-  /// Returns what this node knows of the links without sending a packet.
-  func findingsWithoutTest(from node: NodeID, on machine: any MachineEnvironment) -> Findings {
-    guard let links else { return Findings() }
-    var warnings: [String] = []
+  /// Checks the packet size, and returns what this node knows of the links without testing them.
+  func runWithoutProbes(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError)
+    -> Findings
+  {
+    var warnings = try packetSize?.run(from: node, on: machine) ?? []
+    guard let links else { return Findings(warnings: warnings) }
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
     if !ports.isEmpty {
       warnings.append(

@@ -68,14 +68,10 @@ struct ReloadWithoutChange: UsesEditContext {
     edit.warningsOfChecks += try context.nameLookupCheck
       .run(loading: [configuration], over: loaded, hasRollback: false)
     edit.warningsOfChecks += try context.memberHostCheck.check(edit)
-    guard let machine = localNode.setup.machine else { return edit }
-    if let check = KnetMTUCheck(of: edit, options, perChange) {
-      edit.warningsOfChecks += try check.run(from: before.localNode, on: machine)
-    }
     // Some members may already run the file, and a rehearsal would find their ports occupied.
-    if let links = LinkPreflight(of: edit, context) {
-      edit.warningsOfChecks +=
-        links.findingsWithoutTest(from: before.localNode, on: machine).warnings
+    if let machine = localNode.setup.machine, let links = LinkPreflight(of: edit, context) {
+      edit.warningsOfChecks += try links.runWithoutProbes(from: before.localNode, on: machine)
+        .warnings
     }
     return edit
   }

@@ -40,7 +40,8 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     plan.warnings += change.warningsOfCopies
     if role.isPreview || !plan.changesFile { return plan }
     if plan.phases.contains(.stopAll) {
-      plan.warnings += try checkNameLookups(for: plan)
+      // Daemons that are stopped for a change don't reload it.
+      plan.warnings += try checkNameLookups(for: plan, loading: [])
       return plan
     }
     if plan.phases.contains(.reload) {
@@ -57,10 +58,10 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       if attempt.announces { files.announce(plan.edit) }
     }
     plan.nodes = files.nodes
-    // This comes first, because slow lookups also hold up the nodes' own checks.
-    var warnings = try checkNameLookups(for: plan)
-    warnings += try change.check(&plan.edit, on: files)
     let contents = plan.edit.intermediateContents.map(configuration) + [plan.edit.candidate]
+    // This comes first, because slow lookups also hold up the nodes' own checks.
+    var warnings = try checkNameLookups(for: plan, loading: contents)
+    warnings += try change.check(&plan.edit, on: files)
     warnings += QuorumDip.warnings(through: [plan.edit.live] + contents, in: plan.edit.state)
     plan.edit.warningsOfChecks = warnings
     plan.warnings += warnings
@@ -68,14 +69,12 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   }
 
   /// Throws if a member can't safely reload the contents of a plan; returns warnings.
-  private func checkNameLookups(for plan: ChangePlan) throws(SafeEditError) -> [String] {
-    let edit = plan.edit
-    var contents = plan.phases.contains(.restoreRunningFile) ? [edit.live] : []
-    // Daemons that are stopped for a change don't reload it.
-    if !plan.phases.contains(.stopAll) {
-      contents += edit.intermediateContents.map(configuration) + [edit.candidate]
-    }
-    return try change.context.nameLookupCheck.run(loading: contents, over: edit.live)
+  private func checkNameLookups(for plan: ChangePlan, loading contents: [Configuration])
+    throws(SafeEditError) -> [String]
+  {
+    let live = plan.edit.live
+    let restored = plan.phases.contains(.restoreRunningFile) ? [live] : []
+    return try change.context.nameLookupCheck.run(loading: restored + contents, over: live)
   }
 
   /// Plans again if the other nodes know more than this one; returns false if their files differ.
