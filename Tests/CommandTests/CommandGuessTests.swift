@@ -22,6 +22,7 @@ struct CommandGuessTests {
     ("node rm dos tres", "node remove NODE --stop"),
     ("addnode cuatro --link0 10.0.0.4", "node add cuatro --addr 0=10.0.0.4 --start"),
     ("node add cuatro 10.0.0.4", "node add cuatro --addr 10.0.0.4"),
+    ("node replace tres 10.0.0.33", "node replace tres --addr 10.0.0.33"),
     ("node add cuatro=10.0.0.4", "node add cuatro --addr 10.0.0.4"),
     ("link add 1 10.1.0.0/24 --dry-run", "link add 1 --network 10.1.0.0/24 --dry-run"),
     ("link add a=10.1.0.1 b=10.1.0.2", "link add --addr a=10.1.0.1 --addr b=10.1.0.2"),
@@ -46,6 +47,17 @@ struct CommandGuessTests {
     let result = try run(guess)
     #expect(result.status == 64 && result.errors.ranges(of: "hint:").count == 1, "\(result)")
     #expect(result.errors.hasSuffix(": corosync-edit \(command)\n"), "\(result)")
+  }
+
+  @Test(arguments: [
+    ("diff", "corosync-edit diff running\n"),
+    ("node replace tres cuatro", #""node add" for it"#),
+    ("qdevice add qnetd --dry-run", "corosync-edit qdevice setup qnetd --dry-run\n"),
+    ("qdevice add qnetd --file a.conf", "--algorithm ffsplit for an even number"),
+  ])
+  func `a missing or extra argument gets the choices`(guess: String, choice: String) throws {
+    let result = try run(guess)
+    #expect(result.status == 64 && result.errors.contains(choice), "\(result)")
   }
 
   @Test func `a list in one --addr is spelled out`() throws {

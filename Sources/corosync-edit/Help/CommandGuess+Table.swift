@@ -9,13 +9,16 @@ extension CommandGuess {
     "to check a change: add --dry-run",
   ]
 
+  private static let comparisonWithRunning =
+    "to compare the file with what corosync has loaded: corosync-edit diff running"
+
   private static let remove = "remove|delete|del|rm|drop"
   private static let show = "status|show|list|ls|info"
   private static let change = "update|change|edit|modify"
   private static let link = "link|links|ring|network"
 
-  /// Options that people expect a command to have.
-  static let ofOptions: [CommandGuess] = [
+  /// Commands, each followed by an option that people expect, or by the parser's complaint.
+  static let ofArguments: [CommandGuess] = [
     CommandGuess(
       "node add --link0|--link1|--ring0_addr|--ring1_addr", to: "add a node", run: nodeAddition),
     CommandGuess("doctor|status|verify --node", to: "examine one node") { "doctor \($0.node)" },
@@ -23,12 +26,32 @@ extension CommandGuess {
     CommandGuess("report --output|-o") { _ in
       ["to write the page: corosync-edit report --html FILE"]
     },
-    CommandGuess("get|show --running|--runtime|--live") { _ in
-      ["to compare the file with what corosync has loaded: corosync-edit diff running"]
-    },
+    CommandGuess("get|show --running|--runtime|--live") { _ in [comparisonWithRunning] },
     CommandGuess("rollback|restore --to") { _ in
       [
         "to undo a change, find its number with \"corosync-edit history\", and run: corosync-edit restore NUMBER"
+      ]
+    },
+    CommandGuess("diff missing expected argument") { _ in
+      [comparisonWithRunning, "to preview a new file: corosync-edit diff FILE"]
+    },
+    CommandGuess("node replace unexpected argument") {
+      if $0.hasAddresses {
+        let command: ShellCommand = "node replace \($0.node) \($0.addressesOfNewNode)"
+        return [hint(to: "give the new machine's addresses", run: command, $0)]
+      }
+      return [
+        "if the new machine keeps the node's name: corosync-edit node replace NODE",
+        #"if it has another name, use "node add" for it, and "node remove" for the old node"#,
+      ]
+    },
+    CommandGuess("qdevice add missing expected argument --algorithm") {
+      let choice =
+        "add --algorithm ffsplit for an even number of nodes, or --algorithm lms for an odd one"
+      guard let setup = $0.onCluster("setup").first else { return [choice] }
+      return [
+        choice,
+        hint(to: "set up its certificates and service too", run: "qdevice \(setup) \($0.host)", $0),
       ]
     },
   ]

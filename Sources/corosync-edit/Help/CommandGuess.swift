@@ -35,15 +35,14 @@ struct CommandGuess: Sendable {
     return spellings
   }
 
-  /// Returns what to run in place of a command with an option that it lacks; nil if that is unknown.
-  static func hints(forOption option: String, of command: String, in arguments: [String])
-    -> [String]?
-  {
+  /// Returns what to run in place of a command with wrong arguments; nil if that is unknown.
+  ///
+  /// `mistake` is an option that the command lacks, or the message of the parser.
+  static func hints(for mistake: String, of command: String, in arguments: [String]) -> [String]? {
     let words = command.split(separator: " ").map(String.init)
-    guard let guess = ofOptions.first(where: { $0.spellings.contains(words + [option]) }) else {
-      return nil
-    }
-    return guess.hints(GuessedArguments(Array(arguments.dropFirst(words.count))))
+    let line = words + mistake.split { " '".contains($0) }.map(String.init)
+    let guess = ofArguments.first { $0.spellings.contains { line.starts(with: $0) } }
+    return guess?.hints(GuessedArguments(Array(arguments.dropFirst(words.count))))
   }
 
   /// Returns what to run in place of a command line; nil if the table does not have its words.

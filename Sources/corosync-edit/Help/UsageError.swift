@@ -44,11 +44,13 @@ struct UsageError {
     } else if !hasSecret, let option = Self.unknownOption(among: own, of: command) {
       // ArgumentParser reports it last, after it has taken its value for another argument.
       message = "unknown option '\(escaped(option))'"
-      if let better = CommandGuess.hints(forOption: option, of: path, in: arguments) {
+      if let better = CommandGuess.hints(for: option, of: path, in: arguments) {
         hints = better
       } else if let meant = OptionGuess(for: command).option(meantBy: option) {
         hints = ["did you mean \(meant)?"]
       }
+    } else if !hasSecret, let better = CommandGuess.hints(for: message, of: path, in: arguments) {
+      hints = better
     }
   }
 
