@@ -40,7 +40,10 @@ extension MovingClusterTests {
         "step 1 of 4: add temporary links 1...: waiting for link 1 to connect (UDP 5406)")
       terminal.interrupt()
       #expect(try terminal.end() == 4, "\(terminal.screen)")
-      #expect(!terminal.screen.contains("waiting for uno"), "\(terminal.screen)")
+      // A slow reload is a true reason to wait for this node; the blocked port is not.
+      let waits = terminal.screen.split(whereSeparator: \.isNewline)
+        .filter { $0.contains("waiting for uno") }
+      #expect(waits.allSatisfy { $0.contains("to load config_version") }, "\(terminal.screen)")
       #expect(lines(of: terminal).count { $0.contains("roll") } == 1, "\(terminal.screen)")
     }
 

@@ -15,6 +15,14 @@ extension ClusterTests {
       return process
     }
 
+    /// From then on, the program knows that the file is shared, and a rollback raises the version.
+    private func waitUntilAnotherMemberFollows(_ lab: LabCluster) throws {
+      let isFollowed = try poll(within: .seconds(60)) {
+        try lab.edit("history").output.contains("  followed  ") ? true : nil
+      }
+      try #require(isFollowed == true)
+    }
+
     private func expectEverywhere(_ version: String, _ lab: LabCluster) throws {
       for node in ClusterTests.nodes {
         #expect(try lab.value("totem.config_version", on: node) == version)
@@ -57,10 +65,7 @@ extension ClusterTests {
       // The frozen member keeps the program waiting for its proof.
       try lab.freeze("tres")
       let process = try change(lab)
-      let isFollowed = try poll(within: .seconds(60)) {
-        try lab.edit("history").output.contains("  followed  ") ? true : nil
-      }
-      try #require(isFollowed == true)
+      try waitUntilAnotherMemberFollows(lab)
       try lab.killDaemon("uno")
       let result = try process.wait()
       #expect(result.status == 5, "\(result)")
@@ -97,6 +102,7 @@ extension ClusterTests {
       // The rollback can't be proved without this member either.
       try lab.freeze("tres")
       let process = try change(lab)
+      try waitUntilAnotherMemberFollows(lab)
       Glibc.kill(process.id, SIGTERM)
       try process.waitForMessage("waiting for every member to run version 3")
       Glibc.kill(process.id, SIGTERM)
