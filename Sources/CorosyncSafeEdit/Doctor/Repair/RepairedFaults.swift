@@ -53,7 +53,7 @@ struct RepairedFaults {
       "corosync.conf has config_version \(versionText(own.configVersion)), but \(versionOfCluster)")
   }
 
-  /// A difference that the daemons don't show, such as a comment. Changes are refused while it lasts.
+  /// A difference that the daemons don't show, such as a comment, but which blocks changes.
   private var textFault: Cause? {
     guard isMember, let own = steps.replacedFile, own != file.document.bytes,
       let other = target.working?.machines.first(where: { $0.state.bytes == file.document.bytes })
