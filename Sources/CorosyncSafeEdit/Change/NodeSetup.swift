@@ -30,8 +30,9 @@ package struct NodeSetup: Sendable {
   /// The log for changes of the shared file.
   package var clusterLog = ProxmoxClusterLogWriter.perl
 
-  /// The time that the nodes have to load the shared file before they are asked again.
+  /// The time that the nodes have to load a shared file.
   ///
-  /// The file system may deliver the file to a node only after the first reload.
+  /// After it they are asked again, because the file system may deliver the file to a node only
+  /// after the first reload. An interrupted change waits as long to learn if its file is shared.
   package var timeToSpread: Duration = .seconds(5)
 }

@@ -102,7 +102,6 @@ extension ClusterTests {
       // The rollback can't be proved without this member either.
       try lab.freeze("tres")
       let process = try change(lab)
-      try waitUntilAnotherMemberFollows(lab)
       Glibc.kill(process.id, SIGTERM)
       try process.waitForMessage("waiting for every member to run version 3")
       Glibc.kill(process.id, SIGTERM)

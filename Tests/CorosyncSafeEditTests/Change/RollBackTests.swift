@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
+import Synchronization
 import TestSupport
 import Testing
 
@@ -211,6 +212,19 @@ import Testing
   @Test func isTakenBackWhereItIsGivenUpDuringTheProof() throws {
     bench.witness.whenTold { [witness = bench.witness] event in
       if case .proving = event { witness.interrupt() }
+    }
+    let outcome = try bench.setToken()
+    try expectOldContent(outcome, version: 9)
+    #expect(reasons(of: outcome) == ["stopped"])
+  }
+
+  @Test func anInterruptionWaitsForMembersThatAreStillLoading() throws {
+    bench.cluster.answer(.acceptAlone)
+    bench.cluster.whenReloaded { [witness = bench.witness] _ in witness.interrupt() }
+    bench.cluster.whenAsked { [cluster = bench.cluster] _ in
+      guard cluster.reloads.count == 1 else { return }
+      if cluster.facts.withLock({ $0.hasBeenSeen }) { cluster.setVersion(8) }
+      cluster.change { $0.hasBeenSeen = true }
     }
     let outcome = try bench.setToken()
     try expectOldContent(outcome, version: 9)

@@ -104,8 +104,7 @@ import Testing
       }
       guard case .single(let outcome) = result.file, case .rolledBack(let reasons) = outcome.result
       else {
-        Issue.record(
-          "the change is not rolled back")
+        Issue.record("the change is not rolled back")
         return
       }
       #expect(reasons.contains { $0.hasPrefix("the members can't be checked") })

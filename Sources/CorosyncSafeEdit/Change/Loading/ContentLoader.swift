@@ -37,6 +37,7 @@ struct ContentLoader: ReadsLocalNode {
     if stage != .followed { held.record(.reloaded, &warnings) }
     let failure = load(configuration, isJustWritten: isJustWritten)
     if let failure, !failure.isSent { held.record(stage, &warnings) }
+    let loadTime = clock.uptime()
     var unrecorded: [String] = []
     let result = (isJustWritten ? self : acceptingBadLinks).verify(
       after: failure, of: configuration, over: former, before: before
@@ -46,13 +47,25 @@ struct ContentLoader: ReadsLocalNode {
       if held.entry.stage == .reloaded, state.isFollowed(configuration) {
         held.record(.followed, &unrecorded)
       }
-      // An interruption counts only after this node has loaded the content, because only then is it
-      // known what a rollback has to undo.
-      let isLoaded = state.loadedVersion == configuration.configVersion
-      return isRollback || !isLoaded ? nil : observer.interruption
+      guard !isRollback, isKnownWhoLoads(configuration, in: state, since: loadTime) else {
+        return nil
+      }
+      return observer.interruption
     }
     warnings += unrecorded + result.warnings
     return result
+  }
+
+  /// True once it is known if the other members load the content that this node runs.
+  ///
+  /// An interruption waits for this, because it decides what a rollback has to undo. Members that
+  /// share the file report its `config_version` a moment later than this node.
+  private func isKnownWhoLoads(
+    _ configuration: Configuration, in state: ClusterState, since loadTime: Duration
+  ) -> Bool {
+    guard state.loadedVersion == configuration.configVersion else { return false }
+    if store.backend.distributes || state.joined.count == 1 { return true }
+    return state.isFollowed(configuration) || clock.uptime() - loadTime >= timeToSpread
   }
 
   /// Makes the cluster load a content and waits until it runs it, without recording the stages.
