@@ -178,7 +178,9 @@ struct RepairRisks {
     let replacesNodelist = survey.machines.contains { machine in
       guard machine.kinship == .own, plan[machine.label] != nil else { return false }
       return machine.configurations.contains { file in
-        guard file.isUsable, file.isOfSameCluster(as: target.file) else { return false }
+        // Either file may have been cut down to a single node.
+        let isOurs = file.isOfSameCluster(as: target.file) || target.file.isOfSameCluster(as: file)
+        guard file.isUsable, isOurs else { return false }
         let lacksNodes = !file.nodeIDs.isSuperset(of: target.file.nodeIDs)
         return lacksNodes || !file.links(movedIn: target.file).isEmpty
       }

@@ -107,6 +107,13 @@ struct RepairPlannerTests {
     #expect(!plan(commented, commented, commented).hasWork)
   }
 
+  @Test(arguments: [["10.0.0.1"], ["10.0.0.1", "10.0.0.2"]])
+  func anAbsentNodeMayRunAShortenedNodelist(addresses: [String]) {
+    let shortened = Machine(file: Self.file(version: 2, addresses: addresses), members: [1, 2])
+    let warnings = plan(shortened, Machine(members: [1, 2])).warnings
+    #expect(warnings.contains { $0.hasPrefix("tres may still run another nodelist") })
+  }
+
   @Test func aKeyIsRestoredIfCorosyncEncryptsByDefault() {
     let file = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
     let member = Machine(file: file, running: file, alwaysEncrypts: true)
