@@ -41,7 +41,8 @@ struct CommandGuessTests {
     ("link status", "link list"), ("link test", "doctor"), ("backup", "history"),
     ("pvecm expected 1", "quorum expected 1"), ("qdevice status", "qdevice show"),
     ("quorum update wait_for_all=1", "quorum set wait_for_all=1"),
-    ("quorum device add model net host=qnetd algorithm=lms", "qdevice setup qnetd"),
+    ("quorum device add model net host=qnetd algorithm=lms", "qdevice setup qnetd --algorithm lms"),
+    ("quorum device add host=qnetd tie_breaker=2", "qdevice setup qnetd --tie-breaker 2"),
   ])
   func `a wrong guess gets one command`(guess: String, command: String) throws {
     let result = try run(guess)
@@ -53,6 +54,8 @@ struct CommandGuessTests {
     ("diff", "corosync-edit diff running\n"),
     ("node replace tres cuatro", #""node add" for it"#),
     ("qdevice add qnetd --dry-run", "corosync-edit qdevice setup qnetd --dry-run\n"),
+    ("node replace tres with cuatro", #""node add" for it"#),
+    ("qdevice add qnetd --tls off", "corosync-edit qdevice setup qnetd --tls off\n"),
     ("qdevice add qnetd --file a.conf", "--algorithm ffsplit for an even number"),
   ])
   func `a missing or extra argument gets the choices`(guess: String, choice: String) throws {

@@ -35,7 +35,7 @@ extension CommandGuess {
     CommandGuess("diff missing expected argument") { _ in
       [comparisonWithRunning, "to preview a new file: corosync-edit diff FILE"]
     },
-    CommandGuess("node replace unexpected argument") {
+    CommandGuess("node replace unexpected argument|arguments") {
       if $0.hasAddresses {
         let command: ShellCommand = "node replace \($0.node) \($0.addressesOfNewNode)"
         return [hint(to: "give the new machine's addresses", run: command, $0)]
@@ -49,10 +49,8 @@ extension CommandGuess {
       let choice =
         "add --algorithm ffsplit for an even number of nodes, or --algorithm lms for an odd one"
       guard let setup = $0.onCluster("setup").first else { return [choice] }
-      return [
-        choice,
-        hint(to: "set up its certificates and service too", run: "qdevice \(setup) \($0.host)", $0),
-      ]
+      let command: ShellCommand = "corosync-edit qdevice \(setup) \($0.typed)"
+      return [choice, "to set up its certificates and service too: \(command)"]
     },
   ]
 
@@ -160,7 +158,7 @@ extension CommandGuess {
     },
     CommandGuess(ofDevice(show), to: "show the quorum device") { _ in "qdevice show" },
     CommandGuess(ofDevice("add|setup|create"), to: "add a quorum device") {
-      "qdevice \($0.onCluster("setup").first ?? "add") \($0.host)"
+      "qdevice \($0.onCluster("setup").first ?? "add") \([$0.host] + $0.deviceOptions)"
     },
     CommandGuess(ofDevice(remove), to: "remove the quorum device") {
       "qdevice \(["remove"] + $0.onCluster("--with-service"))"

@@ -40,7 +40,8 @@ struct CommandGuess: Sendable {
   /// `mistake` is an option that the command lacks, or the message of the parser.
   static func hints(for mistake: String, of command: String, in arguments: [String]) -> [String]? {
     let words = command.split(separator: " ").map(String.init)
-    let line = words + mistake.split { " '".contains($0) }.map(String.init)
+    // The parser's message may begin with a count, as in "2 unexpected arguments".
+    let line = words + mistake.drop(while: \.isNumber).split { " ':".contains($0) }.map(String.init)
     let guess = ofArguments.first { $0.spellings.contains { line.starts(with: $0) } }
     return guess?.hints(GuessedArguments(Array(arguments.dropFirst(words.count))))
   }

@@ -23,7 +23,11 @@ struct GuessedArguments {
   /// The options without which a suggestion would change something that the user did not mean.
   private(set) var keptOptions: [String] = []
 
+  /// All arguments, as the user typed them.
+  let typed: [String]
+
   init(_ arguments: [String]) {
+    typed = arguments
     let words = arguments.map { Self.longOptions[$0] ?? $0 }
     for (previous, word) in zip([""] + words, words) {
       let option = String(word.prefix { $0 != "=" })
@@ -109,6 +113,12 @@ struct GuessedArguments {
     if !networks.isEmpty, !nodeAddresses.isEmpty { return network + addressesOfNodes }
     let isForSingleNodes = !(names + addresses + nodeAddresses).isEmpty
     return isForSingleNodes ? addressesOfNodes : network
+  }
+
+  /// The options of `qdevice` for the settings that pcs takes as `KEY=VALUE`.
+  var deviceOptions: [String] {
+    typed.compactMap { $0.wholeMatch(of: /(algorithm|port|tie_breaker|tls)=(\w+)/) }
+      .flatMap { ["--\($0.1.replacing("_", with: "-"))", String($0.2)] }
   }
 
   /// Returns an option that starts or stops services, unless the command is only about a file.
