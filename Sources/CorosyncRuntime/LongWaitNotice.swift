@@ -8,6 +8,8 @@ package struct LongWaitNotice {
   private static let receiver = Mutex<(@Sendable ([String]) -> Void)?>(nil)
 
   /// Sets the function that shows the names of what is waited for; without it, nothing is shown.
+  ///
+  /// The function gets no names when the notice is withdrawn.
   package static func show(by function: @escaping @Sendable (_ names: [String]) -> Void) {
     receiver.withLock { $0 = function }
   }
@@ -16,6 +18,9 @@ package struct LongWaitNotice {
   package static func tell(_ names: [String]) {
     receiver.withLock { $0 }?(names)
   }
+
+  /// Takes the notice off the screen, before another program asks the user something.
+  package static func withdraw() { tell([]) }
 
   /// The time at which the notice is due; nil after it was shown.
   private var time: Duration?

@@ -63,7 +63,7 @@ struct CorosyncEditCommand: ParsableCommand {
         // These notes are only for a terminal; they would clutter a log or a mail from cron.
         if console.showsProgress {
           LongWaitNotice.show { [console] names in
-            console.progress(Console.waitText(for: names))
+            names.isEmpty ? ProgressLine.end() : console.progress(Console.waitText(for: names))
           }
           if (command as? any ReadOnlyCommand)?.isReadOnly == true { ProgressLine.showIfSilent() }
         }

@@ -229,7 +229,7 @@ import Testing
       try bench.run("apply", try bench.folder.write("new.conf", text), "-y")
     }
     let granted = try apply(CommandBench.content + "uidgid {\ngid: daemon\n}\n")
-    #expect(granted.output.hasPrefix("uidgid.config.gid.daemon: unset -> 1"), "\(granted)")
+    #expect(granted.output.contains("uidgid.config.gid.daemon: unset -> 1"), "\(granted)")
     let older = try apply(
       CommandBench.content("3000", "5000").replacing("version: 7", with: "version: 8"))
     #expect(older.status == 1 && older.errors.contains("lacks the last change"), "\(older)")
@@ -237,11 +237,12 @@ import Testing
     #expect(newer.status == 0, "\(newer)")
   }
 
-  @Test(arguments: [12, 13]) func linesAreShownIfTheSummaryLeavesSomeOut(count: Int) throws {
+  @Test(arguments: [12, 13]) func theLinesShowWhatALongListLeavesOut(count: Int) throws {
     let bench = try CommandBench()
     let sections = (1...count).map { "uidgid {\nuid: \($0)\n}\n" }.joined()
     let file = try bench.folder.write("new.conf", CommandBench.content + sections)
     let result = try bench.run("apply", file, "-y")
-    #expect(result.status == 0 && result.output.contains("uid: 9") == (count > 12), "\(result)")
+    #expect(result.status == 0 && result.lines.contains("+uid: 9"), "\(result)")
+    #expect(result.output.contains("uid.9: unset -> 1") == (count <= 12), "\(result)")
   }
 }

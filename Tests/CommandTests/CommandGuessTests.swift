@@ -37,6 +37,9 @@ struct CommandGuessTests {
     ("report --output page.html", "report --html FILE"),
     ("doctor --node tres", "doctor tres"), ("restart --rolling --dry-run", "restart --dry-run"),
     ("rollback --to 3", "restore NUMBER"), ("get totem.token --runtime", "diff running"),
+    ("reset totem.token", "unset totem.token"), ("rotate-key", "key renew"),
+    ("link move 0 --to 10.1.0.0/24", "link move 0 --network 10.1.0.0/24"),
+    ("link rm 1 -n", "link remove 1 --dry-run"),
     ("link disable 0", "link set OTHER --priority PRIORITY"),
     ("link status", "link list"), ("link test", "doctor"), ("backup", "history"),
     ("pvecm expected 1", "quorum expected 1"), ("qdevice status", "qdevice show"),
@@ -56,6 +59,7 @@ struct CommandGuessTests {
     ("qdevice add qnetd --dry-run", "corosync-edit qdevice setup qnetd --dry-run\n"),
     ("node replace tres with cuatro", #""node add" for it"#),
     ("qdevice add qnetd --tls off", "corosync-edit qdevice setup qnetd --tls off\n"),
+    ("qdevice add qnetd --restart", "corosync-edit qdevice setup qnetd\n"),
     ("qdevice add qnetd --file a.conf", "--algorithm ffsplit for an even number"),
   ])
   func `a missing or extra argument gets the choices`(guess: String, choice: String) throws {
@@ -81,7 +85,8 @@ struct CommandGuessTests {
 
   @Test(
     arguments: [
-      ("confirm --all", nil), ("lint --force x", nil), ("status --fix", nil),
+      ("confirm --all", nil), ("restart -n", "--dry-run"), ("lint --force x", nil),
+      ("status --fix", nil),
       ("set totem.token 1 --dryrun", "--dry-run"), ("link add --subnet 10.1.0.0/24", "--network"),
     ] as [(String, String?)])
   func `only an option with the same meaning is suggested`(line: String, meant: String?) throws {

@@ -37,9 +37,9 @@ import Testing
   @Test func saysBeforehandThatCertificatesAreDeleted() throws {
     let bench = try CommandBench(Self.plain)
     let whole = try bench.run("qdevice", "remove", "--with-service", "--dry-run")
-    #expect(whole.errors.contains("its certificates deleted"), "\(whole)")
+    #expect(whole.output.contains("delete its certificates"), "\(whole)")
     let plain = try bench.run("qdevice", "remove", "--dry-run")
-    #expect(plain.status == 0 && !plain.errors.contains("deleted"), "\(plain)")
+    #expect(plain.status == 0 && !plain.output.contains("delete"), "\(plain)")
   }
 
   /// No daemon is asked, because a running daemon's device is not the one in this file.
@@ -81,7 +81,7 @@ import Testing
     #expect(try bench.text() == Self.raised(Self.plain))
     #expect(
       added.errors.contains("corosync-qdevice-net-certutil -Q -n demo q uno dos"), "\(added)")
-    #expect(added.errors.contains("left to do, on every node: systemctl enable"), "\(added)")
+    #expect(added.errors.contains("left to do, on every node:\n  systemctl enable"), "\(added)")
     let removed = try bench.run("qdevice", "remove", "-y")
     #expect(removed.status == 0, "\(removed)")
     #expect(
@@ -152,7 +152,7 @@ import Testing
     let result = try bench.run("qdevice", "add", "q", "--algorithm", "ffsplit", option)
     #expect(result.status == 0, "\(result)")
     let lines = result.errors.split(separator: "\n")
-    #expect(lines.first?.hasPrefix("first, on every node: ") == true, "\(result)")
-    #expect(lines.count { $0.hasPrefix("first, on one node: ") } == 1, "\(result)")
+    #expect(lines.first == "to do first, on every node:", "\(result)")
+    #expect(lines.count { $0 == "to do first, on one node:" } == 1, "\(result)")
   }
 }

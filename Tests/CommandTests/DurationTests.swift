@@ -32,6 +32,19 @@ import Testing
     #expect(try bench.text() == CommandBench.content)
   }
 
+  @Test(arguments: ["totem.token 1", "totem.token=10", "totem.join=60 totem.token=99"])
+  func `a token that must be meant as seconds is refused`(assignment: String) throws {
+    let bench = try CommandBench()
+    let result = try run("set \(assignment)", on: bench)
+    #expect(result.status == 1 && result.errors.contains(/did you mean \d+s\?/), "\(result)")
+    #expect(try bench.text() == CommandBench.content)
+  }
+
+  @Test(arguments: ["totem.token 99ms", "totem.token 100", "totem.join 60"])
+  func `other short times are left to the rules`(assignment: String) throws {
+    #expect(try !run("set \(assignment)", on: CommandBench()).errors.contains("did you mean"))
+  }
+
   @Test(arguments: [("90", 90), ("90s", 90), ("5m", 300), ("5min", 300), ("1.5m", 90)])
   func `--confirm-within takes the same units as --timeout`(text: String, count: Int) throws {
     #expect(try ChangeOptions.parse(["--confirm-within", text]).confirmWithin == count)

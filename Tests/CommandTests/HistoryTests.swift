@@ -127,10 +127,10 @@ import Testing
     #expect(byHand.errors.contains("  made without this program\n    totem.join: unset -> 60"))
   }
 
-  @Test func aRestoreShowsLinesOnlyIfCommentsChange() throws {
+  @Test func aRestoreShowsItsKeysAndItsLines() throws {
     let plain = try bench.run("restore", "last", "--yes")
     #expect(plain.errors.hasPrefix("undoing change 2: "), "\(plain)")
-    #expect(plain.lines.first?.hasPrefix("totem.token: 5000 -> 4000") == true, "\(plain)")
+    #expect(plain.output.contains("\n  totem.token: 5000 -> 4000"), "\(plain)")
     try CommandFile.write(Array("\(try bench.text())# mine\n".utf8), to: bench.live)
     let commented = try bench.run("restore", "last", "--yes")
     #expect(commented.output.contains("# mine"), "\(commented)")

@@ -22,9 +22,9 @@ import Testing
     let refused = try bench.runBare(arguments: ["set"] + typed + options)
     #expect(refused.status == 1, "\(refused)")
     #expect(refused.errors.contains("--force key-not-read"), "\(refused)")
-    let advice = try #require(
-      refused.errors.split(separator: "\n").first { $0.hasPrefix("you probably meant: ") })
-    let command = advice.dropFirst("you probably meant: ".count)
+    #expect(refused.errors.hasPrefix("error: "), "the file has no such line: \(refused)")
+    #expect(refused.errors.ranges(of: "hint: ").count == 1, "\(refused)")
+    let command = try #require(refused.errors.firstMatch(of: /hint: you probably meant: (.*)/)).1
     let followed = try CommandProcess.run(
       ["sh", "-c", String(command)], environment: bench.environmentWithProgram)
     let same = try bench.runBare(arguments: ["set"] + meant + options)

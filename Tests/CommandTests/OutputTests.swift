@@ -164,14 +164,6 @@ import Testing
     let refused = try bench.run("set", "totem.token", "abc", "-y", "--quiet")
     #expect(refused.errors.contains("error: "))
   }
-
-  @Test func showsAChangeOnceUnlessItsLinesAreAskedFor() throws {
-    let bench = try CommandBench()
-    let result = try bench.run("set", "totem.token", "5000", "-y")
-    #expect(result.lines.first == "totem.token: 3000 -> 5000 (applies on reload)", "\(result)")
-    let verbose = try bench.run("set", "totem.token", "6000", "-y", "--verbose")
-    #expect(verbose.lines.contains("+ 7:     token: 6000"), "\(verbose)")
-  }
 }
 
 @Suite struct DryRunTests {
@@ -182,9 +174,12 @@ import Testing
     #expect(result.status == 0, "\(result)")
     #expect(
       result.lines == [
-        "- 6:     config_version: 7", "- 7:     token: 3000", "+ 6:     config_version: 8",
-        "+ 7:     token: 5000", "totem.token: 3000 -> 5000 (applies on reload)",
-        "in effect: token 3000 ms -> 5000 ms", "dry run: nothing was written",
+        "change of \(bench.live):", "  totem.token: 3000 -> 5000 (applies on reload)",
+        "  in effect: token 3000 ms -> 5000 ms", "changed lines:", "@@ -3,8 +3,8 @@",
+        "     version: 2", "     cluster_name: demo", "     transport: knet",
+        "-    config_version: 7", "-    token: 3000", "+    config_version: 8", "+    token: 5000",
+        "     crypto_cipher: aes256", "     crypto_hash: sha256", " }",
+        "dry run: nothing was written",
       ])
     #expect(try bench.identity() == before)
     #expect(try bench.folder.names() == ["corosync.conf"])
@@ -193,12 +188,12 @@ import Testing
   @Test func saysWhatNeedsARestart() throws {
     let result = try CommandBench().run("set", "totem.netmtu", "1400", "--dry-run")
     #expect(result.status == 0)
-    #expect(
-      result.lines.dropLast().suffix(3) == [
-        "totem.netmtu: unset -> 1400 (needs a restart of corosync)",
-        "rolling restart of corosync: uno and dos; quorum is lost while uno or dos",
-        "  restarts",
-      ], "\(result)")
+    #expect(result.output.contains("unset -> 1400 (needs a restart of corosync)"), "\(result)")
+    let task = """
+      to do after the change, on a running cluster:
+        restart corosync on one node at a time; quorum is lost while uno or dos restarts
+      """
+    #expect(result.errors.contains(task), "\(result)")
   }
 
   @Test func printsTheResultToTheStandardOutput() throws {

@@ -1,22 +1,26 @@
+import CorosyncSafeEdit
 import Testing
 
 @testable import corosync_edit
 
 @Suite struct SkippedStepsTests {
-  private let job = ["stop", "copy", "start", "enable"]
+  private static let titles = ["stop", "copy", "start", "enable"]
 
-  @Test func `every gap in the numbers is filled, also at the end`() {
-    var steps = SkippedSteps()
-    #expect(steps.lines(before: 2, of: job) == ["step 1 of 4: stop (already done)"])
-    #expect(steps.lines(before: 3, of: job) == [])
-    #expect(steps.lines(before: 5, of: job) == ["step 4 of 4: enable (already done)"])
+  private func heading(_ number: Int, isUndone: Bool = false) -> StepHeading {
+    StepHeading(number: number, count: 4, title: Self.titles[number - 1], isUndone: isUndone)
   }
 
-  @Test(arguments: [2, 4]) func `the steps within a step are counted apart`(count: Int) {
-    let series = (1...count).map { "give vote \($0)" }
-    var steps = SkippedSteps()
-    #expect(steps.lines(before: 1, of: job) == [])
-    for number in 1...count { #expect(steps.lines(before: number, of: series) == []) }
-    #expect(steps.lines(before: 3, of: job) == ["step 2 of 4: copy (already done)"])
+  @Test func `every gap in the numbers is filled, also at the end`() {
+    var steps = SkippedSteps(of: ShownPlan.Steps(Self.titles))
+    #expect(steps.steps(before: heading(2)).map(\.description) == ["step 1 of 4: stop"])
+    #expect(steps.steps(before: heading(3)).isEmpty)
+    #expect(steps.remainingSteps(of: 4).map(\.description) == ["step 4 of 4: enable"])
+  }
+
+  @Test func `other steps and rollbacks skip nothing`() {
+    var steps = SkippedSteps(of: ShownPlan.Steps(Self.titles))
+    #expect(steps.steps(before: StepHeading(number: 2, count: 4, title: "give a vote")).isEmpty)
+    #expect(steps.steps(before: heading(2, isUndone: true)).isEmpty)
+    #expect(steps.steps(before: heading(3)).map(\.number) == [1, 2])
   }
 }

@@ -6,12 +6,12 @@ import Testing
   private static let stage = "waiting for link 1 to connect (UDP 5406)"
 
   @Test(arguments: [
-    (84, "step 1 of 4: add temporary links 1 and 2: "),
-    (79, "step 1 of 4: add temporary links 1...: "),
-    (60, "step 1 of 4: "), (45, ""), (0, ""),
+    (77, "  1/4 add temporary links 1 and 2: "),
+    (72, "  1/4 add temporary links 1...: "),
+    (53, "  1/4 "), (45, ""), (0, ""),
   ])
   func `the title gives way to the stage`(width: Int, start: String) {
-    let heading = StepHeading(place: "step 1 of 4", title: "add temporary links 1 and 2")
+    let heading = StepHeading(number: 1, count: 4, title: "add temporary links 1 and 2")
     #expect(heading.line(with: Self.stage, width: width) == start + Self.stage)
   }
 }

@@ -44,7 +44,7 @@ import Testing
     try terminal.expect("[y/N]")
     try terminal.type("y")
     #expect(try terminal.end() == 0)
-    for words in ["token: 3000", "lint warning"] {
+    for words in ["token: 3000 -> 5000", "changed lines", "lint warning"] {
       #expect(terminal.screen.ranges(of: words).count == 1, "\(terminal.screen)")
     }
   }
@@ -65,10 +65,10 @@ import Testing
     let terminal = try terminal("edit", editor: link)
     for start in ["arguments: /", "arguments: \(option)/"] {
       try terminal.expect(start)
-      try terminal.expect("[e/d/q]")
+      try terminal.expect("[e/d/q/r]")
       try terminal.type("e")
     }
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("[e/d/q/r]")
     try terminal.type("q")
     #expect(try terminal.end() == 1)
   }
@@ -77,13 +77,13 @@ import Testing
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
     try terminal.expect("error: value \"many\"")
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("[e/d/q/r]")
     try terminal.type("d")
-    try terminal.expect("- 7:     token: 3000")
-    try terminal.expect("+ 7:     token: many")
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("-    token: 3000")
+    try terminal.expect("+    token: many")
+    try terminal.expect("[e/d/q/r]")
     try terminal.type("what?")
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("[e/d/q/r]")
     #expect(try bench.identity() == before)
     try terminal.type("e")
     try terminal.expect("totem.token: 3000 -> 5000")
@@ -95,10 +95,18 @@ import Testing
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
   }
 
+  @Test func removesAFaultyCopyOnRequest() throws {
+    let terminal = try terminal("edit", editor: try editorInTwoSteps())
+    try terminal.expect("[e/d/q/r]")
+    try terminal.type("r")
+    #expect(try terminal.end() == 1 && !terminal.screen.contains("saved"), "\(terminal.screen)")
+    #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
+  }
+
   @Test func keepsAFaultyCopyOnRequest() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("[e/d/q/r]")
     try terminal.type("q")
     try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
     #expect(try terminal.end() == 1, "\(terminal.screen)")
@@ -237,7 +245,7 @@ import Testing
   @Test func namesTheCopyWhereCtrlCEndsItAtAQuestion() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
-    try terminal.expect("[e/d/q]")
+    try terminal.expect("[e/d/q/r]")
     try terminal.press(control: "c")
     try terminal.expect("nothing was written")
     try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
@@ -258,7 +266,7 @@ import Testing
     let kept = "an earlier edit is saved in: \(bench.state)/candidates/"
     #expect(try bench.run("recover").output.contains(kept))
     let status = try bench.run("status").output
-    #expect(status.contains(kept), "\(status)")
+    #expect(status.contains("an earlier edit is saved; to put it in place: "), "\(status)")
     let next = try terminal("edit")
     try next.expect(kept)
     try next.expect("[Y/n]")
@@ -268,14 +276,16 @@ import Testing
     #expect(try bench.run("get", "totem.token").output == "5000\n")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
     #expect(try bench.run("edit", environment: ["EDITOR": "sed -i s/5000/6000/"]).status == 1)
-    try follow("to remove it: ")
+    try follow("to remove it: ", in: "recover")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
   }
 
-  /// Runs the command that the status advises.
-  private func follow(_ advice: String, with option: String = "") throws {
-    let status = try bench.run("status").output
-    let command = try #require(status.split(separator: advice).dropFirst().first)
+  /// Runs the command that another one advises.
+  private func follow(_ advice: String, in adviser: String = "status", with option: String = "")
+    throws
+  {
+    let output = try bench.run(adviser).output
+    let command = try #require(output.split(separator: advice).dropFirst().first)
     let result = try CommandProcess.run(
       ["sh", "-c", "\(command.prefix { $0 != "\n" }) \(option)"],
       environment: bench.environmentWithProgram)

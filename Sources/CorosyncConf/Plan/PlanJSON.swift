@@ -1,8 +1,8 @@
 /// The effects of a change on a running cluster as JSON.
 extension JSONObject {
   /// Describes a plan; `steps` are the titles of the steps that are needed if one reload can't make
-  /// the change.
-  package init(_ plan: Plan, steps: [String]) {
+  /// the change. `needsRestart` is false if the daemons are known to run with the new values.
+  package init(_ plan: Plan, steps: [String], needsRestart: Bool = true) {
     let quorum: JSONObject = [
       "before": JSONObject(plan.quorum.before, members: plan.memberVotes?.before),
       "after": JSONObject(plan.quorum.after, members: plan.memberVotes?.after),
@@ -16,7 +16,8 @@ extension JSONObject {
     }
     self = [
       "refused": plan.isRefused, "differences": plan.items.map { JSONObject($0) },
-      "restart": restart, "deviceRestart": plan.deviceRestart.map { JSONObject($0) },
+      "restart": needsRestart ? restart : nil,
+      "deviceRestart": plan.deviceRestart.map { JSONObject($0) },
       "quorum": quorum, "steps": steps,
     ]
   }

@@ -18,6 +18,9 @@ public struct PlanText: Sendable {
   /// The added links whose addresses the caller shows; only their settings are listed here.
   package var linksShownElsewhere: Set<LinkNumber> = []
 
+  /// The keys that return to the value with which their daemon still runs.
+  package var keysInEffect: Set<String> = []
+
   /// Creates the text of a plan; `old` and `new` are the configurations that it was made from.
   public init(_ plan: Plan, from old: Configuration, to new: Configuration, width: Int = 80) {
     self.plan = plan
@@ -37,8 +40,11 @@ public struct PlanText: Sendable {
   /// The effect on the votes, in lines; empty if there is none.
   package var votes: [String] { quorum.flatMap { $0.wrapped(width) } }
 
-  /// The effects on the token timeout and on the votes, which no changed line shows.
-  package var derivedChanges: [String] { (derived + quorum).flatMap { $0.wrapped(width) } }
+  /// The changed keys, nodes and links with their effects, the most dangerous first.
+  package var changedItems: [String] { items }
+
+  /// The effect on the token timeout, which no changed line shows; empty if there is none.
+  package var derivedChanges: [String] { derived }
 
   /// The changes as facts, such as `link 1 added`, without their effects.
   package var differences: [String] {
@@ -57,7 +63,8 @@ public struct PlanText: Sendable {
     return items.flatMap { item -> [String] in
       let action = text(of: item, as: .action)
       let isAboutReload = [.refused, .harmful, .halfApplied, .live].contains(item.effect)
-      return (isAboutReload ? action : "\(action) (\(word(for: item.effect)))").wrapped(width)
+      return (isAboutReload ? action : "\(action) (\(word(for: shownEffect(of: item))))")
+        .wrapped(width)
     }
   }
 
@@ -128,12 +135,17 @@ extension PlanText {
     for effect in ChangeEffect.allCases {
       let items = listedItems.filter { $0.effect == effect }
       lines += items.prefix(Self.listLimit).map { item in
-        "\(text(of: item, as: .action)) (\(word(for: effect)))"
+        "\(text(of: item, as: .action)) (\(word(for: shownEffect(of: item))))"
       }
       let rest = items.count - Self.listLimit
       if rest > 0 { lines.append("and \(rest) more (\(word(for: effect)))") }
     }
     return lines
+  }
+
+  private func shownEffect(of item: Plan.Item) -> ChangeEffect {
+    let isInEffect = item.steps.allSatisfy { keysInEffect.contains($0.change.key.description) }
+    return isInEffect ? .alreadyInEffect : item.effect
   }
 
   private func word(for effect: ChangeEffect) -> String {
@@ -258,8 +270,17 @@ extension PlanText {
   }
 
   private var quorum: [String] {
-    guard !plan.quorum.isEmpty else { return [] }
-    var (before, after) = plan.quorum.lines
+    guard let (before, after) = quorumStates else { return [] }
+    var lines = ["quorum before: \(before)", "quorum after:  \(after)"]
+    if let warning = plan.quorum.warning { lines.append("warning: \(warning)") }
+    return lines
+  }
+
+  /// The votes and the failures that the cluster survives; nil if there is nothing to say.
+  package var quorumStates: (before: String, after: String)? {
+    guard !plan.quorum.isEmpty else { return nil }
+    var before = plan.quorum.before.description
+    var after = plan.quorum.after.description
     if let votes = plan.memberVotes {
       let added = new.nodeIDs.subtracting(old.nodeIDs).count
       if added > 0, plan.quorum.after.isVoting, plan.quorum.after.survivesSomeNode {
@@ -268,9 +289,7 @@ extension PlanText {
       before += " (\(counted(votes.before, "vote")) online)"
       after += " (\(counted(votes.after, "vote")) online)"
     }
-    var lines = [before, after]
-    if let warning = plan.quorum.warning { lines.append("warning: \(warning)") }
-    return lines
+    return (before, after)
   }
 }
 

@@ -7,7 +7,7 @@ package struct UnifiedDiff {
   private let header: String
 
   /// Compares the contents; `remark` follows the path of the new one.
-  package init(from old: [UInt8], to new: [UInt8], path: String, remark: String = "") {
+  package init(from old: [UInt8], to new: [UInt8], path: String = "", remark: String = "") {
     difference = LineDifference(from: old, to: new, keepingLineFeeds: true)
     let name = Self.quoted(path)
     header = "--- \(name)\n+++ \(name)\(remark)\n"
@@ -19,6 +19,12 @@ package struct UnifiedDiff {
   package func bytes(escaping: Bool) -> [UInt8] {
     let body = hunks.flatMap { bytes(of: $0, escaping: escaping) }
     return body.isEmpty ? [] : Array(header.utf8) + body
+  }
+
+  /// The hunks for a terminal, without the names of the files; empty for equal contents.
+  package var lines: [String] {
+    hunks.flatMap { bytes(of: $0, escaping: true) }.split(separator: .lineFeed)
+      .map { String(decoding: $0, as: UTF8.self) }
   }
 
   private var hunks: [ArraySlice<LineDifference.Row>] {

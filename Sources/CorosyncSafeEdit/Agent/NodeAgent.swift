@@ -178,6 +178,8 @@ package final class NodeAgent {
         of: cluster, release: live.release(), within: LocalDaemonProcess.askLimit)
       return .runningKeys(
         Data(running.keys.document.bytes), isDamaged: running.isDamaged, observed: running.observed)
+    case .sendPendingRestarts: return .output(try JSONEncoder().encode(editor().pendingRestarts()))
+    case .recordSettingsInUse: try editor().recordSettingsInUse()
     case .replaceEdit(let edit, let bytes, let allowsHardLinks):
       let lock = try store.lock()
       defer { lock.release() }

@@ -9,13 +9,20 @@ package struct ConfirmedObserver: EditObserver {
   var isInterruptible = true
   var hiding: Set<Notification> = []
 
+  /// True if the base observer is shown the plans of the work, which it has not seen yet.
+  var showsPlans = false
+
   /// Returns false to pause a series before a step.
   var allowsStep: @Sendable (SeriesStep) -> Bool = { _ in true }
 
   package var interruption: String? { isInterruptible ? base.interruption : nil }
 
-  package func confirm(_ edit: PreparedEdit) -> Bool { true }
-  package func confirm(_ migration: PreparedMigration) -> Bool { true }
+  package func confirm(_ edit: PreparedEdit) -> Bool {
+    show(edit)
+    return true
+  }
+
+  package func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
   package func goOn(with step: SeriesStep) -> Bool { allowsStep(step) }
   package func willWrite() { if !hiding.contains(.willWrite) { base.willWrite() } }
   package func report(_ event: EditEvent) { if !hides(event) { base.report(event) } }
@@ -41,6 +48,15 @@ extension ConfirmedObserver: WaitObserver {
 
   package func willAwaitConfirmation(of step: EditOutcome) {
     baseOfWaits?.willAwaitConfirmation(of: step)
+  }
+}
+
+extension ConfirmedObserver: PlanObserver {
+  package func show(_ edit: PreparedEdit) { if showsPlans { base.ofPlans?.show(edit) } }
+  package func show(_ plan: ShownPlan) { if showsPlans { base.ofPlans?.show(plan) } }
+
+  package func didEnd(_ step: SeriesStep, succeeded: Bool) {
+    if !hiding.contains(.step) { base.ofPlans?.didEnd(step, succeeded: succeeded) }
   }
 }
 

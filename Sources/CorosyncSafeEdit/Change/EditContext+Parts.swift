@@ -42,6 +42,8 @@ extension EditContext {
     FileToClusterComparison(localNode: localNode, copies: copies(), keys: keyFiles)
   }
 
+  var restartForecast: RestartForecast { RestartForecast(localNode: localNode, members: members) }
+
   var otherNodesPreflight: OtherNodesPreflight {
     OtherNodesPreflight(
       localNode: localNode, copies: copies(), keys: keyFiles, hazardRules: options.hazardRules,

@@ -77,7 +77,7 @@ extension SafeEditor {
   ///   would load different files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     context.awaitOwnPmxcfs()
-    return try ReloadWithoutChange(context: context).run()
+    return try ReloadWithoutChange(context: context).run(showingPlan: true)
   }
 }
 

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 
 extension Configuration {
   /// The keys that decide how the traffic is encrypted.
@@ -15,6 +15,11 @@ extension Configuration {
   /// Returns the differences from this configuration to another for people, one clause each.
   func describedChanges(to new: Configuration) -> [String] {
     PlanText(Plan(from: self, to: new), from: self, to: new, width: .max).differences
+  }
+
+  /// Returns the labels of those of the nodes that the file has, in the order of their nodeids.
+  package func labels(of ids: Set<NodeID>) -> [String] {
+    ids.sorted().compactMap { node($0)?.label }
   }
 
   /// True if an encryption setting has another value in `other`.

@@ -91,8 +91,11 @@ package enum DevicePreflight {
   private static func wayToRemove(_ option: String) -> String {
     guard option == "auto_tie_breaker", SBDSettings(in: WorkloadFileReader())?.hasDisk == false
     else { return "remove quorum.\(option), then do a rolling restart of corosync" }
+    let commands = ShellCommand(inOrder: [
+      "corosync-edit unset \("quorum.\(option)") --force \(RuleID.sbdNeedsTieBreaker)",
+      "corosync-edit restart --all",
+    ])
     return "without it, diskless SBD resets all nodes in an even split, so add the device right "
-      + "after this: corosync-edit unset quorum.\(option) --force \(RuleID.sbdNeedsTieBreaker) && "
-      + "corosync-edit restart --all"
+      + "after this: \(here: commands)"
   }
 }

@@ -63,6 +63,17 @@ package struct DeviceSettingsToShow: Encodable {
     }
   }
 
+  /// Returns the paths of the keys in which the running corosync-qdevice differs from the file.
+  func pathsOfDifferences(from status: DeviceStatus) -> [String] {
+    differences(from: status).map { difference in
+      switch difference.key {
+      case "timeout", "sync_timeout": "quorum.device.\(difference.key)"
+      case "heuristics": "quorum.device.heuristics.mode"
+      default: "quorum.device.net.\(difference.key)"
+      }
+    }.sorted()
+  }
+
   /// Converts a value such as `yes` or `0` to its spelling in corosync-qdevice(8): `on` or `off`.
   private static func plain(_ word: String) -> String {
     switch word.lowercased() {

@@ -15,8 +15,12 @@ package struct ExpectedVotesPreflight {
   /// The number of needed votes afterwards, as votequorum stores it in 8 bits.
   let shownQuorum: UInt32
 
+  package let plan: ShownPlan
+
   /// The consequences that the change has even if there are no objections, one clause each.
-  package let risks: [String]
+  package var risks: [String] {
+    plan.changes + plan.effects.map(\.text) + plan.warnings.map(\.message) + plan.notes
+  }
 
   /// `manager` names the program that starts the workloads of absent nodes; nil if there is none.
   init(
@@ -50,7 +54,7 @@ package struct ExpectedVotesPreflight {
       (refusal.map { [Objection(message: $0)] } ?? [])
       + Self.objections(
         ofAbsentFrom: members, settings, manager: status.isQuorate ? nil : manager)
-    risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
+    plan = Self.plan(votes, needed: needed, away: away.map { names.name($0) }, status)
   }
 
   /// Returns the objections for the nodes that are not members; `--force` overrides all of them.
@@ -119,26 +123,29 @@ package struct ExpectedVotesPreflight {
     return (split.prefix(1) + alone.prefix(1)).first { !$0.quorate.isEmpty }
   }
 
-  private static func risks(
+  private static func plan(
     _ votes: UInt32, needed: UInt32, away: [String], _ status: QuorumStatus
-  ) -> [String] {
-    var risks = [
+  ) -> ShownPlan {
+    var plan = ShownPlan()
+    plan.heading = "change of the running cluster"
+    plan.changes = [
       "expected votes: \(status.highestExpectedVotes) -> \(votes); needed: \(status.quorum) -> \(needed)"
     ]
     if !status.isQuorate && needed <= status.totalVotes {
-      risks.append(
-        "this partition becomes quorate, and services that wait for quorum start immediately")
+      let text =
+        "this partition becomes quorate, and services that wait for quorum start immediately"
+      plan.effects = [ShownPlan.Effect("quorum", text)]
     }
     if !away.isEmpty {
-      risks.append(
+      plan.warn([
         "\(away.joined(separator: ", ")) must be powered off, or both partitions write to the "
           + "same data and corrupt it"
-      )
+      ])
     }
-    risks.append(
+    plan.notes = [
       "this lasts until the next reload, even if nodes join, and does not change the file"
-    )
-    return risks
+    ]
+    return plan
   }
 }
 

@@ -19,7 +19,7 @@ public struct Verification: Sendable, Hashable {
     case deviceSilent(ClusterState.DeviceVote)
     /// A key of the daemon's map differs from the file.
     case keyDiffers(CmapKey)
-    /// The daemon will read the file's value of a key only when it starts again.
+    /// corosync or corosync-qdevice will read the file's value of a key only when it starts again.
     case keyWaits(CmapKey)
     /// The daemon's map has a key that the file does not have.
     case keyNotInFile(CmapKey)
@@ -137,9 +137,7 @@ extension Verification.Failure {
         + "show\""
     case .keyDiffers(let key):
       "the running value of \"\(name(key))\" differs from the file"
-    case .keyWaits(let key):
-      "\"\(name(key))\" takes effect only after a restart; run \"corosync-edit restart "
-        + "--if-needed\""
+    case .keyWaits(let key): "\"\(name(key))\" takes effect only after a restart"
     case .keyNotInFile(let key):
       "\"\(name(key))\" is set in the running corosync, but not in the file"
     case .pingsDiffer(let link):

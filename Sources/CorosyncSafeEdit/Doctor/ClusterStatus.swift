@@ -15,8 +15,14 @@ package struct ClusterStatus {
   /// The reason why no corosync runs here; nil if one does, or if that was not checked.
   package private(set) var joinCheck: JoinFailureReasons?
 
-  /// The members that were asked, and whose corosync needs a restart to use the file.
+  /// The members that were asked, and whose daemons need a restart to use the file.
   package private(set) var restartNeeded: [String] = []
+
+  /// The keys that wait for a restart on those members; an earlier release does not tell them.
+  package private(set) var pendingRestarts: [(node: String, keys: PendingKeys)] = []
+
+  /// The members that may need a restart too, but were not asked or did not answer.
+  package private(set) var unknownRestarts: [String] = []
 
   /// The programs that run on top of this node's corosync, in a few words each.
   package let workloads: [String]
@@ -35,20 +41,19 @@ package struct ClusterStatus {
 
   /// Collects the status with the editor of the cluster's file.
   ///
-  /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
-  /// why no corosync runs here.
+  /// `asksMembers` asks the other members for their states. `investigates` looks for the reason
+  /// why no corosync runs here, and for the members that need a restart like this one.
   package init(
     of cluster: FileWithClusterState, by editor: SafeEditor, workloads: () -> Workloads,
-    asksMembers: Bool, explainsStop: Bool
+    asksMembers: Bool, investigates: Bool
   ) throws(SafeEditError) {
     self.cluster = cluster
     running = cluster.state.map { RunningCluster($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
     self.workloads = running == nil ? [] : workloads().descriptions
-    if let own = cluster.configuration.node(cluster.state?.localNode),
-      try editor.pendingRestart() != nil
-    {
-      restartNeeded = [own.label]
+    let ownKeys = try editor.pendingRestarts().keys
+    if let own = cluster.configuration.node(cluster.state?.localNode), !ownKeys.isEmpty {
+      pendingRestarts = [(own.label, ownKeys)]
     }
     // The rest of the status stands even if the running file can't be established.
     let content = running == nil ? nil : try? editor.silentFinder.ownContent()
@@ -58,7 +63,7 @@ package struct ClusterStatus {
     if let loaded = content?.file {
       // A change of ours can leave another encryption waiting for a restart, but no other addresses.
       let keepsAddresses = loaded.links(movedIn: cluster.configuration).isEmpty
-      let isRestartIntended = !restartNeeded.isEmpty && keepsAddresses
+      let isRestartIntended = !ownKeys.corosync.isEmpty && keepsAddresses
       if !isRestartIntended {
         restartWarning = RestartWarning.text(for: cluster.configuration, running: loaded)
       }
@@ -70,17 +75,36 @@ package struct ClusterStatus {
         of: QuorumSettings(cluster.configuration))
       self.cluster.runningVotes = votes
     }
+    var reportedRestarts: [String] = []
     if asksMembers {
       let (others, missing) = try editor.otherNodes()
       if others.contains(where: { $0.sight?.hasTwoNode == false }) {
         self.cluster.runningVotes?.disregardTwoNode()
       }
-      restartNeeded += others.filter { $0.sight?.needsRestart == true }.map(\.label)
+      reportedRestarts = others.filter { $0.sight?.needsRestart == true }.map(\.label)
       let file = try rethrowing(editor.store.read()).bytes
       nodes =
         others.map { ClusterSeenByNode($0, besides: file) } + missing.map { ClusterSeenByNode($0) }
     }
-    if explainsStop, running == nil { joinCheck = try editor.joinCheck() }
+    restartNeeded = pendingRestarts.map(\.node) + reportedRestarts
+    let othersLikelyNeedRestart = investigates && !ownKeys.isEmpty
+    if let state = cluster.state, othersLikelyNeedRestart || !reportedRestarts.isEmpty {
+      addPendingRestarts(ofOthersIn: state, editor.context.members)
+    }
+    if investigates, running == nil { joinCheck = try editor.joinCheck() }
+  }
+
+  private mutating func addPendingRestarts(
+    ofOthersIn state: ClusterState, _ members: OtherMemberReader
+  ) {
+    for (node, restarts) in members.pendingRestartsOfOthers(in: state, of: cluster.configuration) {
+      guard let keys = restarts?.keys else {
+        unknownRestarts.append(node)
+        continue
+      }
+      if !keys.isEmpty { pendingRestarts.append((node, keys)) }
+    }
+    restartNeeded = (pendingRestarts.map(\.node) + restartNeeded).uniqued()
   }
 
   package var transport: String { cluster.configuration.totem.transportName?.value ?? "knet" }

@@ -57,7 +57,7 @@ public struct VerifyReport: Sendable, Encodable {
   /// True if there are no ``problems``.
   public var isVerified: Bool { problems.isEmpty }
 
-  /// The members that were asked, and whose corosync needs a restart to use the file.
+  /// The members that were asked, and whose corosync or corosync-qdevice needs a restart.
   public var restartNeeded: [String] {
     let labels = others.filter { $0.sight?.needsRestart == true }.map(\.label)
     guard running.needsRestart else { return labels }

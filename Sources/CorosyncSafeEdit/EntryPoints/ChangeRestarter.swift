@@ -33,11 +33,12 @@ struct ChangeRestarter {
     if plan.phases == [.stopAll] {
       let job = try runner.prepare(.restart(with: plan.edit))
       plan.edit = job.edit ?? plan.edit
-      plan.edit.restartNotes = job.notes
+      plan.edit.restart = job.shownPlan
       return job
     }
     if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
-      plan.edit.restartNotes = try runner.prepare(.restart(after: plan.edit)).notes
+      let job = try runner.prepare(.restart(after: plan.edit))
+      if job.hasWork { plan.edit.restart = job.shownPlan }
     }
     return nil
   }
@@ -56,9 +57,9 @@ struct ChangeRestarter {
       let restart = checkedJob.map { run($0) } ?? runConfirmed(.restart(with: plan.edit))
       return ChangeOutcome(restart: restart)
     case .restart where isDryRun:
-      let restart = run(.restart(after: plan.edit), asks: plan.edit.restartNotes.isEmpty)
+      let restart = run(.restart(after: plan.edit), asks: plan.edit.restart == nil)
       return ChangeOutcome(file: file, restart: restart)
-    case .restart: return restartIfNeeded(after: file, asks: plan.edit.restartNotes.isEmpty)
+    case .restart: return restartIfNeeded(after: file, asks: plan.edit.restart == nil)
     default: return ChangeOutcome(file: file)
     }
   }
@@ -72,8 +73,10 @@ struct ChangeRestarter {
   /// Shows a job and runs it; `asks` is false if the user has agreed to it along with the change.
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     runConfirmed(job) { prepared in
-      let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes, wasAnnounced: !asks)
-      return !prepared.hasWork || runner.observer.confirmRestart(restart)
+      guard prepared.hasWork else { return true }
+      let restart = PreparedRestart(
+        edit: prepared.edit, plan: prepared.shownPlan, wasAnnounced: !asks)
+      return runner.observer.confirmRestart(restart)
     }
   }
 

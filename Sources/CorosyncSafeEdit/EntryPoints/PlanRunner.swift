@@ -62,12 +62,17 @@ struct PlanRunner: UsesEditContext {
 extension PlanRunner: PlanSupervisor {
   mutating func check(_ plan: inout ChangePlan) -> ChangeOutcome? {
     do {
+      if plan.changesFile, plan.edit.state != nil, plan.edit.pendingKeys == nil {
+        plan.edit.pendingKeys = context.restartForecast.keys(after: plan.edit)
+      }
       checkedRestart = try restarter?.check(&plan)
       return nil
     } catch {
       return ChangeOutcome(restart: .refused(error))
     }
   }
+
+  func showWithoutAsking(_ plan: ChangePlan) { observer.ofPlans?.show(plan.edit) }
 
   mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> ChangeOutcome? {
     if isConfirmedAlready(plan) || userConfirms(plan) {
@@ -87,7 +92,7 @@ extension PlanRunner: PlanSupervisor {
   private func isConfirmedAlready(_ plan: ChangePlan) -> Bool {
     guard let confirmed, case .operations = request.content else { return false }
     return plan.nodes == confirmed.nodes && plan.edit.replacedEdits.isEmpty
-      && plan.edit.restartNotes == confirmed.edit.restartNotes
+      && plan.edit.restart == confirmed.edit.restart
       && plan.edit.delivery == confirmed.edit.delivery
   }
 
@@ -95,7 +100,7 @@ extension PlanRunner: PlanSupervisor {
     let edit = plan.edit
     if plan.phases.contains(.stopAll) {
       return observer.confirmRestart(
-        PreparedRestart(edit: edit, notes: edit.restartNotes, wasAnnounced: false))
+        PreparedRestart(edit: edit, plan: edit.restart ?? ShownPlan(), wasAnnounced: false))
     }
     if let migration = plan.linkSteps {
       return observer.confirm(PreparedMigration(edit: edit, migration: migration))

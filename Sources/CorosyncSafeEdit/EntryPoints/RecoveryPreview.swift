@@ -16,16 +16,21 @@ package struct RecoveryPreview: Sendable {
   package let changes: [JournalEntry]
   package private(set) var series: Series?
 
+  /// The plans for the changes and for the series; empty if nothing is unfinished.
+  package private(set) var plans: [ShownPlan] = []
+
   init(going direction: SeriesDirection, with editor: SafeEditor) throws(SafeEditError) {
     changes = try rethrowing(editor.openEntries())
     for change in changes { try Self.requireInterrupted(change, going: direction, with: editor) }
+    if !changes.isEmpty { plans.append(editor.planToRecover(changes, going: direction)) }
     guard let open = try editor.openSeries().first else { return }
     if let node = try editor.context.seriesRecords.nodeAtWork(on: open) {
       throw .seriesElsewhere(open, node: node)
     }
     if try rethrowing(editor.store.journal.isHeldByLivingProcess(open)) { throw .seriesBusy(open) }
     let titles = open.plan.titles
-    let steps = try editor.position(in: open).map { position in
+    let position = try editor.position(in: open)
+    let steps = position.map { position in
       let all = titles.indices.map {
         SeriesStep(number: $0 + 1, of: titles, isUndone: direction == .back)
       }
@@ -34,6 +39,7 @@ package struct RecoveryPreview: Sendable {
     }
     if steps != nil, direction != .stay, editor.cluster == nil { throw .seriesNeedsCluster(open) }
     series = Series(purpose: open.plan.purpose, steps: steps)
+    plans.append(editor.planToResume(open, at: position, going: direction))
   }
 
   /// Throws if a change is in progress, or waits for a confirmation or for offline nodes.

@@ -6,6 +6,9 @@ package protocol RecoveryCaller {
   /// Returns the runner for an unfinished job, which needs no configuration file.
   mutating func makeJobRunner() throws -> JobRunner
 
+  /// Called before an unfinished job is taken up.
+  mutating func willResume(_ job: PreparedJob) throws
+
   /// Returns the editor for all other unfinished work.
   mutating func makeEditor() throws -> SafeEditor
 
@@ -56,7 +59,9 @@ package struct RecoveryRunner {
     var outcome = RecoveryOutcome()
     if hasJob {
       guard reachesOtherNodes else { throw Refusal.needsAllNodes }
-      outcome.job = try caller.makeJobRunner().resume(direction)
+      let job = try caller.makeJobRunner().prepareResumption(direction)
+      if let job { try caller.willResume(job) }
+      outcome.job = try job?.run()
       return outcome
     }
 
@@ -76,6 +81,9 @@ package struct RecoveryRunner {
     if editor.options.isDryRun {
       outcome.preview = try RecoveryPreview(going: direction, with: editor)
       return outcome
+    }
+    if let open = try? editor.openEntries(), !open.isEmpty {
+      editor.observer.ofPlans?.show(editor.planToRecover(open, going: direction))
     }
     outcome.changes = try editor.recover(isKeeping: direction == .stay)
     let series = try editor.openSeries().first

@@ -13,7 +13,7 @@ extension SafeEditor {
     var options = options
     options.forced.formUnion(record.forced.union([ReloadPause.waiver, LinkPreflight.waiver]))
     // The user has agreed to the move in the command that was interrupted.
-    let confirmed = ConfirmedObserver(base: observer) { observer.goOn(with: $0) }
+    let confirmed = ConfirmedObserver(base: observer, showsPlans: true) { observer.goOn(with: $0) }
     let context = context.forNewChange(as: .command, options: options).with(observer: confirmed)
     let request = EditRequest(
       .candidate(Array(move.wanted), base: nil), command: record.command, user: geteuid())

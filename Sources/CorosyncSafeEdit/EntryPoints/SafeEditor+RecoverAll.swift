@@ -42,6 +42,7 @@ private struct LibraryCaller: RecoveryCaller {
         observer: editor.observer))
   }
 
+  func willResume(_ job: PreparedJob) {}
   func makeEditor() -> SafeEditor { editor }
   func willBegin(_ stage: RecoveryRunner.Stage) {}
   func didRecover(_ changes: [Recovery], leaving series: ChangeSeries?) {}

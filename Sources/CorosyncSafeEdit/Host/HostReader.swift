@@ -1,4 +1,5 @@
 public import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -25,6 +26,9 @@ public struct HostReader: Sendable {
 
   /// Returns the time since 1970 at which the daemon started; nil if that is not known.
   var daemonStart: @Sendable () -> Duration? = { nil }
+
+  /// Returns the status of corosync-qdevice; nil if it is not running, or can't be asked.
+  var deviceStatus: @Sendable () -> DeviceStatus? = { nil }
 
   /// Returns true unless a file is known to be as it was when the daemon started.
   var hasChangedSinceDaemonStart: @Sendable (_ path: String) -> Bool = { _ in true }
@@ -107,6 +111,7 @@ extension HostReader {
         return machine
       },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
+      deviceStatus: { try? QdeviceStatusReader.status() },
       hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
       knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
       isVolatile: { VolatilePathCheck().isVolatile($0) },

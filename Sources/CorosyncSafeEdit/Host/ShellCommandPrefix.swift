@@ -21,11 +21,12 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
       .string
   )
 
-  /// The subcommands that appear in advice and take `--ssh`.
-  static let commandsWithSSH = [
-    "apply", "confirm", "convert", "doctor", "edit", "key renew", "link move", "node add",
-    "node remove", "node rename", "node replace", "qdevice remove", "qdevice set", "qdevice setup",
-    "recover", "reload", "restart", "rollback", "set", "status", "sync", "verify",
+  /// The subcommands that take `--ssh`.
+  package static let commandsWithSSH = [
+    "apply", "confirm", "convert", "create", "doctor", "edit", "key renew", "link add", "link move",
+    "link remove", "link set", "node add", "node remove", "node rename", "node replace",
+    "qdevice add", "qdevice remove", "qdevice set", "qdevice setup", "quorum set", "recover",
+    "reload", "restart", "restore", "rollback", "set", "status", "sync", "unset", "verify",
   ]
 
   private static let givenTargets = Mutex<[String: SSHTarget]>([:])

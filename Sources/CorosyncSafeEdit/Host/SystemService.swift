@@ -35,7 +35,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   package let name: String
 
   package static let corosync = SystemService("corosync")
-  static let device = SystemService("corosync-qdevice")
+  package static let device = SystemService("corosync-qdevice")
   static let pacemaker = SystemService("pacemaker")
 
   /// corosync and the services that need it, in the order in which they are stopped.

@@ -99,7 +99,7 @@ extension JoinClusterJob {
     let operations: [any EditOperation] = live.hasNode(name, at: places) ? [] : removal + [addition]
     var plan = try plan(joining: name, to: live, state, by: operations, context)
     let moved = operations.count > 1 ? "; its node is removed and added again" : ""
-    plan.notes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
+    plan.shown.changes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
     return plan
   }
 
@@ -185,22 +185,25 @@ extension JoinClusterJob {
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: ServiceStatesBeforeJob(stopping: states))
     try context.refuse(job.objections(to: states, joining: cluster, context))
-    var notes: [String] = []
+    var shown = ShownPlan()
     for (participant, state) in states {
       let name = participant.name
       if state.runs(cluster) { continue }
       if state.isRunning {
-        notes.append("\(escaped(name)) runs \(state.clusterText), which will be stopped first")
+        shown.notes.append(
+          "\(escaped(name)) runs \(state.clusterText), which will be stopped first")
       }
       if state.runs(as: participant, of: cluster) { job.runsAsNewNode = true }
-      if state.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
+      if state.pacemaker != nil { shown.notes.append(PacemakerFacts.announcement(for: name)) }
     }
     let members = try context.states(of: context.members, services: ServicesAtBoot.candidates)
     let boot = newcomer == nil ? nil : ServicesAtBoot(for: states, like: members)
     job.servicesAtBoot = boot?.services
     let names = list(context.outsiders.map { escaped($0.name) })
-    let start = boot?.services.contains(.corosync) == false ? "started" : "enabled and started"
-    notes.append("\(names) will get the file and the key, and corosync will be \(start) there")
+    shown.changes.append("\(names): install the file and the key")
+    if boot?.services.contains(.corosync) != false {
+      shown.changes.append("\(names): enable corosync at boot")
+    }
     let isCarried = members.contains { $0.state[.pacemaker].isRunning }
     // In a new cluster, the job only starts again what it has stopped.
     let wanted = states.filter { newcomer == nil ? $0.state[.pacemaker].isRunning : isCarried }
@@ -208,19 +211,19 @@ extension JoinClusterJob {
       let name = escaped(machine.name)
       if state[.pacemaker].isInstalled {
         job.pacemakers = (job.pacemakers ?? []) + [machine.name]
-        notes.append("Pacemaker will be started on \(name), with the cluster's key")
+        shown.changes.append("\(name): install the cluster's key for Pacemaker")
       } else {
-        notes.append("warning: the members run Pacemaker, but it is not installed on \(name)")
+        shown.warn(["the members run Pacemaker, but it is not installed on \(name)"])
       }
     }
-    notes += states.compactMap { boot?.note(for: $0) }
+    shown.notes += states.compactMap { boot?.note(for: $0) }
     let enablesPacemaker = boot?.services.contains(.pacemaker) == true
     try context.requireSBD(
       on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))
     if let file = documents.last.map({ Configuration($0) }) {
-      notes += weaknessesOfNewMachines(in: file, context).map { "warning: \($0.message)" }
+      shown.warn(weaknessesOfNewMachines(in: file, context).map(\.message))
     }
-    return JobPlan(job: job, notes: notes)
+    return JobPlan(job: job, shown: shown)
   }
 
   private static func weaknessesOfNewMachines(in file: Configuration, _ context: JobContext)
@@ -240,7 +243,7 @@ extension AddNode {
   package var refusalAsKnown: EditError {
     .refused(
       "\(escaped(name)) is already a node of this cluster",
-      instead: "for a reinstalled or new machine: \(command: "corosync-edit node replace \(name)")")
+      instead: "for a reinstalled or new machine: \(here: "corosync-edit node replace \(name)")")
   }
 }
 

@@ -167,6 +167,12 @@ private struct StopServicesOnNewcomers: JobStep {
     }
   }
 
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    let names = ((try? running(context))?.map(\.machine) ?? context.outsiders).namesByNodeID
+    return job.former.effects(.stop, of: SystemService.stack.reversed(), on: names)
+      + job.former.effectsOnDependents(.restart, on: names)
+  }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try running(context).isEmpty }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -233,6 +239,10 @@ private struct SendFilesToNewcomers: JobStep {
 private struct StartCorosync: JobStep {
   let title = "start corosync, and wait until all nodes have joined"
 
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    SystemService.corosync.effects(.start, on: context.outsiders.namesByNodeID)
+  }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.missingMembers(on: context.outsiders, of: context.machines).isEmpty
   }
@@ -247,6 +257,10 @@ private struct StartCorosync: JobStep {
 private struct StartPacemaker: JobStep {
   let machines: (JobContext) -> [Participant]
   let title = "start Pacemaker with the cluster's key, and wait until it is online"
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    SystemService.pacemaker.effects(.start, on: machines(context).namesByNodeID)
+  }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.offlinePacemakers(on: machines(context)).isEmpty

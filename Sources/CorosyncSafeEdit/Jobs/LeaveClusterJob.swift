@@ -105,18 +105,13 @@ extension LeaveClusterJob {
       former: ServiceStatesBeforeJob(stopping: states),
       putsFilesAside: puttingFilesAside,
       hasPacemaker: preflight.hasPacemaker)
-    let stop =
-      if job.hasPacemaker {
-        "resources will be moved off \(job.nodes), then Pacemaker and corosync will be stopped "
-          + "and disabled there"
-      } else {
-        "corosync will be stopped and disabled on \(job.nodes)"
-      }
-    var notes = [stop]
+    var shown = ShownPlan()
+    if job.hasPacemaker { shown.effects = [ShownPlan.Effect("resources", "move off \(job.nodes)")] }
+    shown.changes = ["\(job.nodes): disable the cluster services"]
     if puttingFilesAside {
-      notes.append("the file and the key will be renamed there, to *.removed")
+      shown.changes.append("\(job.nodes): rename the file and the key to *.removed")
     }
-    return JobPlan(job: job, notes: notes, change: change)
+    return JobPlan(job: job, shown: shown, change: change)
   }
 
   /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.
@@ -152,6 +147,12 @@ extension LeaveClusterJob {
 private struct StopAndDisableServices: JobStep {
   let title: String
   let former: ServiceStatesBeforeJob
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    let names = context.outsiders.namesByNodeID
+    return former.effects(.stop, of: SystemService.stack.reversed(), on: names)
+      + former.effectsOnDependents(.stop, on: names)
+  }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.outsiders, services: SystemService.stack).allSatisfy {

@@ -9,7 +9,7 @@ extension RenewKeyJob {
     return groups.compactMap { group -> String? in
       let strangers = nodes.strangers(among: group.hosts)
       if strangers.isEmpty { return nil }
-      return "warning: \(group.problem(withStrangers: strangers)); before its next run, "
+      return "\(group.problem(withStrangers: strangers)); before its next run, "
         + group.advice(toRemove: strangers)
     }.uniqued()
   }

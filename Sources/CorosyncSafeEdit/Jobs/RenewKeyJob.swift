@@ -111,18 +111,19 @@ extension RenewKeyJob {
       forced: forced, formerKeys: keys,
       recipients: Set(away.filter { $0.obstacle == nil }.map(\.node.label)))
     let names = context.members.map { escaped($0.name) }
-    var notes =
+    var shown = ShownPlan()
+    shown.changes =
       if begun != nil {
-        ["\(job.summary(on: names)) already; the key file will be put in place"]
+        ["\(job.summary(on: names)) already; put the key file in place"]
       } else {
-        ["\(list(names)) will get a new authkey, without downtime"]
+        ["replace the authkey, without downtime"]
       }
-    if !crypto.isOn {
-      notes.append("traffic is not encrypted now: aes256 and sha256 will be enabled")
-    }
-    if begun == nil { notes += try checkWatchdog(for: job, live, state, context) }
-    notes += csync2Warnings(of: states, in: live)
-    return JobPlan(job: job, notes: notes + away.map(\.note), isPastReturn: begun != nil)
+    if !crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
+    if begun == nil { shown.warn(try checkWatchdog(for: job, live, state, context)) }
+    shown.warn(csync2Warnings(of: states, in: live))
+    shown.notes = away.filter { $0.obstacle == nil }.map(\.note)
+    shown.warn(away.filter { $0.obstacle != nil }.map(\.note))
+    return JobPlan(job: job, shown: shown, isPastReturn: begun != nil)
   }
 
   /// Throws if a split could get nodes fenced and that can be avoided; otherwise returns warnings.
@@ -135,7 +136,7 @@ extension RenewKeyJob {
       host: HostFacts(machine: editor.options.host?.machine()))
     let hazards = editor.options.hazardRules.ofSplit.hazards(of: subject)
     try context.refuse(hazards.filter { $0.kind != .notice }.map { Objection($0) })
-    return hazards.map { "warning: \($0.message) [\($0.id)]" }
+    return hazards.map { "\($0.message) [\($0.id)]" }
   }
 
   private static func check(

@@ -123,49 +123,54 @@ extension SetUpDeviceJob {
     job.startingAtBoot = states.filter { member in ServicesAtBoot.startCorosync { member.state[$0] }
     }
     .map(\.machine.name)
-    var notes = try job.checkMachines(context)
+    var shown = ShownPlan()
+    shown.notes = try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
       settings.algorithm == nil && live.quorum.device == nil
       && DeviceAlgorithm.suiting(live) == .lms
     if let old = live.quorum.device?.net.host?.value, old != host {
-      notes.append("the device at \(redacted(old)) will be replaced; that host is not contacted")
+      shown.notes.append(
+        "the device at \(redacted(old)) will be replaced; that host is not contacted")
     }
     if job.makesCertificates {
-      notes.append("certificates: new ones on \(names), signed on \(redacted(host))")
+      shown.changes.append("certificates: new ones on \(names), signed on \(redacted(host))")
     }
-    notes += job.notesOnService(of: states)
     if isOdd {
-      notes.append(
-        "note: algorithm lms is used for an odd number of nodes (\(live.nodes.count)): with the "
+      shown.notes.append(
+        "algorithm lms is used for an odd number of nodes (\(live.nodes.count)): with the "
           + "device, even the last node stays quorate, but without it no node may fail"
       )
     }
-    return JobPlan(job: job, notes: notes, change: change)
+    return JobPlan(job: job, shown: shown.adding(job.planForBoot(of: states)), change: change)
   }
 
-  /// Returns the lines of the plan about corosync-qdevice, now and at the next boot.
-  private func notesOnService(of members: [ParticipantState]) -> [String] {
+  /// Returns the part of the plan that is about corosync-qdevice at the next boot.
+  private func planForBoot(of members: [ParticipantState]) -> ShownPlan {
     func names(_ members: [ParticipantState]) -> String {
       list(members.map { escaped($0.machine.name) })
     }
+    var shown = ShownPlan()
     let manual = members.filter { startingAtBoot?.contains($0.machine.name) == false }
-    let action = manual.isEmpty ? "enabled and started" : "started"
-    var notes = ["service: corosync-qdevice will be \(action) on \(names(members))"]
+    let automatic = members.filter { startingAtBoot?.contains($0.machine.name) != false }
+    if !automatic.isEmpty {
+      shown.changes = ["service: enable corosync-qdevice at boot on \(names(automatic))"]
+    }
     let disabled = manual.filter { !$0.state[.device].isEnabled }
     if !disabled.isEmpty {
-      notes.append(
-        "note: corosync does not start at boot on \(names(disabled)), so corosync-qdevice won't either"
-      )
+      shown.notes = [
+        "corosync does not start at boot on \(names(disabled)), so corosync-qdevice won't either"
+      ]
     }
     for member in manual where member.state[.device].isEnabled {
-      notes.append(
-        "warning: corosync-qdevice is enabled on \(names([member])), and starts the disabled "
+      shown.warn([
+        "corosync-qdevice is enabled on \(names([member])), and starts the disabled "
           + "corosync at boot; to prevent that, run there: "
-          + "\(member.state.line("systemctl disable corosync-qdevice"))")
+          + "\(member.state.line("systemctl disable corosync-qdevice"))"
+      ])
     }
-    return notes
+    return shown
   }
 
   /// Throws if the settings don't work on this node, or if the running corosync excludes a device.
@@ -246,7 +251,7 @@ extension SetUpDeviceJob {
       if isAnswering, findings.contains("stopped") || findings.contains("unseen") {
         findings.removeAll { $0 == "stopped" }
         notes.append(
-          "note: corosync-qnetd can't be queried on \(redacted(host)), as in a container; only its "
+          "corosync-qnetd can't be queried on \(redacted(host)), as in a container; only its "
             + "port was checked")
       }
       // Missing certificates explain a failed start, and have their own advice.
@@ -314,6 +319,15 @@ private struct MakeCertificates: JobStep {
 private struct StartDevice: JobStep {
   let job: SetUpDeviceJob
   let title = "start corosync-qdevice, and wait until it votes"
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    let all = context.members.namesByNodeID
+    let silent = job.needsRestart ? nil : try? context.silentDevices(on: context.members)
+    let starting = silent?.map(\.node) ?? all
+    let running = starting.filter { job.former.wasRunning(.device, on: $0) }
+    return SystemService.device.effects(.restart(ofGroupWith: running.count), on: running)
+      + SystemService.device.effects(.start, on: starting.filter { !running.contains($0) })
+  }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     // The settings with which the service runs can't be seen.

@@ -1,3 +1,4 @@
+import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -44,6 +45,7 @@ struct SSHPasswordLogin {
     // ssh does not replace the socket of a connection that was killed.
     unlink(socket)
     let words = SSHCommand.master + sharing + options + target.arguments
+    LongWaitNotice.withdraw()
     let isOpen = (try? ExternalProgram.runOnTerminal("ssh", words, output: .standardError)) == 0
     // The machine may be gone from this address, which then must not come first any more.
     if !isOpen { unlink(refusal) }

@@ -16,52 +16,51 @@ struct ChangeOutcomePrinter: Sendable {
   let options: ChangeOptions
   let editor: SafeEditor
 
-  /// The file whose lines the findings name.
-  let source: String
-
-  /// The notes that come before the question, which a dry run does not ask.
-  let beforehand: [String]
+  let planner: EditPlanner
 
   /// The network to which a link is moved; nil if none was given.
   let network: IPNetwork?
 
   private var console: Console { target.console }
+  private var screen: PlanScreen { target.screen }
 
   /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
   func show(_ outcome: ChangeOutcome) throws {
     if let file = outcome.file {
-      if file.showsNotesOfDryRun {
-        // A restart that was tried has printed its own notes.
-        let restartNotes = outcome.restart == nil ? file.checkedEdit?.restartNotes ?? [] : []
-        console.note(beforehand + restartNotes)
-      }
       if let path = options.output, case .single(let change) = file {
         return try write(change, to: path)
       }
-      let wasShownBeforeRestart = outcome.restart != nil && !options.dryRun
-      if !wasShownBeforeRestart { showText(file) }
-      if outcome.restart == nil { try console.printIfJSON(file) }
+      if needsText(file, before: outcome.restart) { showText(file) }
+      if outcome.restart == nil { try screen.printIfJSON(file, warnings: file.warnings) }
       try file.exitStatus.throwUnlessDone()
     }
     if let restart = outcome.restart { try show(restart, after: outcome.file) }
   }
 
+  /// False if the result of the restart says it all, or if the file's was shown before the restart.
+  private func needsText(_ file: FileOutcome, before restart: ChangeOutcome.Restart?) -> Bool {
+    guard let restart else { return true }
+    guard options.dryRun || file.isUnchanged else { return false }
+    if case .ran(let job) = restart { return job.result == .unchanged }
+    return false
+  }
+
+  /// Prints the result of a change that a restart will follow, unless nothing was changed.
+  func showBeforeRestart(_ file: FileOutcome) { if !file.isUnchanged { showText(file) } }
+
   /// Prints the outcome for people; if the output is JSON, only the errors and advice of a series.
-  func showText(_ file: FileOutcome) {
+  private func showText(_ file: FileOutcome) {
     switch file {
-    case .single(let outcome): if console.format == .text { show(outcome) }
+    case .single(let outcome):
+      if console.format == .text { show(outcome) }
     case .series(let outcome):
-      if case .dryRun = outcome.ending, let edit = outcome.checkedEdit, console.format == .text {
-        let text = text(of: edit)
-        console.output(text.previewOfMove(withLines: false))
-        console.note(text.warnings)
-      }
-      SeriesRunner(target: target, editor: editor).show(outcome, network: network)
+      SeriesRunner(target: target, editor: editor, advisesRestart: !options.restart)
+        .show(outcome, network: network)
     }
   }
 
   private func show(_ restart: ChangeOutcome.Restart, after file: FileOutcome?) throws {
-    var printer = JobPrinter(path: target.path, console: console)
+    var printer = JobPrinter(path: target.path, screen: screen)
     if file != nil, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart }
     switch restart {
     case .refused(let error):
@@ -74,7 +73,8 @@ struct ChangeOutcomePrinter: Sendable {
         try printer.show(job)
         return try job.exitStatus.throwUnlessDone()
       }
-      try console.printIfJSON(CombinedJSONObject(parts: [file, ["job": job] as JSONObject]))
+      try screen.printIfJSON(
+        CombinedJSONObject(parts: [file, ["job": job] as JSONObject]), warnings: file.warnings)
       if job.result != .unchanged { printer.showText(job) }
     }
   }
@@ -87,45 +87,40 @@ struct ChangeOutcomePrinter: Sendable {
     try console.printIfJSON(outcome)
     guard console.format == .text else { return }
     // The file is not in place yet, so its warnings are shown now.
-    let text = PreparedChangeText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
-    console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
-  }
-
-  private func text(of edit: PreparedEdit) -> PreparedChangeText {
-    PreparedChangeText(edit: edit, path: source, isOwnText: source != target.path)
+    let planner = EditPlanner(path: path == "-" ? "<stdout>" : path, additions: planner.additions)
+    var plan = planner.plan(of: outcome.edit)
+    plan.afterwards = []
+    console.note(PlanLayout(plan: plan).remarks.joined().map(\.text))
   }
 
   private func show(_ outcome: EditOutcome) {
-    let text = text(of: outcome.edit)
+    if outcome.result == .unchanged, !planner.additions.daemons.isEmpty {
+      screen.show(planner.additions)
+    }
     let ending = OutcomeText(
       outcome: outcome, path: target.path,
       reasonForNoCluster: options.noReload ? nil : target.reasonForNoCluster)
-    // For every other outcome the differences were shown before the change was made.
-    let isDryRun = outcome.result == .dryRun
-    if isDryRun { console.note(outcome.edit.linesAboutReplacedEdits) }
-    if isDryRun { console.output(text.preview(withLines: true)) }
     console.complain(ending.failureLines)
     // After a loss of quorum, that it is back matters most.
     let startsWithSummary = outcome.quorumChange == .restored
     if startsWithSummary { console.output(ending.summary) }
     console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
-    let wasAsked = !options.yes && outcome.result != .unchanged
-    if isDryRun {
-      console.note(text.warnings)
-    } else if !wasAsked {
-      console.note(text.warningsOnFile)
-    }
-    let shown =
-      outcome.edit.rebuildWarnings
-      + (isDryRun ? [] : outcome.edit.warningsOfChecks + outcome.edit.delivery.warnings)
-    console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
+    if outcome.result == .unchanged { console.note(remarksOnUnchangedFile(outcome.edit)) }
+    screen.warn(outcome.warnings)
     if !startsWithSummary { console.output(ending.summary) }
-    if !options.restart { console.note(ending.restartAdvice) }
+    if !options.restart { console.note(ending.pendingRestart.advice) }
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
       console.note(ending.advice(for: away, editor.reports(of: away)))
     }
     console.complain(ending.nextStep)
+  }
+
+  /// Returns the lines about the findings of a file for which no plan was shown.
+  private func remarksOnUnchangedFile(_ edit: PreparedEdit) -> [String] {
+    let text = FindingText(path: planner.source ?? target.path, document: edit.candidate.document)
+    let plan = EditRemarks(edit: edit, findingText: text).findings
+    return PlanLayout(plan: plan).remarks.joined().map(\.text)
   }
 }
 
@@ -137,18 +132,15 @@ extension FileOutcome {
     }
   }
 
-  /// The change as it was checked; nil for a series that was continued.
-  var checkedEdit: PreparedEdit? {
+  /// The warnings that the JSON of the outcome has.
+  var warnings: [String] {
     switch self {
-    case .single(let outcome): outcome.edit
-    case .series(let outcome): outcome.checkedEdit
+    case .single(let outcome): outcome.warnings
+    case .series(let outcome): outcome.warningsOfAllSteps
     }
   }
 
-  fileprivate var showsNotesOfDryRun: Bool {
-    switch self {
-    case .single(let outcome): outcome.result == .dryRun && !outcome.edit.delivery.stopsAllNodes
-    case .series(let outcome): if case .dryRun = outcome.ending { true } else { false }
-    }
+  fileprivate var isUnchanged: Bool {
+    if case .single(let outcome) = self { outcome.result == .unchanged } else { false }
   }
 }

@@ -3,22 +3,18 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// Shows the user a change, and asks for a confirmation.
-struct ChangeReporter: WaitObserver {
-  let path: String
+struct ChangeReporter: WaitObserver, PlanObserver {
+  private let screen: PlanScreen
+  var planner: EditPlanner
 
-  /// True if the user confirmed the change beforehand, with `--yes`.
+  /// True if the user confirmed the change beforehand with `--yes`, or if it is a dry run.
   let isConfirmed: Bool
-  let console: Console
-  private let progress: StepProgress
 
   /// True if the user is asked before each step of a change in steps.
   var asksAtEachStep = false
 
-  /// Notes for the user about a change that passes all checks, shown before it is made.
-  var beforehand: [String] = []
-
-  /// True if `--confirm-within` is possible for the change, but was not given.
-  var mayWait = false
+  /// False if the standard output may be needed for the new content.
+  var showsPlans = true
 
   /// The signals that can interrupt the change; nil if none are handled.
   let signals: StopSignals?
@@ -29,12 +25,14 @@ struct ChangeReporter: WaitObserver {
   /// Prints the result of a change before the restart that follows it.
   var showFileOutcome: @Sendable (FileOutcome) -> Void = { _ in }
 
-  init(path: String, isConfirmed: Bool, console: Console, signals: StopSignals?) {
-    self.path = path
+  private var console: Console { screen.console }
+  private var progress: StepProgress { screen.progress }
+
+  init(_ planner: EditPlanner, on screen: PlanScreen, isConfirmed: Bool, signals: StopSignals?) {
+    self.planner = planner
+    self.screen = screen
     self.isConfirmed = isConfirmed
-    self.console = console
     self.signals = signals
-    progress = StepProgress(console)
   }
 
   var interruption: String? { signals?.reason }
@@ -43,7 +41,7 @@ struct ChangeReporter: WaitObserver {
 
   /// Completes the list of steps when a job has ended.
   func didEnd(_ job: JobOutcome) {
-    if job.result == .done { progress.finish(steps: job.steps.map(\.title)) }
+    if job.result == .done { progress.finish(stepCount: job.steps.count) }
   }
 
   func willWait(forCommandOn machine: String) {
@@ -51,56 +49,36 @@ struct ChangeReporter: WaitObserver {
   }
 
   func willRestart(after outcome: FileOutcome) {
-    progress.end()
     showFileOutcome(outcome)
     signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
   }
 
+  // MARK: Plans and questions
+
+  func show(_ plan: ShownPlan) { screen.show(plan) }
+
+  func show(_ edit: PreparedEdit) { if showsPlans { screen.show(planner.plan(of: edit)) } }
+
+  func confirm(_ edit: PreparedEdit) -> Bool {
+    screen.startOver()
+    return screen.confirm(planner.plan(of: edit), asking: isConfirmed ? nil : edit.question)
+  }
+
+  func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
+
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
-    let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
-    let asks = !isConfirmed && !restart.wasAnnounced
-    console.note(restart.edit?.linesAboutReplacedEdits ?? [])
-    return JobPrinter(path: path, console: console)
-      .confirm(restart.edit, notes: restart.notes, asking: asks ? question : nil)
-  }
-
-  func confirm(_ migration: PreparedMigration) -> Bool {
-    console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
-    let text = PreparedChangeText(edit: migration.edit, path: path)
-    let lines =
-      text.previewOfMove(withLines: console.isVerbose) + text.warnings + text.warningsOfChecks
-    if isConfirmed {
-      console.note(lines)
-      return true
-    }
-    console.complain(lines)
-    guard console.isInteractive else {
-      console.complain(.notConfirmed)
-      return false
-    }
-    return console.agrees(to: "Begin?")
-  }
-
-  private func notes(before edit: PreparedEdit) -> [String] {
-    var notes = edit.linesAboutReplacedEdits
-    if edit.state != nil { notes += Invocation.machine.workloads().note }
-    // These are about a cluster that keeps running.
-    if !edit.delivery.stopsAllNodes { notes += beforehand }
-    notes += edit.restartNotes
-    notes += edit.delivery.warnings.map { "warning: \($0)" }
-    if edit.usesShortTimers {
-      notes.append(
-        "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
-          + "removed afterwards")
-    }
-    return notes
+    let needsNoAnswer = isConfirmed || restart.wasAnnounced
+    if needsNoAnswer, screen.hasAnnounced(restart.plan.daemons) { return true }
+    if let edit = restart.edit, edit.restart != nil { return confirm(edit) }
+    let plan = EditPlanner(path: planner.path).plan(ofJob: restart.plan, changing: restart.edit)
+    return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
   }
 
   func goOn(with step: SeriesStep) -> Bool {
     if asksAtEachStep {
       // The question can stay open for long, so the cluster is looked at only when a signal comes.
       signals?.mayEnd(before: step) { finalLines(before: step) }
-      guard console.agrees(to: "\(SeriesText.heading(step))?") else { return false }
+      guard console.agrees(to: "\(StepHeading(step))?") else { return false }
     }
     guard let signals else { return true }
     let lines = finalLines(before: step)
@@ -109,39 +87,12 @@ struct ChangeReporter: WaitObserver {
   }
 
   private func finalLines(before step: SeriesStep) -> [String] {
-    SeriesText.finalLines(before: step, path, isQuorate: cluster?.isQuorateNow)
+    SeriesText.finalLines(before: step, planner.path, isQuorate: cluster?.isQuorateNow)
   }
 
-  func confirm(_ edit: PreparedEdit) -> Bool { ask(edit, "Write this to \(path)?") }
+  // MARK: Progress
 
-  private func ask(_ edit: PreparedEdit, _ question: String) -> Bool {
-    console.note(notes(before: edit))
-
-    let text = PreparedChangeText(edit: edit, path: path)
-    if isConfirmed {
-      if console.format == .text, !console.isQuiet {
-        console.output(text.preview(withLines: console.isVerbose))
-        console.note(text.warningsOnCluster)
-      }
-      console.note(text.warningsOfChecks)
-      return true
-    }
-    guard console.isInteractive else { return false }
-    console.complain(
-      text.preview(withLines: console.isVerbose) + text.warnings + text.warningsOfChecks)
-    return console.agrees(to: question)
-  }
-
-  private func connectionAdvice(_ edit: PreparedEdit) -> [String] {
-    mayWait ? UserSSHSession()?.advice(before: edit) ?? [] : []
-  }
-
-  func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool {
-    console.note(connectionAdvice(edit))
-    let restarts = edit.delivery.stopsAllNodes || !edit.restartNotes.isEmpty
-    let action = restarts ? "restart" : "reload"
-    return ask(edit, "Write this to \(list(nodes.map { escaped($0) })), and \(action) corosync?")
-  }
+  func didEnd(_ step: SeriesStep, succeeded: Bool) { progress.end(step, succeeded: succeeded) }
 
   func report(_ event: EditEvent) {
     switch event {
@@ -209,46 +160,16 @@ struct ChangeReporter: WaitObserver {
 
   func willAwaitConfirmation(of step: EditOutcome) {
     guard case .unconfirmed(let seconds) = step.result else { return }
-    let text = OutcomeText(outcome: step, path: path)
-    console.note("all steps are rolled back in \(seconds) s unless \(text.wayToConfirm)")
+    let text = OutcomeText(outcome: step, path: planner.path)
+    signals?.willAwaitConfirmation()
+    console.note([
+      "all steps are rolled back in \(seconds) s unless \(text.wayToConfirm)",
+      "use another terminal for that; Ctrl-C here rolls all steps back now",
+    ])
   }
 }
 
 extension ClusterRuntime {
   /// The quorum of this node; nil if corosync has no quorum provider, or does not answer at once.
   var isQuorateNow: Bool? { (try? state(within: .seconds(1)))?.quorum?.isQuorate }
-}
-
-extension Workloads {
-  /// The line that tells the user of the workloads; none if there are none.
-  var note: [String] {
-    descriptions.isEmpty ? [] : ["note: running on this cluster: \(list(descriptions))"]
-  }
-}
-
-/// The ssh connection in which the user works.
-struct UserSSHSession {
-  private let address: IPAddress
-
-  /// Nil if there is no ssh connection, or if `sudo` removed the variable `SSH_CONNECTION`.
-  init?() {
-    let words = (variable("SSH_CONNECTION") ?? "").split(separator: " ")
-    guard words.count == 4, let address = IPAddress(words[2]) else { return nil }
-    self.address = address.unmapped
-  }
-
-  /// A note if the change takes away or moves the link that the connection uses.
-  func advice(before edit: PreparedEdit) -> [String] {
-    func addresses(_ configuration: Configuration) -> [LinkNumber: IPAddress] {
-      let own = configuration.node(edit.state?.localNode)
-      return own?.addresses.mapValues(\.value).compactMapValues { IPAddress($0)?.unmapped } ?? [:]
-    }
-    guard let link = addresses(edit.live).first(where: { $0.value == address })?.key,
-      addresses(edit.candidate)[link] != address
-    else { return [] }
-    return [
-      "note: this change may cut your ssh connection, which uses link \(link); with --confirm-within 5m "
-        + "it is rolled back unless you confirm it"
-    ]
-  }
 }

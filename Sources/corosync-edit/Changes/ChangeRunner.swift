@@ -11,10 +11,14 @@ struct ChangeRunner {
   /// The way to the other nodes; whoever asks them through it saves the change its ssh logins.
   let reach: NodeReach?
 
-  /// Notes for the user about a change that passes all checks.
-  ///
-  /// They are shown before the change is made, and before the question if there is one.
-  var beforehand: [String]
+  /// The parts of the plan that only the command knows.
+  var additions: ShownPlan
+
+  /// Advice that replaces that of the hazards with these ids.
+  var corrections: [Hazard.ID: String] = [:]
+
+  /// The error to show in place of objections, if the command knows their cause.
+  var causeOfObjections: CommandError?
 
   /// More advice if the change would end quorum; nil for none.
   var adviceWithoutQuorum: String?
@@ -45,10 +49,10 @@ struct ChangeRunner {
 
   private var console: Console { target.console }
 
-  init(_ target: TargetFile, _ options: ChangeOptions, beforehand: [String] = []) {
+  init(_ target: TargetFile, _ options: ChangeOptions, adding additions: ShownPlan = ShownPlan()) {
     self.target = target
     self.options = options
-    self.beforehand = beforehand
+    self.additions = additions
     reach = options.nodes.reach(for: target.console)
   }
 
@@ -89,23 +93,41 @@ struct ChangeRunner {
 
     let kept = source.map { ["the new content is in \($0)"] } ?? []
     let signals = signals ?? StopSignals(target, finalLines: ["nothing was written"] + kept)
+    let planner = planner(for: content, from: source)
     let source = source ?? target.path
     let printer = ChangeOutcomePrinter(
-      target: target, options: options, editor: editor, source: source,
-      beforehand: beforehand,
+      target: target, options: options, editor: editor, planner: planner,
       network: request.move?.addresses.network)
     var reporter = ChangeReporter(
-      path: target.path, isConfirmed: options.yes || options.dryRun, console: console,
-      signals: signals)
+      planner, on: target.screen, isConfirmed: options.yes || options.dryRun, signals: signals)
     reporter.asksAtEachStep = options.oneStepAtATime
-    reporter.beforehand = beforehand
-    reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
-    reporter.showFileOutcome = printer.showText
+    reporter.showsPlans = options.output == nil
+    reporter.showFileOutcome = printer.showBeforeRestart
     let editor = previewingForOutput(target.editor(editOptions, observer: reporter))
     let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
-    if let file = outcome.file { ManualNodeStepsPrinter(target, options).printAfterMoves(of: file) }
+    guard changesFile, let file = outcome.file else { return }
+    console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: file))
+    // A change that can still be rolled back may need its copy again.
+    if options.confirmWithin == nil { UnfinishedEditCopy.removeApplied(in: target) }
+  }
+
+  /// False for a dry run, and if the new content goes to another file.
+  private var changesFile: Bool { !options.dryRun && options.output == nil }
+
+  /// Prints the work that is left to the operator, unless the file was not changed.
+  func note(leftToDo tasks: @autoclosure () -> [ShownPlan.Tasks]) {
+    if changesFile { console.note(leftToDo: tasks()) }
+  }
+
+  private func planner(for content: EditRequest.Content, from source: String?) -> EditPlanner {
+    let isWholeFile = if case .operations = content { source != nil } else { true }
+    let reachesAllNodes = reach != nil && options.confirmWithin == nil
+    return EditPlanner(
+      path: target.path, source: source == target.path ? nil : source,
+      showsLines: isWholeFile || console.isVerbose, offersRestart: reachesAllNodes,
+      offersConfirmation: reachesAllNodes, additions: additions)
   }
 
   private func apply(_ request: EditRequest, _ methods: ChangeMethods, with editor: SafeEditor)
@@ -152,17 +174,22 @@ struct ChangeRunner {
         try console.printIfJSON(JSONObject(failed: target.path, [cause.description]))
         throw cause
       }
+      if error.hasObjections, let causeOfObjections {
+        try console.printIfJSON(json(of: error))
+        throw causeOfObjections
+      }
       try show(error, source)
       throw error.exitStatus.code
     }
   }
 
   private func text(_ edit: PreparedEdit, _ source: String) -> PreparedChangeText {
-    PreparedChangeText(edit: edit, path: source, isOwnText: source != target.path)
+    PreparedChangeText(
+      edit: edit, path: source, isOwnText: source != target.path, corrections: corrections)
   }
 
   func show(_ error: SafeEditError, _ source: String) throws {
-    if console.format == .json { try console.output(json: json(of: error)) }
+    if console.format == .json { try target.screen.printIfJSON(json(of: error)) }
     var advice = error.advice
     switch error {
     case .refused(let edit): console.complain(objections(to: edit, source))
@@ -170,9 +197,7 @@ struct ChangeRunner {
     case .unfinished(let entry, let recovery):
       console.complain(recovery.result.reasons.map { "error: \($0)" })
       console.complain("change \(entry.id): \(recovery.explanation)")
-    case .declined(let edit) where !console.isInteractive && !edit.takesLinkSteps:
-      let text = text(edit, source)
-      console.complain(text.preview(withLines: true) + text.warnings + text.warningsOfChecks)
+    case .declined where !console.isInteractive:
       console.complain(.notConfirmed)
       return
     case .declined:

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncSafeEdit
 
 extension EditAdvice {
   /// The advice with the options and commands to type.
@@ -13,13 +14,13 @@ extension EditAdvice {
       "add " + links.map { "--addr \($0)=ADDRESS" }.joined(separator: " ")
     case .setIPVersion(let value):
       "allow both families first; on a running cluster: "
-        + "\(command: "corosync-edit set totem.ip_version \(value) --restart")"
+        + "\(here: "corosync-edit set totem.ip_version \(value) --restart")"
     case .acceptExistingLink: "to treat that as success, add --if-needed"
-    case .moveLink(let link): "to change its addresses: corosync-edit link move \(link)"
+    case .moveLink(let link): "to change its addresses: \(here: "corosync-edit link move \(link)")"
     case .addNode: "to add a node, use \"corosync-edit node add\""
     case .nameAllNodes(let path):
       "set the name of every node to its host name first: "
-        + "\(command: "corosync-edit set \(path) HOST")"
+        + "\(here: "corosync-edit set \(path) HOST")"
     case .addDevice: "set one up with \"corosync-edit qdevice setup\""
     case .changeDevice: "change its settings with \"qdevice set\", or remove it first"
     case .replaceDevice: "remove it, and add one with \"qdevice add\""

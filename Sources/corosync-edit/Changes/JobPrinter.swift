@@ -3,36 +3,22 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// Prints the question before a job, its refusal and its result.
+/// Prints the refusal of a job, or its result.
 struct JobPrinter {
   let path: String
-  let console: Console
+  let screen: PlanScreen
 
   /// The last words if the job does not begin; nil to say that nothing was changed.
   var stateIfRefused: String?
 
-  /// Shows what a job will do; returns true if the user agrees, or if `question` is nil.
-  func confirm(_ edit: PreparedEdit?, notes: [String], asking question: String?) -> Bool {
-    var lines: [String] = []
-    if let edit {
-      let text = PreparedChangeText(edit: edit, path: path)
-      lines = text.preview(withLines: console.isVerbose) + text.warnings
-    }
-    lines += Invocation.machine.workloads().note + notes
-    guard let question else {
-      console.note(lines)
-      return true
-    }
-    console.complain(lines)
-    return console.isInteractive && console.agrees(to: question)
-  }
+  var console: Console { screen.console }
 
   /// Ends the command because the user has not agreed.
   func decline() throws -> Never {
     if console.isInteractive {
       throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
     }
-    try console.printIfJSON(JSONObject(failed: path, [CommandError.notConfirmed.description]))
+    try screen.printIfJSON(JSONObject(failed: path, [CommandError.notConfirmed.description]))
     throw CommandError.notConfirmed
   }
 
@@ -51,7 +37,8 @@ struct JobPrinter {
 
   /// Prints a result; in JSON, `more` adds fields to it or replaces them.
   func show(_ outcome: JobOutcome, adding more: [any Encodable] = []) throws {
-    try console.printIfJSON(CombinedJSONObject(parts: [outcome] + more))
+    try screen.printIfJSON(
+      CombinedJSONObject(parts: [outcome] + more), warnings: outcome.warnings.map(\.description))
     showText(outcome)
   }
 
@@ -62,12 +49,7 @@ struct JobPrinter {
     console.complain(
       isOver ? outcome.reasons.flatMap(\.linesWithoutOverride) : outcome.reasons.lines)
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
-    var warnings: [String] = []
-    for warning in outcome.warnings {
-      warnings.append("warning: \(warning)")
-      if !warning.advice.isEmpty { warnings.append("  \(warning.advice)") }
-    }
-    console.note(warnings)
+    screen.warn(outcome.warnings)
     guard outcome.result == .uncertain else { return }
     console.complain(linesAfterFix(Self.nextSteps(after: outcome)))
   }
@@ -88,12 +70,12 @@ struct JobPrinter {
     return [line(to: "finish it", "corosync-edit recover"), alternative]
   }
 
+  /// Returns the state of each step if the job was left unfinished; otherwise nothing.
   private static func steps(of outcome: JobOutcome) -> [String] {
-    if outcome.result == .done || outcome.result == .rolledBack { return [] }
+    guard outcome.result == .uncertain || outcome.result == .closed else { return [] }
     return outcome.steps.enumerated().map { index, step in
-      let state = step.isDone.map { $0 ? " (done)" : " (not done)" } ?? " (unknown)"
-      let line = "step \(index + 1) of \(outcome.steps.count): \(step.title)"
-      return outcome.result == .dryRun && step.isDone == false ? line : line + state
+      let state = step.isDone.map { $0 ? "done" : "not done" } ?? "unknown"
+      return "step \(index + 1) of \(outcome.steps.count): \(step.title) (\(state))"
     }
   }
 }

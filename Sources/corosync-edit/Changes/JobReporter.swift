@@ -11,6 +11,9 @@ struct JobReporter {
   let asks: Bool
   let printer: JobPrinter
 
+  /// The parts of the plan that only the command knows.
+  var additions = ShownPlan()
+
   init(
     _ options: EditOptions, _ files: TargetFileOptions?, _ console: Console, isConfirmed: Bool
   ) throws {
@@ -18,10 +21,12 @@ struct JobReporter {
     var options = options
     if let release = files?.target.corosync { options.release = release }
     let path = files?.file ?? LocalDaemonProcess.file()
-    printer = JobPrinter(path: path, console: console)
+    let screen = PlanScreen(console, isDryRun: options.isDryRun)
+    printer = JobPrinter(path: path, screen: screen)
     asks = !isConfirmed && !options.isDryRun
     let signals = StopSignals(ofJob: console)
-    reporter = ChangeReporter(path: path, isConfirmed: true, console: console, signals: signals)
+    reporter = ChangeReporter(
+      EditPlanner(path: path), on: screen, isConfirmed: true, signals: signals)
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
@@ -37,24 +42,31 @@ struct JobReporter {
       EditOptions(job, target.console), target.files, target.console, isConfirmed: job.yes)
   }
 
-  /// Prepares a job, runs it and prints its result.
-  func perform(_ job: ClusterJob, asking question: String, notes: [String] = []) throws {
+  /// Prepares a job, runs it and prints its result; without a `question`, the job is a restart.
+  func perform(_ job: ClusterJob, asking question: String? = nil) throws {
     let work = try refusing(runner.prepareWork(for: job))
-    try confirm(work, asking: question, notes: notes)
+    try confirm(work, asking: question)
     try printer.show(run(work))
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.
   func prepare(_ job: ClusterJob, asking question: String) throws -> PreparedJob {
     let prepared = try refusing(runner.prepare(job))
-    try confirm(prepared, asking: question, notes: [])
+    try confirm(prepared, asking: question)
     return prepared
   }
 
-  private func confirm(_ work: some PreparedWork, asking question: String, notes: [String]) throws {
+  /// Shows the plan of a job, and asks if the command does; ends the command unless the user agrees.
+  func confirm(_ work: some PreparedWork, asking question: String? = nil) throws {
     guard work.hasWork else { return }
-    guard printer.confirm(work.edit, notes: notes + work.notes, asking: asks ? question : nil)
-    else { try printer.decline() }
+    let planner = EditPlanner(
+      path: printer.path, showsLines: printer.console.isVerbose, additions: additions)
+    let plan = planner.plan(ofJob: work.shownPlan, changing: work.edit)
+    try confirm(plan, asking: question ?? plan.questionOfRestart)
+  }
+
+  func confirm(_ plan: ShownPlan, asking question: String) throws {
+    guard printer.screen.confirm(plan, asking: asks ? question : nil) else { try printer.decline() }
   }
 
   /// Runs a job; if it does not succeed, shows that and ends the command.
@@ -102,11 +114,4 @@ extension JobOutcome {
     case .uncertain: .uncertain
     }
   }
-}
-
-/// One JSON object with the fields of several; of equal fields the last one counts.
-struct CombinedJSONObject: Encodable {
-  let parts: [any Encodable]
-
-  func encode(to encoder: any Encoder) throws { for part in parts { try part.encode(to: encoder) } }
 }

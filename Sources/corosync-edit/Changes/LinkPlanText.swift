@@ -38,7 +38,11 @@ struct LinkPlanText {
   {
     let file = edit.candidate
     let heading =
-      "\(verb) link \(link) (\(file.usesSCTP(on: link) ? "SCTP" : "UDP") port \(file.port(of: link))):"
+      "\(verb) link \(link) (\(file.usesSCTP(on: link) ? "SCTP" : "UDP") port \(file.port(of: link)))"
+    let order = file.labels(of: file.nodeIDs)
+    let rows =
+      order.flatMap { label in rows.filter { $0.node == label } }
+      + rows.filter { !order.contains($0.node) }
     guard let report = edit.newLinks.first(where: { $0.number == link && !$0.isTemporary }) else {
       return [heading]
         + TextTable(rows: rows.map { ["", escaped($0.node), $0.address] }).unwrappedLines
@@ -63,32 +67,39 @@ struct LinkPlanText {
     ]
   }
 
-  /// The links that carry the traffic after the change.
-  var traffic: [String] {
-    guard let forecast = TrafficForecast(after: edit) else { return [] }
-    var line = "afterwards, \(text(of: forecast.active)) will carry the traffic"
-    if !forecast.standby.isEmpty { line += ", with \(text(of: forecast.standby)) on standby" }
-    if !forecast.down.isEmpty {
-      line += ", while \(text(of: forecast.down)) \(forecast.down.count == 1 ? "is" : "are") down"
-    }
-    guard let (link, priority) = forecast.promotion else { return [line] }
-    let command: ShellCommand = "corosync-edit link set \(link) --priority \(priority)"
-    return [line, "  to prefer link \(link) then: \(here: command)"]
-  }
-
-  /// The links that keep the nodes connected meanwhile.
-  var interimLinks: [String] {
-    let temporary = plan.temporaryLinks.map { link in
+  /// The links that carry the traffic during and after the change, and the ports of temporary links.
+  var effects: [ShownPlan.Effect] {
+    let ports = plan.temporaryLinks.map { link in
       let addresses = link.hasNewAddresses ? "the new addresses" : "the old addresses"
       let place = plan.movedLinks.isEmpty ? "" : " on \(addresses)"
-      return "temporary link \(link.number) will use UDP port \(link.port)\(place)"
+      return ShownPlan.Effect("ports", "UDP \(link.port) for temporary link \(link.number)\(place)")
     }
-    if plan.carriers.isEmpty { return temporary }
-    let verb = plan.replacedLinks.count == 1 ? "is" : "are"
-    return temporary + [
-      "\(text(of: plan.carriers)) will carry the traffic while \(text(of: plan.replacedLinks)) "
-        + "\(verb) replaced"
-    ]
+    return [traffic].compactMap { $0.map { ShownPlan.Effect("traffic", $0) } } + ports
+  }
+
+  private var traffic: String? {
+    let forecast = TrafficForecast(after: edit)
+    if plan.carriers.isEmpty { return forecast.map { "afterwards \(Self.carriers(in: $0))" } }
+    let temporary = plan.temporaryLinks.map(\.number)
+    let kind = plan.carriers.allSatisfy(temporary.contains) ? "temporary " : ""
+    let later = forecast.map(Self.carriers) ?? "on \(text(of: plan.replacedLinks))"
+    return "on \(kind)\(text(of: plan.carriers)) meanwhile, then \(later)"
+  }
+
+  private static func carriers(in forecast: TrafficForecast) -> String {
+    var clause = "on \(text(of: forecast.active))"
+    if !forecast.standby.isEmpty { clause += ", with \(text(of: forecast.standby)) on standby" }
+    if !forecast.down.isEmpty {
+      clause += ", while \(text(of: forecast.down)) \(forecast.down.count == 1 ? "is" : "are") down"
+    }
+    return clause
+  }
+
+  /// The way to make a new link the active one; empty unless it will be on standby.
+  var notes: [String] {
+    guard let (link, priority) = TrafficForecast(after: edit)?.promotion else { return [] }
+    let command: ShellCommand = "corosync-edit link set \(link) --priority \(priority)"
+    return ["to prefer link \(link) afterwards: \(here: command)"]
   }
 }
 

@@ -12,8 +12,9 @@ extension Objection {
     ["error: \(headline)"] + (advice.isEmpty ? [] : [hintLine(advice)])
   }
 
-  /// Returns ``lines`` for an objection to a place in a file.
-  func lines(at place: String?) -> [String] {
+  /// Returns ``lines`` for an objection to a place in a file, with better advice if there is any.
+  func lines(at place: String?, advising betterAdvice: String? = nil) -> [String] {
+    let advice = betterAdvice ?? advice
     var lines = ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
     if !advice.isEmpty { lines.append(hintLine(advice)) }
     if isForcible {

@@ -12,7 +12,7 @@ struct OutcomeText {
 
   var summary: String {
     let version = versionText(outcome.version)
-    let state = restartAdvice.isEmpty ? "done" : "restart pending"
+    let state = pendingRestart.state
     return switch outcome.result {
     case .unchanged: "nothing to do: \(path) is already as requested"
     case .dryRun: "dry run: nothing was written"
@@ -96,10 +96,8 @@ struct OutcomeText {
       ? outcome.edit.live.doctorCommand(for: state) : nil
   }
 
-  /// The command for a change that the cluster has loaded, and will use only after a restart.
-  var restartAdvice: [String] {
-    guard outcome.result == .verified, outcome.edit.plan.restart != nil else { return [] }
-    return ["the change takes effect after a restart: \(here: "corosync-edit restart --if-needed")"]
+  var pendingRestart: PendingRestartText {
+    outcome.result == .verified ? PendingRestartText(after: outcome.edit) : PendingRestartText()
   }
 
   /// The nodes that were offline during the change, and may still have the former file.

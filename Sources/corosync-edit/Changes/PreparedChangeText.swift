@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// A prepared change as lines for the user.
+/// The objections to a change as lines for the user.
 struct PreparedChangeText {
   let edit: PreparedEdit
 
@@ -18,70 +18,25 @@ struct PreparedChangeText {
       addedLine: isOwnText ? edit.addedLine : nil)
   }
 
-  /// The changed lines.
+  /// Advice that replaces that of the hazards with these ids.
+  var corrections: [Hazard.ID: String] = [:]
+
+  /// Returns the lines of a hazard.
   ///
-  /// A change that takes several reloads raises `config_version` with each of them, so the
-  /// candidate's number is not the final one, and is left out.
-  var difference: [String] {
-    var new = edit.candidate.document
-    if edit.steps.count > 1 || edit.usesShortTimers {
-      let reset: any EditOperation =
-        if let old = edit.live.document[.configVersion] {
-          SetKey(.configVersion, to: old)
-        } else {
-          UnsetKey(.configVersion)
-        }
-      new = (try? reset.apply(to: new)) ?? new
+  /// Operations make a content that the user never sees, so a position is named only if the file
+  /// has the same key there.
+  private func lines(of hazard: Hazard) -> [String] {
+    let range = hazard.range.flatMap { isOwnText || isInLiveFile($0) ? $0 : nil }
+    return Objection(hazard).lines(
+      at: range.map(findingText.place), advising: corrections[hazard.id])
+  }
+
+  private func isInLiveFile(_ range: Range<Int>) -> Bool {
+    let index = edit.candidate.document.position(of: range.lowerBound).line - 1
+    func name(in document: Document) -> ArraySlice<UInt8>? {
+      document.lines.indices.contains(index) ? document[document.lines[index].name] : nil
     }
-    return LineDifference(from: edit.snapshot.bytes, to: new.bytes).lines
-  }
-
-  /// The ``plan``, after the changed lines if they are wanted or show more than it does.
-  func preview(withLines: Bool) -> [String] {
-    if case .coldStart = edit.delivery { return previewOfMove(withLines: withLines) }
-    let plan = plan
-    let isIncomplete = plan.isEmpty || planText.isShortened || changesComments
-    return withLines || isIncomplete ? difference + plan : plan
-  }
-
-  /// The plan of a change that moves or replaces links, after the changed lines if they are wanted
-  /// or show more than it does.
-  func previewOfMove(withLines: Bool) -> [String] {
-    let move = LinkPlanText(of: edit)
-    let whole = wholeChange
-    let changes = move.additions + move.moves + whole.changesInSteps(except: move.paths)
-    let isIncomplete = changes.isEmpty || whole.hasShortenedItem || changesComments
-    let lines = changes + planText.derivedChanges + move.interimLinks + move.traffic + stepsOfMove
-    return withLines || isIncomplete ? difference + lines : lines
-  }
-
-  private var stepsOfMove: [String] {
-    if case .rejoin(_, let titles) = edit.delivery { return SeriesText.steps(titles) }
-    return edit.steps.isEmpty ? [] : SeriesText.steps(edit.steps.map(\.title))
-  }
-
-  private var changesComments: Bool {
-    edit.live.document.comments != edit.candidate.document.comments
-  }
-
-  /// The text of all differences; the plan of a cold start has none, because nothing is reloaded.
-  private var wholeChange: PlanText {
-    guard case .coldStart = edit.delivery else { return planText }
-    return PlanText(Plan(from: edit.live, to: edit.candidate), from: edit.live, to: edit.candidate)
-  }
-
-  private var planText: PlanText {
-    var text = PlanText(edit.plan, from: edit.live, to: edit.candidate)
-    text.linksShownElsewhere = Set(edit.addedLinks.map(\.number))
-    return text
-  }
-
-  /// The differences, each with its effect and when it takes effect, and the steps if there are any.
-  var plan: [String] {
-    let links = LinkPlanText(of: edit)
-    var lines = links.additions + planText.changes + links.traffic
-    if !edit.steps.isEmpty { lines += SeriesText.steps(edit.steps.map(\.title)) }
-    return lines
+    return name(in: edit.live.document) == name(in: edit.candidate.document)
   }
 
   /// The objections to the change, each with advice.
@@ -91,9 +46,7 @@ struct PreparedChangeText {
     }
     let text = findingText
     return edit.objections.findings.flatMap { text.lines($0) }
-      + edit.objections.independentHazards.flatMap {
-        Objection($0).lines(at: $0.range.map(text.place))
-      } + failedChecks
+      + edit.objections.independentHazards.flatMap(lines(of:)) + failedChecks
   }
 
   /// The line of the first of the ``objections`` that has one; nil if none has.
@@ -107,9 +60,7 @@ struct PreparedChangeText {
   var objectionsWithoutAdvice: [String] {
     let text = findingText
     return edit.objections.findings.compactMap { text.lines($0).first }
-      + edit.objections.independentHazards.compactMap {
-        Objection($0).lines(at: $0.range.map(text.place)).first
-      } + failedChecks
+      + edit.objections.independentHazards.compactMap { lines(of: $0).first } + failedChecks
   }
 
   /// The failed checks of the cluster; no override is offered if one of them has none.
@@ -117,44 +68,6 @@ struct PreparedChangeText {
     let objections = edit.objections.preflight.map { Objection($0) }
     return objections.allSatisfy(\.isForcible)
       ? objections.lines : objections.flatMap(\.linesWithoutOverride)
-  }
-
-  /// Findings and hazards that deserve attention, but don't stop the change.
-  var warnings: [String] { warningsOnFile + warningsOnCluster }
-
-  /// What the nodes have found or could not check.
-  var warningsOfChecks: [String] { edit.warningsOfChecks.map { "warning: \($0)" } }
-
-  /// The hazards that don't stop the change, which the user must see before it is made.
-  var warningsOnCluster: [String] {
-    let remaining = edit.plan.hazards.filter { hazard in
-      if hazard.isRemovedBySteps, edit.takesLinkSteps { return false }
-      if hazard.remedy != nil, edit.delivery.stopsAllNodes { return false }
-      return !edit.objections.hazards.contains(hazard)
-    }
-    let lines = remaining.map { hazard in
-      let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
-      let word = hazard.kind == .notice && !hazard.isWarning ? "note" : "warning"
-      return "\(word): \(hazard.message)\(remedy) [\(hazard.id)]"
-    }
-    guard edit.addsConfigVersion else { return lines }
-    return lines + ["note: config_version will be added, to verify which file each node runs"]
-  }
-
-  /// The findings that don't stop the change.
-  var warningsOnFile: [String] {
-    let text = findingText
-    let refused = Set(edit.objections.findings)
-    let new = edit.newFindings.filter { !refused.contains($0) }.flatMap { text.lines($0) }
-    let old = edit.oldFindings.filter { !refused.contains($0) }
-    let errors = old.filter { $0.severity == .error }.flatMap { text.lines($0) }
-    let warnings = edit.oldLintWarningCount
-    var lines = new
-    if !errors.isEmpty { lines += ["the file had these errors before:"] + errors }
-    if warnings > 0 {
-      lines.append("note: the file already had \(counted(warnings, "lint warning"))")
-    }
-    return lines
   }
 }
 

@@ -37,8 +37,13 @@ struct RecoveryReporter: RecoveryCaller {
     return reporter.runner
   }
 
+  func willResume(_ unfinished: PreparedJob) throws {
+    try unfinished.requireResumable()
+    try job?.confirm(unfinished)
+  }
+
   mutating func makeEditor() throws -> SafeEditor {
-    let target = try TargetFile(files, console)
+    let target = try TargetFile(files, console, isDryRun: options.isDryRun)
     try target.requireReadableJournal()
     let signals = StopSignals(
       target,
@@ -53,7 +58,7 @@ struct RecoveryReporter: RecoveryCaller {
     self.stage = stage
     switch stage {
     case .move(let command): console.note("\"\(escaped(command))\" was left unfinished")
-    case .series(let series): console.note("\"\(series.plan.purpose)\" was left unfinished")
+    case .series: break
     case .changes:
       for damaged in try file?.target.store.journal.list().damaged ?? [] {
         console.complain("warning: \(damaged.error); it is left as it is")
@@ -100,34 +105,37 @@ struct RecoveryReporter: RecoveryCaller {
   func show(_ outcome: RecoveryOutcome) throws {
     if let job { return try showJob(outcome.job, job) }
     guard let (target, editor) = file else { return }
-    if let preview = outcome.preview {
-      let text = RecoveryPreviewText(preview: preview, direction: direction)
-      return try console.print(text.json, text.lines)
-    }
+    if let preview = outcome.preview { return try show(preview, on: target.screen) }
     if case .move = stage {
       try showMove(outcome.move, target)
     } else {
       try showChanges(outcome, target, editor)
     }
-    if let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
-      ManualNodeStepsPrinter(target, isDryRun: options.isDryRun).printAfterMoves(of: finished)
+    if !options.isDryRun, let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
+      console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: finished))
     }
+  }
+
+  private func show(_ preview: RecoveryPreview, on screen: PlanScreen) throws {
+    for plan in preview.plans { screen.show(plan) }
+    let steps = preview.series?.steps?.map { step -> JSONObject in
+      ["number": step.number, "title": step.title]
+    }
+    let json: JSONObject = [
+      "result": "dry-run", "openChanges": preview.changes.map { "\($0.id)" },
+      "purpose": preview.series?.purpose, "steps": steps ?? [],
+    ]
+    try screen.printIfJSON(json)
+    guard console.format == .text else { return }
+    console.output(
+      preview.plans.isEmpty ? "no interrupted change found" : "dry run: nothing was written")
   }
 
   private func showJob(_ outcome: JobOutcome?, _ reporter: JobReporter) throws {
     if let outcome { reporter.didEnd(outcome) }
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
-    try console.printIfJSON(json)
+    try reporter.printer.screen.printIfJSON(json)
     guard let outcome else { return }
-    if outcome.result == .dryRun, console.format == .text {
-      let fate =
-        switch direction {
-        case .onward: "the steps that are not done would be made"
-        case .back: "the steps that are done would be rolled back"
-        case .stay: "only its record would be closed"
-        }
-      console.output("a job is unfinished; \(fate):")
-    }
     reporter.printer.showText(outcome)
     if direction == .back, outcome.result == .rolledBack { return }
     try outcome.exitStatus.throwUnlessDone()
@@ -135,16 +143,12 @@ struct RecoveryReporter: RecoveryCaller {
 
   private func showMove(_ move: FileOutcome?, _ target: TargetFile) throws {
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "move": move]
-    try console.printIfJSON(json)
-    if options.isDryRun, console.format == .text, let edit = move?.checkedEdit {
-      console.output(
-        PreparedChangeText(edit: edit, path: target.path).previewOfMove(withLines: false))
-    }
+    try target.screen.printIfJSON(json)
     guard case .single(let outcome) = move else { return }
     let text = OutcomeText(outcome: outcome, path: target.path)
     console.complain(text.failureLines)
     if console.format == .text {
-      console.note(outcome.warnings.map { "warning: \($0)" })
+      target.screen.warn(outcome.warnings)
       console.output(text.summary)
     }
     console.complain(text.nextStep)
@@ -157,7 +161,7 @@ struct RecoveryReporter: RecoveryCaller {
     let json: JSONObject = [
       "changes": outcome.changes, "series": outcome.series, "keptCopies": keptCopies,
     ]
-    try console.printIfJSON(json)
+    try target.screen.printIfJSON(json)
     let failures = outcome.failedChanges(going: direction)
     // The timers do no harm, so a failed read must not change the result.
     if failures.isEmpty, let warning = try? editor.warningOfLeftoverTimers() {

@@ -6,18 +6,16 @@ extension JobReporter {
   func repair(from node: String?) throws {
     let console = printer.console
     let repair = try refusing(runner.prepareRepair(from: node))
-    let faults = repair.plan.hasWork ? repair.faults : []
-    let lines = faults + repair.plan.lines(showsDifferences: true)
-    if asks, repair.plan.hasWork {
-      console.complain(lines)
-      guard console.isInteractive, console.agrees(to: "Repair the cluster?") else {
-        try printer.decline()
-      }
+    var plan = repair.plan.shown
+    if repair.plan.hasWork {
+      plan.causes = repair.faults
+      try confirm(plan, asking: "Repair the cluster?")
     } else if console.format == .text {
-      repair.plan.hasWork ? console.note(lines) : console.output(lines)
+      // This is the choice that the user has to make, if there is one.
+      console.output(colored: PlanLayout(plan: plan).body.flatMap(\.self))
     }
     let outcome = try refusing(repair.run())
-    try console.printIfJSON(outcome)
+    try printer.screen.printIfJSON(outcome)
     console.complain(outcome.reasons.lines)
     if console.format == .text { console.output(outcome.lines) }
     try outcome.exitStatus.throwUnlessDone()

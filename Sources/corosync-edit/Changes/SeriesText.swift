@@ -4,12 +4,6 @@ import CorosyncStore
 
 /// The steps and the result of a series as lines for the user.
 struct SeriesText {
-  /// The steps of a change, shown before it begins.
-  static func steps(_ titles: [String]) -> [String] {
-    ["in \(counted(titles.count, "step")), each verified on all nodes:"]
-      + numbered(titles)
-  }
-
   /// The lines that offer to make a refused change in steps; `option` is the option that asks for
   /// steps.
   static func offer(_ titles: [String], option: String? = nil) -> [String] {
@@ -22,8 +16,6 @@ struct SeriesText {
     titles.enumerated().map { "  \($0 + 1). \($1)" }
   }
 
-  static func heading(_ step: SeriesStep) -> String { StepHeading(step).description }
-
   let outcome: SeriesOutcome
   let path: String
 
@@ -35,11 +27,21 @@ struct SeriesText {
 
   private var count: Int { outcome.series.titles.count }
 
+  var pendingRestart: PendingRestartText {
+    guard case .completed = outcome.ending, outcome.position == count,
+      let edit = outcome.checkedEdit
+    else { return PendingRestartText() }
+    return PendingRestartText(after: edit)
+  }
+
   var summary: String {
     switch outcome.ending {
     case .completed where outcome.position == count:
-      "done: \(Self.result(of: outcome.series.contents, network: network))\(extent)"
+      "\(pendingRestart.state): \(Self.result(of: outcome.series.contents, network: network))"
+        + extent
     case .completed: "done: all steps are rolled back\(extent)"
+    case .unconfirmed where outcome.wasInterrupted:
+      "rolled back: \(Self.unchanged(in: outcome.series.contents))\(extent)"
     case .unconfirmed: "rolled back: the change was not confirmed in time"
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"

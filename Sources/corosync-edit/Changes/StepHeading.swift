@@ -6,41 +6,39 @@ struct StepHeading: CustomStringConvertible {
   /// The fewest characters of a shortened title that still say something.
   private static let shortestTitle = 8
 
-  /// The place among the steps: `step 2 of 4`.
-  let place: String
+  let number: Int
+  let count: Int
   let title: String
 
   /// True if the step is being rolled back.
   var isUndone = false
 
-  private var lead: String { isUndone ? "rolling back \(place)" : place }
+  private var direction: String { isUndone ? "rolling back " : "" }
 
-  var description: String { "\(lead): \(title)" }
+  /// The heading in a log or a question: `step 2 of 4: remove link 0`.
+  var description: String { "\(direction)step \(number) of \(count): \(title)" }
 
-  /// Returns the heading and a stage of the step, in at most `width` columns if the stage fits.
+  private var lead: String { "  \(direction)\(number)/\(count)" }
+
+  /// Returns the step's line on a terminal: `  2/4 remove link 0: ok, 2 s`.
+  func line(with state: String) -> String { "\(lead) \(title): \(state)" }
+
+  /// Returns the line for a stage of the step, in at most `width` columns if the stage fits.
   ///
   /// The stage says what is going on, so the title is shortened first, and then left out.
   func line(with stage: String, width: Int) -> String {
-    let room = width - displayWidth("\(lead): : \(stage)")
-    if displayWidth(title) <= room { return "\(self): \(stage)" }
+    let room = width - displayWidth("\(lead) : \(stage)")
+    if displayWidth(title) <= room { return line(with: stage) }
     var start = title.prefix(max(0, room))
     while !start.isEmpty, displayWidth("\(start)...") > room { start.removeLast() }
-    if start.count >= Self.shortestTitle { return "\(lead): \(start)...: \(stage)" }
-    let line = "\(lead): \(stage)"
+    if start.count >= Self.shortestTitle { return "\(lead) \(start)...: \(stage)" }
+    let line = "\(lead) \(stage)"
     return displayWidth(line) <= width ? line : stage
   }
 }
 
 extension StepHeading {
   init(_ step: SeriesStep) {
-    self.init(
-      place: "step \(step.number) of \(step.count)", title: step.title, isUndone: step.isUndone)
-  }
-
-  /// Returns the heading of a step within this one, whose own numbers would seem to jump.
-  func part(_ step: SeriesStep) -> StepHeading {
-    StepHeading(
-      place: "\(place), part \(step.number) of \(step.count)", title: step.title,
-      isUndone: isUndone || step.isUndone)
+    self.init(number: step.number, count: step.count, title: step.title, isUndone: step.isUndone)
   }
 }

@@ -1,86 +1,144 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncSafeEdit
+import CorosyncStore
+import Dispatch
 import Synchronization
 
 /// Shows the steps and stages of a change.
 ///
-/// On a terminal they share one line, which disappears. Elsewhere, and with `--verbose`, each step
-/// gets a line of its own, as a log needs it.
+/// On a terminal, a finished step stays as one line with its seconds, and the live line is below it.
+/// Elsewhere, and with `--verbose`, a step gets a line when it begins and one when it ends.
 final class StepProgress: Sendable {
+  private struct RunningStep {
+    var heading: StepHeading
+    let start: Duration
+
+    /// What the step is doing or waiting for; nil until that is reported.
+    var stage: String?
+  }
+
   private struct State {
-    /// The heading of the current step; nil outside of steps.
-    var heading: StepHeading?
-
-    /// The heading of the latest step that is not a part of another one.
-    var outerHeading: StepHeading?
+    /// Nil outside of steps. The steps within a step of a job count as its stages.
+    var running: RunningStep?
     var skipped = SkippedSteps()
-
-    /// Makes a step the current one, and returns its heading.
-    mutating func enter(_ step: SeriesStep) -> StepHeading {
-      if !step.isPartOfJob { outerHeading = StepHeading(step) }
-      let part = step.isPartOfJob ? outerHeading?.part(step) : nil
-      let current = part ?? StepHeading(step)
-      heading = current
-      return current
-    }
+    var isTicking = false
   }
 
   private let console: Console
+  private let clock = Invocation.machine.clock
   private let state = Mutex(State())
 
   init(_ console: Console) { self.console = console }
 
+  private var isTransient: Bool { console.showsProgress && !console.isVerbose }
+
+  /// Takes the steps of a plan, to tell of those that turn out to have nothing to do.
+  func expect(_ steps: ShownPlan.Steps) {
+    if !steps.list.isEmpty { state.withLock { $0.skipped = SkippedSteps(of: steps) } }
+  }
+
   func begin(_ step: SeriesStep) {
-    let (heading, skipped) = state.withLock { state in
-      (state.enter(step), state.skipped.lines(before: step.number, of: step.titles))
-    }
-    if console.showsProgress {
-      LongWaitNotice.show { [self] names in showOnProgressLine(Console.waitText(for: names)) }
-    }
+    let heading = StepHeading(step)
     if let reason = step.reasonsForRetry.first { console.note("trying again after: \(reason)") }
-    // A rollback stays on the screen, because something has gone wrong.
-    if step.isUndone { return console.note(SeriesText.heading(step)) }
-    // So do the steps that are skipped, which would otherwise be a gap in the numbers.
-    console.note(skipped)
-    if isTransient { return console.progress(heading.description) }
-    console.note(SeriesText.heading(step))
+    if step.isPartOfJob {
+      return isTransient ? showOnLiveLine(step.title) : console.note(heading.description)
+    }
+    let running = RunningStep(heading: heading, start: clock.uptime())
+    show(skipped: state.withLock { $0.skipped.steps(before: heading) })
+    state.withLock { $0.running = running }
+    if console.showsProgress {
+      LongWaitNotice.show { [self] names in
+        names.isEmpty ? ProgressLine.end() : showOnLiveLine(Console.waitText(for: names))
+      }
+    }
+    guard isTransient else { return console.note(heading.description) }
+    console.progress(liveLine(of: running))
+    startTicking()
+  }
+
+  func end(_ step: SeriesStep, succeeded: Bool) {
+    guard !step.isPartOfJob, let running = state.withLock({ $0.running.take() }) else { return }
+    let result = "\(succeeded ? "ok" : "failed"), \(elapsed(since: running.start))"
+    console.note(isTransient ? StepHeading(step).line(with: result) : "  \(result)")
   }
 
   /// Shows the following stages as those of the rollback of the current step, if there is one.
-  func beginRollback() { state.withLock { $0.heading?.isUndone = true } }
-
-  /// Shows the following stages without a step.
-  func end() { state.withLock { $0.heading = nil } }
+  func beginRollback() { state.withLock { $0.running?.heading.isUndone = true } }
 
   /// Ends a job whose steps are all done.
-  func finish(steps titles: [String]) {
-    end()
-    let skipped = state.withLock { $0.skipped.lines(before: titles.count + 1, of: titles) }
-    if !isTransient { console.note(skipped) }
+  func finish(stepCount: Int) {
+    show(skipped: state.withLock { $0.skipped.remainingSteps(of: stepCount) })
   }
 
-  private var isTransient: Bool { console.showsProgress && !console.isVerbose }
+  private func show(skipped steps: [StepHeading]) {
+    let state = "nothing to do"
+    console.note(steps.map { isTransient ? $0.line(with: state) : "\($0) (\(state))" })
+  }
 
   /// Shows a stage of the current step; with `--verbose` as a line that stays.
-  func stage(_ text: String) { console.isVerbose ? console.note(text) : showOnProgressLine(text) }
+  func stage(_ text: String) { console.isVerbose ? console.note(text) : showOnLiveLine(text) }
 
-  private func showOnProgressLine(_ stage: String) {
-    let heading = state.withLock { $0.heading }
-    console.progress(heading?.line(with: stage, width: console.progressWidth) ?? stage)
+  // MARK: The live line
+
+  private func showOnLiveLine(_ stage: String) {
+    guard console.showsProgress else { return }
+    let running = state.withLock { state in
+      state.running?.stage = stage
+      return state.running
+    }
+    console.progress(running.map(liveLine) ?? stage)
+  }
+
+  private func liveLine(of step: RunningStep) -> String {
+    let state = [step.stage, elapsed(since: step.start)].compactMap(\.self).joined(separator: ", ")
+    return step.heading.line(with: state, width: console.progressWidth)
+  }
+
+  private func elapsed(since start: Duration) -> String {
+    "\((clock.uptime() - start + .milliseconds(500)).components.seconds) s"
+  }
+
+  private func startTicking() {
+    let wasTicking = state.withLock { exchange(&$0.isTicking, with: true) }
+    if !wasTicking { tick() }
+  }
+
+  /// Counts the seconds on the live line, for as long as the program runs.
+  private func tick() {
+    DispatchQueue.global().asyncAfter(deadline: .now() + 1) { [self] in
+      if let running = state.withLock({ $0.running }) {
+        console.refreshProgress(liveLine(of: running))
+      }
+      tick()
+    }
   }
 }
 
-/// Finds the steps that had nothing to do, which are not announced and would leave gaps in a log.
+/// Finds the steps of a plan that had nothing to do, and so are never announced.
 struct SkippedSteps {
-  /// The number of the latest step, by the titles of all steps: a step of a job can have steps too.
-  private var latest: [[String]: Int] = [:]
+  private var remaining: [ShownPlan.Steps.Step] = []
 
-  /// Returns a line for each step between the latest one and step `number`.
-  mutating func lines(before number: Int, of titles: [String]) -> [String] {
-    let previous = latest.updateValue(number, forKey: titles) ?? 0
-    return stride(from: previous + 1, to: number, by: 1).map { skipped in
-      "step \(skipped) of \(titles.count): \(titles[skipped - 1]) (already done)"
-    }
+  init() {}
+
+  /// A rollback announces all of its steps.
+  init(of steps: ShownPlan.Steps) { remaining = steps.fate == .rolledBack ? [] : steps.list }
+
+  /// Returns the steps that were passed over on the way to one that begins.
+  mutating func steps(before next: StepHeading) -> [StepHeading] {
+    let index = remaining.firstIndex { $0.number == next.number && $0.title == next.title }
+    guard let index, !next.isUndone else { return [] }
+    defer { remaining.removeFirst(index + 1) }
+    return headings(of: remaining[..<index], count: next.count)
+  }
+
+  /// Returns the steps that follow the last one that began; `count` is the number of all steps.
+  mutating func remainingSteps(of count: Int) -> [StepHeading] {
+    defer { remaining = [] }
+    return headings(of: remaining[...], count: count)
+  }
+
+  private func headings(of steps: ArraySlice<ShownPlan.Steps.Step>, count: Int) -> [StepHeading] {
+    steps.map { StepHeading(number: $0.number, count: count, title: $0.title) }
   }
 }

@@ -18,6 +18,9 @@ final class StopSignals: StopSignalHandler {
     /// True if the change is a step of a series whose earlier steps stay after a signal.
     var pausesSeries = false
 
+    /// True from the moment at which the last step of a series waits for a confirmation.
+    var awaitsConfirmation = false
+
     /// The reason to undo the change; nil before the first signal.
     var reason: String?
   }
@@ -83,6 +86,9 @@ final class StopSignals: StopSignalHandler {
   /// Makes later signals undo the change instead of ending the program.
   func willWrite() { state.withLock { $0.isWriting = true } }
 
+  /// Makes a later signal roll back all steps of a series, as the lack of a confirmation would.
+  func willAwaitConfirmation() { state.withLock { $0.awaitsConfirmation = true } }
+
   /// Makes later signals end the program at once, with this message.
   func mayEnd(saying finalLines: [String]? = nil, _ status: ExitStatus = .refused) {
     state.withLock { state in
@@ -104,6 +110,13 @@ final class StopSignals: StopSignalHandler {
     }
   }
 
+  private static var linesOfBackgroundRollback: [String] {
+    [
+      "error: aborted: the nodes roll back the remaining steps in the background",
+      "to see if they have finished: \(here: "corosync-edit status")",
+    ]
+  }
+
   /// Handles a signal; the lock is held to the end, so that nothing is written meanwhile.
   func handle(signal name: String) {
     state.withLock { state in
@@ -114,10 +127,14 @@ final class StopSignals: StopSignalHandler {
         return Invocation.current.exit(with: state.status)
       }
       guard state.reason == nil else {
-        console.complain(fileState())
+        console.complain(state.awaitsConfirmation ? Self.linesOfBackgroundRollback : fileState())
         return Invocation.current.exit(with: .uncertain)
       }
       state.reason = "stopped by \(name)"
+      if state.awaitsConfirmation {
+        return console.complain(
+          "\(name): rolling back all steps; after a second signal, that goes on in the background")
+      }
       let next =
         if state.pausesSeries {
           "\(name): stopping at the last verified step"

@@ -19,6 +19,9 @@ final class TargetFile: Sendable {
   /// The console of the command, for all questions and messages about the file.
   let console: Console
 
+  /// The screen for the plans of the command.
+  let screen: PlanScreen
+
   var store: ConfigurationStore { live.store }
 
   /// The running daemon that uses the file; nil if there is none.
@@ -33,9 +36,13 @@ final class TargetFile: Sendable {
   var disk: any FileSystem { store.journal.directory.fileSystem }
 
   /// Finds the file and its daemon; throws if the file can't be used.
-  init(_ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil) throws {
+  init(
+    _ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil,
+    isDryRun: Bool = false
+  ) throws {
     self.files = files
     self.console = console
+    screen = PlanScreen(console, isDryRun: change?.dryRun ?? isDryRun)
     let state = files.stateDir.map { FilePath($0) }
     do {
       live = try Invocation.machine.live(
@@ -124,10 +131,12 @@ final class TargetFile: Sendable {
   }
 
   /// Returns an editor that shows its progress.
-  func editor(_ options: EditOptions = EditOptions(), signals: StopSignals? = nil) -> SafeEditor {
-    editor(
-      options,
-      observer: ChangeReporter(path: path, isConfirmed: false, console: console, signals: signals))
+  func editor(
+    _ options: EditOptions = EditOptions(), signals: StopSignals? = nil, onlyReloads: Bool = false
+  ) -> SafeEditor {
+    let planner = EditPlanner(path: path, showsLines: console.isVerbose, onlyReloads: onlyReloads)
+    return editor(
+      options, observer: ChangeReporter(planner, on: screen, isConfirmed: false, signals: signals))
   }
 }
 
@@ -145,6 +154,12 @@ extension TargetFile {
 
   /// The lines about unfinished work, and about a file that can't be changed.
   func warnings() throws -> [String] {
+    if let command = try? dryRunEditor().unconfirmedSeriesInRollback() {
+      return [
+        "warning: \"\(escaped(command))\" was not confirmed, and its steps are being rolled back",
+        hintLine("if that makes no progress: \(here: "corosync-edit recover --back")"),
+      ]
+    }
     var lines =
       if let job = try dryRunEditor().unfinishedJob() {
         ["warning: \(job)", "  \(job.objection.advice)"]

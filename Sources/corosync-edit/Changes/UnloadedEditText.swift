@@ -22,22 +22,9 @@ extension UnloadedEdit {
   /// The commands that apply and discard the edit.
   var adviceLines: [String] { advice.map { "  \($0)" } }
 
-  /// The lines that tell the user, before a change, what becomes of the edit.
-  var replacementLines: [String] {
-    guard isDiscarded else { return ["note: \(summary); this change includes it"] }
-    return ["warning: \(summary); this change saves and replaces it:"] + Self.shortened(loss)
-  }
-
   private static func shortened(_ difference: [String]) -> [String] {
     let rest = difference.count - lineLimit
     return difference.prefix(lineLimit).map { "  \($0)" }
       + (rest > 0 ? ["  and \(counted(rest, "more line"))"] : [])
-  }
-}
-
-extension PreparedEdit {
-  /// The lines about the edits on disk that the change replaces; empty if there are none.
-  var linesAboutReplacedEdits: [String] {
-    replacedEdits.flatMap(\.replacementLines) + rebuildWarnings.map { "warning: \($0)" }
   }
 }

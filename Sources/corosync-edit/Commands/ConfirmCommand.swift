@@ -28,7 +28,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
 
   func run() throws {
     let decision = more.map { UserDecision.wait(seconds: $0) } ?? .confirmed
-    let entry = try decide(decision, with: editor()).id
+    let entry = try decide(decision, with: editor(of: TargetFile(files, console))).id
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
@@ -52,11 +52,17 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let editor = try editor()
-    if dryRun { return try preview(with: editor) }
+    let target = try TargetFile(files, console, isDryRun: dryRun)
+    let editor = try editor(of: target)
+    guard let waiting = try console.showingObjections(of: editor.changeAwaitingDecision()) else {
+      throw try refusal(of: .back, by: editor)
+    }
+    target.screen.show(editor.rollbackPlan(for: waiting))
+    if dryRun { return try endDryRun(for: waiting, on: target.screen) }
     let entry = try decide(.back, with: editor)
     guard console.format == .text else {
-      return try console.output(json: ["result": "rolling-back", "entry": "\(entry.id)"])
+      let json: JSONObject = ["result": "rolling-back", "entry": "\(entry.id)"]
+      return try target.screen.printIfJSON(json)
     }
     console.progress("rolling back")
     if let running = editor.awaitRollback(of: entry) {
@@ -68,17 +74,13 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     console.note(hintLine("to check the result later: \(here: "corosync-edit verify")"))
   }
 
-  private func preview(with editor: SafeEditor) throws {
-    guard let entry = try console.showingObjections(of: editor.changeAwaitingDecision()) else {
-      throw try refusal(of: .back, by: editor)
-    }
-    let command = entry.change.command
-    try console.print(
-      ["result": "dry-run", "entry": "\(entry.id)", "command": command] as JSONObject,
-      [
-        "change \(entry.id) would be rolled back: \(escaped(command))",
-        "dry run: nothing was written, and the change is still waiting for confirmation",
-      ])
+  private func endDryRun(for entry: JournalEntry, on screen: PlanScreen) throws {
+    let json: JSONObject = [
+      "result": "dry-run", "entry": "\(entry.id)", "command": entry.change.command,
+    ]
+    try screen.printIfJSON(json)
+    guard console.format == .text else { return }
+    console.output("dry run: nothing was written, and the change is still waiting for confirmation")
   }
 }
 
@@ -89,8 +91,7 @@ protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH {
 }
 
 extension ConfirmOrRollbackCommand {
-  fileprivate func editor() throws -> SafeEditor {
-    let target = try TargetFile(files, console)
+  fileprivate func editor(of target: TargetFile) throws -> SafeEditor {
     try target.requireReadableJournal()
     return target.editor(EditOptions(reach: nodes.reach(for: console)))
   }

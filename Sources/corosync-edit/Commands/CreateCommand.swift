@@ -131,7 +131,8 @@ struct CreateCommand: CommandWithConsole {
     let options = EditOptions(
       reach: ssh.reach(for: console), forced: force, limit: timeouts.limit, isDryRun: dryRun)
     let reporter = try JobReporter(options, nil, console, isConfirmed: yes)
-    let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
+    let job = try reporter.prepare(
+      .createCluster(new), asking: "Start the cluster \(escaped(name))?")
     let content = job.clusterFile ?? new.bytes
     if dryRun {
       return try reporter.printer.show(try reporter.run(job), adding: [json(new, content)])

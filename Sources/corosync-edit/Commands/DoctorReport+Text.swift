@@ -17,12 +17,22 @@ extension DoctorReport {
       lines.append("\(verdict) on \(counted(machineCount, "node"))")
     }
     lines += causeLines + notes.lines
-    if isPlanNext { lines += plan?.lines(showsDifferences: false) ?? [] }
+    if isPlanNext, let plan { lines += Self.outline(of: plan.shown) }
     if !soundSubjects.isEmpty {
       let subjects = soundSubjects.map { Self.subjectWords[$0] ?? $0 }
       lines.append("checks passed: \(subjects.joined(separator: ", "))")
     }
     return lines + next.lines
+  }
+
+  /// Returns a repair's plan without the changed lines and the steps, which `--fix` shows.
+  private static func outline(of plan: ShownPlan) -> [String] {
+    var outline = plan
+    // Without a heading, the plan is a choice between files, which their differences explain.
+    if plan.heading != nil { outline.differences = [] }
+    outline.steps = ShownPlan.Steps()
+    let layout = PlanLayout(plan: outline)
+    return (layout.body + layout.remarks).joined().map(\.text)
   }
 
   /// The causes; the nodes whose only known problem is a refused ssh login share one text.

@@ -26,7 +26,7 @@ struct ReloadCommand: CommandWithOutputOptions {
 
   func run() throws {
     Invocation.current.outliveTerminal()
-    let target = try TargetFile(files, console)
+    let target = try TargetFile(files, console, isDryRun: dryRun)
     let signals = StopSignals(
       target,
       finalLines: ["\"\(here: "corosync-edit verify")\" checks whether the cluster runs the file"],
@@ -42,20 +42,19 @@ struct ReloadCommand: CommandWithOutputOptions {
     }
     let reasons = outcome.reasons
     let version = outcome.configuration.totem.configVersion?.value
-    console.note(outcome.warnings.map { "warning: \($0)" })
-    if console.format == .json {
-      let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
-      let json: JSONObject = [
-        "result": reasons.isEmpty ? "verified" : "uncertain", "file": target.path,
-        "configVersion": version, "reasons": reasons, "warnings": outcome.warnings,
-        "members": members ?? [],
-      ]
-      try console.output(json: json)
-    } else if reasons.isEmpty {
-      let count = outcome.state?.joined.count ?? 0
-      console.output(
-        "done: \(counted(count, "member runs", "members run")) config_version "
-          + "\(version ?? 0)")
+    let pending = PendingRestartText(keys: outcome.pendingKeys.all)
+    target.screen.warn(outcome.warnings)
+    let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
+    let json: JSONObject = [
+      "result": reasons.isEmpty ? "verified" : "uncertain", "file": target.path,
+      "configVersion": version, "reasons": reasons, "warnings": outcome.warnings,
+      "members": members ?? [],
+    ]
+    try target.screen.printIfJSON(json, warnings: outcome.warnings)
+    if reasons.isEmpty, console.format == .text {
+      let members = counted(outcome.state?.joined.count ?? 0, "member runs", "members run")
+      console.output("\(pending.state): \(members) config_version \(version ?? 0)")
+      console.note(pending.advice)
     }
     if reasons.isEmpty { return }
     console.complain(reasons.map { "error: \($0)" })
@@ -64,12 +63,10 @@ struct ReloadCommand: CommandWithOutputOptions {
   }
 
   private func showPreview(_ edit: PreparedEdit, _ target: TargetFile) throws {
-    let text = PreparedChangeText(edit: edit, path: target.path)
-    let plan = text.plan.isEmpty ? ["a reload would change no setting"] : text.plan
-    console.note(text.warnings + text.warningsOfChecks)
-    try console.print(
-      JSONObject("dry-run", edit).adding(["warnings": edit.warningsOfChecks]),
-      plan + ["dry run: nothing was loaded"])
+    let planner = EditPlanner(path: target.path, showsLines: console.isVerbose, onlyReloads: true)
+    target.screen.show(planner.plan(of: edit))
+    try target.screen.printIfJSON(JSONObject("dry-run", edit))
+    if console.format == .text { console.output("dry run: nothing was loaded") }
   }
 
   /// Calls the editor, and explains its refusal; `work` returns nil if corosync is not running.
@@ -80,7 +77,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: timeouts.limit,
       isDryRun: dryRun)
-    let editor = target.editor(options, signals: signals)
+    let editor = target.editor(options, signals: signals, onlyReloads: true)
     do {
       if options.reach == nil {
         // With `--here` the configuration files may differ, but a node with another key file would

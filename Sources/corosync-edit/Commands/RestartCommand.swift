@@ -26,6 +26,6 @@ struct RestartCommand: CommandWithOutputOptions {
   func run() throws {
     // An interrupted restart is continued even if it has left this node's corosync stopped.
     let reporter = try JobReporter(EditOptions(job, console), files, console, isConfirmed: job.yes)
-    try reporter.perform(.restart(allAtOnce: all, onlyIfNeeded: ifNeeded), asking: "Restart?")
+    try reporter.perform(.restart(allAtOnce: all, onlyIfNeeded: ifNeeded))
   }
 }

@@ -98,7 +98,7 @@ struct RestoreCommand: ChangingCommand {
       throw CommandError(
         .refused,
         "\(keys) \(verb) changed again since",
-        hints: ["to undo the later changes too: corosync-edit restore \(name)"])
+        hints: ["to undo the later changes too: \(here: "corosync-edit restore \(name)")"])
     }
     return undo
   }
@@ -163,7 +163,7 @@ struct ChangesLostByRestore {
     var lines = ["this also undoes \(counted(changes.count, "later change")):"]
     if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
     lines += shown
-    lines.append("to keep later changes: corosync-edit restore \(name) --only-this")
+    lines.append("to keep later changes: \(here: "corosync-edit restore \(name) --only-this")")
     return lines
   }
 }

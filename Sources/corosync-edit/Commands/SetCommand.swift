@@ -27,47 +27,51 @@ struct SetCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    let operations: [SetKey]
+    let typed: [SetKey]
     do {
-      operations = try assignments().map { booleans ? try $0.translatingBoolean() : $0 }
-        .map { $0.translatingDuration() }
+      typed = try assignments().map { booleans ? try $0.translatingBoolean() : $0 }
     } catch let error where error is ConfigurationPathError || error is EditError {
       throw ValidationError("\(error)")
     }
     let target = try TargetFile(files, console, for: change)
-    do {
-      try ChangeRunner(target, change).run(.operations(operations))
-    } catch {
-      if !change.overridden.force.contains(RuleID.keyNotRead.rawValue) {
-        tellMeantPaths(operations, target)
-      }
-      throw error
+    try refuseTokenInSeconds(among: typed, target)
+    let operations = typed.map { $0.translatingDuration() }
+    var runner = ChangeRunner(target, change)
+    runner.corrections[.keyNotRead] = correctedCommand(for: operations, target).map {
+      "you probably meant: \(command: $0)"
     }
+    try runner.run(.operations(operations))
   }
 
-  /// Suggests a corrected command if the typed one would write a key that no program reads.
-  private func tellMeantPaths(_ operations: [SetKey], _ target: TargetFile) {
+  private func refuseTokenInSeconds(among operations: [SetKey], _ target: TargetFile) throws {
+    guard let number = operations.lazy.compactMap(\.tokenMeantAsSeconds).first else { return }
+    let reason = "totem.token is in milliseconds; did you mean \(number)s?"
+    try console.printIfJSON(JSONObject(failed: target.path, [reason]))
+    throw CommandError(
+      .refused, reason, hints: ["give the unit: \(number)s, or \(number)ms if you mean that"])
+  }
+
+  /// Returns a corrected command if the typed one would write a key that no program reads.
+  private func correctedCommand(for operations: [SetKey], _ target: TargetFile) -> ShellCommand? {
+    if operations.allSatisfy({ Self.namesKey($0.path.description) }) { return nil }
     guard let live = try? target.configuration(),
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
-    else { return }
+    else { return nil }
     let unread = MisnamedKey.added(to: Configuration(document), since: live)
     var words = Invocation.current.arguments
     for key in unread {
       guard let operation = operations.first(where: { $0.path.names == key.names }),
         key.meant.count == 1, let meant = operation.path.replaced(by: key.meant[0], in: live)
-      else { return }
+      else { return nil }
       let path = operation.path.description
       guard let index = words.firstIndex(where: { $0 == path || $0.hasPrefix("\(path)=") }) else {
-        return
+        return nil
       }
       // Don't suggest a command that would set the same key twice.
-      if operations.contains(where: { $0.path.description == meant }) { return }
+      if operations.contains(where: { $0.path.description == meant }) { return nil }
       words[index] = meant + words[index].dropFirst(path.count)
     }
-    if !unread.isEmpty {
-      let words = Secrets.hidden(inCommand: words)
-      console.complain("you probably meant: \(command: "corosync-edit \(words)")")
-    }
+    return unread.isEmpty ? nil : "corosync-edit \(Secrets.hidden(inCommand: words))"
   }
 
   private static let hintToQuote = "if the value contains spaces, quote it"

@@ -53,7 +53,7 @@ struct SyncCommand: ChangingCommand {
     var runner = ChangeRunner(target, change)
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
-    if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
+    if isJoining { runner.additions.notes = [PacemakerFacts.announcement(for: "this machine")] }
     if target.cluster == nil {
       try runner.run(.copy(bytes))
     } else {

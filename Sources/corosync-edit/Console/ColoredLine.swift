@@ -10,9 +10,19 @@ struct ColoredLine: Equatable {
   let text: String
   let color: Color?
 
+  /// True for a line of a file, which is never broken.
+  private(set) var isVerbatim = false
+
   init(_ text: String, _ color: Color?) {
     self.text = text
     self.color = color
+  }
+
+  /// Creates a line of a unified diff, whose color is chosen only by its sign.
+  init(ofDiff text: String) {
+    let colors: [Unicode.Scalar?: Color] = ["-": .red, "+": .green]
+    self.init(text, colors[text.unicodeScalars.first])
+    isVerbatim = true
   }
 
   /// Creates a line whose color is chosen by its words, such as `error:`.

@@ -66,7 +66,7 @@ struct Console {
   }
 
   func output(_ text: String) {
-    Invocation.current.write(result: bytes(of: text, for: STDOUT_FILENO))
+    output(colored: [ColoredLine(text)])
   }
 
   func output(_ lines: some Sequence<String>) {
@@ -75,7 +75,7 @@ struct Console {
 
   func output(colored lines: [ColoredLine]) {
     for line in lines {
-      Invocation.current.write(result: bytes(of: line.text, tint: line.color, for: STDOUT_FILENO))
+      Invocation.current.write(result: bytes(of: line, for: STDOUT_FILENO))
     }
   }
 
@@ -108,8 +108,10 @@ struct Console {
   }
 
   /// Prints an error or a warning, even with `--quiet`.
-  func complain(_ text: String) {
-    Invocation.current.write(message: bytes(of: text, for: STDERR_FILENO))
+  func complain(_ text: String) { complain(colored: [ColoredLine(text)]) }
+
+  func complain(colored lines: [ColoredLine]) {
+    for line in lines { Invocation.current.write(message: bytes(of: line, for: STDERR_FILENO)) }
   }
 
   func complain(_ lines: [String]) {
@@ -134,13 +136,11 @@ struct Console {
   /// Asks the user; no answer counts as no.
   func agrees(to question: String) -> Bool { ask("\(question) [y/N]")?.hasPrefix("y") ?? false }
 
-  /// The bytes of a text for a terminal, without characters that control it.
-  ///
-  /// Without `tint`, the words of the text decide about its color.
-  private func bytes(of text: String, tint: ColoredLine.Color? = nil, for file: Int32) -> [UInt8] {
-    let text = printable(text)
-    let code = color.colors(file) ? (tint ?? ColoredLine(text).color)?.rawValue : nil
-    return wrapped(text, for: file).flatMap { line in
+  /// The bytes of a line for a terminal, without characters that control it.
+  private func bytes(of line: ColoredLine, for file: Int32) -> [UInt8] {
+    let text = printable(line.text)
+    let code = color.colors(file) ? line.color?.rawValue : nil
+    return (line.isVerbatim ? [text] : wrapped(text, for: file)).flatMap { line in
       Array((code.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
     }
   }
@@ -153,6 +153,11 @@ extension Console {
   func progress(_ text: String) {
     guard showsProgress else { return }
     ProgressLine.show(String(printable(text).prefix(progressWidth)))
+  }
+
+  /// Replaces the text of the progress, unless something else was printed since it was shown.
+  func refreshProgress(_ text: String) {
+    ProgressLine.refresh(String(printable(text).prefix(progressWidth)))
   }
 
   /// The columns that the progress may take: a line that is broken can't be overwritten.

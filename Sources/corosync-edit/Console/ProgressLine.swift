@@ -22,6 +22,9 @@ enum ProgressLine {
 
   static func show(_ text: String) { state.withLock { write(text, &$0) } }
 
+  /// Replaces the text if the line is on the screen.
+  static func refresh(_ text: String) { state.withLock { if $0 == .shown { write(text, &$0) } } }
+
   /// Removes the line; call this before anything is printed.
   static func end() { show("") }
 

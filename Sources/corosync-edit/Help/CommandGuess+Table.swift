@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncSafeEdit
 
 /// Everyday words, and the verbs of `pvecm`, `pcs cluster` and `pcs quorum`.
 extension CommandGuess {
@@ -22,6 +23,7 @@ extension CommandGuess {
     CommandGuess(
       "node add --link0|--link1|--ring0_addr|--ring1_addr", to: "add a node", run: nodeAddition),
     CommandGuess("doctor|status|verify --node", to: "examine one node") { "doctor \($0.node)" },
+    CommandGuess("link move --to") { [moveOfLink($0)] },
     CommandGuess("restart --rolling", to: "restart one node at a time") { _ in "restart" },
     CommandGuess("report --output|-o") { _ in
       ["to write the page: corosync-edit report --html FILE"]
@@ -49,7 +51,11 @@ extension CommandGuess {
       let choice =
         "add --algorithm ffsplit for an even number of nodes, or --algorithm lms for an odd one"
       guard let setup = $0.onCluster("setup").first else { return [choice] }
-      let command: ShellCommand = "corosync-edit qdevice \(setup) \($0.typed)"
+      // "setup" makes its own restart and steps, and refuses the options for them.
+      let arguments = $0.typed.filter {
+        !["--restart", "--in-steps", "--one-step-at-a-time"].contains($0)
+      }
+      let command: ShellCommand = "corosync-edit qdevice \(setup) \(arguments)"
       return [choice, "to set up its certificates and service too: \(command)"]
     },
   ]
@@ -80,6 +86,7 @@ extension CommandGuess {
     CommandGuess("undo|revert", to: "undo the last change") { _ in "restore last" },
     CommandGuess("config|corosync|cat|dump", to: "show the configuration") { _ in "show" },
     CommandGuess("config set|\(change)", to: "change a setting") { _ in "set KEY VALUE" },
+    CommandGuess("reset|clear|default", to: "give a key its default") { "unset \($0.key)" },
     CommandGuess("log", to: "list the changes") { _ in "history" },
     CommandGuess("logs|events|why", to: "list past incidents") { _ in "doctor --since 12h" },
     CommandGuess("backup|backups|snapshot", to: "list the backups, which every change makes") { _ in
@@ -88,7 +95,10 @@ extension CommandGuess {
     CommandGuess("fix|repair|diagnose", to: "find faults and their repair") { _ in "doctor" },
     CommandGuess("sync", to: "give all nodes the same file") { _ in "sync" },
     CommandGuess("reload", to: "reload the file") { _ in "reload" },
-    CommandGuess("keygen|authkey|rekey, key rotate|new|generate|\(change)", to: "replace the key") {
+    CommandGuess(
+      "keygen|authkey|rekey|rotate-key|renew-key, key rotate|new|generate|\(change)",
+      to: "replace the key"
+    ) {
       _ in "key renew"
     },
     // The argument could be a key or a link as well as a node.
@@ -106,7 +116,9 @@ extension CommandGuess {
       "node add NODE \(["--addr", "ADDRESS"] + $0.onCluster("--start"))"
     },
     CommandGuess("delnode|remove-node, node|nodes leave|\(remove)", to: "remove a node") {
-      "node remove \([$0.node] + $0.onCluster("--stop"))"
+      // Proxmox VE expects the node to be powered off, and refuses --stop without --with-files.
+      let stop = ClusterJob.separatesNodes(path: nil) ? [] : $0.onCluster("--stop")
+      return "node remove \([$0.node] + stop)"
     },
     CommandGuess("set-ip|change-ip, node set|move|ip|addr|address|set-ip|renumber|\(change)") {
       let move: ShellCommand = "link move \($0.linkOfNode) \($0.addressesOfNodes)"

@@ -9,7 +9,7 @@ struct GuessedArguments {
     "--file", "--cluster", "--output", "--ssh", "--confirm-within", "--state-dir",
   ]
   private static let keptFlags = ["--dry-run", "--here", "--no-reload"]
-  private static let longOptions = ["-f": "--file", "-o": "--output"]
+  private static let longOptions = ["-f": "--file", "-o": "--output", "-n": "--dry-run"]
 
   private var names: [String] = []
   private var numbers: [String] = []
@@ -83,6 +83,7 @@ struct GuessedArguments {
   private func only(_ values: [String]) -> String? { values.count == 1 ? values[0] : nil }
 
   var node: String { only(names) ?? "NODE" }
+  var key: String { only(names.filter { $0.contains(".") }) ?? "KEY" }
   var host: String { only(names + addresses) ?? "HOST" }
   var givenLink: String? { only(namedLinks + numbers) }
   var link: String { givenLink ?? "LINK" }

@@ -7,7 +7,7 @@ struct OptionGuess {
   private static let synonyms = [
     "address": "addr", "ip": "addr", "net": "network", "subnet": "network", "cidr": "network",
     "prio": "priority", "out": "output", "dry": "dry-run", "preview": "dry-run", "id": "nodeid",
-    "assume-yes": "yes", "repair": "fix",
+    "assume-yes": "yes", "repair": "fix", "n": "dry-run",
   ]
 
   private let command: any ParsableCommand.Type

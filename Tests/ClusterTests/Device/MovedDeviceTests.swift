@@ -49,7 +49,8 @@ extension DeviceTests {
 
       try moveHost(from: 99, to: 98, in: lab)
       try lab.require("corosync-edit qdevice set --host 10.10.0.98 --restart --yes")
-      try lab.require("corosync-edit qdevice set --tie-breaker highest --restart --yes")
+      try lab.requireKeepsToPlan(
+        "corosync-edit qdevice set --tie-breaker highest --restart --yes", among: ["uno", "dos"])
       for node in ["uno", "dos"] {
         try lab.require("\(Self.hasVote) && corosync-qdevice-tool -s | grep highest", on: node)
       }

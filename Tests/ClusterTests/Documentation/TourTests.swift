@@ -10,7 +10,7 @@ private struct Transcripts {
       .map { rest in
         rest.split(separator: "\n", omittingEmptySubsequences: false).prefix { $0 != "```" }
           // `[...]` marks omitted lines, and `--yes` answers the questions.
-          .filter { $0 != "[...]" && !$0.hasSuffix("[y/N] y") }
+          .filter { !$0.isEmpty && $0 != "[...]" && !$0.hasSuffix("[y/N] y") }
       }
   }
 

@@ -79,7 +79,7 @@ import Testing
     try lab.require("corosync-edit set totem.ip_version ipv4-6 --yes")
     _ = try follow(lab.require(add, status: 1), in: lab)
     let preferred = try follow(lab.require(add, prints: "with link 1 on standby"), in: lab)
-    #expect(preferred.contains("link 1 will carry the traffic"), "\(preferred)")
+    #expect(preferred.contains("traffic   afterwards on link 1"), "\(preferred)")
   }
 
   @Test func everyFinishedMoveListsWhatIsLeftToDo() throws {

@@ -11,10 +11,12 @@ extension MovingClusterTests {
 
     /// The lines below the table of the addresses.
     private static let plan = [
-      "temporary link 1 will use UDP port 5406 on the new addresses",
-      "temporary link 2 will use UDP port 5407 on the old addresses",
-      "link 1 will carry the traffic while link 0 is replaced",
-      "in 4 steps, each verified on all nodes:",
+      "effect:",
+      "  corosync  reloads; nothing restarts",
+      "  traffic   on temporary link 1 meanwhile, then on link 0",
+      "  ports     UDP 5406 for temporary link 1 on the new addresses",
+      "            UDP 5407 for temporary link 2 on the old addresses",
+      "steps, each verified on all nodes:",
     ]
 
     private func terminal(_ words: [String], in lab: LabCluster) throws -> CommandTerminal {
@@ -33,11 +35,11 @@ extension MovingClusterTests {
       defer { lab.takeDown() }
       try lab.filter(["udp dport 5406 drop"])
       let terminal = try terminal(Self.forcedMove, in: lab)
-      try terminal.expect("Begin? [y/N]")
+      try terminal.expect("Move link 0? [y/N]")
       #expect(lines(of: terminal).contains(Self.plan), "\(terminal.screen)")
       try terminal.type("y")
       try terminal.expect(
-        "step 1 of 4: add temporary links 1...: waiting for link 1 to connect (UDP 5406)")
+        "  1/4 add temporary links 1 a...: waiting for link 1 to connect (UDP 5406), ")
       terminal.interrupt()
       #expect(try terminal.end() == 4, "\(terminal.screen)")
       // A slow reload is a true reason to wait for this node; the blocked port is not.
@@ -75,26 +77,24 @@ extension MovingClusterTests {
       defer { lab.takeDown() }
       let alone = try lab.edit(Self.move + ["--dry-run"])
       let table = [
-        "move link 0 (UDP port 5405):",
-        "  node  address                  interface  MTU   latency",
-        "  uno   10.10.0.1  -> 10.10.1.1  net1       1500  N ms",
-        "  dos   10.10.0.2  -> 10.10.1.2  net1       1500  N ms",
-        "  tres  10.10.0.3  -> 10.10.1.3  net1       1500  N ms",
+        "change on uno, dos and tres:",
+        "  move link 0 (UDP port 5405)",
+        "    node  address                  interface  MTU   latency",
+        "    uno   10.10.0.1  -> 10.10.1.1  net1       1500  N ms",
+        "    dos   10.10.0.2  -> 10.10.1.2  net1       1500  N ms",
+        "    tres  10.10.0.3  -> 10.10.1.3  net1       1500  N ms",
       ]
-      let shown = alone.lines.map { $0.replacing(/[\d.]+ ms/, with: "N ms") }
+      let shown = alone.lines.filter { !$0.isEmpty }.map { $0.replacing(/[\d.]+ ms/, with: "N ms") }
       #expect(shown.starts(with: table + Self.plan), "\(alone)")
 
       let added = try lab.edit("link", "add", "--network", "10.10.2.0/24", "--yes")
       let done = "done: link 1 is connected on uno, dos and tres, config_version 2"
-      #expect(added.lines.first == "add link 1 (UDP port 5406):", "\(added)")
+      #expect(added.lines.contains("  add link 1 (UDP port 5406)"), "\(added)")
       #expect(added.lines.last == done, "\(added)")
 
       let port = try lab.edit("link", "set", "1", "--port", "5500", "--dry-run")
-      let plan = [
-        "totem.interface.1.mcastport: unset -> 5500",
-        "link 0 will carry the traffic while link 1 is replaced",
-      ]
-      #expect(port.lines.starts(with: plan), "\(port)")
+      #expect(port.lines.contains("  totem.interface.1.mcastport: unset -> 5500"), "\(port)")
+      #expect(port.output.contains("traffic   on link 0 meanwhile, then"), "\(port)")
     }
   }
 }

@@ -61,7 +61,7 @@ extension MovingClusterTests {
       #expect(try lab.joinCounts(on: "uno") == ["1", "1", "1"])
     }
 
-    @Test func stepsStayInALogButNotOnATerminal() throws {
+    @Test func finishedStepsStayInALogAndOnATerminal() throws {
       let lab = try LabCluster(["--shared"])
       let move = ["link", "move", "0", "--yes", "--network"]
       let logged = try lab.edit(move + ["10.10.1.0/24"])
@@ -73,19 +73,17 @@ extension MovingClusterTests {
       #expect(try terminal.end() == 0, "\(terminal.screen)")
       // A line keeps only what was written after it was last erased.
       let kept = terminal.screen.replacing(/[^\r\n]*\r\u{1B}\[K/, with: "")
-      #expect(terminal.screen.contains("step 4 of 4") && !kept.contains("step 4"), "\(kept)")
+      let finished = kept.matches(of: /(\d)\/4 [^:]*: ok, \d+ s/).map(\.1)
+      #expect(finished == ["1", "2", "3", "4"] && !kept.contains("waiting"), "\(kept)")
     }
 
-    @Test func aDryRunShowsTheVersionOfEachStep() throws {
+    @Test func aDryRunShowsTheVersionAfterTheLastStep() throws {
       let lab = try LabCluster(["--shared"])
-      let result = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--dry-run")
+      let result = try lab.edit(
+        "link", "move", "0", "--network", "10.10.1.0/24", "--dry-run", "--verbose")
       #expect(result.status == 0, "\(result)")
-      let versions = result.lines.compactMap {
-        $0.firstMatch(of: /([-+]) \d+: *config_version: (\d+)/)
-      }
-      #expect(
-        versions.map { "\($0.1)\($0.2)" } == ["-1", "+2", "-2", "+3", "-3", "+4", "-4", "+5"],
-        "\(result)")
+      let versions = result.lines.compactMap { $0.firstMatch(of: /^([-+]) *config_version: (\d+)/) }
+      #expect(versions.map { "\($0.1)\($0.2)" } == ["-1", "+5"], "\(result)")
     }
 
     /// The program asks before each step, and is killed while it asks.

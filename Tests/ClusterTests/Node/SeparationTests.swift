@@ -130,6 +130,15 @@ struct SeparationTests {
     try lab.require("corosync-edit verify && touch /etc/pve/probe")
   }
 
+  @Test(arguments: ["delnode", "node rm"]) func theHintForARemovalIsAccepted(guess: String) throws {
+    let lab = try cluster(of: 3)
+    defer { lab.takeDown() }
+    try lab.require("systemctl stop corosync; sleep 3", on: "tres")
+    let said = try lab.require("corosync-edit \(guess) tres", status: 64)
+    let command = try #require(said.firstMatch(of: /remove a node: (.*)/), "\(said)").1
+    try lab.require("\(command) --yes")
+  }
+
   @Test func twoNodesBecomeTwoMachines() throws {
     let lab = try cluster(of: 2)
     defer { lab.takeDown() }

@@ -82,7 +82,7 @@ extension MovingClusterTests {
         "--force", "encryption-switched-off", "--restart",
       ]
       let terminal = try lab.terminal(LabCluster.program + words, on: "uno")
-      try terminal.expect("Stop all nodes for this?")
+      try terminal.expect("and stop all nodes for it?")
       #expect(try lab.edit("set", "totem.join", "61", "--yes", on: "dos").status == 0)
       try terminal.type("y")
       try terminal.expect("its file was changed meanwhile")

@@ -62,11 +62,11 @@ import Testing
     #expect(try lab.value("totem.join", on: "dos") == "70")
   }
 
-  @Test func theNotesOfARestartDoNotBeginWithThen() throws {
+  @Test func aRestartIsInThePlanWithAndWithoutADryRun() throws {
     for options in [["--dry-run"], []] {
       let result = try lab.edit(["set", "totem.netmtu", "1400", "--restart"] + options)
       let printed = result.output + result.errors
-      #expect(printed.contains("rolling restart") && !printed.contains("then:"), "\(result)")
+      #expect(printed.contains("restarts on dos, tres and uno, one at a time"), "\(result)")
     }
   }
 }

@@ -137,7 +137,8 @@ extension ClusterTests {
       #expect(verify.status == 1)
       #expect(
         verify.lines == [
-          "error: \"totem.netmtu\" takes effect only after a restart; run \"corosync-edit restart --if-needed\""
+          "error: \"totem.netmtu\" takes effect only after a restart",
+          "to restart: corosync-edit restart --if-needed",
         ])
       #expect(try lab.edit("unset", "totem.netmtu", "--yes").status == 0)
       #expect(try lab.edit("verify").status == 0)

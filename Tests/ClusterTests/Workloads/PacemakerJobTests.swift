@@ -46,10 +46,8 @@ struct PacemakerJobTests {
   @discardableResult
   private func done(
     _ command: String, sourceLocation: SourceLocation = #_sourceLocation
-  ) throws -> CommandResult {
-    let result = try lab.edit(command.split(separator: " ").map(String.init) + ["--yes"])
-    #expect(result.status == 0, "\(result)", sourceLocation: sourceLocation)
-    return result
+  ) throws -> String {
+    try lab.requireKeepsToPlan("corosync-edit \(command) --yes", sourceLocation: sourceLocation)
   }
 
   private func daemons() throws -> [String] {
@@ -77,7 +75,7 @@ struct PacemakerJobTests {
 
   @Test func changesByAReloadDisturbNothing() throws {
     try unnoticed {
-      #expect(try done("set totem.token 4000").errors.contains("this cluster: Pacemaker (DC: "))
+      #expect(try done("set totem.token 4000").contains("this cluster: Pacemaker (DC: "))
       let floating = try lab.edit(
         "link", "add", "1", "--network", "10.10.1.0/24", "--addr", "dos=10.10.1.200", "--yes")
       #expect(floating.status == 1 && floating.errors.contains("[address-floats]"), "\(floating)")

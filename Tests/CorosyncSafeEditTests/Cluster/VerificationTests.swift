@@ -124,7 +124,7 @@ import Testing
       ),
       (
         .keyWaits("totem.netmtu"),
-        "\"totem.netmtu\" takes effect only after a restart; run \"corosync-edit restart --if-needed\""
+        "\"totem.netmtu\" takes effect only after a restart"
       ),
       (
         .keyNotInFile("totem.token"),

@@ -19,9 +19,10 @@ struct EarlierJobRecordsTests {
     var testDescription: String { name }
   }
 
-  private static let restartSteps = [
-    "restart dos", "restart tres", "restart uno", "wait until all nodes have rejoined",
-  ]
+  private static func restartSteps(of daemons: String) -> [String] {
+    ["dos", "tres", "uno"].map { "restart \(daemons) on \($0)" }
+      + ["wait until all nodes have rejoined"]
+  }
 
   static let cases = [
     Case(
@@ -42,12 +43,13 @@ struct EarlierJobRecordsTests {
         "copy a new key to all members", "use the new key", "replace the old key",
         "read the key from its usual file", "remove the temporary key file",
       ], canBeUndone: false),
-    Case(name: "restart", command: "restart", request: .restart(), steps: restartSteps),
+    Case(
+      name: "restart", command: "restart", request: .restart(), steps: restartSteps(of: "corosync")),
     Case(
       name: "restart-pacemaker", command: "set quorum.wait_for_all 1 --restart",
       request: .restart(),
       steps: ["put Pacemaker into maintenance mode, so that its resources keep running"]
-        + restartSteps + ["take Pacemaker out of maintenance mode"]),
+        + restartSteps(of: "corosync and Pacemaker") + ["take Pacemaker out of maintenance mode"]),
     Case(
       name: "device-setup", command: "qdevice setup qnetd", request: .setUpDevice(host: "qnetd"),
       steps: [

@@ -169,11 +169,4 @@ struct ShellCommandPrefixTests {
     let result = try CommandProcess.run(["sh", "-c", "\(functions); \(line)"])
     #expect(result.output == "-p 2222 ann@dos\n<\(word)>", "\(line)")
   }
-
-  @Test(arguments: ShellCommandPrefix.commandsWithSSH)
-  func theseCommandsTakeTheOption(_ command: String) throws {
-    let words = command.split(separator: " ").map(String.init)
-    let help = try CommandProcess.run(try LabCluster.program + ["help"] + words)
-    #expect(help.output.contains("--ssh <"))
-  }
 }

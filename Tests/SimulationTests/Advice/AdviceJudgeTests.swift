@@ -18,13 +18,13 @@ import Testing
     try cluster.followAdvice()
     let failure = try #require(throws: AdviceFollower.Failure.self) {
       try cluster.followAdvice {
-        $0.replacing("  node1:\n", with: "  node1, node3:\n")
+        $0.replacing("corosync on node1\n", with: "corosync on node1 and node3\n")
       } sabotage: {
         try? $0.perform(action, .corosync, on: 2)
       }
     }
     #expect(failure.flaw == .unannouncedLoss)
-    #expect(failure.transcript.contains("    stop corosync"))
+    #expect(failure.transcript.contains("  1. stop corosync on node1 and node3"))
     #expect(failure.transcript.last == "in fact: \(Loss.member("node3"))")
   }
 

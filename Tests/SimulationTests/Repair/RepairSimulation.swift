@@ -268,7 +268,10 @@ final class RepairSimulation: Sendable {
       if !command.isDryRun {
         world.state.withLock { state in
           guard state.story != nil else { return }
-          for line in repair.plan.lines(showsDifferences: false) { state.tell("PLAN: \(line)") }
+          let plan = repair.plan.shown
+          for line in plan.causes + plan.changes + plan.steps.list.map(\.title) {
+            state.tell("PLAN: \(line)")
+          }
         }
         if repair.plan.hasWork { planFaults(afterSurveyOf: start) }
       }

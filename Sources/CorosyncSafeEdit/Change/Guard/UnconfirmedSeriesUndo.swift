@@ -9,7 +9,7 @@ struct UnconfirmedSeriesUndo {
   private static let patience = Duration.seconds(60)
 
   /// The time after which the steps are left to the user, for example while nodes are offline.
-  private static let limit = Duration.seconds(1800)
+  fileprivate static let limit = Duration.seconds(1800)
 
   private let editor: SafeEditor
 
@@ -78,5 +78,23 @@ struct UnconfirmedSeriesUndo {
     if series.process.node == editor.store.journal.process.node { return 0 }
     guard let state = try? editor.clusterState() else { return 1 }
     return 1 + state.joined.count { $0.id < state.localNode }
+  }
+}
+
+extension SafeEditor {
+  /// Returns the command whose steps are being undone because nobody confirmed them; nil if none is.
+  package func unconfirmedSeriesInRollback() throws(SafeEditError) -> String? {
+    guard let series = try openSeries().first else { return nil }
+    let steps = try rethrowing(store.entries())
+      .prefix { $0.change.seriesStep?.purpose == series.plan.purpose }
+    // The entries are newest first, so the steps that were undone precede the unconfirmed one.
+    guard let last = steps.first(where: { $0.change.seriesStep?.isUndone == false }),
+      last.deadline != nil, last.stage == .rolledBack || last.stage == .prepared
+    else { return nil }
+    let latest = steps.first?.id.time ?? last.id.time
+    let rollbackStart = max(latest, last.deadline ?? latest)
+    let isGivenUp =
+      .seconds(rollbackStart.seconds(until: clock.now())) > UnconfirmedSeriesUndo.limit
+    return isGivenUp ? nil : series.plan.purpose
   }
 }

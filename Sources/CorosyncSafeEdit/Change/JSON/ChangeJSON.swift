@@ -29,15 +29,20 @@ extension JSONObject {
         "isRefused": objections.preflight.contains(finding),
       ]
     }
+    // Without a dry run, these are also the steps that a refused change would need.
+    let steps =
+      outcome?.result == .dryRun
+      ? edit.steps.map(\.title) : PlanText(plan, from: edit.live, to: edit.candidate).steps
+    let needsRestart = edit.pendingKeys?.corosync.isEmpty != true
     self = [
       "result": result, "file": file, "reasons": reasons,
       "entry": outcome?.entry?.description, "warnings": outcome?.warnings ?? [],
-      "oldVersion": oldVersion, "newVersion": edit.candidate.configVersion,
+      "oldVersion": oldVersion, "newVersion": edit.finalVersion ?? edit.candidate.configVersion,
       // The `config_version` of the content that the file has now.
       "version": outcome.map(\.version) ?? oldVersion,
       "changes": plan.steps.map { JSONObject($0) },
-      "lines": LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines,
-      "plan": JSONObject(plan, steps: PlanText(plan, from: edit.live, to: edit.candidate).steps),
+      "lines": LineDifference(from: edit.snapshot.bytes, to: edit.finalBytes).lines,
+      "plan": JSONObject(plan, steps: steps, needsRestart: needsRestart),
       "findings": findings,
       "hazards": plan.hazards.map {
         JSONObject($0, isRefused: objections.hazards.contains($0))
@@ -96,19 +101,19 @@ extension SeriesOutcome: Encodable {
       ]
     }
     let members = lastStep?.state?.members.map { MemberJSON($0, in: contents[position]) } ?? []
+    let last = checkedEdit?.finalBytes ?? series.contents.last ?? []
     let json: JSONObject = [
       "result": name, "file": file.path, "purpose": series.purpose,
       // The number of steps that are already made in the file.
       "position": position, "steps": steps,
-      "lines": LineDifference(from: series.contents.first ?? [], to: series.contents.last ?? [])
-        .lines,
-      "reasons": reasons,
-      "warnings": warnings + self.steps.flatMap(\.warnings),
-      "version": version,
+      "lines": LineDifference(from: series.contents.first ?? [], to: last).lines,
+      "reasons": reasons, "warnings": warningsOfAllSteps, "version": version,
       "members": members,
     ]
     try json.adding(checkedEdit.map(JSONObject.init(linksOf:)) ?? [:]).encode(to: encoder)
   }
+
+  package var warningsOfAllSteps: [String] { warnings + steps.flatMap(\.warnings) }
 
   /// The reasons why a step failed or could not begin, one clause each.
   package var reasons: [String] {

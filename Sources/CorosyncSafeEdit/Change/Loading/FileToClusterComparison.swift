@@ -26,13 +26,11 @@ struct FileToClusterComparison: ReadsLocalNode {
     while clock.uptime() - start < localNode.timeLimit {
       if let comparison = try? compare() {
         if comparison.messages.isEmpty { return }
-        let failures = comparison.verification.failures
+        // No wait ends a pending restart.
+        let failures = comparison.verification.failures.filter { !$0.waitsForRestart }
         let isWhole = comparison.away.isEmpty && comparison.copyFault == nil
-        if isWhole, failures.allSatisfy(\.isDeadLink),
-          clock.uptime() - start > comparison.configuration.timeToConnect
-        {
-          return
-        }
+        let hadTimeToConnect = clock.uptime() - start > comparison.configuration.timeToConnect
+        if isWhole, failures.allSatisfy(\.isDeadLink), hadTimeToConnect { return }
       }
       cluster?.rest(for: .milliseconds(500))
     }
@@ -52,8 +50,8 @@ struct FileToClusterComparison: ReadsLocalNode {
     let expected = ExpectedCmap(reloading: configuration, over: configuration)
     let limit = localNode.timeLimit
     let map = try rethrowing(cluster.configuration(within: limit), as: SafeEditError.cluster)
-    let waiting =
-      try pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
+    let waiting = try pendingRestarts(of: configuration, in: map).keys.all
+      .compactMap { CmapKey($0) }
     var failures = Verification.failures(
       of: configuration, version: version, in: state, before: nil)
     let different = expected.differences(in: map)

@@ -8,8 +8,11 @@ import SystemPackage
 /// The values of a node's file that its corosync will use only after a restart.
 ///
 /// The daemon's map shows most of them as if they were in use. So the file is compared with the
-/// content that it had when the daemon started, which the journal has.
+/// content that it had when the daemon started, which the journal or ``SettingsInUse`` has.
 struct PendingRestart: Codable, Hashable, Sendable {
+  /// The key that libknet goes on using after it was removed.
+  static let compressionKey = "totem.knet_compression_model"
+
   /// The names of the keys, sorted; at least one, unless there is a ``readFailure``.
   let keys: [String]
 
@@ -74,7 +77,7 @@ extension ReadsLocalNode {
         ?? [])
     var keys = Set(steps.map(\.change.key.description))
     if file.compressionModel == nil, entries.contains(where: hadCompression) {
-      keys.insert("totem.knet_compression_model")
+      keys.insert(PendingRestart.compressionKey)
     }
     guard !keys.isEmpty else { return nil }
     let changes = steps.map(\.change).keyed(by: \.name)
@@ -99,8 +102,18 @@ extension ReadsLocalNode {
     }.filter(store.isAbout)
   }
 
-  /// Returns the content that the earliest readable change replaced; nil if there is none.
+  /// True if a record says with which content the daemon has started.
+  func knowsContentAtStart() throws(StoreError) -> Bool {
+    contentAtStart(before: try entriesSinceStart()) != nil
+  }
+
+  /// Returns the content from before the first reload that is on record; nil if there is none.
   private func contentAtStart(before entries: [JournalEntry]) -> [UInt8]? {
+    if let start = localNode.host?.daemonStart(),
+      let bytes = SettingsInUse(in: store.journal.directory).content(since: start)
+    {
+      return bytes
+    }
     for entry in entries.reversed() {
       if let bytes = try? store.journal.content(entry.isRepair ? .new : .old, of: entry) {
         return bytes

@@ -14,6 +14,9 @@ public struct ReloadOutcome: Sendable {
 
   /// What could not be checked before the reload, one clause each.
   package let warnings: [String]
+
+  /// The keys that the daemons will use only after a restart.
+  package let pendingKeys: PendingKeys
 }
 
 /// Makes all members load files that no change of this program has written.
@@ -21,15 +24,33 @@ struct ReloadWithoutChange: UsesEditContext {
   let context: EditContext
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
-  func run() throws(SafeEditError) -> ReloadOutcome? {
+  func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
+    if showingPlan { observer.ofPlans?.show(edit) }
+    let unrecorded = edit.plan.restart == nil ? [] : try recordSettingsInUse(in: edit.state)
     let ports = reservePorts(for: edit)
     defer { withExtendedLifetime(ports) {} }
     let result = context.loader(cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
-      warnings: edit.warningsOfChecks)
+      warnings: edit.warningsOfChecks + unrecorded,
+      pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
+  }
+
+  /// Lets all members note the values that only a restart will replace; returns warnings.
+  private func recordSettingsInUse(in state: ClusterState?) throws(SafeEditError) -> [String] {
+    var failed: [String] = []
+    if (try? SafeEditor(context).recordSettingsInUse()) == nil { failed.append("this node") }
+    if let (group, missing) = try context.members.connect(in: state, besides: state?.localNode) {
+      let answers = group.ask(.recordSettingsInUse, within: .seconds(30))
+      failed += answers.filter { !$0.answer.isDone }.map(\.node.label) + missing.map(\.label)
+    }
+    if failed.isEmpty { return [] }
+    return [
+      "the pending restart was not recorded on \(list(failed.map { escaped($0) })), so restart all "
+        + "nodes without --if-needed"
+    ]
   }
 
   /// Returns the change from the running configuration to the file; throws if it is refused.
@@ -73,6 +94,7 @@ struct ReloadWithoutChange: UsesEditContext {
       edit.warningsOfChecks += try links.runWithoutProbes(from: before.localNode, on: machine)
         .warnings
     }
+    edit.pendingKeys = context.restartForecast.keys(after: edit)
     return edit
   }
 

@@ -34,8 +34,8 @@ public struct RunningProof: Sendable {
       + [copyFault].compactMap(\.self)
   }
 
-  /// True if the daemon will use a value of the file only after a restart.
-  var needsRestart: Bool { failures.contains { if case .keyWaits = $0 { true } else { false } } }
+  /// True if corosync or corosync-qdevice will use a value of the file only after a restart.
+  var needsRestart: Bool { failures.contains(where: \.waitsForRestart) }
 
   /// The differences, without those that only follow from the copy that the daemon has loaded.
   private var failures: [Verification.Failure] {
@@ -60,4 +60,8 @@ extension NodeSight {
       members: running.state.joined.map(\.id.rawValue), messages: running.messages,
       needsRestart: running.needsRestart, hasTwoNode: running.state.quorum?.hasTwoNode)
   }
+}
+
+extension Verification.Failure {
+  var waitsForRestart: Bool { if case .keyWaits = self { true } else { false } }
 }

@@ -31,7 +31,9 @@ struct AttemptLoop: UsesEditContext {
         continue
       }
       if let refused = supervisor.check(&plan) { return refused }
+      plan.completeEdit(confirmWithin: perChange.confirmWithin)
       if options.isDryRun || !plan.changesFile {
+        if plan.changesFile { supervisor.showWithoutAsking(plan) }
         return supervisor.finish(plan, after: try plan.preview(of: request, in: context))
       }
 
@@ -53,6 +55,9 @@ protocol PlanSupervisor {
 
   /// Checks the phases that ``finish(_:after:)`` runs; returns an outcome if they are refused.
   mutating func check(_ plan: inout ChangePlan) -> Outcome?
+
+  /// Takes the place of ``ask(about:)`` in a dry run.
+  func showWithoutAsking(_ plan: ChangePlan)
 
   /// Returns nil if the plan may run; otherwise returns an outcome, or throws.
   mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> Outcome?

@@ -62,6 +62,13 @@ struct ChangePlan {
     return nil
   }
 
+  /// Puts what the checks have found into the ``edit``, which is all that an observer gets.
+  mutating func completeEdit(confirmWithin seconds: Int?) {
+    edit.nodes = nodes
+    edit.warningsOfChecks = warnings.uniqued()
+    edit.secondsToConfirm = seconds
+  }
+
   /// Returns the outcome of a dry run, which is also that of a plan without work.
   func preview(of request: EditRequest, in context: EditContext) throws(SafeEditError)
     -> FileOutcome

@@ -18,7 +18,7 @@ package enum Delivery: Sendable, Equatable {
   case rejoin(effects: [String], steps: [String])
 
   /// A repair restarts all nodes with the file, with these effects; there is no rollback.
-  case coldStart(effects: [String])
+  case coldStart(effects: [String], steps: [String])
 
   /// False if the user is told that the change may be impossible to roll back.
   package var promisesRollback: Bool {
@@ -50,7 +50,7 @@ package enum Delivery: Sendable, Equatable {
     case .oneFile, .allNodes, .whileStopped: []
     case .sharedFileOnly(let obstacle):
       ["if this change causes a loss of quorum, it can't be rolled back: \(obstacle)"]
-    case .rejoin(let effects, _), .coldStart(let effects): effects
+    case .rejoin(let effects, _), .coldStart(let effects, _): effects
     }
   }
 }

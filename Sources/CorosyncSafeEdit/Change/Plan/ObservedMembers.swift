@@ -45,7 +45,9 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       return plan
     }
     if plan.phases.contains(.reload) {
-      if options.isDryRun { plan.warnings += try reloader.check()?.warningsOfChecks ?? [] }
+      let check = try reloader.check()
+      plan.warnings += check?.warningsOfChecks ?? []
+      plan.edit.pendingKeys = check?.pendingKeys
       return plan
     }
 
@@ -63,7 +65,6 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     var warnings = try checkNameLookups(for: plan, loading: contents)
     warnings += try change.check(&plan.edit, on: files)
     warnings += QuorumDip.warnings(through: [plan.edit.live] + contents, in: plan.edit.state)
-    plan.edit.warningsOfChecks = warnings
     plan.warnings += warnings
     return plan
   }
@@ -140,7 +141,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
 
   /// Makes the cluster load a change that the file already has.
   private func reload(_ edit: PreparedEdit) throws(SafeEditError) -> EditOutcome {
-    guard let reloaded = try reloader.run() else {
+    guard let reloaded = try reloader.run(showingPlan: false) else {
       return EditOutcome(.unchanged, edit, state: edit.state)
     }
     return EditOutcome(

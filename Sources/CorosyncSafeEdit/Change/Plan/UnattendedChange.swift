@@ -46,6 +46,7 @@ struct UnattendedChange: UsesEditContext {
 /// Nobody is asked, and nothing follows the change of the file.
 extension UnattendedChange: PlanSupervisor {
   func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
+  func showWithoutAsking(_ plan: ChangePlan) {}
   func ask(about plan: ChangePlan) -> FileOutcome? { nil }
   func finish(_ plan: ChangePlan, after file: FileOutcome) -> FileOutcome { file }
 }

@@ -52,7 +52,22 @@ public struct PreparedEdit: Sendable {
   package internal(set) var usesShortTimers = false
 
   /// The effects of the restart that will follow the change, one clause each; empty if none will.
-  public internal(set) var restartNotes: [String] = []
+  public var restartNotes: [String] { restart?.restartNotes ?? [] }
+
+  /// The plan of the restart that is a part of the change or follows it; nil if there is none.
+  package internal(set) var restart: ShownPlan?
+
+  /// The daemons that a repair stops and starts to bring renumbered nodes back.
+  package internal(set) var daemonsOfRejoin: [DaemonEffect] = []
+
+  /// The keys that the daemons will use only after a restart; nil if they were not asked.
+  package internal(set) var pendingKeys: PendingKeys?
+
+  /// The names of the nodes that each get the file; empty for a single file, and before the check.
+  package internal(set) var nodes: [String] = []
+
+  /// The seconds in which the user has to confirm the change; nil if it needs no confirmation.
+  package internal(set) var secondsToConfirm: Int?
 
   /// The edits on disk that the change saves and replaces before it begins.
   package internal(set) var replacedEdits: [UnloadedEdit] = []
@@ -160,9 +175,18 @@ public struct PreparedRestart: Sendable {
   /// The change that is written while all nodes are stopped; nil if the file stays as it is.
   public let edit: PreparedEdit?
 
+  package let plan: ShownPlan
+
   /// The effects of the restart, one clause each.
   public let notes: [String]
 
   /// True if the user has agreed to a restart along with the change, and need not be asked again.
   public let wasAnnounced: Bool
+
+  init(edit: PreparedEdit?, plan: ShownPlan, wasAnnounced: Bool) {
+    self.edit = edit
+    self.plan = plan
+    self.wasAnnounced = wasAnnounced
+    notes = plan.restartNotes
+  }
 }

@@ -70,6 +70,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     var whole = check(last, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     whole.delivery = edit.delivery
     whole.newLinks = edit.newLinks
+    whole.pendingKeys = edit.pendingKeys
     return whole
   }
 

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// The place of a file in the list of contents through which a series or a job takes it.
 ///
@@ -34,5 +34,7 @@ struct ContentPosition {
 
 extension Document {
   /// The content with `config_version` 0, so that contents can be compared without that number.
-  var unversionedBytes: [UInt8] { (try? SetConfigVersion(0).apply(to: self).bytes) ?? bytes }
+  package var unversionedBytes: [UInt8] {
+    (try? SetConfigVersion(0).apply(to: self).bytes) ?? bytes
+  }
 }

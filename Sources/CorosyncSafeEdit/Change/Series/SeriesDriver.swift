@@ -30,8 +30,9 @@ struct SeriesDriver: UsesEditContext {
   /// Continues a series whose command was given again; a dry run only says how far it has got.
   func resumeOrPreview(_ series: ChangeSeries) throws(SafeEditError) -> SeriesOutcome {
     guard options.isDryRun else { return try resume(series, .onward) }
-    return SeriesOutcome(
-      series.plan, at: try records.position(in: series) ?? 0, .dryRun, of: localNode)
+    let position = try records.position(in: series)
+    observer.ofPlans?.show(planToResume(series, at: position, going: .onward))
+    return SeriesOutcome(series.plan, at: position ?? 0, .dryRun, of: localNode)
   }
 
   /// Continues a series, undoes it, or closes its record.
@@ -42,11 +43,11 @@ struct SeriesDriver: UsesEditContext {
     guard let held = try rethrowing(store.journal.hold(series)) else { throw .seriesBusy(series) }
     defer { held.release() }
     if direction != .stay { try context.openChangeWait.awaitSharedFile() }
-    guard let position = try records.position(in: series) else {
-      return try records.end(held, at: 0, .overtaken)
-    }
+    let position = try records.position(in: series)
+    if position != nil, direction != .stay, cluster == nil { throw .seriesNeedsCluster(series) }
+    observer.ofPlans?.show(planToResume(series, at: position, going: direction))
+    guard let position else { return try records.end(held, at: 0, .overtaken) }
     if direction == .stay { return try records.end(held, at: position, .dropped) }
-    guard cluster != nil else { throw .seriesNeedsCluster(series) }
     // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
     let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
     let context = context.adjusting { $0.needsOwnCopies = needsOwnCopies }

@@ -2,16 +2,6 @@ package import CorosyncConf
 public import CorosyncStore
 import SystemPackage
 
-/// The direction in which to resume an interrupted series of changes.
-public enum SeriesDirection: Sendable {
-  /// Apply the remaining steps.
-  case onward
-  /// Roll back the applied steps, starting with the last one.
-  case back
-  /// Close the record of the series and leave the file as it is.
-  case stay
-}
-
 /// A step of a series of changes.
 public struct SeriesStep: Sendable, Hashable {
   /// The number of the step, from 1.
@@ -94,7 +84,7 @@ public struct SeriesOutcome: Sendable {
   /// True if the series ended with no step applied, and has left no record to resume.
   package internal(set) var wasDiscarded = false
 
-  /// True if the failed step was rolled back only because the user has stopped it.
+  /// True if the failed or unconfirmed step was rolled back only because the user has stopped it.
   package internal(set) var wasInterrupted = false
 
   /// The `config_version` of the file; after a success, the one that the nodes were seen to run.

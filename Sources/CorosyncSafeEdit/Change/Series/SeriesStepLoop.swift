@@ -45,6 +45,7 @@ struct SeriesStepLoop: UsesEditContext {
         else {
           return outcome(.overtaken, records.close(held))
         }
+        reportEnd(of: step, result)
         switch result.result {
         case .verified, .written, .unchanged: outcomes.append(result)
         case .unconfirmed where !waitsForConfirmation:
@@ -78,6 +79,12 @@ struct SeriesStepLoop: UsesEditContext {
       return outcome(.failed(failure))
     }
     return outcome(.completed, warnings)
+  }
+
+  /// A step that the user has interrupted has neither failed nor succeeded.
+  private func reportEnd(of step: SeriesStep, _ outcome: EditOutcome) {
+    if case .rolledBack(let reasons) = outcome.result, observer.isInterruption(reasons) { return }
+    observer.ofPlans?.didEnd(step, succeeded: FileOutcome.single(outcome).isSuccess)
   }
 
   /// Returns the outcome of the last step if the cluster has lost quorum since; otherwise nil.
@@ -160,10 +167,14 @@ struct SeriesStepLoop: UsesEditContext {
   }
 
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
+  ///
+  /// This can't be paused: as soon as the program ends, the guards undo the remaining steps.
   private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
     context.clusterComparison.waitForRest()
     let context = context.waiving(held.series.plan.checksWaivedIfUnconfirmed)
+      .with(observer: ConfirmedObserver(base: observer, isInterruptible: false))
     var outcome = Self(context: context, held: held).run(from: position, .back)
+    outcome.wasInterrupted = observer.interruption != nil && outcome.position == 0
     switch outcome.ending {
     case .completed: outcome.ending = .unconfirmed
     case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)

@@ -73,7 +73,9 @@ package struct UnloadedEdit: Sendable {
   package var difference: [String] { LineDifference(from: running, to: bytes).lines }
 
   /// The lines that change if the running file replaces the edit.
-  package var loss: [String] { LineDifference(from: bytes, to: running).lines }
+  package var loss: ShownPlan.Difference? {
+    ShownPlan.Difference("lines that the edit of \(place) loses", from: bytes, to: running)
+  }
 
   /// True if a node that starts with the edit may not be able to join those that run without it.
   var maySplitCluster: Bool {

@@ -214,6 +214,7 @@ struct NetworkDiagnosis {
 
   /// The cause if nodes reach each other on all links, and still are not in one cluster.
   private var differentMembers: Cause? {
+    let howItBegan = "\"\(here: "corosync-edit doctor --since 1h")\" shows how it began"
     for node in picture.nodes {
       let absent = picture.nodes.filter { other in
         node.members?.contains(other.id) == false && other.members?.contains(node.id) != true
@@ -226,15 +227,14 @@ struct NetworkDiagnosis {
             "corosync on \(node.name) is waiting for the other nodes, and does not respond to "
             + "clients",
           advice: "pings get through, so look for a filter or rate limit on UDP or large packets; "
-            + "\"corosync-edit doctor --since 1h\" shows how it began")
+            + howItBegan)
       }
       if absent.isEmpty { continue }
       return Cause(
         kind: .membersDiffer,
         message:
           "\(node.name) reaches \(list(absent.map(\.name))), but they have not formed a membership",
-        advice: "they may still be joining; if this persists, \"corosync-edit doctor --since 1h\" "
-          + "shows how it began")
+        advice: "they may still be joining; if this persists, \(howItBegan)")
     }
     return nil
   }

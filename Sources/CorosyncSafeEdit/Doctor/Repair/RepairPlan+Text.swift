@@ -3,39 +3,79 @@ import CorosyncStore
 import SystemPackage
 
 extension RepairPlan {
-  /// The plan for people: the file and why, and the steps of each machine; empty if there are none.
+  /// The plan for people: the file and why, and what happens on each machine.
   ///
-  /// `showsDifferences` adds the lines that each replaced file loses and gains.
-  package func lines(showsDifferences: Bool) -> [String] {
-    if let question { return Self.lines(asking: question) }
-    guard hasWork else { return [] }
-    var lines: [String] = []
-    if let target {
-      lines += ["repair plan: use \(Self.name(of: target))", "  (\(target.reason))"]
-    }
-    // Machines with the same steps and the same difference are shown together.
-    func shown(_ entry: Entry) -> [[String]] {
-      [entry.steps, showsDifferences ? entry.difference : []]
-    }
-    let entries = entries
-    for entry in entries.uniqued(on: shown) {
-      let nodes = entries.filter { shown($0) == shown(entry) }.map { escaped($0.node) }
-      lines.append("  \(nodes.joined(separator: ", ")):")
-      for step in entry.steps {
-        lines.append("    \(step)")
-        guard showsDifferences, step == entry.stepWithDifference else { continue }
-        lines += entry.difference.map { "      \($0)" }
-      }
-    }
+  /// If the user has to choose, it has only the question; if there is nothing to do, it is empty.
+  package var shown: ShownPlan {
+    if let question { return Self.shown(asking: question) }
+    var shown = ShownPlan()
+    guard hasWork else { return shown }
+    shown.heading = "repair plan"
+    shown.changes = target.map { ["use \(Self.name(of: $0))", "  (\($0.reason))"] } ?? []
+    shown.changes += changesOnMachines
+    shown.differences = differences
+    shown.daemons = daemons
+    shown.steps = ShownPlan.Steps(phases.map(title))
+    shown.configVersion = target?.file.configVersion
     if !mayReloadKey.isEmpty {
       let names = list(mayReloadKey.map { escaped($0) })
-      lines.append("note: if decryption errors occur, corosync reloads its key file on \(names)")
+      shown.notes.append("if decryption errors occur, corosync reloads its key file on \(names)")
     }
     if !edits.isEmpty {
-      lines.append(
-        "note: \(counted(edits.count, "edit")) that the cluster has not loaded will be saved")
+      shown.notes.append(
+        "\(counted(edits.count, "edit")) that the cluster has not loaded will be saved")
     }
-    return lines + warnings.map { "warning: \($0)" }
+    shown.warn(warnings)
+    return shown
+  }
+
+  /// The daemons that the repair reloads, stops and starts.
+  var daemons: [DaemonEffect] {
+    func labels(where condition: (MachineSteps) -> Bool) -> [String] {
+      machines.filter(condition).map(\.label)
+    }
+    let restarted = labels { $0.daemon == .restart }
+    let restart = DaemonEffect.Action.restart(ofGroupWith: restarted.count)
+    var effects =
+      SystemService.corosync.effects(.reload, on: labels { $0.daemon == .reload })
+      + SystemService.corosync.effects(restart, on: restarted)
+      + SystemService.corosync.effects(.start, on: labels { $0.daemon == .start })
+    for machine in machines {
+      let stopped = machine.daemon == .restart ? machine.stoppedServices : []
+      for service in stopped {
+        let action = machine.startedServices.contains(service) ? restart : .stop
+        effects += service.effects(action, on: [machine.label])
+      }
+      for service in machine.startedServices where !stopped.contains(service) {
+        effects += service.effects(.start, on: [machine.label])
+      }
+    }
+    return effects.merged
+  }
+
+  /// What changes on the machines besides their daemons; machines with the same change share a line.
+  private var changesOnMachines: [String] {
+    let changes =
+      machines.flatMap { steps in
+        (preparations(of: steps) + replacements(of: steps)).map { (node: steps.label, title: $0) }
+      } + otherEntries.flatMap { entry in entry.steps.map { (node: entry.node, title: $0) } }
+    return changes.map(\.title).uniqued().map { title in
+      let nodes = changes.filter { $0.title == title }.map { escaped($0.node) }
+      return "\(list(nodes)): \(title)"
+    }
+  }
+
+  /// The lines that the replaced files lose and gain; machines with the same file share them.
+  private var differences: [ShownPlan.Difference] {
+    guard let new = target?.file.document.bytes else { return [] }
+    var files = machines.compactMap { steps in
+      steps.replacedFile.map { (place: escaped(steps.label), bytes: $0) }
+    }
+    if let sharedFile { files.append((place: "\(Pmxcfs().root)", bytes: sharedFile.bytes)) }
+    return files.map(\.bytes).uniqued().filter { !$0.isEmpty }.compactMap { old in
+      let places = files.filter { $0.bytes == old }.map(\.place)
+      return ShownPlan.Difference("changed lines on \(list(places))", from: old, to: new)
+    }
   }
 
   fileprivate static func name(of target: RepairTarget) -> String {
@@ -46,19 +86,16 @@ extension RepairPlan {
     return "the \(kind) of \(escaped(target.source))\(version ?? "")"
   }
 
-  private static func lines(asking question: Question) -> [String] {
-    let candidates = question.candidates
-    var lines = ["cannot choose a \(question.subject.rawValue): \(question.reason)"]
-    guard let first = candidates.first else { return lines }
-    for other in candidates.dropFirst() {
-      let difference = LineDifference(
-        from: first.file.document.bytes, to: other.file.document.bytes
-      ).lines
-      if difference.isEmpty { continue }
-      lines.append("  from \(escaped(first.source)) to \(escaped(other.source)):")
-      lines += difference.map { "    \($0)" }
+  private static func shown(asking question: Question) -> ShownPlan {
+    var shown = ShownPlan()
+    shown.causes = ["cannot choose a \(question.subject.rawValue): \(question.reason)"]
+    guard let first = question.candidates.first else { return shown }
+    shown.differences = question.candidates.dropFirst().compactMap { other in
+      ShownPlan.Difference(
+        "from \(escaped(first.source)) to \(escaped(other.source))",
+        from: first.file.document.bytes, to: other.file.document.bytes)
     }
-    return lines
+    return shown
   }
 
   /// The steps of one machine in the imperative, with the lines that change in its file.
@@ -66,25 +103,21 @@ extension RepairPlan {
     let node: String
     let steps: [String]
     let difference: [String]
-
-    /// The step that replaces the file.
-    var stepWithDifference: String? { steps.first { $0 == RepairPlan.replaceTitle } ?? steps.first }
   }
-
-  private static let replaceTitle = "replace corosync.conf"
 
   /// The steps of all machines.
   var entries: [Entry] {
-    func difference(from bytes: [UInt8]?) -> [String] {
-      guard let bytes, !bytes.isEmpty, let target else { return [] }
-      return LineDifference(from: bytes, to: target.file.document.bytes).lines
-    }
-    var entries = machines.map { steps in
+    let ofMachines = machines.map { steps in
       Entry(
         node: steps.label, steps: titles(of: steps),
-        difference: difference(from: steps.replacedFile)
-      )
+        difference: difference(from: steps.replacedFile))
     }
+    return ofMachines + otherEntries
+  }
+
+  /// The steps for the shared file and for old records.
+  private var otherEntries: [Entry] {
+    var entries: [Entry] = []
     if let (writer, bytes) = sharedFile {
       entries.append(
         Entry(
@@ -97,24 +130,42 @@ extension RepairPlan {
       }
   }
 
+  private func difference(from bytes: [UInt8]?) -> [String] {
+    guard let bytes, !bytes.isEmpty, let target else { return [] }
+    return LineDifference(from: bytes, to: target.file.document.bytes).lines
+  }
+
   private func titles(of steps: MachineSteps) -> [String] {
     func names(_ services: [SystemService]) -> String { list(services.map { escaped($0.name) }) }
-    var titles: [String] = []
-    if steps.closesChanges { titles.append("close the unfinished change") }
-    if steps.savesDatabase { titles.append("back up the pmxcfs database") }
+    var titles = preparations(of: steps)
     if steps.daemon == .restart {
       titles.append("stop \(names(steps.stoppedServices + [.corosync]))")
     }
-    if steps.putsPacemakerAside { titles.append("move the CIB of another cluster aside") }
-    if steps.replacesKey { titles.append("copy the authkey from \(escaped(keyHolder ?? ""))") }
-    if let bytes = steps.replacedFile {
-      titles.append(bytes.isEmpty ? "create corosync.conf" : Self.replaceTitle)
-    }
+    titles += replacements(of: steps)
     if steps.daemon == .reload {
       titles.append("reload corosync, to make sure that it uses this file and key")
     }
     let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
     if !started.isEmpty { titles.append("start \(names(started))") }
+    return titles
+  }
+
+  /// Returns the titles of what is done before the daemons stop.
+  private func preparations(of steps: MachineSteps) -> [String] {
+    var titles: [String] = []
+    if steps.closesChanges { titles.append("close the unfinished change") }
+    if steps.savesDatabase { titles.append("back up the pmxcfs database") }
+    return titles
+  }
+
+  /// Returns the titles of what is done before the daemons start or reload.
+  private func replacements(of steps: MachineSteps) -> [String] {
+    var titles: [String] = []
+    if steps.putsPacemakerAside { titles.append("move the CIB of another cluster aside") }
+    if steps.replacesKey { titles.append("copy the authkey from \(escaped(keyHolder ?? ""))") }
+    if let bytes = steps.replacedFile {
+      titles.append(bytes.isEmpty ? "create corosync.conf" : "replace corosync.conf")
+    }
     return titles
   }
 }

@@ -81,6 +81,9 @@ package struct RepairPlan: Sendable {
   /// The machine that writes `/etc/pve/corosync.conf`, with what it has now; nil if that file stays.
   var sharedFile: (writer: String, bytes: [UInt8])?
 
+  /// True if a pmxcfs joins a working partition, and may bring an older shared file with it.
+  var joinsPmxcfs = false
+
   /// True if the ``sharedFile`` was left behind by an edit of the local copies.
   var keepsEditOfCopies = false
 

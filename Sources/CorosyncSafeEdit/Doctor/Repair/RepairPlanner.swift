@@ -72,6 +72,9 @@ struct RepairPlanner {
     if plan.question == nil {
       plan.staleRecords = survey.machines.filter(hasStaleRecord).map(\.label)
     }
+    plan.joinsPmxcfs =
+      plan.target?.working != nil
+      && plan.machines.contains { $0.startsCorosync && survey[$0.label]?.sharedFile != nil }
   }
 
   /// True if the machine has the record of an earlier repair, which no later one will need.

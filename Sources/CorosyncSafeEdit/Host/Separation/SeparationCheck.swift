@@ -95,16 +95,18 @@ extension GuestVolumes {
     return objection
   }
 
-  /// The lines about the volumes that don't refuse a separation.
+  /// The notes about volumes that don't refuse a separation, one clause each.
   var notes: [String] {
-    let ofImages = sharedISOImages.map { image in
-      "note: \(guest) has the ISO image \(escaped(image)) mounted; eject it if the node gives up "
-        + "that storage"
+    sharedISOImages.map { image in
+      "\(guest) has the ISO image \(escaped(image)) mounted; eject it if the node gives up that "
+        + "storage"
     }
-    let ofUnknown = unknown.map { volume in
-      "warning: \(guest) has \(escaped(volume)) on a storage that storage.cfg lacks, which may be "
-        + "shared"
+  }
+
+  /// The warnings about volumes that could not be judged, one clause each.
+  var warnings: [String] {
+    unknown.map { volume in
+      "\(guest) has \(escaped(volume)) on a storage that storage.cfg lacks, which may be shared"
     }
-    return ofImages + ofUnknown
   }
 }

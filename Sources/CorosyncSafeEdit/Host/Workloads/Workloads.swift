@@ -79,7 +79,8 @@ extension Workloads {
   func objectionsToStop(costsQuorum: Bool, leavesTwoNodePeer: Bool = false) -> [Objection] {
     var objections = readObjections
     let stopTogether =
-      "make any change without --restart, and stop all nodes together: corosync-edit restart --all"
+      "make any change without --restart, and stop all nodes together: "
+      + "\(here: "corosync-edit restart --all")"
     func object(_ check: CheckID, _ message: String, advice: String) {
       objections.append(Objection(forcedBy: check, message, advice: advice))
     }
@@ -143,7 +144,7 @@ extension Workloads {
         forcedBy: CheckID.sbdMissing,
         "SBD_WATCHDOG_TIMEOUT is \(own) s, but the members' sbd may still run with a shorter one, "
           + "because its settings have changed since it started",
-        advice: "first restart the members: corosync-edit restart")
+        advice: "first restart the members: \(here: "corosync-edit restart")")
     }
     return Self.sbdObjection("SBD_WATCHDOG_TIMEOUT is \(own) s, but \(longest) s on the members")
   }

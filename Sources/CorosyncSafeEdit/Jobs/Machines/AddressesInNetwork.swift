@@ -28,10 +28,26 @@ package struct AddressesInNetwork {
   /// The networks of the same size in which all machines have an address, and which no link uses.
   package var alternatives: [IPNetwork] = []
 
-  /// The names of the nodes without any address in the network, sorted.
-  package var lacking: [String] {
-    let ids = machines.keys.filter { addresses(of: $0).isEmpty }
-    return live.nodes(in: Set(ids)).map(\.label).sorted()
+  /// The nodes without any address in the network.
+  private var lackingIDs: Set<NodeID> { Set(machines.keys.filter { addresses(of: $0).isEmpty }) }
+
+  /// The names of the nodes without any address in the network, in the order of their nodeids.
+  package var lacking: [String] { live.labels(of: lackingIDs) }
+
+  /// Returns the members without any address in the network, unless the user has named theirs.
+  package func lackingMembers(besides given: some Sequence<String>) -> [String] {
+    let named = given.compactMap { try? live.nodeID(of: $0) }
+    return live.labels(of: lackingIDs.subtracting(offline).subtracting(named))
+  }
+
+  /// The networks in which the ``lacking`` nodes have addresses.
+  package var networksOfLacking: [IPNetwork] {
+    lackingIDs.sorted().flatMap { machines[$0]?.details ?? [] }.compactMap { assigned in
+      guard let address = assigned.address, !address.isLoopback, !address.isLinkLocal else {
+        return nil
+      }
+      return IPNetwork(containing: address, prefixLength: assigned.prefixLength)
+    }.uniqued()
   }
 
   func addresses(of node: NodeID) -> [IPAddress] {

@@ -59,9 +59,13 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     let effects =
       situation.warnings + effects(ofRestarting: outsiders) + repair.plan.warnings
       + progress.warnings + findings.warnings
+    // Without steps of the members, those of the repair are all that happens.
+    let steps =
+      changesMembers ? titles(around: outsiders) : repair.plan.phases.map(repair.plan.title)
     plan.edit.delivery =
       isColdStart
-      ? .coldStart(effects: effects) : .rejoin(effects: effects, steps: titles(around: outsiders))
+      ? .coldStart(effects: effects, steps: steps) : .rejoin(effects: effects, steps: steps)
+    plan.edit.daemonsOfRejoin = repair.plan.daemons
     plan.nodes = nodes
     return plan
   }
@@ -113,20 +117,27 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     var steps = titles.indices.map { SeriesStep(number: $0 + 1, of: titles, isReversible: false) }[
       ...]
 
-    observer.report(.step(steps.removeFirst()))
+    let stop = steps.removeFirst()
+    observer.report(.step(stop))
     let failures = try repair.stopDaemons()
+    observer.ofPlans?.didEnd(stop, succeeded: failures.isEmpty)
     do throws(SafeEditError) {
       guard failures.isEmpty else { throw .objected(failures) }
       var progress = progress
       while progress.position < progress.titles.count, steps.count > 1 {
-        try begin(steps.removeFirst())
+        let step = steps.removeFirst()
+        try begin(step)
         progress = try makeStep(progress.position + 1)
+        observer.ofPlans?.didEnd(step, succeeded: true)
       }
-      try begin(steps.removeLast())
+      let last = steps.removeLast()
+      try begin(last)
       var runner = runner
       runner.observer = ConfirmedObserver(forPartOfMove: observer)
       let rejoin = try PreparedRepair(runner, goal(for: configuration(Array(progress.file))))
-      return outcome(of: plan, after: try rejoin.run())
+      let outcome = outcome(of: plan, after: try rejoin.run())
+      observer.ofPlans?.didEnd(last, succeeded: outcome.isSuccess)
+      return outcome
     } catch {
       let version = (try? liveConfiguration())?.configVersion
       return .single(unfinished(plan, error.reasons, version: version))

@@ -66,12 +66,14 @@ final class RepairExecution {
   func run() {
     runner.observer.willWrite()
     writeRecords()
-    let phases = phases.filter(\.isNeeded)
-    for (index, phase) in phases.enumerated() {
-      let step = SeriesStep(number: index + 1, of: phases.map(\.title))
+    let titles = plan.phases.map(plan.title)
+    for (index, phase) in plan.phases.enumerated() {
+      let step = SeriesStep(number: index + 1, of: titles)
+      let earlierFailures = failures.count
       runner.observer.report(.step(step))
+      defer { runner.observer.ofPlans?.didEnd(step, succeeded: failures.count == earlierFailures) }
       do {
-        try phase.run()
+        try run(phase)
       } catch {
         failures.append(Objection(error))
         failed.formUnion(plan.expectedMembers)
@@ -93,27 +95,17 @@ final class RepairExecution {
     }
   }
 
-  private var phases: [(title: String, isNeeded: Bool, run: () throws -> Void)] {
-    func any(_ condition: (Steps) -> Bool) -> Bool { plan.machines.contains(where: condition) }
-    func names(where condition: (Steps) -> Bool) -> String {
-      list(plan.machines.filter(condition).map { escaped($0.label) })
+  private func run(_ phase: RepairPlan.Phase) throws {
+    switch phase {
+    case .closeChanges: try closeChanges()
+    case .stop: try stop()
+    case .copyKey: try copyKey()
+    case .writeFiles: try writeFiles()
+    case .reload: try reload()
+    case .start: try start()
+    case .writeSharedFile: try writeSharedFile()
+    case .startServices: try startServices()
     }
-    // A joining pmxcfs may bring an older shared file with it.
-    let joinsPmxcfs =
-      plan.target?.working != nil
-      && any { $0.startsCorosync && survey[$0.label]?.sharedFile != nil }
-    return [
-      ("close unfinished changes", any(\.closesChanges), closeChanges),
-      ("stop corosync on \(names { $0.daemon == .restart })", any { $0.daemon == .restart }, stop),
-      ("copy the authkey", any(\.replacesKey), copyKey),
-      ("write corosync.conf", any { $0.replacedFile != nil }, writeFiles),
-      ("reload corosync on the members", any { $0.daemon == .reload }, reload),
-      ("start corosync on \(names(where: \.startsCorosync))", any(\.startsCorosync), start),
-      (
-        "synchronize \(Pmxcfs().sharedFile)", plan.sharedFile != nil || joinsPmxcfs, writeSharedFile
-      ),
-      ("start the services that need corosync", any { !$0.startedServices.isEmpty }, startServices),
-    ]
   }
 
   // MARK: Requests

@@ -7,7 +7,7 @@ struct RestartOfSplitCluster: PreparedWork {
     repair = try PreparedRepair(runner, RepairGoal(restartsAll: true)).settled()
   }
 
-  var notes: [String] { repair.plan.lines(showsDifferences: true) }
+  var shownPlan: ShownPlan { repair.plan.shown }
   var edit: PreparedEdit? { nil }
   var hasWork: Bool { true }
 

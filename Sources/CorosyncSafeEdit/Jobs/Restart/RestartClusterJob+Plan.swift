@@ -41,14 +41,15 @@ extension ClusterJob {
     }
   }
 
-  /// Returns a job that has the checks and notes of the restart that will follow a change.
+  /// Returns a job that has the checks and the plan of the restart that will follow a change.
   ///
   /// It is meant only for a dry run.
   static func restart(after edit: PreparedEdit) -> ClusterJob {
-    let stopsAll = edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
-    guard stopsAll || edit.plan.restart != nil else { return .restartDevices(after: edit) }
+    let concernsRestart =
+      edit.plan.needsFullStop || edit.plan.restart != nil || !edit.plan.deviceRestart.isEmpty
+    guard concernsRestart else { return .restart(onlyIfNeeded: true) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in
-      try RestartPlanner(context).plan(after: edit, stopsAll: stopsAll)
+      try RestartPlanner(context).plan(after: edit)
     }
   }
 
@@ -81,20 +82,14 @@ private struct RestartPlanner {
 
   func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
     let pending = try context.pendingRestarts()
-    if onlyIfNeeded, pending.isEmpty {
-      if let plan = try RestartDeviceJob.plan(context) { return plan }
-      let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
-      return JobPlan(job: job, whyUnchanged: "no member needs a restart")
-    }
+    if onlyIfNeeded, pending.isEmpty { return try planForDevices(with: nil) }
     let needsAllStopped = pending.contains(where: \.restart.needsAllStopped)
     guard allAtOnce || onlyIfNeeded || !needsAllStopped else {
       throw StepFailure(
         "a restarted node could not communicate with the nodes that are still running",
         advice: "stop all nodes together: \(here: "corosync-edit restart --all")")
     }
-    // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
-    let isOfProxmox = try context.editor().store.isOfProxmox
-    let chosen = onlyIfNeeded && !isOfProxmox ? pending.map(\.machine) : context.members
+    let chosen = onlyIfNeeded ? try machines(toRestartFor: pending.map(\.machine)) : context.members
     let former = pending.first { !$0.restart.keys.isEmpty }?.restart.formerFile.flatMap { bytes in
       // A node with a lower config_version than the others would stop at once.
       try? SetConfigVersion(live.configVersion ?? 0).apply(
@@ -108,17 +103,30 @@ private struct RestartPlanner {
     var plan = try checkedPlan(
       stopsAll ? [context.members] : oneByOne(chosen, for: change), file: live, formerFile: former,
       change: change)
-    if let edit { plan.notes.insert("warning: \(edit.summary); the restart loads it", at: 0) }
+    if let edit { plan.shown.warn(["\(edit.summary); the restart loads it"]) }
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
-    if !keys.isEmpty { plan.notes.insert("the restart applies \(list(keys))", at: 0) }
-    if let warning { plan.notes.append("warning: \(warning)") }
+    if !keys.isEmpty { plan.shown.changes = ["the restart applies \(list(keys))"] }
+    if let warning { plan.shown.warn([warning]) }
     for (machine, restart) in pending {
       guard let failure = restart.readFailure else { continue }
-      plan.notes.append(
-        "warning: it is unknown which settings wait for a restart on \(escaped(machine.name)): "
-          + printable(failure))
+      let name = escaped(machine.name)
+      plan.shown.warn([
+        "it is unknown which settings wait for a restart on \(name): \(printable(failure))"
+      ])
     }
     return plan
+  }
+
+  /// Plans what is left if no corosync needs a restart; `file` is nil for the running one.
+  private func planForDevices(with file: Configuration?) throws(StepFailure) -> JobPlan {
+    if let plan = try RestartDeviceJob.plan(for: file, context) { return plan }
+    let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
+    return JobPlan(job: job, whyUnchanged: "no member needs a restart")
+  }
+
+  private func machines(toRestartFor pending: [Participant]) throws(StepFailure) -> [Participant] {
+    // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
+    try context.editor().store.isOfProxmox ? context.members : pending
   }
 
   /// Returns what a restart with this node's file changes for the daemons.
@@ -169,7 +177,7 @@ private struct RestartPlanner {
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
       change: RestartChange(old: live, new: edit.candidate))
-    plan.notes += warnings.map { "warning: \($0)" }
+    plan.shown.warn(warnings)
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
   }
@@ -194,11 +202,20 @@ private struct RestartPlanner {
     return findings.warnings
   }
 
-  func plan(after edit: PreparedEdit, stopsAll: Bool) throws(StepFailure) -> JobPlan {
+  func plan(after edit: PreparedEdit) throws(StepFailure) -> JobPlan {
     let change = RestartChange(old: live, new: edit.candidate, reloadsFirst: true)
-    return try checkedPlan(
-      stopsAll ? [context.members] : oneByOne(context.members, for: change), file: live,
-      formerFile: nil, change: change)
+    let current = try context.pendingRestarts()
+    let pending = context.members.filter { member in
+      let restart = current.first { $0.machine == member }?.restart
+      return !PendingRestart.keys(after: edit, ofDaemonWith: restart).isEmpty
+    }
+    if pending.isEmpty, !edit.plan.needsFullStop { return try planForDevices(with: edit.candidate) }
+    let stopsAll =
+      edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
+      || current.contains(where: \.restart.needsAllStopped)
+    let groups =
+      stopsAll ? [context.members] : oneByOne(try machines(toRestartFor: pending), for: change)
+    return try checkedPlan(groups, file: live, formerFile: nil, change: change)
   }
 
   /// Returns a group for each of the machines; this one is last, unless that would cost quorum.
@@ -216,32 +233,21 @@ private struct RestartPlanner {
     try context.refuse(preflight.objections(to: file))
     let losers = preflight.losers
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
-    let names = groups.joined().map { escaped($0.name) }
-    var notes =
-      if names.count <= 1 {
-        ["corosync will be restarted on \(list(names))"]
-      } else if preflight.isAll {
-        [
-          "corosync will be stopped on \(list(names)), and then started on all of them",
-          "warning: the cluster loses quorum in between",
-        ]
-      } else {
-        ["rolling restart of corosync: \(list(names))"]
-      }
+    var shown = ShownPlan()
+    if preflight.isAll, groups.joined().count > 1 {
+      shown.warn(["the cluster loses quorum in between"])
+    }
     if !losers.isEmpty {
       let anyLoser = list(losers.map { escaped($0.name) }, "or")
-      notes.append("warning: the others have no quorum while \(anyLoser) restarts")
+      shown.warn(["the others have no quorum while \(anyLoser) restarts"])
     }
-    if holdsResources {
-      notes.append(
-        "Pacemaker will be in maintenance mode meanwhile, and its resources keep running")
-    }
+    if holdsResources { shown.effects = [ShownPlan.heldResources] }
     let job = try job(
       groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
     if let absent = job.leftOut?.map({ escaped($0) }) {
-      notes.append("warning: only members get the new file; \(list(absent)) will be left out")
+      shown.warn(["only members get the new file; \(list(absent)) will be left out"])
     }
-    return JobPlan(job: job, notes: notes)
+    return JobPlan(job: job, shown: shown)
   }
 
   private func job(

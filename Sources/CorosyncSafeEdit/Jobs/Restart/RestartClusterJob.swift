@@ -52,7 +52,17 @@ struct RestartClusterJob: Job {
   func summary(on names: [String]) -> String {
     let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
     let rest = leftOut.map { ", but not on \(list($0.map { escaped($0) }, "or"))" } ?? ""
-    return "corosync was restarted on \(list(restarted))\(rest)"
+    let daemons = mainDaemons(on: names)
+    let verb = daemons.count == 1 ? "was" : "were"
+    return "\(list(daemons)) \(verb) restarted on \(list(restarted))\(rest)"
+  }
+
+  /// Returns corosync, and Pacemaker too if the job restarts it on one of these machines.
+  fileprivate func mainDaemons(on names: [String]) -> [String] {
+    let hasPacemaker = groups.joined().contains { name in
+      names.contains(name) && former.wasRunning(.pacemaker, on: name)
+    }
+    return hasPacemaker ? ["corosync", "Pacemaker"] : ["corosync"]
   }
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
@@ -274,12 +284,19 @@ private struct StopAndStartNodes: JobStep {
 
   var title: String {
     if names.count == 1 {
-      "restart \(escaped(names[0]))"
+      "restart \(list(job.mainDaemons(on: names))) on \(escaped(names[0]))"
     } else if job.replacesFile {
       "stop all nodes, install the file, and start them"
     } else {
       "stop all nodes, and start them"
     }
+  }
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    let action = DaemonEffect.Action.restart(ofGroupWith: names.count)
+    return SystemService.corosync.effects(action, on: names)
+      + job.former.effects(action, of: [.pacemaker, .device], on: names)
+      + job.former.effectsOnDependents(action, on: names)
   }
 
   private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {

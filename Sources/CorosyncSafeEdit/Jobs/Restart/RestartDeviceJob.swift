@@ -1,21 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
 
-extension ClusterJob {
-  /// Returns a job that has the checks and notes of the restart after a change that corosync reloads.
-  ///
-  /// It is meant only for a dry run.
-  static func restartDevices(after edit: PreparedEdit) -> ClusterJob {
-    let pending = ClusterJob.restart(onlyIfNeeded: true)
-    if edit.plan.deviceRestart.isEmpty { return pending }
-    return ClusterJob(subject: pending.subject) { context throws(StepFailure) in
-      try context.reachMembers()
-      if let plan = try RestartDeviceJob.plan(for: edit.candidate, context) { return plan }
-      return try pending.plan(context)
-    }
-  }
-}
-
 /// The job that restarts corosync-qdevice where it runs with other settings than the file has.
 struct RestartDeviceJob: Job {
   static let name = "qdevice restart"
@@ -54,16 +39,10 @@ extension RestartDeviceJob {
     let keys = outdated.flatMap(\.keys).uniqued()
     // corosync-qnetd refuses a node that differs from the others in these.
     let stopsAll = keys.contains("algorithm") || keys.contains("tie_breaker")
-    let nodes = list(names.map { escaped($0) })
-    let manner =
-      if stopsAll {
-        "corosync-qdevice will be stopped on \(nodes), and then started on all of them"
-      } else {
-        "rolling restart of corosync-qdevice: \(nodes)"
-      }
+    var shown = ShownPlan()
+    shown.changes = ["the restart applies the device's \(list(keys))"]
     return JobPlan(
-      job: RestartDeviceJob(groups: stopsAll ? [names] : names.map { [$0] }),
-      notes: ["the restart applies the device's \(list(keys))", manner])
+      job: RestartDeviceJob(groups: stopsAll ? [names] : names.map { [$0] }), shown: shown)
   }
 
   /// Throws if the nodes need the device's vote for quorum, or can't reach the host in the file.
@@ -116,6 +95,10 @@ extension JobContext {
 private struct RestartDevices: JobStep {
   let names: [String]
   var title: String { "restart corosync-qdevice on \(list(names.map { escaped($0) }))" }
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    SystemService.device.effects(.restart(ofGroupWith: names.count), on: names)
+  }
 
   private func machines(_ context: JobContext) -> [Participant] {
     context.members.filter { names.contains($0.name) }

@@ -17,10 +17,8 @@ public struct ClusterJob: Sendable {
 struct JobPlan {
   let job: any Job
 
-  /// The effects of the job that the user should know, one clause each.
-  ///
-  /// They are in the future tense, because a dry run prints them too.
-  var notes: [String] = []
+  /// What the user is told about the job, besides its steps, its daemons and its change of the file.
+  var shown = ShownPlan()
 
   /// The dry run of the job's change of the file; nil if there is none.
   var change: EditOutcome?

@@ -58,6 +58,9 @@ protocol JobStep {
   /// The contents that the step makes the members reload, in their order; by default none.
   var reloadedContents: [Data] { get }
 
+  /// Returns the daemons that the step stops and starts; by default none.
+  func daemons(_ context: JobContext) -> [DaemonEffect]
+
   /// Returns true if nothing of the step is left to do; asks the machines, not the record.
   ///
   /// This must stay true through the later steps of the same list, because the runner asks all of
@@ -72,6 +75,7 @@ protocol JobStep {
 
 extension JobStep {
   var reloadedContents: [Data] { [] }
+  func daemons(_ context: JobContext) -> [DaemonEffect] { [] }
 
   /// Does nothing, for final steps and those that are undone with an earlier one.
   func undo(_ context: JobContext) throws(StepFailure) {}

@@ -112,7 +112,7 @@ public struct JobRunner: Sendable {
       }
       var plan = try job.plan(context)
       if plan.whyUnchanged == nil, !plan.isPastReturn {
-        plan.notes += try context.checkNameLookups(of: plan.job).map { "warning: \($0)" }
+        plan.shown.warn(try context.checkNameLookups(of: plan.job))
       }
       return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)
     } catch {
@@ -125,16 +125,20 @@ public struct JobRunner: Sendable {
   /// - Returns: The result; nil if no job is unfinished.
   /// - Throws: ``SafeEditError`` if the job is still running, or if it can't go this way.
   public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
+    try prepareResumption(direction)?.run()
+  }
+
+  /// Returns the job that ``resume(_:)`` runs; nil if there is none.
+  func prepareResumption(_ direction: SeriesDirection) throws(SafeEditError) -> PreparedJob? {
     let context = JobContext(self)
     if let record = try storedRecord(context) {
-      let prepared = try rethrowing(
+      return try rethrowing(
         PreparedJob(resuming: record, direction, context), as: \StepFailure.error)
-      return try prepared.run()
     }
     guard direction == .onward, (try? context.cluster())?.live.namesNewKeyFile == true else {
       return nil
     }
-    return try run(.renewKey)
+    return try prepare(.renewKey)
   }
 
   /// True if ``resume(_:)`` has something to do for a file; nil is that of the running corosync.

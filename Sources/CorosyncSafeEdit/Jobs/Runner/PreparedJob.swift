@@ -12,13 +12,12 @@ package struct PreparedJob: PreparedWork {
     "\(here: "corosync-edit recover --back --force members")"
   }
 
-  private let plan: JobPlan
+  let plan: JobPlan
   let context: JobContext
-  private let direction: SeriesDirection
-  private var record: JobRecord
+  let direction: SeriesDirection
+  private(set) var record: JobRecord
   var job: any Job { plan.job }
 
-  package var notes: [String] { plan.notes }
   package var edit: PreparedEdit? { plan.change?.edit }
   package var hasWork: Bool { plan.whyUnchanged == nil }
 
@@ -42,7 +41,9 @@ package struct PreparedJob: PreparedWork {
         advice:
           "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
     }
-    plan = JobPlan(job: job, notes: ["\(unfinished); resuming it"])
+    var shown = ShownPlan()
+    shown.causes = [direction == .onward ? "\(unfinished); resuming it" : "\(unfinished)"]
+    plan = JobPlan(job: job, shown: shown)
     self.record = record
     self.context = context
     self.direction = direction
@@ -55,8 +56,8 @@ package struct PreparedJob: PreparedWork {
   package func run() throws(SafeEditError) -> JobOutcome {
     if !hasWork { return outcome(.unchanged) }
     if context.runner.options.isDryRun {
-      if context.isResumed { try rethrowing(checkResumption(), as: \StepFailure.error) }
-      return outcome(.dryRun)
+      try requireResumable()
+      return outcome(.dryRun, warnings: plan.shown.warnings.map { Objection(message: $0.message) })
     }
     var run = self
     do {
@@ -68,7 +69,11 @@ package struct PreparedJob: PreparedWork {
     }
   }
 
-  /// Throws if ``runAlone()`` would refuse to take the job up.
+  /// Throws if the job is an unfinished one that ``run()`` would refuse to take up.
+  package func requireResumable() throws(SafeEditError) {
+    if context.isResumed { try rethrowing(checkResumption(), as: \StepFailure.error) }
+  }
+
   private func checkResumption() throws(StepFailure) {
     let survey = JobRecordsOfMachines(of: record.machines, context)
     try survey.refuseIfRunning()
@@ -230,9 +235,8 @@ package struct PreparedJob: PreparedWork {
     for (index, step) in steps.enumerated() {
       if let reason = context.interruption { throw StepFailure(reason) }
       if try step.isDone(context) { continue }
-      announce(offset + index, isUndone: false, after: unannounced.take())
       willRun(index + 1)
-      try step.run(context)
+      try announcing(offset + index, isUndone: false, after: unannounced.take(), step.run)
     }
     for step in steps where try !step.isDone(context) {
       throw StepFailure("verification failed for this step: \(step.title)")
@@ -246,9 +250,8 @@ package struct PreparedJob: PreparedWork {
     context.forgetUnreachable()
     var problems: [Objection] = []
     for (index, step) in job.steps.enumerated().prefix(count).reversed() {
-      announce(index, isUndone: true)
       do {
-        try step.undo(context)
+        try announcing(index, isUndone: true, step.undo)
       } catch {
         problems += error.reasons
       }
@@ -263,10 +266,22 @@ package struct PreparedJob: PreparedWork {
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
   }
 
-  private func announce(_ index: Int, isUndone: Bool, after failure: StepFailure? = nil) {
+  /// Makes or undoes a step, and tells the observer of its beginning and its end.
+  private func announcing(
+    _ index: Int, isUndone: Bool, after failure: StepFailure? = nil,
+    _ work: (JobContext) throws(StepFailure) -> Void
+  ) throws(StepFailure) {
     var step = SeriesStep(number: index + 1, of: titles, isUndone: isUndone)
     step.reasonsForRetry = failure?.reasons.uniqued() ?? []
-    context.runner.observer.report(.step(step))
+    let observer = context.runner.observer
+    observer.report(.step(step))
+    do {
+      try work(context)
+    } catch {
+      if context.interruption == nil { observer.ofPlans?.didEnd(step, succeeded: false) }
+      throw error
+    }
+    observer.ofPlans?.didEnd(step, succeeded: true)
   }
 
   // MARK: The end

@@ -1,7 +1,7 @@
 /// The work for a ``ClusterJob``, checked and ready to run.
 package protocol PreparedWork {
-  /// The effects that the user should know, one clause each.
-  var notes: [String] { get }
+  /// All that the work does, except the details of its ``edit``; this may ask the machines.
+  var shownPlan: ShownPlan { get }
 
   /// The change of the file; nil if there is no single one.
   var edit: PreparedEdit? { get }

@@ -61,8 +61,11 @@ extension SeparateNodeJob {
     try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
     let job = try SeparateNodeJob(
       name, formerName: formerName, in: file, contents: [], withMoreVotes: nil, context)
-    let dissolves = others.isEmpty ? ["\(escaped(name)) is the last node: the cluster ends"] : []
-    return JobPlan(job: job, notes: dissolves + job.notes)
+    var shown = job.shown
+    if others.isEmpty {
+      shown.changes.insert("\(escaped(name)) is the last node: the cluster ends", at: 0)
+    }
+    return JobPlan(job: job, shown: shown)
   }
 
   private static func planOnMember(_ label: String, _ context: JobContext) throws(StepFailure)
@@ -91,7 +94,7 @@ extension SeparateNodeJob {
       leaving: live.nodes.map(\.label).filter { $0 != name })
     let job = try SeparateNodeJob(
       name, in: live, contents: [live.document, wanted], withMoreVotes: withMoreVotes, context)
-    return JobPlan(job: job, notes: job.notes, change: change)
+    return JobPlan(job: job, shown: job.shown, change: change)
   }
 
   private static func otherHostName(than name: String) -> StepFailure {
@@ -152,44 +155,49 @@ extension SeparateNodeJob {
       facts: try SeparationPreflight(context).facts())
   }
 
-  private var notes: [String] {
+  private var shown: ShownPlan {
     let node = escaped(name)
-    var notes = [
-      "pmxcfs's database and the corosync files will be backed up to \(escaped(backupPath)) on "
-        + node,
-      "corosync will be stopped and disabled on \(node), and its files renamed to *.removed",
-      "\(node) will have its own writable copy of /etc/pve, with the configuration of its guests",
+    var shown = ShownPlan()
+    shown.changes = [
+      "\(node): back up pmxcfs's database and the corosync files to \(escaped(backupPath))",
+      "\(node): disable corosync, and rename its files to *.removed",
+      "\(node): keep a writable copy of /etc/pve, with the configuration of its guests",
     ]
     for (kind, ids) in [
       ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
     ]
     where !ids.isEmpty {
-      notes.append("in that copy, the \(kind) will be set aside: \(list(ids.map { escaped($0) }))")
+      shown.changes.append(
+        "in that copy, the \(kind) will be set aside: \(list(ids.map { escaped($0) }))")
     }
     if fileWithMoreVotes != nil {
-      notes.append(
+      shown.notes.append(
         "this node will have an extra vote while \(node) stops, so that it stays quorate")
     }
-    notes += notesOnGuests
+    shown = shown.adding(planForGuests)
     if contents.isEmpty, !others.isEmpty {
-      notes.append("warning: its guests that start at boot may start as soon as it has quorum")
+      shown.warn(["its guests that start at boot may start as soon as it has quorum"])
     }
-    if !others.isEmpty { notes.append("note: Proxmox recommends reinstalling a removed node") }
-    return notes
+    if !others.isEmpty { shown.notes.append("Proxmox recommends reinstalling a removed node") }
+    return shown
   }
 
-  private var notesOnGuests: [String] {
+  private var planForGuests: ShownPlan {
+    var shown = ShownPlan()
     if let formerName, facts.guestsOfOtherDirectories?[formerName]?.isEmpty == false {
-      return [
+      shown.notes = [
         "its guests are in /etc/pve/nodes/\(escaped(formerName)), and have to be moved afterwards"
       ]
+      return shown
     }
-    if others.isEmpty { return [] }
+    if others.isEmpty { return shown }
     guard let guests = facts.guests else {
-      return ["warning: corosync-edit on \(escaped(name)) is too old to check its guests' volumes"]
+      shown.warn(["corosync-edit on \(escaped(name)) is too old to check its guests' volumes"])
+      return shown
     }
-    return facts.guestsOnSharedStorage.map { "warning: \($0.sharingMessage)" }
-      + guests.flatMap(\.notes)
+    shown.notes = guests.flatMap(\.notes)
+    shown.warn(facts.guestsOnSharedStorage.map(\.sharingMessage) + guests.flatMap(\.warnings))
+    return shown
   }
 }
 

@@ -64,6 +64,11 @@ struct StopNodeServices: JobStep {
 
   private static let disabled: [SystemService] = [.device, .corosync]
 
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    job.former.effects(.stop, of: SeparateNodeJob.services.reversed(), on: [job.name])
+      + job.former.effectsOnDependents(.stop, on: [job.name])
+  }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.outsiders, services: SeparateNodeJob.services)
       .allSatisfy { _, state in
@@ -145,6 +150,10 @@ struct StandAlone: JobStep {
   let job: SeparateNodeJob
   var title: String { "restart pmxcfs on \(escaped(job.name)) without a cluster" }
 
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    SystemService.pveCluster.effects(.restart, on: [job.name])
+  }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let states = try context.states(of: context.outsiders, services: [.pveCluster])
     let hasNoCorosync = states.allSatisfy { _, state in
@@ -166,6 +175,10 @@ struct StandAlone: JobStep {
 struct RestartHAServices: JobStep {
   let job: SeparateNodeJob
   var title: String { "start the HA services on \(escaped(job.name)), if they ran before" }
+
+  func daemons(_ context: JobContext) -> [DaemonEffect] {
+    job.former.effects(.start, of: SystemService.proxmoxHA, on: [job.name])
+  }
 
   private func machines(_ service: SystemService, _ context: JobContext) -> [Participant] {
     job.former.machines(context.outsiders, where: service, \.isRunning)

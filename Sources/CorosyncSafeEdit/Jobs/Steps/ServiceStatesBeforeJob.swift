@@ -27,6 +27,27 @@ struct ServiceStatesBeforeJob: Codable {
     machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
   }
 
+  /// True if a service ran on the machine with this name.
+  func wasRunning(_ service: SystemService, on name: String) -> Bool {
+    states[name]?[service.name]?.isRunning ?? false
+  }
+
+  /// Returns an action for each of the services that ran on some of the machines.
+  func effects(_ action: DaemonEffect.Action, of services: [SystemService], on names: [String])
+    -> [DaemonEffect]
+  {
+    services.flatMap { service in
+      service.effects(action, on: names.filter { wasRunning(service, on: $0) })
+    }
+  }
+
+  /// Returns an action for each unit that stops with corosync on some of the machines.
+  func effectsOnDependents(_ action: DaemonEffect.Action, on names: [String]) -> [DaemonEffect] {
+    names.flatMap { name in
+      (dependents?[name] ?? []).flatMap { $0.effects(action, on: [name]) }
+    }
+  }
+
   /// Starts the units that have stopped with corosync.
   ///
   /// A unit that fails is no reason to fail the job; ``stoppedDependents(on:_:)`` reports it.

@@ -13,7 +13,7 @@ public struct NodeSight: Codable, Hashable, Sendable {
   /// if there are none.
   public internal(set) var messages: [String]
 
-  /// True if the node's corosync will use a value of its file only after a restart; nil means false.
+  /// True if a daemon of the node will use a value of its file only after a restart; nil means false.
   var needsRestart: Bool?
 
   /// True if the node's corosync runs with `two_node`; nil if that is unknown.

@@ -13,6 +13,10 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case sendKey
   /// Send the keys that the node's daemon has loaded.
   case sendRunningKeys
+  /// Send the ``PendingRestarts`` as JSON.
+  case sendPendingRestarts
+  /// Write the ``SettingsInUse``, because a file will be reloaded that no change has written.
+  case recordSettingsInUse
   /// Save the node's file and replace it, if it still has the first content; this is not recorded.
   case replaceEdit(Data, with: Data, allowsHardLinks: Bool)
   /// Compare the running cluster, as the node sees it, with the node's file.

@@ -55,11 +55,11 @@ struct DeviceAddCommand: ChangingCommand {
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
     let warnings = try check(settings, isNew: true, target)
-    let steps = ManualDeviceStepsText(target)
-    let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
-    try ChangeRunner(target, change, beforehand: notes)
-      .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
-    if change.output == nil { console.note(steps.afterAdding(isDone: !change.dryRun)) }
+    var runner = ChangeRunner(target, change)
+    runner.additions.warn(warnings)
+    runner.additions.afterwards = ManualDeviceSteps(target).afterAdding
+    try runner.run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
+    runner.note(leftToDo: runner.additions.afterwards)
   }
 }
 
@@ -104,20 +104,16 @@ struct DeviceSetCommand: ChangingCommand {
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
     let warnings = try check(settings, isNew: false, target)
-    let steps = ManualDeviceStepsText(target)
-    try ChangeRunner(target, change, beforehand: warnings).run(
-      .operations([SetDevice(settings)]))
-    guard change.output == nil else { return }
-    let manual = steps.afterChanging(settings, isDone: !change.dryRun)
-    // corosync-qdevice is not asked for these two, so no restart is known to be pending for them.
+    var runner = ChangeRunner(target, change)
+    runner.additions.warn(warnings)
+    // corosync-qdevice does not tell these two, so no restart is known to be pending for them.
     let isSeen = settings.connectTimeout == nil && settings.keepsActivePartition == nil
-    guard isSeen, change.reachesCluster(of: target), change.nodes.reach(for: console) != nil
-    else { return console.note(manual) }
-    if !change.restart, !manual.isEmpty {
-      console.note(
-        "\(change.dryRun ? "after the change" : "left to do"): corosync-qdevice uses the old "
-          + "settings until it is restarted: \(here: "corosync-edit restart --if-needed")")
+    let canRestart = isSeen && change.reachesCluster(of: target) && runner.reach != nil
+    if !canRestart {
+      runner.additions.afterwards = ManualDeviceSteps(target).afterChanging(settings)
     }
+    try runner.run(.operations([SetDevice(settings)]))
+    runner.note(leftToDo: runner.additions.afterwards)
   }
 }
 
@@ -133,7 +129,7 @@ extension ChangingCommand {
     let isLive = change.reachesCluster(of: target)
     let all = try DevicePreflight.objections(
       to: settings, addedTo: isNew && isLive ? target.cluster : nil)
-    guard isLive else { return all.map { "warning: \($0.headline)" } }
+    guard isLive else { return all.map(\.headline) }
     let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
     if objections.isEmpty { return [] }
     try console.printIfJSON(JSONObject(failed: target.path, objections.map(\.message)))
@@ -180,24 +176,21 @@ struct DeviceRemoveCommand: ChangingCommand {
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
     }
     if !withService, try isOnlyRegistered(target) { return try unregister(target) }
-    // The host is known only while the device is in the file.
-    let steps = ManualDeviceStepsText(target)
+    let live = try target.configuration()
     let services = withService && !change.dryRun ? try reachServices(target) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
-    let isGone = try withService && target.configuration().quorum.device == nil
-    let removal = isGone ? [] : [operation]
-    let left = try TwoNodeEffectOfRemoval(
-      after: removal, from: target.configuration(), isOfProxmox: target.store.isOfProxmox)
-    var notes = left?.notes ?? []
+    let removal = withService && live.quorum.device == nil ? [] : [operation]
+    var runner = ChangeRunner(target, change)
     if withService {
-      notes.append("corosync-qdevice will be stopped and disabled, and its certificates deleted")
+      runner.additions.changes = ["disable corosync-qdevice, and delete its certificates"]
+      runner.additions.daemons = SystemService.device.effects(
+        .stop, on: live.labels(of: live.nodeIDs))
+    } else {
+      runner.additions.afterwards = ManualDeviceSteps(target).afterRemoving(by: operation)
     }
-    try ChangeRunner(target, change, beforehand: notes).run(.operations(removal))
-    if let services {
-      try stop(services)
-    } else if change.output == nil, !withService {
-      console.note(steps.afterRemoving(twoNode: left == .getTwoNode, isDone: !change.dryRun))
-    }
+    try runner.run(.operations(removal))
+    runner.note(leftToDo: runner.additions.afterwards)
+    if let services { try stop(services) }
   }
 
   /// True if the file has no device, but the cluster may still have a registered one.
@@ -209,9 +202,11 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   private func unregister(_ target: TargetFile) throws {
-    if change.dryRun {
-      console.note("the device would be unregistered where corosync-qdevice has died")
-    } else if try unregister(with: reachServices(target), after: []) {
+    var plan = ShownPlan()
+    plan.changes = ["unregister the device where corosync-qdevice has died"]
+    target.screen.show(plan)
+    if change.dryRun { return try ChangeRunner(target, change).run(.operations([])) }
+    if try unregister(with: reachServices(target), after: []) {
       // JSON has the result for the file, which stays as it is.
       if console.format == .text {
         return console.output("done: the leftover device is cleared; the file is unchanged")
@@ -280,75 +275,5 @@ struct DeviceShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
   func run() throws {
     let report = try DeviceReport(TargetFile(reading: input, console))
     try console.print(report.json, report.lines)
-  }
-}
-
-/// The steps for the user around a change of the device: certificates, and the daemons of every
-/// node.
-struct ManualDeviceStepsText {
-  private let nodes: [String]
-  private let cluster: String
-  private let host: String?
-  private let isProxmox: Bool
-  private let isOnCluster: Bool
-
-  /// Takes the names from the current file; there are none if it can't be read.
-  init(_ target: TargetFile) {
-    let configuration = try? target.configuration().withoutSecrets
-    nodes = configuration?.nodes.map(\.label) ?? []
-    cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
-    host = configuration?.quorum.device?.net.host.map { redacted($0.value) }
-    isProxmox = target.store.backend.distributes
-    isOnCluster = target.cluster != nil
-  }
-
-  /// The steps before a device is added.
-  func beforeAdding(_ host: String, usesCertificates: Bool) -> [String] {
-    let install = isProxmox ? "apt install" : "install the package"
-    let certify: ShellCommand = "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)"
-    var lines = ["first, on every node: \(install) corosync-qdevice"]
-    if usesCertificates { lines.append("first, on one node: \(certify)") }
-    return lines
-  }
-
-  func afterAdding(isDone: Bool) -> [String] {
-    let startsByHand = isOnCluster && Invocation.machine.startsCorosyncAtBoot == false
-    let action = startsByHand ? "start" : "enable --now"
-    return [
-      "\(Self.start(isDone)): systemctl \(action) corosync-qdevice",
-      "the device has no vote until then; \"corosync-edit qdevice show\" shows when it votes",
-    ]
-  }
-
-  func afterRemoving(twoNode: Bool, isDone: Bool) -> [String] {
-    [
-      "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
-      twoNode ? "two_node takes effect on a node once corosync-qdevice has exited there" : nil,
-      "not needed any more: \(QdeviceStatusReader.certificateFolder) on every node"
-        + (host.map { ", and the certificate of \(redacted(cluster)) on \($0)" } ?? ""),
-    ].compactMap(\.self)
-  }
-
-  /// The steps that bring changed settings into effect; empty if the reload was enough.
-  func afterChanging(_ settings: DeviceSettings, isDone: Bool) -> [String] {
-    if settings.algorithm != nil || settings.tieBreaker != nil {
-      return [
-        "\(Self.start(isDone)): systemctl stop corosync-qdevice",
-        "once it has stopped on all nodes: systemctl start corosync-qdevice",
-        "corosync-qnetd refuses a node that differs from the others in algorithm or tie breaker; "
-          + "meanwhile the device has no vote",
-      ]
-    }
-    var others = settings
-    others.votes = nil
-    others.heuristics = DeviceHeuristics()
-    if others.isEmpty { return [] }
-    return [
-      "\(Self.start(isDone)), one at a time: systemctl restart corosync-qdevice"
-    ]
-  }
-
-  private static func start(_ isDone: Bool) -> String {
-    "\(isDone ? "left to do" : "after the change"), on every node"
   }
 }

@@ -38,7 +38,8 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
     settings.algorithm = algorithm
     let target = try TargetFile(files, console)
     let reporter = try JobReporter(job, target)
-    let prepared = try reporter.prepare(.setUpDevice(host: host, settings), asking: "Set it up?")
+    let prepared = try reporter.prepare(
+      .setUpDevice(host: host, settings), asking: "Set up the device at \(redacted(host))?")
     let outcome = try reporter.run(prepared, refusesLate: false)
     // Programs read the fields of the change, too.
     let options = EditOptions(reach: nil, isDryRun: job.dryRun)

@@ -172,17 +172,23 @@ struct EditCommand: ChangingCommand {
     } else {
       console.complain(error.details)
     }
-    try askWhatToDo(from: copy.original, to: bytes)
+    try askWhatToDo(with: copy, bytes)
     copy.note(nil)
   }
 
-  /// Asks the user what to do; returns if the user wants to edit again, and throws to stop and keep
-  /// the copy.
-  private func askWhatToDo(from base: [UInt8], to bytes: [UInt8]) throws {
+  /// Asks the user what to do; returns if the user wants to edit again, and throws to stop.
+  private func askWhatToDo(with copy: WorkingCopy, _ bytes: [UInt8]) throws {
     while true {
-      switch console.ask("(e)dit again, show the (d)iff, or (q)uit and keep the copy? [e/d/q]") {
+      switch console.ask(
+        "(e)dit again, show the (d)iff, (q)uit and keep the copy, or (r)emove it? [e/d/q/r]")
+      {
       case "", "e": return
-      case "d": console.complain(LineDifference(from: base, to: bytes).lines)
+      case "d":
+        let lines = UnifiedDiff(from: copy.original, to: bytes).lines
+        console.complain(colored: lines.map(ColoredLine.init(ofDiff:)))
+      case "r":
+        copy.remove()
+        throw CommandError(.refused, "nothing was written, and the copy is removed")
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")
       default: continue
       }

@@ -13,6 +13,9 @@ struct UnfinishedEditCopy: Encodable {
 
   /// The files in which an editor keeps unsaved text; may be empty.
   let unsaved: [String]
+
+  /// True if the copy's present content was refused.
+  let isRefused: Bool
   let apply: ShellCommand
   let remove: ShellCommand
 
@@ -22,12 +25,20 @@ struct UnfinishedEditCopy: Encodable {
       + advice(after: nil).map { "  \($0)" }
   }
 
+  /// The copy in one line, with the command that applies it if that is all it takes.
+  var summary: String {
+    if isOpen { return "someone is editing the file: \(escaped(path))" }
+    if isRefused { return "an earlier edit was refused, and is saved in: \(escaped(path))" }
+    if !unsaved.isEmpty { return "an earlier edit has unsaved changes beside: \(escaped(path))" }
+    return "an earlier edit is saved; to put it in place: \(apply)"
+  }
+
   /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
   func advice(after refusal: SafeEditError?) -> [String] {
     let way =
       if case .refused(let edit) = refusal, let method = edit.missingMethod {
         "to put it in place: \(apply.appending([method.option]))"
-      } else if refusal?.hasObjections == true {
+      } else if refusal?.hasObjections ?? isRefused {
         "when the errors are corrected: \(apply)"
       } else {
         "to put it in place: \(apply)"
@@ -45,13 +56,27 @@ extension UnfinishedEditCopy {
   /// The name of a file beside each copy; that file contains the path of the live file.
   static let originName = ".live"
 
+  /// The name of a file beside a copy, with the checksum of the content that was refused.
+  static let refusalName = ".refused"
+
   /// The folder of all copies, each of which has its own folder.
   static func folder(in target: TargetFile) -> FilePath {
     target.store.journal.directory.path.appending("candidates")
   }
 
-  /// The copies of the target file that are being edited or have typed text, oldest first.
+  /// The copies that are being edited, or have typed text that the file lacks; oldest first.
   static func all(in target: TargetFile) -> [UnfinishedEditCopy] {
+    withText(in: target).filter { !$0.isApplied(in: target) }
+  }
+
+  /// Removes the copies whose changes are all in the live file.
+  static func removeApplied(in target: TargetFile) {
+    for copy in withText(in: target) where copy.isApplied(in: target) {
+      remove(FilePath(copy.path).removingLastComponent(), in: target)
+    }
+  }
+
+  private static func withText(in target: TargetFile) -> [UnfinishedEditCopy] {
     let parent = folder(in: target)
     let names = (try? target.disk.names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in
@@ -70,7 +95,7 @@ extension UnfinishedEditCopy {
     let files = target.files
     let folder = copy.removingLastComponent()
     let name = copy.lastComponent?.string ?? ""
-    let own = [name, "\(name).base", Self.originName]
+    let own = [name, "\(name).base", Self.originName, Self.refusalName]
     let names = (try? target.disk.names(in: folder)) ?? []
     path = copy.string
     isOpen = Self.isLocked(folder, on: target.disk)
@@ -78,11 +103,32 @@ extension UnfinishedEditCopy {
     unsaved = names.map(\.string).filter { !own.contains($0) && !$0.hasSuffix("~") }.sorted().map {
       folder.appending($0).string
     }
+    let refused = try? InputReader.read(folder.appending(Self.refusalName).string)
+    isRefused = refused != nil && refused == (try? InputReader.read(copy.string)).map(Self.mark)
     var words = ["apply", "--merge"]
     if let file = files.file { words += ["--file", file] }
     if let directory = files.stateDir { words += ["--state-dir", directory] }
     apply = "corosync-edit \(words) \(copy)"
     remove = "rm -r \(folder)"
+  }
+
+  /// Returns the text by which a refused content is recognized.
+  static func mark(of content: [UInt8]) -> [UInt8] { Array(Checksum(content).text.utf8) }
+
+  /// True if the live file has all that was typed in the copy, comments included.
+  private func isApplied(in target: TargetFile) -> Bool {
+    guard !isOpen, unsaved.isEmpty, let bytes = try? InputReader.read(path),
+      let base = try? InputReader.read("\(path).base"), let live = try? target.store.read().bytes
+    else { return false }
+    let file = Document(live, release: target.release)
+    let copy = file.withContent(bytes)
+    if copy.unversionedBytes == file.unversionedBytes { return true }
+    let original = file.withContent(base)
+    // A merge compares keys, so it would not miss a copy that only rearranges the lines.
+    let changesKeys = !Plan(from: Configuration(original), to: Configuration(copy)).items.isEmpty
+    let typedComments = Set(copy.comments).subtracting(original.comments)
+    guard changesKeys, typedComments.isSubset(of: file.comments) else { return false }
+    return (try? MergeChanges(from: original, to: copy).apply(to: file).bytes) == live
   }
 
   /// True if the copy has typed text.

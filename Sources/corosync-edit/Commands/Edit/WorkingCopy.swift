@@ -66,8 +66,19 @@ struct WorkingCopy {
 
   /// Says where the copy is and how to continue with it.
   func keep() {
+    markIfRefused()
     target.console.complain("your edits are saved in: \(path)")
     target.console.complain(UnfinishedEditCopy(path, in: target).advice(after: refusal))
+  }
+
+  /// Keeps later commands from advising a content that no option of theirs would make acceptable.
+  private func markIfRefused() {
+    guard let refusal, refusal.hasObjections, let bytes = try? read() else { return }
+    if case .refused(let edit) = refusal, edit.missingMethod != nil { return }
+    let mark = folder.appending(UnfinishedEditCopy.refusalName).string
+    // Without the mark, the copy is only advised in vain.
+    try? NewFileWriter.make(
+      mark, of: UnfinishedEditCopy.mark(of: bytes), .ownerReadWrite, on: target.disk)
   }
 
   /// Shows other programs that the copy is being edited, for as long as this program runs.

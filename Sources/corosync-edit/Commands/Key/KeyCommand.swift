@@ -33,6 +33,6 @@ struct KeyRenewCommand: CommandWithOutputOptions {
       throw CommandError(
         .refused, "corosync is not running here with this file", hints: ["run this on a member"])
     }
-    try JobReporter(job, target, isHere: here).perform(.renewKey, asking: "Renew the key?")
+    try JobReporter(job, target, isHere: here).perform(.renewKey, asking: "Renew the authkey?")
   }
 }

@@ -9,8 +9,7 @@ struct AddressChoicePrinter {
   private var console: Console { target.console }
 
   /// Prints the notes; throws if a node needs `--addr`.
-  func show(_ choice: AddressChoice, from found: AddressesInNetwork) throws {
-    console.note(notes(onLackIn: found))
+  func show(_ choice: AddressChoice) throws {
     try refuse(unreachable: choice.unknownMembers)
     try refuse(choice.ambiguities.filter { $0.chosen == nil })
     console.note(choice.ambiguities.compactMap(note))
@@ -20,11 +19,29 @@ struct AddressChoicePrinter {
     }
   }
 
-  /// Names the machines without an address in the network, and the unused networks that all have.
-  private func notes(onLackIn found: AddressesInNetwork) -> [String] {
-    if found.lacking.isEmpty { return [] }
-    return ["note: no address in \(network) was found on \(names(found.lacking))"]
-      + found.alternatives.map { "  all machines have one in another network: --network \($0)" }
+  /// Names the machines without an address in the network, for a change that is made anyway.
+  func notes(onLackIn found: AddressesInNetwork) -> [String] {
+    found.lacking.isEmpty ? [] : ["no address in \(network) was found on \(names(found.lacking))"]
+  }
+
+  /// Returns the error for members without an address in the network; nil if there are none.
+  ///
+  /// It counts only if the change is refused, whose objections would be about made-up addresses.
+  func error(forLackIn found: AddressesInNetwork, besides given: some Sequence<String>)
+    -> CommandError?
+  {
+    let nodes = found.lackingMembers(besides: given)
+    if nodes.isEmpty { return nil }
+    let verb = nodes.count == 1 ? "has" : "have"
+    var message = "\(names(nodes)) \(verb) no address in \(network)"
+    let networks = found.networksOfLacking.map(\.description)
+    if !networks.isEmpty { message += ", only in \(list(networks))" }
+    let alternatives = found.alternatives.map { "--network \($0)" }
+    var hints = ["configure the interfaces first, or choose another network"]
+    if !alternatives.isEmpty {
+      hints = ["configure the interfaces first, or use \(list(alternatives, "or"))"]
+    }
+    return CommandError(.refused, message, hints: hints)
   }
 
   private func note(on ambiguity: AddressChoice.Ambiguity) -> String? {

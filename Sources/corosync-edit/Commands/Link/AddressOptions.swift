@@ -53,19 +53,22 @@ struct AddressOptions: ParsableArguments {
     let wanted = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
     guard let network else { return wanted }
     guard let reach = runner.reach, target.cluster != nil else {
-      let note =
-        "note: the other nodes were not asked for their addresses in "
-        + "\(network); if one has another, give it with --addr NODE=ADDRESS"
-      runner.beforehand = [note]
+      runner.additions.notes.append(
+        "the other nodes were not asked for their addresses in \(network); if one has another, "
+          + "give it with --addr NODE=ADDRESS")
       return wanted
     }
     let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
     let choice = AddressChoice(completing: wanted, with: found)
     let printer = AddressChoicePrinter(network: network, target: target)
-    try printer.show(choice, from: found)
-    if !choice.unknownOffline.isEmpty {
+    try printer.show(choice)
+    runner.additions.notes += printer.notes(onLackIn: found)
+    runner.causeOfObjections = printer.error(forLackIn: found, besides: wanted.given.keys)
+    let cause =
+      choice.unknownOffline.isEmpty
+      ? runner.causeOfObjections : printer.error(forOffline: choice.unknownOffline)
+    if let cause {
       let live = try target.configuration()
-      let cause = printer.error(forOffline: choice.unknownOffline)
       do throws(EditError) {
         _ = try choice.source.addresses(in: live)
       } catch {

@@ -74,23 +74,33 @@ struct NodeAddCommand: ChangingCommand {
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = ManualNodeStepsPrinter(target, change)
+    let steps = ManualNodeSteps(target)
     if start {
-      try JobReporter(change, target).perform(
-        .addNode(addition), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(addition))
-      return steps.printAfterJoining(name)
+      var reporter = try JobReporter(change, target)
+      reporter.additions.afterwards = steps.afterJoining(name)
+      try reporter.perform(.addNode(addition), asking: "Add \(redacted(name))?")
+      if !change.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
+      return
     }
     if target.cluster != nil { try refuseKnown(addition, in: target.configuration()) }
-    var runner = ChangeRunner(target, change, beforehand: steps.beforeAdding(addition))
+    var runner = ChangeRunner(target, change)
     let sender = try fileSender(for: addition, runner)
     let report = try sender?.report.get()
-    if report?.pacemaker != nil {
-      runner.beforehand.append(PacemakerFacts.announcement(for: name))
+    if sender != nil {
+      runner.additions.changes = [
+        "\(escaped(name)): install the file\(withKey ? " and the key" : "")"
+      ]
     }
+    if report?.pacemaker != nil {
+      runner.additions.notes = [PacemakerFacts.announcement(for: name)]
+    }
+    runner.additions.afterwards = steps.afterAdding(
+      addition, report, hasFile: sender != nil, getsKey: withKey)
     try runner.run(.operations([addition]))
     let isGiven = change.dryRun ? nil : sender.map(sendFiles)
-    steps.printAfterAdding(
-      addition, report, hasFile: isGiven ?? false, getsKey: withKey && isGiven != false)
+    runner.note(
+      leftToDo: steps.afterAdding(
+        addition, report, hasFile: isGiven ?? false, getsKey: withKey && isGiven != false))
     if isGiven == false { throw ExitStatus.refused.code }
   }
 

@@ -66,31 +66,41 @@ struct NodeRemoveCommand: ChangingCommand {
   func run() throws {
     if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
     let target = try TargetFile(files, console, for: change)
-    let steps = ManualNodeStepsPrinter(target, change)
+    let steps = ManualNodeSteps(target)
     let live = try target.configuration()
     let isOptional = ifNeeded.isGiven
     let present = node.filter { !isOptional || !live.lacksNode($0) }
     let removed = live.nodes(in: Set(present.compactMap(steps.id)))
-    if stop, !present.isEmpty {
-      let reporter = try JobReporter(change, target)
-      try reporter.perform(
-        .removeNodes(present, puttingFilesAside: withFiles), asking: "Stop and remove?")
-      return steps.printAfterRemoving(removed, reachedBy: reporter.runner.reach)
-    }
     let labels = present.map { steps.label(of: $0) }
+    let names = list(labels.map { redacted($0) })
+    if stop, !present.isEmpty {
+      var reporter = try JobReporter(change, target)
+      let reach = reporter.runner.reach
+      reporter.additions.afterwards = steps.afterRemoving(removed, reachedBy: reach)
+      try reporter.perform(
+        .removeNodes(present, puttingFilesAside: withFiles), asking: "Stop and remove \(names)?")
+      if !change.dryRun { console.note(leftToDo: steps.afterRemoving(removed, reachedBy: reach)) }
+      return
+    }
     var runner = ChangeRunner(target, change)
     runner.adviceWithoutQuorum = try advice(target, besides: labels)
     let removals = LazyEditOperation.removeNodes(node, ifNeeded: isOptional)
     if present.isEmpty { return try runner.run(.operations(removals)) }
-    runner.beforehand = ProxmoxNodeAdvice(target)?.beforeRemoving(labels) ?? []
-    let effect = try TwoNodeEffectOfRemoval(
-      after: removals, from: target.configuration(), isOfProxmox: target.store.isOfProxmox)
-    runner.beforehand += effect?.notes ?? []
+    let reach = change.ssh.reach(for: console)
+    func tasks(withoutFiles: Set<String>) -> [ShownPlan.Tasks] {
+      labels.map { steps.afterRemoving($0, hasFiles: !withoutFiles.contains($0)) }
+        + steps.afterRemoving(removed, reachedBy: reach)
+    }
     let archiver = try fileArchiver(target)
+    let archived = archiver.map { Set(labels).subtracting($0.unreachable.map(\.label)) } ?? []
+    runner.additions.changes = labels.filter(archived.contains).map {
+      "\(escaped($0)): rename the file and the key to *.removed"
+    }
+    runner.additions.afterwards = tasks(withoutFiles: archived)
     try runner.run(.operations(removals))
+    if change.dryRun { return }
     let withoutFiles = archiver.map(putFilesAside) ?? []
-    for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
-    steps.printAfterRemoving(removed, reachedBy: change.ssh.reach(for: console))
+    runner.note(leftToDo: tasks(withoutFiles: withoutFiles))
   }
 
   /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.
@@ -99,12 +109,12 @@ struct NodeRemoveCommand: ChangingCommand {
       EditOptions(change, console), files, console, isConfirmed: change.yes)
     try reporter.perform(
       .removeNodes(node, puttingFilesAside: true, separatingIfNeeded: ifNeeded.isGiven),
-      asking: "Separate the node?")
+      asking: "Separate \(list(node.map { redacted($0) }))?")
   }
 
   /// Returns nil if the removed machines keep their files, or have none of their own.
   private func fileArchiver(_ target: TargetFile) throws -> RemovedNodeFileArchiver? {
-    guard withFiles, !change.dryRun, let reach = change.reachOutside(target) else { return nil }
+    guard withFiles, let reach = change.reachOutside(target) else { return nil }
     let archiver = try RemovedNodeFileArchiver(node, target.editor(), by: reach)
     for node in archiver.unreachable {
       console.note(
@@ -142,7 +152,7 @@ struct NodeRemoveCommand: ChangingCommand {
     let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
     return
       "if all offline nodes are permanently gone, remove them together: "
-      + "\(command: "corosync-edit node remove \(names)")"
+      + "\(here: "corosync-edit node remove \(names)")"
   }
 }
 
@@ -178,17 +188,17 @@ struct NodeRenameCommand: ChangingCommand {
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
       return try RenameNode(id, to: name).edits(in: index)
     }
-    let steps = ManualNodeStepsPrinter(target, change)
+    let steps = ManualNodeSteps(target)
     let id = steps.id(of: node)
     let old = steps.label(of: node)
-    let notes = ProxmoxNodeAdvice(target)?.beforeRenaming(old, to: name) ?? []
-    try ChangeRunner(target, change, beforehand: notes).run(.operations([renaming]))
-    // If the name is unchanged, no steps are printed: they would tell the user to remove a name
-    // that the node still has.
-    if old == name { return }
-    let hostName =
-      id == machine?.node ? machine?.hostName : steps.hostName(of: id, by: change.nodes)
-    steps.printAfterRenaming(old, to: name, hostName: hostName)
+    var hostName = machine?.hostName
+    if id != machine?.node {
+      hostName = change.output == nil ? steps.hostName(of: id, by: change.nodes) : nil
+    }
+    var runner = ChangeRunner(target, change)
+    runner.additions.afterwards = steps.afterRenaming(old, to: name, hostName: hostName)
+    try runner.run(.operations([renaming]))
+    runner.note(leftToDo: steps.afterRenaming(old, to: name, hostName: hostName))
   }
 }
 

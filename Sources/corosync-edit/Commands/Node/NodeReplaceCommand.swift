@@ -34,7 +34,7 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
 
   func run() throws {
     let target = try TargetFile(files, console)
-    let steps = ManualNodeStepsPrinter(target, isDryRun: job.dryRun)
+    let steps = ManualNodeSteps(target)
     let name = steps.label(of: node)
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
@@ -42,9 +42,11 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     if let proxmox = ProxmoxNodeAdvice(target) {
       throw proxmox.refusalToReplace(name, addresses: places)
     }
-    try JobReporter(job, target).perform(
+    var reporter = try JobReporter(job, target)
+    reporter.additions.afterwards = steps.afterJoining(name)
+    try reporter.perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
-    steps.printAfterJoining(name)
+    if !job.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
   }
 
   /// Whoever gives a running node another address most likely wants to keep its machine.

@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// The refusals and notes for changes of nodes on Proxmox VE, where a node is more than its lines
+/// The refusals of changes of nodes on Proxmox VE, where a node is more than its lines
 /// in `corosync.conf`.
 struct ProxmoxNodeAdvice {
   private let configuration: Configuration
@@ -97,26 +97,5 @@ struct ProxmoxNodeAdvice {
     return CommandError(
       .refused, "on Proxmox VE, nodes join with pvecm; nothing was written",
       hints: steps.prefix(1) + steps.dropFirst().map { "then \($0)" })
-  }
-
-  /// Notes for the user before nodes are removed.
-  func beforeRemoving(_ labels: [String]) -> [String] {
-    labels.map { label in
-      let name = escaped(label)
-      return
-        "note: Proxmox's own command for this is \"\(PvecmCommand.delnode(label))\"; the guests "
-        + "of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
-    }
-  }
-
-  /// Notes for the user before a node gets another name.
-  func beforeRenaming(_ old: String, to name: String) -> [String] {
-    let old = escaped(old)
-    let name = escaped(name)
-    return [
-      "warning: Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them under "
-        + "the new name: first migrate them to other nodes, or shut them down and move "
-        + "their files to /etc/pve/nodes/\(name) afterwards"
-    ]
   }
 }

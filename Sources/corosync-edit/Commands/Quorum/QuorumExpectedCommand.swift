@@ -39,7 +39,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
 
   func run() throws {
     Invocation.current.outliveTerminal()
-    let target = try TargetFile(files, console)
+    let target = try TargetFile(files, console, isDryRun: dryRun)
     guard let cluster = target.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw CommandError(
         .daemon, "no quorum to change: \(target.reasonForNoCluster ?? "no cluster")")
@@ -76,18 +76,17 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       console.complain(change.check.advice)
       throw CommandError(.refused, "nothing was changed")
     }
-    if dryRun {
-      return try console.print(json("dry-run"), risks + ["dry run: nothing was changed"])
-    }
-    guard yes || isConfirmed(change.votes, risks) else {
-      try console.printIfJSON(json("declined"))
+    let screen = target.screen
+    let question = yes || dryRun ? nil : "Expect \(counted(change.votes, "vote"))?"
+    guard screen.confirm(change.check.plan, asking: question) else {
+      try screen.printIfJSON(json("declined"))
       if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
       throw CommandError.notConfirmed
     }
-    if yes, console.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
+    if dryRun { return try end(json("dry-run"), "dry run: nothing was changed", on: screen) }
     switch try carryOut(change) {
     case .done(let status):
-      try console.print(json("done", after: status), ["done: \(status.summary)"])
+      try end(json("done", after: status), "done: \(status.summary)", on: screen)
     case .refused:
       throw CommandError(
         .refused,
@@ -97,7 +96,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       let symptom = after == nil ? "still expects another one" : "has no quorum"
       let reason = "corosync accepted the number, but after 10 seconds this node \(symptom)"
       if console.format == .text { throw CommandError(.uncertain, reason) }
-      try console.output(json: json("uncertain", [reason], after: after))
+      try screen.printIfJSON(json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
   }
@@ -110,11 +109,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     }
   }
 
-  /// Shows the consequences, and asks if there is a terminal.
-  private func isConfirmed(_ votes: UInt32, _ risks: [String]) -> Bool {
-    console.complain(risks.map { "note: \($0)" })
-    guard console.isInteractive else { return false }
-    let answer = console.ask("Expect \(counted(votes, "vote"))? [y/N]")
-    return answer == "y" || answer == "yes"
+  private func end(_ json: JSONObject, _ line: String, on screen: PlanScreen) throws {
+    try screen.printIfJSON(json)
+    if console.format == .text { console.output(line) }
   }
 }

@@ -36,12 +36,6 @@ struct QuorumSetCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     let parser = QuorumSetArgumentParser(try target.configuration())
     let operation = try SetQuorum(parser.assignments(arguments), votes: parser.votes(votes))
-    var runner = ChangeRunner(target, change)
-    if operation.options.contains(SetQuorum.Assignment(.twoNode, .on)) {
-      runner.beforehand = [
-        "note: if the two nodes lose contact, both stay quorate: only fencing prevents a split brain"
-      ]
-    }
-    try runner.run(.operations([operation]))
+    try ChangeRunner(target, change).run(.operations([operation]))
   }
 }

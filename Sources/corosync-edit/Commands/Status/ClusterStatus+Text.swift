@@ -18,7 +18,7 @@ extension ClusterStatus {
     text += problemsOfOthers(limit)
     if let running { text += warnings(running, limit) }
     if let joinCheck { text += joinCheck.lines }
-    text += keptCopies.flatMap(\.lines)
+    text += keptCopies.map(\.summary)
     // The task may be to add the encryption that only an unloaded edit lacks.
     if otherEncryption == nil, let task = cluster.configuration.taskBeforeUpgrade {
       text.append("warning: \(task)")
@@ -81,16 +81,26 @@ extension ClusterStatus {
         hintLine("to apply or discard the edit: \(here: "corosync-edit doctor")"),
       ]
     } else if !restartNeeded.isEmpty {
-      lines += [
-        "warning: corosync needs a restart on \(list(restartNeeded.map { escaped($0) })) to use "
-          + "the file",
-        hintLine("for a rolling restart: \(here: "corosync-edit restart --if-needed")"),
-      ]
+      lines += linesOnPendingRestarts
     }
     if let command = cluster.configuration.doctorCommand(for: running.state) {
       lines.append("hint: to find the cause: \(command)")
     }
     return lines
+  }
+
+  private var linesOnPendingRestarts: [String] {
+    let ofDevice = pendingRestarts.filter { $0.keys.corosync.isEmpty }.map(\.node)
+    let ofCorosync = restartNeeded.filter { !ofDevice.contains($0) }
+    var lines: [String] = []
+    for (daemon, nodes) in [("corosync", ofCorosync), ("corosync-qdevice", ofDevice)]
+    where !nodes.isEmpty {
+      lines.append(
+        "warning: \(daemon) needs a restart on \(list(nodes.map { escaped($0) })) to use the file")
+    }
+    let unknown = unknownRestarts.filter { !restartNeeded.contains($0) }.map { escaped($0) }
+    if !unknown.isEmpty { lines.append("  \(list(unknown)) could not be asked") }
+    return lines + [hintLine("to restart: \(here: "corosync-edit restart --if-needed")")]
   }
 }
 

@@ -60,7 +60,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   private func report(on target: TargetFile) throws -> [ColoredLine] {
     let status = try ClusterStatus(
       of: target.view(), by: target.dryRunEditor(reaching: nodes),
-      workloads: Invocation.machine.workloads, asksMembers: all, explainsStop: !watch)
+      workloads: Invocation.machine.workloads, asksMembers: all, investigates: !watch)
     console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
     let copies = UnfinishedEditCopy.all(in: target)
     guard console.format == .json else {

@@ -98,6 +98,8 @@ extension VerifyReport {
       steps.append(JoinFailureReasons.moreChecks(command))
     } else if hasOtherValues {
       steps.append("to load the values of the file: \(here: "corosync-edit reload")")
+    } else if !restartNeeded.isEmpty {
+      steps.append("to restart: \(here: "corosync-edit restart --if-needed")")
     }
     return steps
   }

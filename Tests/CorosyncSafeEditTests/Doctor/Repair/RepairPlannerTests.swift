@@ -96,7 +96,7 @@ struct RepairPlannerTests {
 
   @Test func aHealthyClusterHasNoStepsAndNoCauses() {
     let plan = plan(Machine(), Machine(), Machine())
-    #expect(!plan.hasWork && plan.obstacles.isEmpty && plan.lines(showsDifferences: true).isEmpty)
+    #expect(!plan.hasWork && plan.obstacles.isEmpty && plan.shown == ShownPlan())
   }
 
   @Test func aCommentIsAFaultUnlessAllMembersHaveIt() {
@@ -139,7 +139,8 @@ struct RepairPlannerTests {
     #expect(plan.target?.file.document.bytes == Array(Self.file().utf8))
     #expect(plan.edits.map(\.file.configVersion) == [2])
     #expect(plan.machines.allSatisfy { $0.daemon == nil })
-    #expect(plan.lines(showsDifferences: true).count { $0.contains("token: 9000") } == 1)
+    let lines: [String] = plan.shown.differences.flatMap(\.lines)
+    #expect(lines.count { $0.contains("token: 9000") } == 1)
   }
 
   @Test func anAddedNodeIsTakenOutWithoutLosingComments() {

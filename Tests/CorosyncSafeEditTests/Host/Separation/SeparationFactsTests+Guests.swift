@@ -105,7 +105,7 @@ extension SeparationFactsTests {
       "/etc/pve/nodes/uno/lxc/101.conf": "rootfs: s:a", Self.storageFile: "nfs: s\n\tnodes uno",
     ])
     #expect(found.objections(leaving: ["uno"], isWritable: true) == [])
-    let notes = found.guests?.flatMap(\.notes) ?? []
+    let notes = found.guests?.flatMap { $0.notes + $0.warnings } ?? []
     #expect(notes.count == 2 && notes[0].contains("s:iso/a.iso") && notes[1].contains("gone:a"))
   }
 

@@ -5,9 +5,12 @@ import CorosyncStore
 
 /// The steps for the user around a change of the node list: on the machine itself, and in other
 /// programs.
-struct ManualNodeStepsPrinter {
+///
+/// The plan has the steps that are known beforehand, and the result those that are left in the end.
+struct ManualNodeSteps {
+  typealias Tasks = ShownPlan.Tasks
+
   private let target: TargetFile
-  private var console: Console { target.console }
 
   /// True also for a file that is kept away from its Proxmox VE cluster.
   private var isForProxmox: Bool { target.store.isOfProxmox || target.profile == .proxmox }
@@ -19,18 +22,7 @@ struct ManualNodeStepsPrinter {
     target.cluster == nil ? nil : HostListTasks(for: configuration, at: target.path)
   }
 
-  /// The heading of the steps; nil with `--output`, for which no steps are printed.
-  private var occasion: String?
-
-  init(_ target: TargetFile, _ change: ChangeOptions) {
-    self.init(target, isDryRun: change.dryRun)
-    if change.output != nil { occasion = nil }
-  }
-
-  init(_ target: TargetFile, isDryRun: Bool) {
-    self.target = target
-    occasion = isDryRun ? "to do after the change" : "left to do"
-  }
+  init(_ target: TargetFile) { self.target = target }
 
   /// The current file; empty if it can't be read.
   var configuration: Configuration {
@@ -42,37 +34,23 @@ struct ManualNodeStepsPrinter {
   /// The label of the node with this name or id.
   func label(of node: String) -> String { configuration.node(id(of: node))?.label ?? node }
 
-  private func print(_ steps: [String], at place: String) {
-    guard let occasion, !steps.isEmpty else { return }
-    console.note(["\(occasion)\(place):"] + steps.map { "  \($0)" })
-  }
-
   // MARK: Adding
 
-  /// Notes about quorum before the node is added.
-  func beforeAdding(_ node: AddNode) -> [String] {
-    guard node.switchesTwoNodeOn(in: configuration) else { return [] }
-    return [
-      "note: two_node is enabled with the second node, so that the first one keeps its quorum",
-      TwoNodeEffectOfRemoval.meaning,
-    ]
-  }
-
-  /// Prints the steps after a node was added.
+  /// Returns the steps after a node was added.
   ///
   /// `machine` is the report of the node's machine; nil if the machine was not asked. `hasFile` is
   /// true if the machine has got the configuration file, and `getsKey` if it gets the key file with
   /// the change.
-  func printAfterAdding(
+  func afterAdding(
     _ node: AddNode, _ machine: MachineState?, hasFile: Bool, getsKey: Bool
-  ) {
+  ) -> [Tasks] {
     let configuration = configuration
     let firewall =
       "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) "
       + "between all nodes in any firewall"
     if isForProxmox {
       let installation = "install Proxmox VE with this host name, and create no guests"
-      return print([installation, firewall, joinWithPvecm(node)], at: " on \(escaped(node.name))")
+      return [Tasks([installation, firewall, joinWithPvecm(node)], " on \(escaped(node.name))")]
     }
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
     var missing = hasFile ? [] : [escaped(target.path)]
@@ -98,8 +76,10 @@ struct ManualNodeStepsPrinter {
     if target.cluster != nil, Invocation.machine.workloads().hasSBD {
       steps.append(Workloads.sbdSetup)
     }
-    print(steps + ["start it: \(startCommand)"], at: " on \(escaped(node.name))")
-    print(tasksInOtherTools(afterAdding: node.name), at: " for \(escaped(node.name))")
+    return [
+      Tasks(steps + ["start it: \(startCommand)"], " on \(escaped(node.name))"),
+      Tasks(tasksInOtherTools(afterAdding: node.name), " for \(escaped(node.name))"),
+    ]
   }
 
   private var startCommand: ShellCommand {
@@ -111,7 +91,7 @@ struct ManualNodeStepsPrinter {
   /// Returns the step after which the cluster has the same entry for the node as the file.
   private func joinWithPvecm(_ node: AddNode) -> String {
     var file = configuration
-    // After a dry run, the file does not have the node yet.
+    // Before the change, the file does not have the node yet.
     if let added = try? node.apply(to: file.document) { file = Configuration(added) }
     let join = PvecmCommand.add(
       through: nil, links: file.links, addresses: node.addresses,
@@ -145,13 +125,13 @@ struct ManualNodeStepsPrinter {
     .joined(separator: " and ")
   }
 
-  /// Prints the steps in other programs after a node has joined.
-  func printAfterJoining(_ name: String) {
+  /// Returns the steps in other programs after a node has joined.
+  func afterJoining(_ name: String) -> [Tasks] {
     let device = configuration.quorum.device?.net.host.map {
       "set up the quorum device for it, on this node: \(here: "corosync-edit qdevice setup \($0.value)")"
     }
     let steps = [device].compactMap(\.self) + tasksInOtherTools(afterAdding: name)
-    print(steps, at: " for \(escaped(name))")
+    return [Tasks(steps, " for \(escaped(name))")]
   }
 
   private func tasksInOtherTools(afterAdding name: String) -> [String] {
@@ -161,10 +141,10 @@ struct ManualNodeStepsPrinter {
 
   // MARK: Removing
 
-  /// Prints the steps in pcs, crmsh and csync2 after nodes were removed; `reach` leads to them.
-  func printAfterRemoving(_ nodes: [Node], reachedBy reach: NodeReach) {
+  /// Returns the steps in pcs, crmsh and csync2 after nodes were removed; `reach` leads to them.
+  func afterRemoving(_ nodes: [Node], reachedBy reach: NodeReach) -> [Tasks] {
     let steps = (hostLists?.afterRemoving(nodes) ?? []) + cleanupsForPcs(on: nodes, reach)
-    print(steps, at: " in other tools")
+    return [Tasks(steps, " in other tools")]
   }
 
   /// Returns the steps after which pcs accepts the machines again; none for one that is a member.
@@ -179,8 +159,8 @@ struct ManualNodeStepsPrinter {
     }
   }
 
-  /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
-  func printAfterRemoving(_ label: String, hasFiles: Bool) {
+  /// Returns the steps after a node was removed; `hasFiles` is false if its files were put aside.
+  func afterRemoving(_ label: String, hasFiles: Bool) -> Tasks {
     let removal = PacemakerCommand.forget(String(label.trimmingPrefix("nodeid ")))
     let steps: [String]
     if isForProxmox {
@@ -198,7 +178,7 @@ struct ManualNodeStepsPrinter {
       if hasFiles { disabling += ", and remove its \(escaped(target.path)) and key" }
       steps = [disabling, "with Pacemaker: \(removal), on a node that stays"]
     }
-    print(steps, at: ", for \(escaped(label))")
+    return Tasks(steps, ", for \(escaped(label))")
   }
 
   // MARK: Renaming
@@ -206,28 +186,30 @@ struct ManualNodeStepsPrinter {
   /// The host name of a node's machine; nil if the machine can't be asked.
   func hostName(of id: NodeID?, by nodes: HereOrSSHOptions) -> String? {
     // A file that no daemon here uses may have the addresses of another network.
-    guard target.cluster != nil, occasion != nil, let node = configuration.node(id) else {
+    guard target.cluster != nil, let node = configuration.node(id) else {
       return nil
     }
-    let options = EditOptions(reach: nodes.reach(for: console))
+    let options = EditOptions(reach: nodes.reach(for: target.console))
     let report = target.editor(options).reports(of: [node]).first
     return try? report?.get().hostName
   }
 
-  /// Prints the steps after a node was renamed.
+  /// Returns the steps after a node was renamed.
   ///
   /// `found` is the host name of its machine, and nil if that is not known.
-  func printAfterRenaming(_ old: String, to name: String, hostName found: String?) {
+  func afterRenaming(_ old: String, to name: String, hostName found: String?) -> [Tasks] {
+    // The steps would tell the user to remove a name that the node still has.
+    if old == name { return [] }
     let isNamed = found.map { isName(name, of: $0) } ?? false
     let naming =
       isNamed
       ? nil : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
     if isForProxmox {
       let rename = ProxmoxRename(from: old, to: name, isOnCluster: target.store.isOfProxmox)
-      // In a dry run, the file still has the old name.
+      // Before the change, the file still has the old name.
       let node = id(of: name) ?? id(of: old)
       let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(node))
-      return print(tasks, at: " on \(escaped(name)), in this order")
+      return [Tasks(tasks, " on \(escaped(name)), in this order")]
     }
     var steps = [naming].compactMap(\.self)
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
@@ -238,7 +220,7 @@ struct ManualNodeStepsPrinter {
       steps.append(
         "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
-    print(steps + references + listTasks, at: " for \(name)")
+    return [Tasks(steps + references + listTasks, " for \(name)")]
   }
 
   /// False also if the members are unknown.
@@ -247,10 +229,11 @@ struct ManualNodeStepsPrinter {
     return ProxmoxRename.canReboot(node, of: configuration, in: state)
   }
 
-  /// Prints what else has the addresses from which a finished change has moved links away.
-  func printAfterMoves(of outcome: FileOutcome) {
-    guard let referenceFinder, let (old, new) = outcome.finishedChange else { return }
-    print(referenceFinder.tasks(afterChanging: old, to: new), at: ", if the old addresses go away")
+  /// Returns what else has the addresses from which a finished change has moved links away.
+  func afterMoves(of outcome: FileOutcome) -> [Tasks] {
+    guard let referenceFinder, let (old, new) = outcome.finishedChange else { return [] }
+    let tasks = referenceFinder.tasks(afterChanging: old, to: new)
+    return [Tasks(tasks, ", if the old addresses go away")]
   }
 
   /// Nil if the file is not that of this machine's cluster.

@@ -1,0 +1,175 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// Puts a checked change of the file into the words of a plan.
+///
+/// The plan follows from the two contents, so it is the same whichever command has made the new one.
+struct EditPlanner {
+  /// The path of the file that is changed.
+  let path: String
+
+  /// The path of the file that the user has written; nil if the new content was made here.
+  var source: String?
+
+  /// True to show the changed lines even if the list of changes says it all.
+  var showsLines = false
+
+  /// True if the command would accept `--restart`.
+  var offersRestart = false
+
+  /// True if the command would accept `--confirm-within`, and does not have it.
+  var offersConfirmation = false
+
+  /// True if the file stays as it is, and is only loaded.
+  var onlyReloads = false
+
+  /// What only the command knows.
+  var additions = ShownPlan()
+
+  /// Returns the plan of a change, with that of its restart.
+  func plan(of edit: PreparedEdit) -> ShownPlan {
+    var plan = changeOfFile(edit)
+    plan.steps = steps(of: edit)
+    if let state = edit.state, !edit.delivery.stopsAllNodes {
+      plan.daemons = SystemService.corosync.effects(.reload, on: members(of: edit, in: state))
+    }
+    plan.daemons += edit.daemonsOfRejoin
+    plan.effects += startOfDevice(after: edit) + rollback(of: edit)
+    if edit.state == nil {
+      plan.afterwards = tasksToRestart(after: edit)
+    } else if edit.restart == nil {
+      plan.pendingRestarts = pendingRestarts(after: edit)
+    }
+    if offersConfirmation { plan.notes += UserSSHSession()?.advice(before: edit) ?? [] }
+    plan = plan.adding(ManualPreparation(for: edit).plan).adding(additions)
+    if let restart = edit.restart { plan = plan.adding(restart) }
+    return edit.state == nil ? plan : plan.withNoteOnWorkloads
+  }
+
+  /// Returns the plan of a job, with that of its change of the file if it has one.
+  func plan(ofJob job: ShownPlan, changing edit: PreparedEdit?) -> ShownPlan {
+    var plan = edit.map { changeOfFile($0).adding(job) } ?? job
+    plan.heading = job.heading
+    return plan.adding(additions).withNoteOnWorkloads
+  }
+
+  /// Returns the parts of a plan that don't depend on the way in which the nodes get the file.
+  private func changeOfFile(_ edit: PreparedEdit) -> ShownPlan {
+    let list = ChangeList(of: edit)
+    var plan = ShownPlan()
+    plan.heading = heading(of: edit)
+    plan.changes = list.lines.isEmpty ? ["no setting changes"] : list.lines
+    if showsLines || list.isIncomplete || edit.state == nil {
+      plan.differences = [difference(of: edit)].compactMap(\.self)
+    }
+    plan.effects = list.effects
+    plan.configVersion = edit.finalVersion
+    return plan.adding(EditRemarks(edit: edit, findingText: findingText(of: edit)).plan)
+  }
+
+  private func findingText(of edit: PreparedEdit) -> FindingText {
+    FindingText(
+      path: source ?? path, document: edit.candidate.document,
+      addedLine: source == nil ? nil : edit.addedLine)
+  }
+
+  private func members(of edit: PreparedEdit, in state: ClusterState) -> [String] {
+    edit.live.labels(of: state.joinedIDs)
+  }
+
+  private func heading(of edit: PreparedEdit) -> String {
+    if !edit.nodes.isEmpty {
+      let byNodeID = edit.candidate.labels(of: edit.candidate.nodeIDs).filter(edit.nodes.contains)
+      return ShownPlan.heading(on: byNodeID.count == edit.nodes.count ? byNodeID : edit.nodes)
+    }
+    let reachesAllMembers = onlyReloads || edit.delivery != .oneFile
+    guard let state = edit.state, reachesAllMembers else { return "change of \(escaped(path))" }
+    return ShownPlan.heading(on: members(of: edit, in: state))
+  }
+
+  /// Returns the changed lines; a `config_version` that is not known beforehand is left out.
+  private func difference(of edit: PreparedEdit) -> ShownPlan.Difference? {
+    var new = edit.finalBytes
+    if edit.finalVersion == nil, edit.candidate.totem.configVersion != nil {
+      let reset: any EditOperation =
+        if let old = edit.live.document[.configVersion] {
+          SetKey(.configVersion, to: old)
+        } else {
+          UnsetKey(.configVersion)
+        }
+      new = (try? reset.apply(to: edit.candidate.document).bytes) ?? new
+    }
+    return ShownPlan.Difference("changed lines", from: edit.snapshot.bytes, to: new)
+  }
+
+  private func steps(of edit: PreparedEdit) -> ShownPlan.Steps {
+    switch edit.delivery {
+    case .rejoin(_, let titles), .coldStart(_, let titles): ShownPlan.Steps(titles)
+    default: ShownPlan.Steps(edit.steps.map(\.title), .verified)
+    }
+  }
+
+  private func startOfDevice(after edit: PreparedEdit) -> [ShownPlan.Effect] {
+    guard edit.live.quorum.device == nil, !edit.plan.deviceRestart.isEmpty else { return [] }
+    let names = list(edit.plan.deviceRestart.map { escaped($0.label) })
+    return [ShownPlan.Effect("device", "votes once corosync-qdevice is running on \(names)")]
+  }
+
+  private func rollback(of edit: PreparedEdit) -> [ShownPlan.Effect] {
+    guard let seconds = edit.secondsToConfirm else { return [] }
+    let time =
+      seconds.isMultiple(of: 60) ? counted(seconds / 60, "minute") : counted(seconds, "second")
+    // Only a change in steps keeps the terminal while it waits.
+    let place = edit.takesLinkSteps ? " in another terminal" : ""
+    return [ShownPlan.Effect("rollback", "after \(time), unless you confirm\(place)")]
+  }
+
+  // MARK: Restarts that the command does not make
+
+  private func pendingRestarts(after edit: PreparedEdit) -> [String: String] {
+    let pending = edit.pendingKeys ?? PendingKeys(of: edit)
+    let changed = Set(edit.plan.steps.map(\.change.key.description))
+    func clause(for keys: [String], needsAllStopped: Bool = false) -> String? {
+      if keys.isEmpty { return nil }
+      let option = offersRestart ? " (add --restart)" : ""
+      guard keys.contains(where: changed.contains) else {
+        return "still needs a restart for \(list(keys.map { edit.live.secrets.redacted($0) }))"
+      }
+      let extent = needsAllStopped ? " of all nodes at once" : ""
+      return "uses the new value only after a restart\(extent)\(option)"
+    }
+    var clauses: [String: String] = [:]
+    clauses[SystemService.corosync.name] = clause(
+      for: pending.corosync, needsAllStopped: edit.plan.restart?.manner == .allStopped)
+    clauses[SystemService.device.name] = clause(for: pending.device)
+    return clauses
+  }
+
+  /// Returns the restart that a file needs once it is deployed to a running cluster.
+  private func tasksToRestart(after edit: PreparedEdit) -> [ShownPlan.Tasks] {
+    guard let restart = edit.plan.restart else { return [] }
+    var task = "restart corosync on one node at a time"
+    if restart.manner == .allStopped {
+      task =
+        "stop corosync on all nodes, then start it: nodes with the old and the new value are "
+        + "incompatible"
+    } else if !restart.losingQuorum.isEmpty {
+      let anyLoser = list(restart.losingQuorum.map { escaped($0.label) }, "or")
+      task += "; quorum is lost while \(anyLoser) restarts"
+    }
+    return [ShownPlan.Tasks([task], ", on a running cluster")]
+  }
+}
+
+extension ShownPlan {
+  /// This plan with a note on the programs that run on top of corosync, if there are any.
+  fileprivate var withNoteOnWorkloads: ShownPlan {
+    let workloads = Invocation.machine.workloads().descriptions
+    var plan = self
+    if !workloads.isEmpty {
+      plan.notes.insert("running on this cluster: \(list(workloads))", at: 0)
+    }
+    return plan
+  }
+}

@@ -1,0 +1,74 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+/// The notes and warnings about a change of the file that passes all checks.
+struct EditRemarks {
+  let edit: PreparedEdit
+  let findingText: FindingText
+
+  var plan: ShownPlan {
+    var plan = findings
+    addReplacedEdits(to: &plan)
+    addHazards(to: &plan)
+    plan.notes += edit.live.notesOnTwoNodes(afterChangeTo: edit.candidate)
+    plan.notes += LinkPlanText(of: edit).notes
+    if edit.usesShortTimers {
+      plan.notes.append(
+        "short timers keep slow nodes in the cluster while the encryption changes; they are "
+          + "removed afterwards")
+    }
+    if edit.addsConfigVersion {
+      plan.notes.append("config_version will be added, to verify which file each node runs")
+    }
+    plan.warn([edit.plan.quorum.warning].compactMap(\.self))
+    plan.warn(edit.rebuildWarnings + edit.delivery.warnings + edit.warningsOfChecks)
+    return plan
+  }
+
+  private func addReplacedEdits(to plan: inout ShownPlan) {
+    for replaced in edit.replacedEdits {
+      guard replaced.isDiscarded else {
+        plan.notes.append("\(replaced.summary); this change includes it")
+        continue
+      }
+      plan.warn(["\(replaced.summary); this change saves and replaces it"])
+      if let loss = replaced.loss { plan.differences.append(loss) }
+    }
+  }
+
+  /// The findings that don't stop the change.
+  var findings: ShownPlan {
+    var plan = ShownPlan()
+    let refused = Set(edit.objections.findings)
+    let oldErrors = edit.oldFindings.filter { $0.severity == .error && !refused.contains($0) }
+    if !oldErrors.isEmpty {
+      plan.warnings.append(
+        ShownPlan.Warning(
+          "the file had these errors before:", details: oldErrors.flatMap(findingText.lines)))
+    }
+    for finding in edit.newFindings where !refused.contains(finding) {
+      plan.warnings.append(
+        ShownPlan.Warning(
+          "\(finding.message) [\(finding.rule)]", at: findingText.place(finding.range),
+          details: Array(findingText.lines(finding).dropFirst())))
+    }
+    let count = edit.oldLintWarningCount
+    if count > 0 { plan.notes.append("the file already had \(counted(count, "lint warning"))") }
+    return plan
+  }
+
+  /// Adds the hazards that neither stop the change, nor are avoided by the way in which it is made.
+  private func addHazards(to plan: inout ShownPlan) {
+    for hazard in edit.plan.hazards where !edit.objections.hazards.contains(hazard) {
+      if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
+      if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
+      let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
+      let message = "\(hazard.message)\(remedy) [\(hazard.id)]"
+      if hazard.kind == .notice, !hazard.isWarning {
+        plan.notes.append(message)
+      } else {
+        plan.warn([message])
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+/// A plan as blocks of lines. Empty parts are left out, and warnings come last, where they are read.
+struct PlanLayout {
+  let plan: ShownPlan
+
+  /// What will happen; this is the result of a dry run.
+  var body: [[ColoredLine]] {
+    let blocks = [plain(plan.causes), changes] + differences + [effects, steps]
+    return blocks.filter { !$0.isEmpty }
+  }
+
+  /// What the operator has to know or do.
+  var remarks: [[ColoredLine]] {
+    let tasks =
+      plan.prerequisites.flatMap { $0.lines(headed: "to do first") }
+      + plan.afterwards.flatMap { $0.lines(headed: "to do after the change") }
+    let messages = plan.notes.map { "note: \($0)" } + plan.warnings.flatMap(\.lines)
+    return [plain(tasks), plain(messages)].filter { !$0.isEmpty }
+  }
+
+  private func plain(_ lines: [String]) -> [ColoredLine] { lines.map { ColoredLine($0) } }
+
+  private func section(_ heading: String, _ lines: [String]) -> [ColoredLine] {
+    lines.isEmpty ? [] : plain(["\(heading):"] + lines.map { "  \($0)" })
+  }
+
+  private var changes: [ColoredLine] { section(plan.heading ?? "change", plan.changes) }
+
+  private var differences: [[ColoredLine]] {
+    plan.differences.map { difference in
+      [ColoredLine("\(difference.heading):")] + difference.lines.map(ColoredLine.init(ofDiff:))
+    }
+  }
+
+  private var effects: [ColoredLine] {
+    var rows: [[String]] = []
+    var previousSubject: String?
+    for effect in plan.allEffects {
+      rows.append([effect.subject == previousSubject ? "" : effect.subject, effect.text])
+      previousSubject = effect.subject
+    }
+    return section("effect", TextTable(rows: rows).unwrappedLines)
+  }
+
+  private var steps: [ColoredLine] {
+    let heading =
+      switch plan.steps.fate {
+      case .made: "steps"
+      case .verified: "steps, each verified on all nodes"
+      case .rolledBack: "steps to roll back"
+      case .cancelled: "steps to cancel"
+      }
+    return section(heading, plan.steps.list.map { "\($0.number). \(printable($0.title))" })
+  }
+}
+
+extension ShownPlan {
+  /// One effect for each daemon, corosync first, and then the other effects.
+  var allEffects: [Effect] {
+    let corosync = SystemService.corosync.name
+    let names = (daemons.map(\.daemon) + pendingRestarts.keys.sorted()).uniqued()
+    let ordered = names.filter { $0 == corosync } + names.filter { $0 != corosync }
+    return ordered.map { Effect(DaemonEffect.displayName(of: $0), text(forDaemon: $0)) } + effects
+  }
+
+  private func text(forDaemon name: String) -> String {
+    let actions = daemons.filter { $0.daemon == name }
+    // Where the daemon comes or goes on some nodes, it reloads only on the others.
+    let namesReloaders = actions.contains { $0.action == .start || $0.action == .stop }
+    let clauses = actions.map { $0.action == .reload && !namesReloaders ? "reloads" : $0.clause }
+    let text = clauses.joined(separator: "; ")
+    if let pending = pendingRestarts[name] {
+      return clauses.isEmpty ? pending : "\(text), but \(pending)"
+    }
+    return daemons.allSatisfy { $0.action == .reload } ? "\(text); nothing restarts" : text
+  }
+}
+
+extension DaemonEffect {
+  fileprivate var clause: String {
+    let names = list(nodes.map { escaped($0) })
+    return switch action {
+    case .reload: "reloads on \(names)"
+    case .start: "starts on \(names)"
+    case .stop: "stops on \(names)"
+    case .restart: "restarts on \(names)\(nodes.count > 1 ? ", one at a time" : "")"
+    case .restartTogether: "restarts on \(names)\(nodes.count > 1 ? ", all at once" : "")"
+    case .restartIfNeeded: "restarts on \(names), where that is needed"
+    }
+  }
+}
+
+extension ShownPlan.Tasks {
+  /// Returns the tasks below a heading; nothing if there are none.
+  func lines(headed heading: String) -> [String] {
+    items.isEmpty ? [] : ["\(heading)\(place):"] + items.map { "  \($0)" }
+  }
+}
+
+extension ShownPlan.Warning {
+  fileprivate var lines: [String] {
+    ["\(position.map { "\($0): " } ?? "")warning: \(message)"] + details
+  }
+}
+
+extension Console {
+  /// Prints the work that is left to the operator after a change.
+  func note(leftToDo tasks: [ShownPlan.Tasks]) {
+    note(tasks.flatMap { $0.lines(headed: "left to do") })
+  }
+}

@@ -1,0 +1,111 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import Synchronization
+
+/// Shows the plans of one command, asks its question, and follows its steps.
+///
+/// A dry run, a question and `--yes` all print through here, and the JSON gets what was printed.
+final class PlanScreen: Sendable {
+  let console: Console
+  let progress: StepProgress
+
+  /// All that was shown so far; nil before the first plan.
+  private let shown = Mutex<ShownPlan?>(nil)
+
+  /// True if the plan is the result of the command, which `--quiet` does not hide.
+  private let isDryRun: Bool
+
+  init(_ console: Console, isDryRun: Bool = false) {
+    self.console = console
+    self.isDryRun = isDryRun
+    progress = StepProgress(console)
+  }
+
+  /// Shows a plan about which nobody is asked.
+  func show(_ plan: ShownPlan) {
+    remember(plan)
+    let layout = PlanLayout(plan: plan)
+    if console.format == .text, isDryRun || !console.isQuiet {
+      console.output(colored: spaced(layout.body))
+    }
+    if console.isQuiet { return }
+    console.complain(
+      colored: console.format == .text ? spaced(layout.remarks) : layout.remarks.flatMap(\.self))
+  }
+
+  /// Shows a plan, and returns true if the user agrees to it; without a `question` nobody is asked.
+  func confirm(_ plan: ShownPlan, asking question: String?) -> Bool {
+    guard let question else {
+      show(plan)
+      return true
+    }
+    remember(plan)
+    let layout = PlanLayout(plan: plan)
+    console.complain(colored: spaced(layout.body + layout.remarks))
+    return console.isInteractive && console.agrees(to: question)
+  }
+
+  private func spaced(_ blocks: [[ColoredLine]]) -> [ColoredLine] {
+    blocks.flatMap { $0 + [ColoredLine("")] }
+  }
+
+  private func remember(_ plan: ShownPlan) {
+    shown.withLock { $0 = $0?.adding(plan) ?? plan }
+    progress.expect(plan.steps)
+  }
+
+  /// Forgets the plans so far, because the change is planned anew.
+  func startOver() { shown.withLock { $0 = nil } }
+
+  /// True if the user was told of exactly these effects on daemons.
+  func hasAnnounced(_ daemons: [DaemonEffect]) -> Bool {
+    shown.withLock { $0.map { daemons.allSatisfy($0.daemons.contains) } ?? false }
+  }
+
+  private var shownWarnings: [String] { shown.withLock { $0?.warnings.map(\.message) ?? [] } }
+
+  /// Prints those warnings of a result that no plan has shown.
+  func warn(_ warnings: [String]) { warn(warnings.map { Objection(message: $0) }) }
+
+  func warn(_ warnings: [Objection]) {
+    let known = Set(shownWarnings)
+    for warning in warnings where !known.contains(warning.description) {
+      console.note("warning: \(warning)")
+      if !warning.advice.isEmpty { console.note("  \(warning.advice)") }
+    }
+  }
+
+  /// Prints a result with the plan that was shown, if the format is JSON.
+  ///
+  /// `warnings` are those that the result has in its own field of that name.
+  func printIfJSON(_ result: some Encodable, warnings: [String] = []) throws {
+    guard let plan = shown.withLock({ $0 }) else { return try console.printIfJSON(result) }
+    let additions: JSONObject = [
+      "preview": JSONObject(plan), "warnings": (shownWarnings + warnings).uniqued(),
+    ]
+    try console.printIfJSON(CombinedJSONObject(parts: [result, additions]))
+  }
+}
+
+extension JSONObject {
+  fileprivate init(_ plan: ShownPlan) {
+    let daemons = plan.daemons.map { effect -> JSONObject in
+      ["name": effect.daemon, "action": effect.action.rawValue, "nodes": effect.nodes]
+    }
+    let steps = plan.steps.list.map { step -> JSONObject in
+      ["number": step.number, "title": step.title]
+    }
+    self = [
+      "changes": plan.changes, "daemons": daemons, "steps": steps, "notes": plan.notes,
+      "effects": plan.allEffects.map { "\($0.subject): \($0.text)" },
+      "configVersion": plan.configVersion,
+    ]
+  }
+}
+
+/// One JSON object with the fields of several; of equal fields the last one counts.
+struct CombinedJSONObject: Encodable {
+  let parts: [any Encodable]
+
+  func encode(to encoder: any Encoder) throws { for part in parts { try part.encode(to: encoder) } }
+}

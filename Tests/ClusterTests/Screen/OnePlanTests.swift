@@ -1,0 +1,151 @@
+import TestSupport
+import Testing
+
+/// The dry run, the question and the JSON of each command show one plan, and that is what happens.
+@Suite(.serialized) struct OnePlanTests {
+  private struct Row {
+    /// The arguments, beginning with the name of the command.
+    let arguments: String
+
+    /// The scripts that prepare the machines, by node.
+    var preparation: KeyValuePairs<String, String> = [:]
+
+    /// False if the command begins without a question.
+    var asks = true
+
+    init(_ arguments: String, after preparation: KeyValuePairs<String, String> = [:]) {
+      self.arguments = arguments
+      self.preparation = preparation
+    }
+
+    var unasked: Row {
+      var row = self
+      row.asks = false
+      return row
+    }
+
+    /// The command line; the copy that a dry run of `edit` keeps would bring up another question.
+    var command: String {
+      "rm -rf /var/lib/corosync-edit/candidates; VISUAL='sed -i s/4000/4500/' corosync-edit "
+        + arguments
+    }
+  }
+
+  private static let file = "/etc/corosync/corosync.conf"
+  private static let nodes = ClusterTests.nodes + ["cuatro"]
+  private static let handEdit =
+    #"sed -i 's/config_version: .*/config_version: 100\njoin: 70/' \#(file)"#
+  private static let wipe = "systemctl stop corosync; rm -rf /etc/corosync/*"
+
+  /// Each row starts from the cluster that the one before it has left.
+  private static let rows: [Row] = [
+    Row("set totem.token 4000"), Row("edit"), Row("restore last"), Row("unset totem.token"),
+    Row("apply /run/new.conf", after: ["uno": "sed '1i # note' \(file) >/run/new.conf"]),
+    Row("sync --from uno", after: ["dos": "sed -i 1d \(file)"]),
+    Row("reload", after: ["uno": handEdit, "dos": handEdit, "tres": handEdit]).unasked,
+    Row("set totem.join 80 --confirm-within 5m"), Row("rollback").unasked,
+    Row("quorum set wait_for_all=1"), Row("restart --if-needed"),
+    Row("unset quorum.wait_for_all --restart"), Row("restart --all"),
+    Row("set totem.crypto_cipher none --restart"),
+    Row("link add 1 --network 10.10.1.0/24"), Row("link set 1 --priority 5"),
+    Row("link move 1 --network 10.10.2.0/24"), Row("link remove 1"),
+    Row("recover", after: ["uno": interrupting("link move 0 --network 10.10.1.0/24")]).unasked,
+    Row("key renew"), Row("recover --back", after: ["uno": interrupting("key renew")]).unasked,
+    Row("node rename tres drei"), Row("node rename drei tres"),
+    Row("node add cuatro --addr 10.10.1.4 --start"),
+    Row("qdevice setup qnetd"), Row("qdevice set --tie-breaker highest --restart"),
+    Row("qdevice remove --with-service"), Row("qdevice add qnetd --algorithm ffsplit --tls off"),
+    Row("qdevice remove"),
+    Row("doctor --fix", after: ["cuatro": "systemctl stop corosync; rm \(file)"]),
+    Row("node replace cuatro", after: ["cuatro": wipe, "uno": awaitingMembers(3)]),
+    Row("node remove cuatro --stop --with-files"),
+    Row("node add cuatro --addr 10.10.1.4"), Row("node remove cuatro"),
+    Row(
+      "quorum expected 1 --force other-partition",
+      after: ["dos": wipe, "tres": wipe, "cuatro": wipe, "uno": awaitingMembers(1)]),
+    Row("create new --node uno=10.10.0.1 --node dos=10.10.0.2 --start", after: ["uno": wipe]),
+    Row(
+      "convert --in-place --file /run/old.conf",
+      after: ["uno": "sed 's/transport: knet/transport: udpu/; /crypto_/d' \(file) >/run/old.conf"]),
+  ]
+
+  /// Returns a script that kills a command when its second step begins, and lets the nodes settle.
+  private static func interrupting(_ arguments: String) -> String {
+    """
+    corosync-edit \(arguments) --yes >/run/said 2>&1 &
+    until grep -q '^step 2' /run/said; do sleep 0.02; done
+    kill -9 $!; wait
+    while corosync-edit recover --dry-run 2>&1 | grep -qE 'change [^ ]+ is |busy'; do sleep 1; done
+    """
+  }
+
+  private static func awaitingMembers(_ count: Int) -> String {
+    "until corosync-quorumtool -s | grep -q '^Nodes: *\(count)$'; do sleep 0.2; done"
+  }
+
+  @Test func everyCommandWithADryRunHasARow() throws {
+    struct Command: Decodable {
+      struct Argument: Decodable {
+        let valueName: String?
+      }
+      let commandName: String
+      let arguments: [Argument]?
+      let subcommands: [Command]?
+
+      var namesWithDryRun: [String] {
+        let hasDryRun = arguments?.contains { $0.valueName == "dry-run" } ?? false
+        let below = (subcommands ?? []).flatMap(\.namesWithDryRun).map { "\(commandName) \($0)" }
+        return (hasDryRun ? [commandName] : []) + below
+      }
+    }
+    struct Dump: Decodable {
+      let command: Command
+    }
+    let help = try CommandProcess.run(LabCluster.program + ["--experimental-dump-help"])
+    let names = try (decode(Dump.self, help).command.subcommands ?? []).flatMap(\.namesWithDryRun)
+    #expect(names.contains("link add"))
+    let missing = names.filter { name in
+      !Self.rows.contains { "\($0.arguments) ".hasPrefix("\(name) ") }
+    }
+    #expect(missing == [])
+  }
+
+  private func check(_ row: Row, on lab: LabCluster, among nodes: [String]) throws {
+    for (node, script) in row.preparation { try lab.require(script, on: node) }
+    let plan = try lab.planOfDryRun(row.command)
+    #expect(plan.count > 1, "\(row.arguments)")
+    if row.asks {
+      #expect(try lab.screenAboveQuestion(of: row.command) == plan, "\(row.arguments)")
+    }
+    let printed = try lab.requireKeepsToPlan("\(row.command) --yes", among: nodes)
+    #expect(LabCluster.comparableLines(of: printed).starts(with: plan), "\(plan)\n\(printed)")
+  }
+
+  @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func allCommandsShowOnePlan() throws {
+    let options = ["--nodes", "4", "--networks", "3", "--qnetd", "--no-start"]
+    let lab = try LabCluster.withSSH(options, file: LabCluster.configuration(["--nodes", "3"]))
+    defer { lab.takeDown() }
+    try lab.require("rm -rf /etc/corosync/*", on: "cuatro")
+    for node in ClusterTests.nodes { try lab.startDaemon(node) }
+    try lab.waitForMembership()
+    for row in Self.rows { try check(row, on: lab, among: Self.nodes) }
+  }
+
+  @Test(.needsLab) func aValueThatNeedsARestartIsNoRestart() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try check(Row("set quorum.wait_for_all 1"), on: lab, among: ClusterTests.nodes)
+  }
+
+  @Test(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  func commandsOnProxmoxShowOnePlan() throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    let commands = [
+      "set totem.token 4000", "edit", "link add --network 10.10.1.0/24",
+      "set quorum.wait_for_all 1 --restart", "key renew", "node remove tres --stop --with-files",
+    ]
+    for command in commands { try check(Row(command), on: lab, among: ClusterTests.nodes) }
+  }
+}

@@ -1,0 +1,46 @@
+import TestSupport
+import Testing
+
+/// The copies that `edit` keeps.
+@Suite struct KeptCopyTests {
+  private let bench: CommandBench
+
+  init() throws { bench = try CommandBench() }
+
+  private func edit(_ script: String, _ option: String) throws -> CommandResult {
+    try bench.run("edit", option, environment: ["EDITOR": "sed -i -e \(script)"])
+  }
+
+  private func linesInStatus() throws -> [String] {
+    try bench.run("status").lines.filter { $0.contains("/candidates/") }
+  }
+
+  private func copies() throws -> [String] {
+    try CommandFile.names(in: "\(bench.state)/candidates")
+  }
+
+  @Test func `a copy takes one line, and is dropped once its changes are live`() throws {
+    #expect(try edit("s/3000/5000/", "--dry-run").status == 0)
+    #expect(try linesInStatus().count == 1)
+    #expect(try bench.run("set", "totem.join", "60", "--yes").status == 0)
+    #expect(try linesInStatus().count == 1)
+    #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 0)
+    #expect(try linesInStatus().isEmpty && copies().isEmpty)
+  }
+
+  @Test(arguments: ["s/3000/5000/ -e 1i#why", "'s/^    version/version/'"])
+  func `a copy stays if the file lacks some of its text`(script: String) throws {
+    #expect(try edit(script, "--dry-run").status == 0)
+    #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 0)
+    #expect(try linesInStatus().count == 1 && copies().count == 1)
+  }
+
+  @Test func `a refused copy is advised only after it was corrected`() throws {
+    #expect(try edit("s/3000/many/", "--yes").status == 1)
+    let line = try #require(try linesInStatus().first)
+    #expect(line.hasPrefix("an earlier edit was refused") && !line.contains("apply"), "\(line)")
+    let path = try #require(line.split(separator: " ").last)
+    #expect(try CommandProcess.run(["sed", "-i", "s/many/4000/", String(path)]).status == 0)
+    #expect(try linesInStatus().first?.contains("corosync-edit apply") == true)
+  }
+}
