@@ -6,6 +6,9 @@ struct Incident: Sendable {
 
     /// The node has logged nothing, or could not be asked.
     case silence
+
+    /// corosync has exited because the other nodes run a higher `config_version`.
+    case outdatedFile = "outdated-file"
     case linkDown = "link-down"
     case overload
     case bigFrames = "big-frames"
@@ -24,8 +27,9 @@ struct Incident: Sendable {
   let time: Double
   let end: Double
 
-  /// The name of the node at which it began; nil if there is no single one.
+  /// The name and id of the node at which it began; nil if there is no single one.
   let node: String?
+  let nodeID: UInt32?
 
   /// The origin as one clause, which names the node.
   let message: String
@@ -34,6 +38,7 @@ struct Incident: Sendable {
   /// What was lost, one clause each: members and quorum, or else links; may be empty.
   let losses: [String]
   private let followsChange: Bool
+  private let costsQuorum: Bool
   private let signs: [IncidentTimeline.Entry]
 
   /// The node that probably missed the messages which were sent again; nil if none were.
@@ -47,6 +52,8 @@ struct Incident: Sendable {
     time = first.time
     message = first.message
     node = first.node.flatMap { analyzer.names[$0] }
+    nodeID = first.node
+    costsQuorum = analyzer.hasLostQuorum(besides: first.node)
     end = signs.last?.time ?? first.time
     results = analyzer.results(of: first)
     losses = analyzer.losses
@@ -59,8 +66,8 @@ struct Incident: Sendable {
     return !followsChange && [.linkDown, .overload, .bigFrames, .unknown].contains(origin)
   }
 
-  /// True if somebody wanted it to happen.
-  var isIntended: Bool { [.shutdown, .stop, .change].contains(origin) }
+  /// True if somebody wanted it to happen, and the remaining nodes have kept their quorum.
+  var isIntended: Bool { [.shutdown, .stop, .change].contains(origin) && !costsQuorum }
 
   /// True if more than a link was lost: a member, a daemon or quorum.
   var isOutage: Bool { signs.showOutage }

@@ -55,8 +55,13 @@ extension IncidentAnalyzer {
     }
     return Beginning(
       .linkDown, on: isolatedNode, at: start,
-      "\(faultyLinks) went down while the nodes were running; possible causes: cable, NIC, switch, "
-        + "firewall, overload, or a changed address or key")
+      "\(faultyLinks) went down while the nodes were running; possible causes: \(causesOfLinkLoss)")
+  }
+
+  /// The possible reasons why a link between running nodes went down.
+  var causesOfLinkLoss: String {
+    let last = beginsWithChange ? "the change of the configuration" : "a changed address or key"
+    return "cable, NIC, switch, firewall, overload, or \(last)"
   }
 
   /// The node that the lost paths have in common; nil if there is no single one.

@@ -14,6 +14,10 @@ extension IncidentAnalyzer {
     if let reset = first(.watchdog) {
       return found(.watchdog, reset, "the watchdog reset \(name(node))")
     }
+    if let exit = candidates.first(where: { $0.kind == .stop && $0.event.reason != nil }) {
+      let reason = escaped(exit.event.reason ?? "")
+      return found(.outdatedFile, exit, "corosync on \(name(node)) exited because \(reason)")
+    }
     if let crash = first(.crash) {
       return found(.crash, crash, text(ofCrash: crash, among: candidates))
     }
@@ -21,13 +25,14 @@ extension IncidentAnalyzer {
       return found(.shutdown, shutdown, "\(name(node)) was shut down or rebooted cleanly")
     }
     if let stop = first(.stop, .peerStop), stop.time <= start {
-      return found(.stop, stop, text(ofStop: stop, on: node))
+      return exitAfterJoin(of: node, at: stop.time)
+        ?? found(.stop, stop, text(ofStop: stop, on: node))
     }
     if let pause = first(.pause) {
       return found(.pause, pause, text(ofPause: pause, among: candidates))
     }
     if let fault = first(.cardHang, .cardDown) {
-      return found(.card, fault, text(ofNICFault: fault))
+      return found(.card, fault, text(ofNICFault: fault, among: candidates))
     }
     return nil
   }
@@ -68,6 +73,20 @@ extension IncidentAnalyzer {
     return "\(text) by \"\(escaped(command))\""
   }
 
+  /// Returns the origin if a node whose log was not read has left as soon as it had joined.
+  ///
+  /// To the others, an exit over an older file looks just like a stop.
+  private func exitAfterJoin(of node: UInt32, at time: Double) -> Beginning? {
+    let hasJustJoined = events.contains { entry in
+      entry.reports(.membersJoined, of: node) && (0...1).contains(time - entry.time)
+    }
+    guard hasJustJoined, !asked.contains(node) else { return nil }
+    return Beginning(
+      .silence, on: node, at: time,
+      "corosync on \(name(node)) exited as soon as it had joined, and its log was not read; "
+        + "possible causes: an older corosync.conf, or a stop")
+  }
+
   private func text(ofPause pause: Entry, among causes: [Entry]) -> String {
     let reloads = causes.filter { $0.kind == .reload }.map(\.time)
     if reloads.contains(where: { ReloadPause.explains(pauseAt: pause.time, byReloadAt: $0) }) {
@@ -85,10 +104,19 @@ extension IncidentAnalyzer {
     return text
   }
 
-  private func text(ofNICFault fault: Entry) -> String {
-    let nic = fault.event.name.map { "NIC \(escaped($0))" } ?? "a NIC"
+  private func text(ofNICFault fault: Entry, among causes: [Entry]) -> String {
     let verb = fault.kind == .cardHang ? "hung" : "lost carrier"
-    return "\(nic) of \(name(fault.node)) \(verb)"
+    let ending = "of \(name(fault.node)) \(verb)"
+    guard let nic = fault.event.name else { return "a NIC \(ending)" }
+    // The driver logs first, and only the line of the bond says that the NIC is a member.
+    let ofBonds = causes.map(\.event).filter { $0.bond != nil }
+    guard let bond = ofBonds.first(where: { $0.name == nic })?.bond else {
+      return "NIC \(escaped(nic)) \(ending)"
+    }
+    let members = ofBonds.filter { $0.bond == bond }.compactMap(\.name).uniqued()
+    let nics = fault.kind == .cardHang ? [nic] : members
+    return "\(nics.count == 1 ? "NIC" : "NICs") \(list(nics.map { escaped($0) })) "
+      + "(in \(escaped(bond))) \(ending)"
   }
 
   private func memoryShortage(among causes: [Entry]) -> String? {

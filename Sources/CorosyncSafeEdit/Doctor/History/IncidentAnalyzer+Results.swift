@@ -5,7 +5,7 @@ extension IncidentAnalyzer {
   /// Returns the events that the origin does not state, in the order of time.
   func results(of beginning: Beginning) -> [Incident.Result] {
     var results = lostLinks + departures + [lossOfQuorum, voteOfDevice].compactMap(\.self)
-    results += fencings + restarts(after: beginning) + comebacks
+    results += fencings + restarts(after: beginning) + comebacks(after: beginning)
     if let recoveryOfLink { results.append(recoveryOfLink) }
     if let recentChange, ![.change, .stop, .shutdown].contains(beginning.origin) {
       results.append(.init(time: recentChange.time, text: "earlier, \(recentChange.message)"))
@@ -126,7 +126,12 @@ extension IncidentAnalyzer {
       time: recovery.time, text: meanwhile.showOutage ? text : "\(text), and no member had left")
   }
 
-  private var comebacks: [Incident.Result] {
+  private func comebacks(after beginning: Beginning) -> [Incident.Result] {
+    // A node that exits as soon as it has joined arrives in the same second, which is no return.
+    let isUnwantedExit = [.outdatedFile, .silence].contains(beginning.origin)
+    if isUnwantedExit, let node = signs.first?.stoppedNode, let departure {
+      return comeback(of: node, since: departure.time + 0.5)
+    }
     guard let departure else {
       return uncleanRestarts.flatMap { comeback(of: $0.node, since: $0.time) }
     }

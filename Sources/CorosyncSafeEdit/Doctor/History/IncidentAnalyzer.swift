@@ -118,12 +118,29 @@ struct IncidentAnalyzer {
 
   var uncleanRestarts: [Entry] { signs.filter { $0.kind == .uncleanRestart } }
 
-  /// The origin if the trouble began with a change, within the time that knet needs to notice it.
-  private var changeOfFile: Beginning? {
-    let isImmediate = events.contains { entry in
+  /// True if a node of the file has lost quorum, other than the one that was stopped.
+  func hasLostQuorum(besides stopped: UInt32?) -> Bool {
+    signs.contains { $0.kind == .quorumLost && $0.node != stopped && names[$0.node] != nil }
+  }
+
+  /// True if the trouble began with a change, within the time that knet needs to notice it.
+  var beginsWithChange: Bool {
+    events.contains { entry in
       [.change, .reload].contains(entry.kind) && (0..<4).contains(start - entry.time)
     }
-    return isImmediate ? recentChange : nil
+  }
+
+  /// The origin if the trouble began with a change, and nothing was lost that a change would keep.
+  private var changeOfFile: Beginning? {
+    guard beginsWithChange, let recentChange else { return nil }
+    let departed = membership.departures.flatMap(\.event.nodes)
+    let hasLostListedNode = departed.contains { names[$0] != nil }
+    if hasLostListedNode || hasLostQuorum(besides: nil) { return nil }
+    guard departed.isEmpty, !linkLosses.isEmpty else { return recentChange }
+    // A change can remove a link, but the link may also have failed just then.
+    return Beginning(
+      .change, at: recentChange.time,
+      "\(recentChange.message), and a link went down; possible causes: \(causesOfLinkLoss)")
   }
 
   /// The change of the file shortly before the first sign, which need not be the cause.

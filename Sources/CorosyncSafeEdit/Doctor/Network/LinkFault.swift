@@ -153,9 +153,28 @@ extension PathSample {
 extension NetworkMeasurements {
   /// Returns how often a link between two nodes went down in the last ten minutes without a reason
   /// on the nodes; 0 if the last time was over a minute ago.
-  func flaps(between pair: Set<UInt32>, on link: UInt8) -> Int {
-    let times = incidents.filter(\.isOfNetwork).flatMap { $0.timesDown(between: pair, on: link) }
+  ///
+  /// An outage of all paths of one end is no flap of the other end. The count is that of `suspect`,
+  /// or else of the end with more flaps.
+  func flaps(between pair: Set<UInt32>, on link: UInt8, blaming suspect: UInt32? = nil) -> Int {
+    let counts = (suspect.map { [$0] } ?? pair).map { end in
+      let times = recentLosses(between: pair, on: link, blaming: end)
+      return times.contains { now - $0 < 60 } ? times.count : 0
+    }
+    return counts.max() ?? 0
+  }
+
+  /// Returns the times in the last ten minutes at which the network cut a link between two nodes.
+  ///
+  /// With a `suspect`, the outages that began at another node are left out.
+  func recentLosses(between pair: Set<UInt32>, on link: UInt8, blaming suspect: UInt32? = nil)
+    -> [Double]
+  {
+    let own = incidents.filter { incident in
+      guard let suspect, let culprit = incident.nodeID else { return true }
+      return culprit == suspect
+    }
+    return own.filter(\.isOfNetwork).flatMap { $0.timesDown(between: pair, on: link) }
       .filter { now - $0 < 600 }
-    return times.contains { now - $0 < 60 } ? times.count : 0
   }
 }

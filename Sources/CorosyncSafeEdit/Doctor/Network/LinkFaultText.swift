@@ -52,6 +52,15 @@ struct LinkFaultText {
     fault.links.flatMap(picture.pairs).contains { !fault.scope.contains($0.ids) }
   }
 
+  /// True if the fault comes and goes, and links between the other nodes were down lately too.
+  private var haveOthersLostLinks: Bool {
+    guard [.flapping, .loss].contains(fault.nature) else { return false }
+    return fault.links.contains { link in
+      let others = picture.pairs(on: link).filter { !fault.scope.contains($0.ids) }
+      return others.contains { !picture.recentLosses(between: $0.ids, on: link).isEmpty }
+    }
+  }
+
   private var hubName: String { hub.map { $0.isHere ? "this machine" : $0.name } ?? "" }
 
   private var linkText: String {
@@ -72,7 +81,7 @@ struct LinkFaultText {
 
   private var partsToCheck: String {
     switch fault.scope {
-    case .node where isHubAlone:
+    case .node where isHubAlone && !haveOthersLostLinks:
       "check its NIC, cable and switch port: the other nodes have no problem with each other"
     case .node: "check its NIC, cable and switch port, and then the switch"
     case .between where picture.nodes.count == 2: "check the NICs, cables and switch ports of both"
@@ -147,6 +156,9 @@ struct LinkFaultText {
         }
       }
     }
+    if let suspects = AllowListSuspects(of: fault, receivers: oneWay?.to, in: picture) {
+      return "\(suspects.advice); otherwise \(partsToCheck)"
+    }
     guard hub?.packetFilter.drops == true else { return partsToCheck }
     return partsToCheck + "; its firewall drops packets, too"
   }
@@ -206,7 +218,7 @@ struct LinkFaultText {
 
   private var flapText: String {
     let counts = fault.links.flatMap { link in
-      fault.pairs.map { picture.flaps(between: $0.ids, on: link) }
+      fault.pairs.map { picture.flaps(between: $0.ids, on: link, blaming: hub?.id) }
     }
     guard let count = counts.max(), count >= 2 else {
       return "is flapping: it went down and came back just now"

@@ -15,6 +15,10 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   /// The commands whose output has the suspect rules; nil from earlier releases.
   var listings: [String]?
 
+  /// The ports and addresses of the cluster that any rule names, if incoming packets are dropped
+  /// unless a rule admits them; nil otherwise, and from earlier releases.
+  var allowList: Set<String>?
+
   /// The commands that list rules; nft does not show those of iptables-legacy, as of pve-firewall.
   private static let tools = [
     ("nft", ["list", "ruleset"]), ("iptables-save", []), ("ip6tables-save", []),
@@ -48,8 +52,11 @@ extension PacketFilterEvidence {
   }
 
   init(rules: String, lookingFor wanted: Set<String>) {
-    for line in rules.split(separator: "\n") {
-      let words = Set(line.lowercased().split { " \t,;/{}".contains($0) }.map(String.init))
+    let lines = rules.split(separator: "\n").map { line in
+      line.lowercased().split { " \t,;/{}".contains($0) }.map(String.init)
+    }
+    if Self.dropsInputByDefault(lines) { allowList = wanted.intersection(lines.joined()) }
+    for words in lines.map(Set.init) {
       if words.contains("limit"), words.contains(where: { $0.contains("icmp") }) {
         limitsPings = true
       }
@@ -57,5 +64,25 @@ extension PacketFilterEvidence {
       drops = true
       named.formUnion(words.intersection(wanted))
     }
+  }
+
+  /// True if the input policy is drop, or if an input chain has a rule that drops everything.
+  private static func dropsInputByDefault(_ lines: [[String]]) -> Bool {
+    var chain = ""
+    for words in lines {
+      if words.starts(with: [":input", "drop"]) { return true }
+      if words.contains(["hook", "input"]), words.contains(["policy", "drop"]) { return true }
+      // nft names a chain above its rules, and iptables in each of them.
+      var rule = words[...]
+      if words.count > 1, ["chain", "-a"].contains(words[0]) {
+        chain = words[1]
+        rule = words.dropFirst(2)
+      }
+      let noConditions = ["-j", "counter", "packets", "bytes"]
+      let verdict = rule.first { !noConditions.contains($0) && UInt64($0) == nil }
+      let isInputChain = chain.hasSuffix("input") || chain.hasSuffix("-in")
+      if isInputChain, verdict == "drop" || verdict == "reject" { return true }
+    }
+    return false
   }
 }

@@ -48,8 +48,12 @@ struct LogEvent: Codable, Sendable, Hashable {
   /// The name of the NIC, process, signal, node or command that the event is about, not escaped.
   var name: String?
 
-  /// Pacemaker's reason for a ``Kind/fenceRequest``, not escaped.
+  /// Pacemaker's reason for a ``Kind/fenceRequest``, or corosync's own for a ``Kind/stop``; not
+  /// escaped.
   var reason: String?
+
+  /// The bond that has lost the NIC as a member, not escaped; nil for the lines of drivers.
+  var bond: String?
 }
 
 extension LogEvent {
@@ -57,20 +61,24 @@ extension LogEvent {
   private typealias Sign = (text: String, program: String, kind: Kind)
 
   private static let killText = "Killed by node "
+  private static let olderFileText = "Received config version ("
   private static let fenceDecisionText = " will be fenced: "
 
   /// The node that has told corosync to exit, as `pvecm delnode` does; nil for other events.
   var killer: UInt32? { kind == .crash ? nodes.first : nil }
 
   /// The first sign that fits a line counts.
-  private static let signs: [Sign] = [
+  private static let signs: [Sign] =
+    otherSigns + NICLogLine.carrierLossTexts.map { ($0, "kernel", .cardDown) }
+
+  private static let otherSigns: [Sign] = [
     ("Retransmit List: ", "TOTEM", .retransmits), (" is down", "link: host: ", .linkDown),
     (" is up", "rx: host: ", .linkUp), ("Token has not been received", "TOTEM", .tokenLate),
     ("A processor failed", "TOTEM", .tokenLost), ("Sync left[", "QUORUM", .membersLeft),
     ("Failed to receive the leave message", "TOTEM", .tokenLost),
     ("Sync joined[", "QUORUM", .membersJoined), ("non-primary component", "QUORUM", .quorumLost),
     ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
-    ("Node was shut down by a signal", "MAIN", .stop),
+    ("Node was shut down by a signal", "MAIN", .stop), (olderFileText, "CMAP", .stop),
     // Not "exiting normally", which "corosync -t" logs too.
     ("Unloading all Corosync service engines", "SERV", .stop),
     ("Engine exiting with status", "MAIN", .crash), ("shut down by sysadmin", "CFG", .peerStop),
@@ -80,8 +88,6 @@ extension LogEvent {
     ("Startup finished in", "systemd[1]", .boot), ("Linux version ", "kernel", .boot),
     ("System is rebooting", "systemd", .shutdown),
     ("System is powering down", "systemd", .shutdown),
-    ("Link is Down", "kernel", .cardDown), ("Link down", "kernel", .cardDown),
-    ("Link Down", "kernel", .cardDown), ("link status definitely down", "kernel", .cardDown),
     ("Detected Hardware Unit Hang", "kernel", .cardHang), ("Tx Unit Hang", "kernel", .cardHang),
     ("NETDEV WATCHDOG", "kernel", .cardHang), ("Killed process ", "kernel", .outOfMemory),
     ("soft lockup", "kernel", .kernelStall), ("detected stall", "kernel", .kernelStall),
@@ -118,7 +124,16 @@ extension LogEvent {
     case .crash where sign.text == Self.killText:
       nodes = [UInt32(line.word(after: sign.text).prefix { $0 != ":" })].compactMap(\.self)
     case .crash: name = Self.ending(in: line)
-    case .cardDown, .cardHang: name = Self.card(in: line)
+    case .stop where sign.text == Self.olderFileText:
+      reason = VersionMismatch(logged: line).map {
+        "its corosync.conf was older: config_version \($0.own), while the others ran \($0.highest)"
+      }
+    case .cardHang: name = NICLogLine(line.text(after: "kernel: ")).interface
+    case .cardDown:
+      let message = NICLogLine(line.text(after: "kernel: "))
+      guard message.isCarrierLoss else { return nil }
+      name = message.interface
+      bond = message.bond
     case .outOfMemory: name = String(line.text(after: " (").prefix { $0 != ")" }.prefix(32))
     case .fenced: name = String(line.word(after: "Peer ").prefix(64))
     case .fenceRequest where sign.text == Self.fenceDecisionText:
@@ -140,14 +155,6 @@ extension LogEvent {
     guard line.has("code=") else { return "status \(line.word(after: "with status ").prefix(3))" }
     let parts = line.word(after: "status=").prefix(20).split(separator: "/")
     return line.has("code=exited") ? "status \(parts.first ?? "")" : "SIG\(parts.last ?? "")"
-  }
-
-  /// Returns the name of the interface in a line of a driver; nil if it has none of a usual form.
-  private static func card(in line: String) -> String? {
-    line.text(after: "kernel: ").split { " :()".contains($0) }.first { word in
-      ["en", "eth", "ib", "bond", "net", "nic", "em", "p"].contains(where: word.hasPrefix)
-        && word.count < 16 && word.contains(where: \.isNumber)
-    }.map(String.init)
   }
 }
 

@@ -153,12 +153,13 @@ struct PastIncidentsReportTests {
     #expect(logs.origins == ["uno lost quorum although no member left"])
   }
 
-  @Test(arguments: [(98, Incident.Origin.change), (92, .linkDown)])
-  func `only a reload just before the trouble is its origin`(time: Int, origin: Incident.Origin) {
+  @Test(arguments: [(98, true), (92, false)])
+  func `only a reload just before an outage is a possible cause`(time: Int, isPossible: Bool) {
     var logs = Logs()
     logs.add(time, [1, 2, 3], "[CFG   ] Config reload requested by node 1")
     logs.cutOffTres(at: 100)
-    #expect(logs.report.incidents.map(\.origin) == [origin] && logs.text.contains("reloaded"))
+    #expect(logs.report.incidents.map(\.origin) == [.linkDown] && logs.text.contains("reloaded"))
+    #expect(logs.text.contains("or the change of the configuration") == isPossible)
   }
 
   @Test func `a volatile log is a gap, and makes no reset of a clean reboot`() {
