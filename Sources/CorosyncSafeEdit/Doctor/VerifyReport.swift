@@ -36,6 +36,9 @@ public struct VerifyReport: Sendable, Encodable {
 
     /// True if the pmxcfs of a member is not in the cluster.
     var isOfPmxcfs = false
+
+    /// True if a link between two other members is down.
+    var isOfOthersLink = false
   }
 
   /// All problems; empty if the cluster runs the file.
@@ -54,6 +57,9 @@ public struct VerifyReport: Sendable, Encodable {
   /// The counters of the links from this node.
   package let linkCounters: [LinkCounters]
 
+  /// The members between which the links could not be checked.
+  package internal(set) var linksNotChecked: [String] = []
+
   /// True if there are no ``problems``.
   public var isVerified: Bool { problems.isEmpty }
 
@@ -71,6 +77,7 @@ public struct VerifyReport: Sendable, Encodable {
   /// True if the ``Doctor`` may find the cause of a problem.
   package var isForDoctor: Bool {
     !running.away.isEmpty || problems.contains { $0.kind == .otherFile || $0.isOfPmxcfs }
+      || problems.contains(where: \.isOfOthersLink)
       || problems.contains { $0.kind == .unfinishedJob && $0.node != nil }
       || running.verification.failures.contains { failure in
         switch failure {
@@ -105,6 +112,7 @@ public struct VerifyReport: Sendable, Encodable {
       "verified": isVerified, "file": path, "configVersion": running.verification.version,
       "failures": problems.map(\.description), "notAsked": notAsked.map(\.label),
       "restartNeeded": restartNeeded,
+      "linksNotChecked": linksNotChecked,
       "members": running.state.members.map { MemberJSON($0, in: running.configuration) },
     ]
     try json.encode(to: encoder)
@@ -122,6 +130,9 @@ extension SafeEditor {
   public func verify() throws -> VerifyReport {
     var report = try verifyCorosync()
     report.problems += pmxcfsProblems(in: report.running, others: report.others)
+    let links = linksBetweenOthers(in: report)
+    report.problems += links.problems
+    report.linksNotChecked = links.unchecked
     // A series that is a step of a job is covered by that job.
     if !report.problems.contains(where: { $0.kind == .unfinishedJob }),
       let series = try stoppedSeries(

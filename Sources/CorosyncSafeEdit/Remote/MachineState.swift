@@ -26,6 +26,15 @@ package struct MachineState: Codable, Sendable, Hashable {
 
     /// The members to which a link is not connected; nil means none.
     var halfConnected: [UInt32]?
+
+    /// The links to these members that are not connected; nil from an earlier build.
+    var downLinks: [DownLink]?
+  }
+
+  /// A link to a member that is not connected.
+  struct DownLink: Codable, Sendable, Hashable {
+    let peer: UInt32
+    let link: UInt8
   }
 
   /// The machine's part in a job.
@@ -200,12 +209,13 @@ extension MachineState {
     let cluster = LocalCluster()
     guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
     let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
+    let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
     return CurrentCluster(
       name: name?.text,
       node: state.localNode.rawValue, version: state.loadedVersion,
       members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
-      halfConnected: Set(state.links.filter { !$0.isConnected }.map(\.peer))
-        .intersection(state.joinedIDs).map(\.rawValue).sorted())
+      halfConnected: Set(down.map(\.peer.rawValue)).sorted(),
+      downLinks: down.map { DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue) })
     #else
     return nil
     #endif

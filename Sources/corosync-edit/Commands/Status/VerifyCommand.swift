@@ -108,9 +108,11 @@ extension VerifyReport {
   fileprivate func verdict(isLocal: Bool) -> String {
     if !notAsked.isEmpty {
       return "partly verified: \(members); corosync.conf was not checked on \(unchecked)"
+        + uncheckedLinks
     }
     let hasOthers = running.state.joined.count > 1
-    return "verified: \(members)"
+    let isPartial = !isLocal && !linksNotChecked.isEmpty
+    return "\(isPartial ? "partly verified" : "verified"): \(members)\(uncheckedLinks)"
       + (isLocal && hasOthers ? "; only the local file was checked" : "")
   }
 
@@ -121,11 +123,16 @@ extension VerifyReport {
 
   private var unchecked: String { list(notAsked.map { escaped($0.label) }) }
 
+  private var uncheckedLinks: String {
+    if linksNotChecked.isEmpty { return "" }
+    return "; the links between \(list(linksNotChecked.map { escaped($0) })) were not checked"
+  }
+
   /// The text of the Nagios line for a report without problems.
   var summary: String {
     let files = notAsked.count == 1 ? "its file" : "their files"
     var text = members
     if !notAsked.isEmpty { text += "; \(unchecked) could not be asked for \(files)" }
-    return text
+    return text + uncheckedLinks
   }
 }
