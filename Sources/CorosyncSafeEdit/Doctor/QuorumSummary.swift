@@ -11,11 +11,18 @@ struct QuorumSummary: CustomStringConvertible {
   /// The machine whose view is shown: a quorate one, or else one of the largest partition.
   private let speaker: SurveyedMachine?
 
+  /// True if the machine on which the user works is known to have no quorum.
+  private let lacksQuorumHere: Bool
+
   /// Returns nil if no machine knows a cluster.
   init?(_ diagnosis: Diagnosis) {
     survey = diagnosis.survey
     let nodes = diagnosis.machines.filter { [.own, .blank].contains($0.kinship) }
     witnesses = nodes.filter { $0.state.cluster != nil || !$0.state.isRunning }
+    lacksQuorumHere = witnesses.contains { machine in
+      let hasQuorum = machine.state.cluster?.isQuorate == true && !machine.runsExample
+      return machine.label == diagnosis.here && !hasQuorum
+    }
     var running = witnesses.filter { machine in
       machine.kinship == .own && machine.state.cluster != nil && !machine.runsExample
     }
@@ -40,7 +47,8 @@ struct QuorumSummary: CustomStringConvertible {
       return "\(name): state unknown: the cluster is not running on \(namesOfWitnesses)"
     }
     let state = survey.quoratePartitions.count > 1 ? splitBrain : membership
-    return "\(name): \(state)" + (areAllAsked ? "" : " (as seen from \(viewpoint))")
+    let exception = hasOneQuorum && lacksQuorumHere ? "; this machine has no quorum" : ""
+    return "\(name): \(state)\(exception)" + (areAllAsked ? "" : " (as seen from \(viewpoint))")
   }
 
   private var unasked: [String] {

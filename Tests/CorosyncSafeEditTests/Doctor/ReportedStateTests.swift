@@ -45,7 +45,10 @@ struct ReportedStateTests {
   @Test(
     arguments: [
       ([[1, 2, 3], [1, 2, 3], [1, 2, 3]], "quorate, 3 of 3 nodes online"),
-      ([[1], [2, 3], [2, 3]], "quorate, 2 of 3 nodes online; missing: uno"),
+      (
+        [[1], [2, 3], [2, 3]],
+        "quorate, 2 of 3 nodes online; missing: uno; this machine has no quorum"
+      ),
       ([[1]], "NOT quorate, 1 of 3 nodes online; missing: dos and tres (as seen from uno)"),
     ] as [([[UInt32]], String)])
   func `the first line is the state`(members: [[UInt32]], state: String) {

@@ -53,7 +53,9 @@ struct NextStepChooser {
     // A move goes first if the repair would only ask, or would restart daemons in vain.
     // But the members must agree on the file that it starts from.
     let hasNoRepair = plan.machines.isEmpty && survey.dividedPartition == nil
-    let movesFirst = hasNoRepair || survey.hasNamesBeyondRepair(in: plan.target)
+    // A repair would also write the old addresses back over a correct edit.
+    let keepsEdit = diagnosis.moves.first?.followsEdit == true && survey.dividedPartition == nil
+    let movesFirst = hasNoRepair || keepsEdit || survey.hasNamesBeyondRepair(in: plan.target)
     return (movesFirst ? [move, repair] : [repair, move]) + [repairWithoutAbsentNodes, otherWork]
   }
 

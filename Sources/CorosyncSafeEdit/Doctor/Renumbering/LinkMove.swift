@@ -8,7 +8,7 @@ struct LinkMove {
   let labels: [String]
 
   /// What is wrong, as one clause.
-  let problem: String
+  var problem: String
 
   /// The new addresses as the command takes them, in the first network if there is a choice.
   let addresses: LinkAddresses
@@ -21,6 +21,12 @@ struct LinkMove {
 
   /// True if the host names in the file resolve to the new addresses on all machines.
   var followsNames = false
+
+  /// The machines whose daemons still run the old addresses, if their files differ only in these.
+  var outdatedDaemons: [String] = []
+
+  /// True if the move only brings an edit into effect that somebody has made by hand.
+  var followsEdit: Bool { !outdatedDaemons.isEmpty }
 
   /// The command, without the options that it needs besides the addresses.
   var command: ShellCommand {

@@ -50,7 +50,8 @@ struct RenumberingCheck {
       + moves.map { move in
         let cause = Cause(
           kind: .networkRenumbered, message: move.problem, cure: .move, link: move.link)
-        return DoctorReport.Finding(node: nil, cause: cause, concerned: Set(move.labels))
+        let concerned = Set(move.labels + move.outdatedDaemons)
+        return DoctorReport.Finding(node: nil, cause: cause, concerned: concerned)
       }
   }
 
@@ -72,7 +73,8 @@ struct RenumberingCheck {
   private func moves(in file: Configuration, keeping kept: Partition?) -> [LinkMove] {
     let locations = survey.locations(in: file, runBy: kept)
     let moves = file.links.compactMap { link in
-      LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()
+      LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()?
+        .recognizingEdit(of: file, in: survey)
     }
     // Any move takes all host names to the addresses that they have now.
     let needed = moves.filter { !$0.followsNames }

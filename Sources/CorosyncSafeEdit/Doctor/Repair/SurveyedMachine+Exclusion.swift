@@ -27,9 +27,16 @@ extension SurveyedMachine {
     switch kinship {
     case .own, .blank: return nil
     case .clone:
+      var message = "it has the host name or address of another node, and is left alone"
+      if let node = file.flatMap(node), let id = node.id?.value,
+        target?.working?.ids.contains(id) == true
+      {
+        message +=
+          ": another machine is the member \(escaped(node.label)), so this one seems to be "
+        message += "a clone"
+      }
       return Cause(
-        kind: .nodeUnknown,
-        message: "it has the host name or address of another node, and is left alone",
+        kind: .nodeUnknown, message: message,
         advice: "if it is a node, restore its own host name and address")
     case .separated where isProxmox: sign = "it is not in a cluster (/etc/pve has no corosync.conf)"
     case .separated: sign = "it is not in a cluster (corosync.conf was renamed to *.removed)"

@@ -334,7 +334,10 @@ final class Surveyor {
     for index in contacts.indices.sorted(by: { claims[$0] > claims[$1] }) {
       guard var machine = contacts[index].machine else { continue }
       machine.label = files.lazy.compactMap(machine.node).first?.label ?? machine.state.hostName
-      if !labels.insert(machine.label).inserted {
+      let others = contacts.indices.filter { $0 != index }.compactMap { contacts[$0].machine }
+      // Without the label, the real node is looked for at its addresses.
+      let isImpostor = machine.impersonatesMember(of: files, seenBy: others)
+      if isImpostor || !labels.insert(machine.label).inserted {
         machine.label += " (\(contacts[index].connection.target?.host ?? "here"))"
         machine.kinship = .clone
       }

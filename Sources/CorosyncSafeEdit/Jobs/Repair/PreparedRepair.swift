@@ -20,7 +20,9 @@ extension JobRunner {
 
   /// Surveys the cluster and plans its repair, without changing anything.
   package func prepareRepair(from node: String?) throws(SafeEditError) -> PreparedRepair {
-    try PreparedRepair(self, from: node)
+    let repair = try PreparedRepair(self, from: node)
+    if node == nil, let objection = repair.objectionToUndoingEdit { throw .objected([objection]) }
+    return repair
   }
 }
 
@@ -43,6 +45,10 @@ package struct PreparedRepair {
   /// The faults that the plan corrects, and those for which it leaves nodes out; one line each.
   package var faults: [String] {
     diagnosis.repairFindings.filter { $0.cause.isRepairable || $0.isFatal }.map(\.problem)
+  }
+
+  fileprivate var objectionToUndoingEdit: Objection? {
+    diagnosis.objectionToUndoingEdit(at: surveyor.here)
   }
 
   /// Throws if another job is running, or if the plan has a risk that the user has not accepted.
