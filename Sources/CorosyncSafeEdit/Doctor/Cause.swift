@@ -181,7 +181,7 @@ extension Cause {
 
   /// Returns the command that makes a node of Proxmox VE stand alone.
   ///
-  /// Advice never adds `--force` to it: what it refuses has to be resolved.
+  /// Advice adds `--force` only to dissolve a cluster; what else it refuses has to be resolved.
   static func separation(of node: String) -> ShellCommand {
     "corosync-edit node remove \(node) --stop --with-files"
   }

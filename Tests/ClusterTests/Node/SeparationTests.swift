@@ -160,6 +160,26 @@ struct SeparationTests {
     try expectAlone("dos", in: lab)
   }
 
+  @Test func aClusterWithoutQuorumIsDissolvedAsAdvised() throws {
+    let lab = try cluster(of: 3)
+    defer { lab.takeDown() }
+    try lab.require(": >/etc/pve/ha/resources.cfg")
+    for node in ["dos", "tres"] { try lab.cut(node, network: 0) }
+    for node in ClusterTests.nodes {
+      try lab.require(
+        "until corosync-quorumtool -s | grep -x 'Nodes: *1'; do sleep 1; done", on: node)
+    }
+    try lab.require("corosync-edit node remove uno --yes", status: 1, prints: "dissolve")
+    let refusal = try lab.edit(Self.removal(of: "uno").split(separator: " ").map(String.init))
+    let advice = try #require(
+      refusal.errors.firstMatch(of: /with its own name: (.*)/), "\(refusal)")
+    #expect(!refusal.errors.contains("first run on"), "\(refusal)")
+    for node in ClusterTests.nodes {
+      try lab.require("\(advice.1.replacing("uno", with: node)) --yes", on: node)
+      try expectAlone(node, in: lab)
+    }
+  }
+
   @Test(arguments: [2, 3]) func aRemovedNodeFollowsTheDoctor(count: Int) throws {
     let lab = try cluster(of: count)
     defer { lab.takeDown() }

@@ -14,7 +14,17 @@ enum LocalNodeRemovedHazard: HazardRule {
       hazard(
         "the change removes this node, \(node.quotedLabel): its corosync keeps running in "
           + "isolation, and will not start again",
-        advice: "stop corosync on this node, then remove it from one of the remaining nodes")
+        advice: advice(on: node, subject))
     ]
+  }
+
+  private static func advice(on node: Node, _ subject: HazardSubject) -> String {
+    guard subject.cluster?.quorum?.isQuorate == false else {
+      return "stop corosync on this node, then remove it from one of the remaining nodes"
+    }
+    let removal = "stop corosync on this node, then remove it from a node that has quorum"
+    guard subject.changesOnlySharedFile, let name = node.name?.withoutSecret else { return removal }
+    return "\(removal); if none has, this shows how to dissolve the cluster: "
+      + "\(command: "corosync-edit node remove \(name) --stop --with-files --dry-run")"
   }
 }

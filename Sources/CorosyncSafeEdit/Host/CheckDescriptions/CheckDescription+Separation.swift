@@ -43,7 +43,8 @@ extension CheckDescription {
       """
       A node is to separate itself, but another node still has it in its nodelist, or can't be \
       asked. Both sides could then be quorate. Remove the node from the cluster first, unless the \
-      other nodes are gone for good.
+      other nodes are gone for good. To dissolve a cluster in which no node has quorum, override \
+      this check on every node.
       """),
   ]
 }

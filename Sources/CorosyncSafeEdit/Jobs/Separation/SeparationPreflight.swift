@@ -72,7 +72,8 @@ struct SeparationPreflight {
     let isRemoved = answers.contains { _, answer in
       (try? answer.get())?.hasRemoved(name, whoseFileIs: file) == true
     }
-    let doubts = isRemoved ? [] : answers.compactMap { objection(of: $0, $1, file) }
+    let removal = RemovalAdvice(for: name, in: file, answers: answers)
+    let doubts = isRemoved ? [] : answers.compactMap { objection(of: $0, $1, file, removal) }
     try context.refuse(objections + doubts)
   }
 
@@ -98,7 +99,8 @@ struct SeparationPreflight {
 
   /// Returns nil if a node is known not to count this machine.
   private func objection(
-    of peer: Node, _ answer: Result<MachineState, UnreachableNode>, _ file: Configuration
+    of peer: Node, _ answer: Result<MachineState, UnreachableNode>, _ file: Configuration,
+    _ removalAdvice: RemovalAdvice
   ) -> Objection? {
     let name = ownName
     let removal: ShellCommand = "corosync-edit node remove \(name)"
@@ -115,7 +117,7 @@ struct SeparationPreflight {
         other.isOfSameCluster(as: file)
       else { return nil }
       message = "it still has \(escaped(name)) in its nodelist"
-      advice = "first " + CommandPlace(name: peer.label, shell: state.shell).advice(toRun: removal)
+      advice = removalAdvice.text(preferring: peer.label)
     }
     var objection = Objection(forcedBy: SeparationCheck.stillCounted, message, advice: advice)
     objection.risk = "both sides can be quorate, and its HA manager may start this node's guests"
