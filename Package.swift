@@ -124,8 +124,8 @@ let package = Package(
     .testTarget(
       name: "SimulationTests",
       dependencies: [
-        "CFiber", "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
-        "MemoryFiles", "TestSupport", "corosync-edit",
+        "CFiber", "CorosyncConf", "CorosyncReport", "CorosyncRuntime", "CorosyncSafeEdit",
+        "CorosyncStore", "MemoryFiles", "TestSupport", "corosync-edit",
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["README.md"]),

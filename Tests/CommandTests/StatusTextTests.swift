@@ -79,6 +79,12 @@ import Testing
     }
   }
 
+  @Test func `the verdict names the node that may fail if not every one may`() {
+    #expect(
+      Self.cluster(votes: [2, 1], online: [1, 2]).verdict.text
+        == "demo: quorate, 2 of 2 nodes online, only dos may fail")
+  }
+
   /// Half of the votes are enough if the tie breaker is among them.
   @Test func `auto_tie_breaker counts for the tolerated failures`() {
     func failures(_ options: String) -> Int? {

@@ -302,14 +302,30 @@ extension QuorumCluster {
   ///
   /// Values that can differ from the settings are taken from the report, such as expected votes
   /// that were set by hand or by `last_man_standing`. The device keeps its current vote, because
-  /// its server is not simulated; with `countsDevice` false, it has none.
-  init(_ settings: QuorumSettings, seen state: ClusterState, countsDevice: Bool = true) {
+  /// its server is not simulated.
+  init(_ settings: QuorumSettings, seen state: ClusterState) {
     self = .running(settings)
     device = nil
     form([state.joinedIDs])
     guard let seen = state.quorum else { return }
-    let isCasting = countsDevice && seen.totalVotes > settings.votes(of: state.joinedIDs)
+    let isCasting = seen.totalVotes > settings.votes(of: state.joinedIDs)
     nodes.change { $0.adopt(seen, deviceVotes: isCasting) }
+  }
+
+  /// Makes the same cluster for further failures, after each of which the device decides anew.
+  ///
+  /// A device that does not vote now never does.
+  init(_ settings: QuorumSettings, continuing state: ClusterState, hasDeviceVote: Bool) {
+    self = .running(settings)
+    form([state.joinedIDs])
+    if !hasDeviceVote { device = nil }
+    guard let seen = state.quorum else { return }
+    let isCasting = device != nil
+    nodes.change { node in
+      node.adopt(seen, deviceVotes: isCasting)
+      // The real nodes may have lost a tie that the simulated ones have won.
+      if !seen.isQuorate { node.isQuorate = false }
+    }
   }
 }
 

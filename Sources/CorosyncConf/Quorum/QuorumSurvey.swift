@@ -70,6 +70,9 @@ public struct QuorumSurvey: Sendable, Hashable {
   /// True if all cases were checked.
   public let isComplete: Bool
 
+  /// The running cluster, whose members alone have ``roles``; nil if all nodes count as online.
+  package let live: LiveQuorum?
+
   /// The maximum number of cases that are checked for one question if all nodes are different.
   ///
   /// The limit is lower for a large cluster, because each case takes longer.
@@ -82,15 +85,27 @@ public struct QuorumSurvey: Sendable, Hashable {
 
   /// Checks the failures and splits of a cluster.
   public init(_ settings: QuorumSettings) {
-    var surveyor = QuorumSurveyor(settings)
-    self.settings = settings
+    self.init(QuorumSurveyor(settings), live: nil)
+  }
+
+  /// Checks the further failures and splits of a running cluster.
+  package init(_ live: LiveQuorum) {
+    self.init(live.surveyor, live: live)
+  }
+
+  private init(_ start: QuorumSurveyor, live: LiveQuorum?) {
+    var surveyor = start
+    self.live = live
+    settings = surveyor.settings
     roles = surveyor.roles
     whole = surveyor.whole
     (failures, lookedAt) = surveyor.failures()
     splits = surveyor.splits()
     survivedInARow = surveyor.survivedInARow()
-    neededToStart = surveyor.neededToStart()
-    isComplete = surveyor.isComplete
+    // A cold start does not depend on what is down now.
+    var ofAllNodes = live == nil ? surveyor : QuorumSurveyor(surveyor.settings)
+    neededToStart = ofAllNodes.neededToStart()
+    isComplete = surveyor.isComplete && ofAllNodes.isComplete
   }
 }
 

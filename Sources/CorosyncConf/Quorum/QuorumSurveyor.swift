@@ -35,6 +35,8 @@ struct QuorumSurveyor {
         waitsForAll: false)
   }
 
+  private var canLoseDevice: Bool { settings.device != nil && !isDeviceDead }
+
   /// Simultaneous failures, ordered by the number of nodes, as far as the limit allows.
   mutating func failures() -> ([QuorumSurvey.Failure], lookedAt: Int) {
     var failures: [QuorumSurvey.Failure] = []
@@ -46,7 +48,7 @@ struct QuorumSurveyor {
       }
       for kind in kinds {
         if total > 0 { failures.append(failure(kind, losesDevice: false)) }
-        if settings.device != nil { failures.append(failure(kind, losesDevice: true)) }
+        if canLoseDevice { failures.append(failure(kind, losesDevice: true)) }
       }
     }
     return (failures, max(count - 1, 0))
@@ -113,6 +115,15 @@ struct QuorumSurveyor {
       && NodeCountsByRole.all(of: roles, total: 1, limit: limit).contains {
         failure($0, losesDevice: false).isSurvived
       }
+  }
+
+  /// Returns the roles of which any one node can fail without a loss of quorum.
+  func dispensableRoles() -> [QuorumRole] {
+    let survived = roles.indices.filter { role in
+      let oneNode = NodeCountsByRole(counts: roles.indices.map { $0 == role ? 1 : 0 })
+      return failure(oneNode, losesDevice: false).isSurvived
+    }
+    return survived.map { roles[$0] }
   }
 
   /// Finds ``survivedAtOnce()`` for equal nodes by binary search.

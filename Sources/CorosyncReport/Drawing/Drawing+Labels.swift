@@ -46,6 +46,11 @@ extension Drawing {
     }
   }
 
+  /// The heading of the quorum device, which says if its votes are missing.
+  var deviceTitle: String {
+    device?.isVoting == false ? "Quorum device (NOT voting)" : "Quorum device"
+  }
+
   /// The quorum device in words; nil if there is none.
   var deviceLines: [String]? {
     guard let device else { return nil }

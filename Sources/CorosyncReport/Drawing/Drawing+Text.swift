@@ -33,7 +33,7 @@ extension Drawing {
     }
     lines += nodes.rest
     if let deviceLines {
-      lines += [""] + wrapped("Quorum device: \(deviceLines.joined(separator: ", "))")
+      lines += [""] + wrapped("\(deviceTitle): \(deviceLines.joined(separator: ", "))")
     }
     let legend = legendEntries.map { "\(style.sign($0.state)) \($0.meaning)" }
     if !legend.isEmpty { lines += [""] + wrapped(legend.joined(separator: ", ")) }

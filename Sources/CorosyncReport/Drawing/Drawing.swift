@@ -47,7 +47,7 @@ public struct Drawing: Sendable {
     hash = totem.crypto.effectiveHash
     links = plan.links
     nodes = DrawnNodeBuilder(plan: plan, state: state).nodes(configuration)
-    device = DrawnDevice(configuration, settings)
+    device = DrawnDevice(configuration, settings, state)
     quorum = DrawnQuorum(settings, state)
     isLive = state != nil
   }
@@ -203,8 +203,12 @@ public struct DrawnDevice: Sendable, Hashable {
   /// compute them.
   public let votes: UInt32?
 
-  init?(_ configuration: Configuration, _ settings: QuorumSettings) {
+  /// True if the device votes for the node whose daemon was asked; nil if that is unknown.
+  package let isVoting: Bool?
+
+  init?(_ configuration: Configuration, _ settings: QuorumSettings, _ state: ClusterState?) {
     guard let device = configuration.quorum.device else { return nil }
+    isVoting = state?.quorum?.device.map { $0 == .cast }
     model = device.model.value
     host = device.net.host?.value
     port = configuration.quorum.netDevice?.net.effectivePort

@@ -212,10 +212,12 @@ struct SVGNodeBox {
 
   init(deviceOf drawing: Drawing) {
     let lines = drawing.deviceLines ?? []
+    let isSilent = drawing.device?.isVoting == false
     texts = [
-      SVGLabel("Quorum device", .name), SVGLabel(lines.joined(separator: ": "), .small, limit: 64),
+      SVGLabel(drawing.deviceTitle, .name),
+      SVGLabel(lines.joined(separator: ": "), isSilent ? .alarm : .small, limit: 64),
     ]
-    look = "card"
+    look = isSilent ? "card away" : "card"
   }
 
   /// Returns the elements of the card, centred vertically at `middle`.

@@ -36,7 +36,10 @@ public struct ClusterPage: Sendable {
   let drawing: Drawing
   let change: Change?
 
-  /// The nodes that are offline and the links that are down, one clause each.
+  /// The running cluster, from which the failures start; nil if no daemon was asked.
+  package var live: LiveQuorum?
+
+  /// The nodes, links and device that have failed, one clause each.
   private let outages: [String]
 
   /// The time at which the page was made, in words.
@@ -54,12 +57,18 @@ public struct ClusterPage: Sendable {
     self.change = change
     self.time = time
     drawing = Drawing(configuration, state: state)
-    outages = Self.outages(in: drawing)
+    let isDeviceSilent = drawing.device?.isVoting == false
+    outages =
+      Self.outages(in: drawing) + (isDeviceSilent ? ["the quorum device does not vote"] : [])
+    live = state.map { state in
+      LiveQuorum(
+        state, running: QuorumSettings(configuration.withoutSecrets).withOptions(of: state.quorum))
+    }
   }
 
   /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
   public var html: String {
-    let failures = FailuresPageSection(configuration)
+    let failures = FailuresPageSection(configuration, live: live)
     let version = configuration.totem.configVersion.map { "config_version \($0.value)" }
     let page: HTML = """
       <!DOCTYPE html>
@@ -163,7 +172,8 @@ public struct ClusterPage: Sendable {
       let count = report.count(of: severity)
       return count == 0 ? nil : counted(count, severity.rawValue)
     }
-    words += outages.count > 2 ? ["\(outages.count) nodes or links are down"] : outages
+    let parts = drawing.device?.isVoting == false ? "nodes, links or devices" : "nodes or links"
+    words += outages.count > 2 ? ["\(outages.count) \(parts) are down"] : outages
     return words.isEmpty ? "nothing found" : words.joined(separator: ", ")
   }
 

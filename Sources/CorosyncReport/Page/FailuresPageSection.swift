@@ -5,12 +5,16 @@ struct FailuresPageSection {
   private let configuration: Configuration
   let settings: QuorumSettings
 
+  /// The running cluster from which the failures start; nil if only the file is known.
+  private let live: LiveQuorum?
+
   /// True if corosync refuses the file or does not start with it, so that no failure is survived.
   let isRefused: Bool
 
-  init(_ configuration: Configuration) {
+  init(_ configuration: Configuration, live: LiveQuorum?) {
     self.configuration = configuration
-    settings = QuorumSettings(configuration)
+    self.live = live
+    settings = live?.settings ?? QuorumSettings(configuration)
     isRefused = RuleSet.daemonOnly.check(configuration).contains { $0.severity == .error }
   }
 
@@ -27,18 +31,19 @@ struct FailuresPageSection {
     if configuration.nodes.count > Node.highestCount {
       return "<p>Corosync does not support this many nodes.</p>"
     }
-    let table = SurvivedFailuresTable(QuorumSurvey(settings))
+    let table = SurvivedFailuresTable(live.map { QuorumSurvey($0) } ?? QuorumSurvey(settings))
+    let links = LinkFailureRows(configuration: configuration, settings: settings, live: live)
     let groups: [(title: String, rows: [SurvivedFailuresTable.Row])] = [
       ("simultaneous node failures", table.failures),
       ("the quorum device is lost", table.deviceFailures),
-      ("a link fails", configuration.links.map(row(losing:))),
+      (links.title, links.rows),
       ("the cluster splits in two", table.splits),
     ]
     let bodies = groups.filter { !$0.rows.isEmpty }.map { title, rows in
       group(title, SurvivedFailuresTable.merged(rows))
     }
     return """
-      <table>
+      \(startingPoint)<table>
       <thead><tr><th scope="col">What happens</th><th scope="col">Votes left/needed</th>\
       <th scope="col">Still quorate?</th></tr></thead>
       \(bodies)
@@ -47,6 +52,12 @@ struct FailuresPageSection {
       \((table.sums + QuorumOptionsText(settings).explanations).map { "<li>\($0)</li>" })
       </ul>
       """
+  }
+
+  private var startingPoint: HTML {
+    guard let live else { return "" }
+    let look = live.outages.isEmpty ? "muted" : "bad"
+    return "<p class=\"\(look)\">Starting from the running cluster: \(live.startingPoint).</p>\n"
   }
 
   private func group(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> HTML {
@@ -64,37 +75,5 @@ struct FailuresPageSection {
       <tr><th scope="row">\(row.what)</th><td>\(row.votes)</td>\
       <td class="\(look)">\(row.result.description)</td></tr>
       """
-  }
-
-  /// Returns the effect on the cluster when a whole link fails.
-  ///
-  /// Nodes that have no other link in common don't see each other any more.
-  private func row(losing link: LinkNumber) -> SurvivedFailuresTable.Row {
-    let groups = groups(without: link)
-    let verdicts = settings.verdicts(of: groups)
-    let acting = verdicts.filter { !$0.quorate.isEmpty }
-    let votes = groups.count == 1 ? verdicts.first.map { "\($0.votes)/\($0.quorum)" } : nil
-    let result: SurvivedFailuresTable.Outcome =
-      switch acting.count {
-      case 0: .notQuorate
-      case 1 where groups.count == 1: .quorate
-      case 1: .part(NodeAndRoleLabels(settings).list(acting[0].quorate))
-      default: .other("\(counted(acting.count, "partition")) quorate: split brain")
-      }
-    return SurvivedFailuresTable.Row(
-      what: "link \(link)", votes: votes ?? "", result: result, key: "link \(link)")
-  }
-
-  /// Returns the groups of nodes that still see each other.
-  private func groups(without link: LinkNumber) -> [Set<NodeID>] {
-    var groups = configuration.nodes.compactMap { $0.id.map { [$0.value] as Set } }
-    for other in configuration.links where other != link {
-      let members = Set(
-        configuration.nodes.filter { $0.addresses[other] != nil }.compactMap(\.id?.value))
-      let joined = groups.filter { !$0.isDisjoint(with: members) }
-      groups.removeAll { !$0.isDisjoint(with: members) }
-      if !joined.isEmpty { groups.append(joined.reduce([]) { $0.union($1) }) }
-    }
-    return groups
   }
 }

@@ -4,13 +4,13 @@ extension QuorumCluster {
   /// Simulates one case: `failures` one after another, and then a split into `groups`.
   ///
   /// `reach` has the nodes that see the quorum device; nil for all. With `coldStart` all nodes were
-  /// off before.
+  /// off before. Otherwise the case starts from `live`, or from a whole cluster if that is nil.
   package static func after(
     _ failures: [Set<NodeID>], splitInto groups: [Set<NodeID>]?, device reach: Set<NodeID>?,
-    coldStart: Bool, _ settings: QuorumSettings
+    coldStart: Bool, _ settings: QuorumSettings, from live: LiveQuorum? = nil
   ) -> QuorumCluster {
-    var cluster = coldStart ? QuorumCluster(settings) : .running(settings)
-    var left = settings.ids
+    var cluster = coldStart ? QuorumCluster(settings) : live?.cluster ?? .running(settings)
+    var left = live?.state.joinedIDs ?? settings.ids
     for failure in failures {
       left.subtract(failure)
       // With a cold start the failed nodes have never run, so there is nothing to wait for.

@@ -25,7 +25,7 @@ extension JSONObject {
         "groups": split.verdicts.map { JSONObject($0, names) }, "splitBrain": split.isSplitBrain,
       ]
     }
-    self = [
+    let results: JSONObject = [
       "file": file, "complete": survey.isComplete, "roles": roles, "votes": survey.whole.votes,
       "expectedVotes": survey.whole.expectedVotes, "needed": survey.whole.quorum,
       "options": survey.settings.optionsInEffect, "device": survey.settings.deviceJSON,
@@ -35,6 +35,12 @@ extension JSONObject {
       "smallestLosses": survey.smallestLosses.map { JSONObject($0, names) }, "splits": splits,
       "warnings": warnings,
     ]
+    self = results.adding(JSONObject(startingFrom: survey.live))
+  }
+
+  /// Describes the state from which failures were simulated; nil stands for the file alone.
+  package init(startingFrom live: LiveQuorum?) {
+    self = ["live": live != nil, "outages": live?.outages ?? []]
   }
 
   /// Describes a failure of several nodes at once; the listed nodes are one example of all

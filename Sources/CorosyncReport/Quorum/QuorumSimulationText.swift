@@ -7,6 +7,7 @@ package enum QuorumSimulationText {
     let options = QuorumOptionsText(survey.settings)
     let explanations = options.explanations.flatMap { $0.wrapped() }
     var text = ["file:    \(path)"] + options.head(survey.whole)
+    if let live = survey.live { text += "now:     \(live.startingPoint)".wrapped() }
     text += lines(of: warnings)
     text += tables(survey)
     if !explanations.isEmpty { text += [""] + explanations }
@@ -75,9 +76,10 @@ package struct NodeAndRoleLabels {
   private let labels: [NodeID: String]
   private let roles: [QuorumRole]
 
-  package init(_ settings: QuorumSettings) {
+  /// `roles` are those of the running nodes; nil if all nodes run.
+  package init(_ settings: QuorumSettings, roles: [QuorumRole]? = nil) {
     labels = Dictionary(keepingFirst: settings.members.map { ($0.id, escaped($0.label)) })
-    roles = settings.roles
+    self.roles = roles ?? settings.roles
   }
 
   package func name(_ id: NodeID) -> String { labels[id] ?? "nodeid \(id)" }

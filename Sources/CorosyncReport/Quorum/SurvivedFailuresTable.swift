@@ -59,8 +59,11 @@ struct SurvivedFailuresTable {
 
   init(_ survey: QuorumSurvey) {
     self.survey = survey
-    names = NodeAndRoleLabels(survey.settings)
+    names = NodeAndRoleLabels(survey.settings, roles: survey.roles)
   }
+
+  /// The number of nodes that are online before the failures.
+  private var onlineCount: Int { survey.roles.map(\.nodes.count).reduce(0, +) }
 
   // MARK: Failures
 
@@ -128,15 +131,17 @@ struct SurvivedFailuresTable {
 
   /// The smallest failure that loses quorum, as a sentence.
   var smallestLoss: String {
+    if survey.live?.state.quorum?.isQuorate == false { return "quorum is lost already" }
     let losses = Dictionary(grouping: survey.smallestLosses, by: \.isDeviceLost)
     let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
     let start = "quorum is lost on failure of"
     if !texts.isEmpty { return "\(start) \(texts.joined(separator: "; or "))" }
-    if survey.lookedAt + 1 < survey.settings.members.count {
+    if survey.lookedAt + 1 < onlineCount {
       return "\(start) more than \(counted(survey.lookedAt, "node")); the exact number was not "
         + "determined"
     }
-    return "quorum is lost only if all nodes fail"
+    let isLastNode = survey.live != nil && onlineCount == 1
+    return isLastNode ? "\(start) the last node" : "quorum is lost only if all nodes fail"
   }
 
   /// Describes failures of the same number of nodes; the device fails in all of them or in none.
@@ -232,8 +237,13 @@ extension SurvivedFailuresTable {
   var sums: [String] { [smallestLoss, inARow, start] + limits }
 
   private var inARow: String {
-    let count = survey.settings.members.count
-    if survey.survivedInARow == 0 { return "sequential failures: no node of \(count) can fail" }
+    let areAllOnline = onlineCount == survey.settings.members.count
+    let count = areAllOnline ? "\(onlineCount)" : "the \(onlineCount) online"
+    if survey.survivedInARow == 0 {
+      let survivesSome = survey.failures.contains { $0.nodes.count == 1 && $0.isSurvived }
+      let nodes = survivesSome ? "only some nodes" : "no node"
+      return "sequential failures: \(nodes) of \(count) can fail"
+    }
     let nodes = names.any(survey.survivedInARow)
     let least = survey.isComplete ? "" : "at least "
     return "sequential failures: \(least)\(nodes) of \(count) can fail"

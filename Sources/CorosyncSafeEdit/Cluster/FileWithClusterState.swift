@@ -18,8 +18,11 @@ package struct FileWithClusterState {
   package let selection: LinkSelection
 
   /// The number of members that can fail at once; nil without quorum or without a ``state``.
-  package var toleratedFailures: Int? {
-    (runningVotes ?? state.map { RunningVotes(of: configuration, in: $0) })?.toleratedFailures
+  package var toleratedFailures: Int? { liveQuorum?.toleratedFailures }
+
+  /// The quorum of the members; nil without a ``state``.
+  package var liveQuorum: LiveQuorum? {
+    (runningVotes ?? state.map { RunningVotes(of: configuration, in: $0) })?.live
   }
 
   /// The votes that the members run; nil if only the file and the ``state`` are known.

@@ -9,8 +9,8 @@ struct DrawCommand: ReadOnlyCommand {
     discussion: """
       The drawing is text or an SVG picture. Text is as wide as the terminal, or 80 columns. The \
       picture adapts to the reader's light or dark theme. If corosync runs with this file, the \
-      drawing also shows which links are connected and which one carries the traffic from this \
-      node.
+      drawing also shows which links are connected, which one carries the traffic from this \
+      node, and a quorum device that does not vote.
 
         corosync-edit draw
         corosync-edit draw --format svg --output cluster.svg
@@ -100,7 +100,7 @@ extension Drawing {
     let device = device.map { device -> JSONObject in
       [
         "model": device.model, "host": device.host, "port": device.port,
-        "algorithm": device.algorithm, "votes": device.votes,
+        "algorithm": device.algorithm, "votes": device.votes, "voting": device.isVoting,
       ]
     }
     let links = self.links.map { link -> JSONObject in

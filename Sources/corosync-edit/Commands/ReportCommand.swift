@@ -10,7 +10,8 @@ struct ReportCommand: ReadOnlyCommand {
     abstract: "Write an HTML page about links, fault tolerance and lint findings.",
     discussion: """
       Writes one HTML file for a browser, a ticket or a printer. It needs no network and has no \
-      secrets.
+      secrets. If corosync runs with this file, the fault tolerance counts the nodes, links and \
+      quorum device that are down now.
 
         corosync-edit report --html cluster.html
         corosync-edit report --candidate new.conf --html change.html
@@ -46,10 +47,15 @@ struct ReportCommand: ReadOnlyCommand {
     let loaded = try ConfigurationWithUidgid(input.files)
     let state = offline ? nil : try loaded.runningState(console)
     let report = findings(loaded.configuration, at: loaded.path)
-    let page = ClusterPage(
+    var page = ClusterPage(
       loaded.configuration, report: report, state: state,
       change: try candidate.map { try change(to: $0, from: loaded, report) },
       time: "\(SystemClock().now())".prefix(16).replacing("T", with: " ") + " UTC")
+    if state != nil {
+      // Without the votes that the daemons run, the page still starts from their members and links.
+      let target = try? TargetFile(input.filesForReading, console)
+      page.live = (try? target?.dryRunEditor().liveQuorum()) ?? page.live
+    }
     try NewFileWriter.write(Array(page.html.utf8), to: html, console)
     try loaded.report(to: console)
   }

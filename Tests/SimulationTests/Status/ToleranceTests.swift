@@ -44,13 +44,14 @@ import Testing
           \(reply.command)
           \(reply.output)
           """)
+        #expect(state.agrees(withNodesNamedIn: reply.output, on: node), "\(seed): \(reply.output)")
       }
       return replies.count
     }
   }
 
   private static func toleratedFailures(in output: String) -> Int? {
-    if output.contains("node may fail") { return 0 }
+    if output.contains(" may fail") { return 0 }
     return output.firstMatch(of: /tolerates (\d+) node/).flatMap { Int($0.1) }
   }
 }
@@ -126,6 +127,21 @@ extension World.State {
     }
     let fatal = subsets.filter { !$0.isEmpty && !survives(stopping: $0, of: members) }
     return (fatal.map(\.count).min() ?? members.count) - 1
+  }
+
+  /// True if each node that `status` says may fail can stop, and no other one can.
+  ///
+  /// It may name too few if the members differ in `two_node` or in the vote of the device.
+  fileprivate func agrees(withNodesNamedIn output: String, on node: Int) -> Bool {
+    guard output.contains(" may fail") else { return true }
+    let members = nodes[node].corosync.members
+    let dispensable = Set(
+      members.filter { survives(stopping: [$0], of: members) }.map(Site.name(of:)))
+    let words = output.firstMatch(of: /only (.*) may fail/)?.1 ?? ""
+    if words == "some nodes" { return !dispensable.isEmpty }
+    let named = Set(words.matches(of: /node\d/).map { String($0.0) })
+    let kinds = members.map { [nodes[$0].corosync.loaded?.hasTwoNode, hasVotingDevice($0)] }
+    return Set(kinds).count == 1 ? named == dispensable : named.isSubset(of: dispensable)
   }
 
   private func survives(stopping stopped: Set<Int>, of members: Set<Int>) -> Bool {

@@ -44,8 +44,7 @@ struct RunningVotes {
   /// Stops counting on `two_node`, because another member runs without it.
   mutating func disregardTwoNode() { settings.twoNode = false }
 
-  /// The number of members that can fail at once; nil without quorum.
-  var toleratedFailures: Int? {
-    state.toleratedFailures(with: settings, countsDevice: allHaveDeviceVote)
+  var live: LiveQuorum {
+    LiveQuorum(state, running: settings, allHaveDeviceVote: allHaveDeviceVote)
   }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
+import CorosyncSafeEdit
 
 struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
@@ -8,7 +9,9 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     abstract: "Show which node failures and network splits a cluster survives.",
     discussion: """
       By default all cases are simulated. --fail and --partition simulate only one; the command then \
-      fails if no partition is quorate. No running cluster is needed or touched.
+      fails if no partition is quorate. If corosync runs with this file, nodes that are offline \
+      and a quorum device that does not vote count as failed. No running cluster is needed or \
+      changed.
 
         corosync-edit quorum simulate --fail uno,dos
         corosync-edit quorum simulate --partition uno,dos/tres,cuatro \\
@@ -43,6 +46,9 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @Flag(help: "Simulate a cold start: all nodes were down, and each group starts separately.")
   var coldStart = false
 
+  @Flag(help: "Don't query the running corosync.")
+  var offline = false
+
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
@@ -74,8 +80,26 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     return loaded
   }
 
+  /// Returns the running cluster from which the failures start; nil if only the file counts.
+  private func liveQuorum() -> LiveQuorum? {
+    let path = input.files.path
+    let isLiveFile = path == LocalDaemonProcess.file() || ClusterStateReader.isInUse(path)
+    guard isLiveFile, !offline, !coldStart else { return nil }
+    let reason: String
+    do {
+      let target = try TargetFile(input.filesForReading, console)
+      if let live = try target.dryRunEditor().liveQuorum() { return live }
+      reason = target.reasonForNoCluster ?? "no cluster"
+    } catch {
+      reason = "\(error)"
+    }
+    console.complain("warning: answering from the file alone, as if nothing were down: \(reason)")
+    return nil
+  }
+
   private func show(_ loaded: ConfigurationWithUidgid) throws {
-    let survey = QuorumSurvey(QuorumSettings(loaded.configuration))
+    let settings = QuorumSettings(loaded.configuration)
+    let survey = liveQuorum().map { QuorumSurvey($0) } ?? QuorumSurvey(settings)
     let warnings = loaded.configuration.quorumWarnings
     try console.print(
       JSONObject(survey, warnings, file: loaded.path),
@@ -98,11 +122,17 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
       json, QuorumSimulationText.lines(effect, warnings: warnings, from: before, to: after))
   }
 
-  private func answer(_ settings: QuorumSettings, _ path: String) throws {
+  private func answer(_ written: QuorumSettings, _ path: String) throws {
+    let live = liveQuorum()
+    var settings = live?.settings ?? written
+    // A node that only an unloaded edit has can be named too.
+    let known = settings.ids
+    settings.members += written.members.filter { !known.contains($0.id) }
     let nodes = NodeListArgumentParser(members: QuorumMemberFinder(settings))
     let verdicts = try QuorumCluster.after(
       fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
-      device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings
+      device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings,
+      from: live
     ).verdicts
     let names = NodeAndRoleLabels(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
@@ -111,7 +141,10 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let json: JSONObject = [
       "file": path, "quorate": quorateParts > 0, "groups": verdicts.map { JSONObject($0, names) },
     ]
-    try console.print(json, lines)
+    if let outages = live?.outages, !outages.isEmpty, console.format == .text {
+      console.note("note: starting from the running cluster: \(outages.joined(separator: "; "))")
+    }
+    try console.print(json.adding(JSONObject(startingFrom: live)), lines)
     if let partition, !partition.contains("/"), fail.isEmpty {
       console.note(
         "note: nodes that --partition leaves out count as failed; write a split as A,B/C")

@@ -138,6 +138,9 @@ extension FileWithClusterState {
     let isComplete = state.joined.count == all
     if failures > 0 {
       facts.append("tolerates \(counted(failures, "node failure"))")
+    } else if let nodes = liveQuorum?.dispensableNodes, !nodes.isEmpty {
+      let names = list(nodes.map { escaped($0.label) }, "or")
+      facts.append("only \(nodes.count > 3 ? "some nodes" : names) may fail")
     } else {
       facts.append(isComplete ? "no node may fail" : "no further node may fail")
     }
