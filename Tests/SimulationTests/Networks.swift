@@ -155,6 +155,7 @@ extension World.State {
     let former = nodes[node].corosync.loaded?.links ?? [:]
     nodes[node].corosync.loaded = new
     guard networks != nil else { return }
+    checkPorts(of: new, on: node)
     // The daemon accepts this, but its link keeps the old port until it restarts.
     for (number, link) in new.links where former[number].map({ $0.port != link.port }) == true {
       networks?.badReloads.append(

@@ -80,7 +80,7 @@ extension SimulatedProgram: MachineEnvironment {
     return Networks.all.compactMap { IPAddress(Networks.address(of: node, in: $0)) }
   }
 
-  var network: KernelNetwork? { nil }
+  var network: any MachineNetwork { SimulatedNetwork(program: self) }
   var loginFolder: FilePath? { nil }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] {

@@ -40,6 +40,7 @@ final class World: Sendable {
     var pipes: [Pipe] = []
     var faults: [Fault.Planned] = []
     var watchers: [Watcher] = []
+    var reservations: [Reservation] = []
 
     let results: KnownResults
 

@@ -56,7 +56,7 @@ package struct MachineAgent {
         if case .service(.corosync, .stop) = task, let job = try folder.record() {
           PlannedStopLog(in: state).add(job.command, at: machine.clock.now())
         }
-        if case .service(.corosync, .start) = task { machine.network?.awaitEndOfRehearsal() }
+        if case .service(.corosync, .start) = task { machine.network.awaitEndOfRehearsal() }
         return try perform(task)
       }
     default: throw NodeRefusal("it was asked as a machine, not as a node")
@@ -118,7 +118,7 @@ package struct MachineAgent {
       return .output(try JSONEncoder().encode(NameLookups(answering: request, by: resolver)))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readEndpoints(let requests):
-      return .output(try JSONEncoder().encode(machine.network?.endpoints(for: requests) ?? []))
+      return .output(try JSONEncoder().encode(machine.network.endpoints(for: requests)))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))
       return .output(try JSONEncoder().encode(units))

@@ -42,7 +42,7 @@ extension NodeAgent {
     guard watcher.isRunning(within: .seconds(5)) else {
       throw NodeRefusal("cannot start the guard process there")
     }
-    live.machine.network?.awaitEndOfRehearsal()
+    live.machine.network.awaitEndOfRehearsal()
   }
 
   /// Returns the content that undoes a change.

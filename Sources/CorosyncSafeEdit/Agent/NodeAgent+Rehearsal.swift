@@ -4,10 +4,12 @@ import CorosyncStore
 
 /// This node's part in the rehearsal of new links.
 extension NodeAgent {
+  private var network: any MachineNetwork { live.machine.network }
+
   func perform(_ task: RehearsalTask) throws -> any Encodable {
     switch task {
     case .bind(let request):
-      rehearsal = try lockForRehearsal().map { try RehearsalSockets(request, under: $0) }
+      rehearsal = try lockForRehearsal().map { try network.startRehearsal(request, under: $0) }
       return rehearsal?.bindings ?? [:]
     case .measure(let paths): return rehearsal?.measure(paths) ?? [:]
     case .close: return endRehearsal()
@@ -24,9 +26,11 @@ extension NodeAgent {
   /// Waits for other rehearsals and for changes; returns nil if they take too long.
   ///
   /// A change writes its record and then waits for the lock, so one always sees the other.
-  private func lockForRehearsal() throws -> RehearsalLock? {
+  private func lockForRehearsal() throws -> (any PortReservation)? {
     try clock.poll(every: .milliseconds(50), within: LinkRehearsal.lockLimit) {
-      guard let lock = RehearsalLock(), try live.store.openEntries().isEmpty else { return nil }
+      guard let lock = network.reservePorts(), try live.store.openEntries().isEmpty else {
+        return nil
+      }
       return lock
     }
   }

@@ -47,7 +47,7 @@ package final class NodeAgent {
   /// True if this agent has recorded a series, whose program may be cut off before it ends that.
   var hasKeptSeries = false
   var staged: RecordedChange?
-  var rehearsal: RehearsalSockets?
+  var rehearsal: (any RunningRehearsal)?
 
   /// True once the guard has to take over, to wait for the user's confirmation.
   private var isLeftToGuard = false
@@ -196,7 +196,7 @@ package final class NodeAgent {
     case .machine(.look(_, _, onlyTurn: true), _):
       if TurnLock.isHeld(in: store.journal.directory) { return .busy }
     case .machine(.readEndpoints(let requests), _):
-      return .output(try JSONEncoder().encode(live.machine.network?.endpoints(for: requests) ?? []))
+      return .output(try JSONEncoder().encode(live.machine.network.endpoints(for: requests)))
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .probe(let ends): return .probed(live.machine.probe(ends))
@@ -273,7 +273,7 @@ extension NodeAgent {
       nextNumber: (entries.first?.id.number ?? 0) + 1,
       highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries(),
-      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network?.addresses)
+      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses)
   }
 
   /// Starts a guard for a change on which no program is working, for example after a restart of the

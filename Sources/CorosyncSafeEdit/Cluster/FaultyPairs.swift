@@ -35,16 +35,24 @@ struct FaultyPairs {
     explaining(pairs, among: known).map { $0.place(in: configuration) }.joined(separator: ", and ")
   }
 
+  /// Returns a place such as `between (uno, dos) and tres`.
+  static func place(between near: [UInt32], and far: [UInt32], naming name: (UInt32) -> String)
+    -> String
+  {
+    let groups = [near, far].map { ids in
+      let names = ids.map(name).joined(separator: ", ")
+      return ids.count == 1 ? names : "(\(names))"
+    }
+    return "between \(list(groups))"
+  }
+
   /// Returns the place of the fault, such as `between tres and all other nodes`.
   func place(in configuration: Configuration) -> String {
-    func names(_ ids: [UInt32]) -> String {
-      let names = ids.map { configuration.label(of: NodeID(rawValue: $0)) }
-      return names.count == 1 ? list(names) : "(\(names.joined(separator: ", ")))"
-    }
+    func name(of id: UInt32) -> String { configuration.label(of: NodeID(rawValue: id)) }
     let share = isWholeScope ? "all" : "most"
     return switch scope {
-    case .node(let id): "between \(names([id])) and \(share) other nodes"
-    case .between(let near, let far): "between \(names(near)) and \(names(far))"
+    case .node(let id): "between \(name(of: id)) and \(share) other nodes"
+    case .between(let near, let far): Self.place(between: near, and: far, naming: name)
     case .everywhere: "between \(share) nodes"
     }
   }

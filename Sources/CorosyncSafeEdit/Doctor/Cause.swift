@@ -112,6 +112,7 @@ package struct Cause: Sendable, Hashable {
     case notAtBoot = "not-at-boot"
     case linksShareNIC = "links-share-nic"
     case bondDiscouraged = "bond-discouraged"
+    case bondDegraded = "bond-degraded"
     case addressTransient = "address-transient"
     case pastLoss = "past-loss"
 

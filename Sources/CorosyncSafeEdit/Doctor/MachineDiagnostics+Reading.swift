@@ -97,6 +97,8 @@ extension MachineDiagnostics {
       let own = machine.facts(names: names).node(in: file)
       diagnostics.accessFault = host.facts(for: file).uidgidFaults.first
       diagnostics.portHolders = portHolders(file, own, machine, names ?? [:])
+      let wanted = own?.addresses.texts.compactMap((names ?? [:]).address) ?? []
+      diagnostics.originsOfMissingAddresses = KernelNetwork().origins(ofMissingAmong: wanted)
     }
     return diagnostics
   }

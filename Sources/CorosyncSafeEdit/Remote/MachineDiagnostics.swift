@@ -93,6 +93,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The machine's ends of the links that corosync runs; nil if they were not watched.
   var linkEndpoints: [LinkEndpoint]?
 
+  /// What the next boot does about the link addresses that the machine lacks; nil if it has all.
+  var originsOfMissingAddresses: [String: AddressOrigin]?
+
   /// The state that corosync reports; nil if it does not run or answer.
   var daemon: QuorumOfDaemon?
 
@@ -162,6 +165,7 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case daemon = "sight"
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
     case accessFault, process, isStopped, folderFaults, portHolders, linkEndpoints
+    case originsOfMissingAddresses
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
     case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads

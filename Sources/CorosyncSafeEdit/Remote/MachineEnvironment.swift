@@ -13,8 +13,8 @@ protocol MachineEnvironment: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
-  /// The interfaces, routes and sockets of the machine; nil if it has no kernel to ask for them.
-  var network: KernelNetwork? { get }
+  /// The interfaces, routes and sockets of the machine.
+  var network: any MachineNetwork { get }
 
   /// A lookup of host names that remembers no earlier answer; nil if this program has none.
   var resolver: Resolver? { get }
@@ -106,7 +106,7 @@ typealias AgentCommand = (executable: Executable, arguments: [String])
 struct RealMachineEnvironment: MachineEnvironment {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
-  var network: KernelNetwork? { KernelNetwork() }
+  var network: any MachineNetwork { KernelNetwork() }
   var resolver: Resolver? { .system }
   var impatientResolver: Resolver? { .system(within: .milliseconds(250)) }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }

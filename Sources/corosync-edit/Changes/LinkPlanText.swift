@@ -55,11 +55,7 @@ struct LinkPlanText {
   }
 
   private static func facts(of end: LinkReport.End?) -> [String] {
-    guard let end, !end.interfaces.isEmpty else { return ["-", "-", "-"] }
-    var interface = end.interfaces.joined(separator: ", ")
-    if !end.nics.isEmpty, Set(end.nics) != Set(end.interfaces) {
-      interface += " \(end.bypassesInterface ? "via" : "on") \(end.nics.joined(separator: ", "))"
-    }
+    guard let end, let interface = end.interfaceText else { return ["-", "-", "-"] }
     // "0.0 ms" would look like a failed measurement.
     let latency = end.latency.map { millisecondsText(max($0, 0.1)) }
     return [

@@ -27,10 +27,12 @@ extension MovingClusterTests {
 
     @Test func aBadNetworkIsRefusedAndNamed() throws {
       let add = ["link", "add", "1", "--network", "10.10.1.0/24", "--yes"]
-      try lab.filter(Self.faults[0].0)
+      // The test before the write sends only UDP, so this loss shows only after the reload.
+      try lab.filter(["oifname dos-1 meta l4proto icmp numgen random mod 100 lt 10 drop"])
       let refused = try lab.edit(add)
       #expect(refused.status == 4 && refused.errors.contains(/link 1 .*dos.* loses/), "\(refused)")
       let option = try #require(refused.errors.firstMatch(of: /add --force ([a-z-]+)/))
+      try lab.filter(Self.faults[0].0)
       let forced = try lab.edit(add + ["--force", String(option.1)])
       try #require(forced.status == 0, "\(forced)")
 

@@ -20,7 +20,7 @@ struct TwinMachine: MachineEnvironment {
   // MARK: The network
 
   var addresses: [IPAddress] { [] }
-  var network: KernelNetwork? { nil }
+  var network: any MachineNetwork { TwinNetwork() }
   var resolver: Resolver? { nil }
   var impatientResolver: Resolver? { resolver }
 

@@ -19,7 +19,13 @@ final class SeriesObserver: EditObserver {
   var interruption: String? { person.interruption }
 
   /// Declines after the warning that the change can't be rolled back.
-  func confirm(_ edit: PreparedEdit) -> Bool { edit.delivery.promisesRollback }
+  func confirm(_ edit: PreparedEdit) -> Bool {
+    let isPremature = run.world.state.withLock { state in
+      !state.programs[program].isDead && state.hasUnfinishedRehearsal(of: program)
+    }
+    if isPremature { run.fail(["the user was asked after a rehearsal that had not ended"]) }
+    return edit.delivery.promisesRollback
+  }
 
   func confirm(_ migration: PreparedMigration) -> Bool {
     run.knowledge.withLock { $0.steps = migration.migration.steps.map(\.bytes) }

@@ -10,6 +10,8 @@ struct LinkPreflight: UsesEditContext {
     var warnings: [String] = []
   }
 
+  private typealias Endpoints = [NodeID: [LinkEndpoint]]
+
   /// The name that marks work which has begun, and whose links were checked then.
   static let waiver = "links-checked"
 
@@ -21,6 +23,9 @@ struct LinkPreflight: UsesEditContext {
   /// Nil if the change sets up no link, or if the machines can't be examined.
   private var links: PlannedLinks?
 
+  /// The addresses on the links that a change leaves if it only removes some; otherwise nil.
+  private var remainingAddresses: AddressTable?
+
   /// Returns nil if there is nothing to check.
   init?(of edit: PreparedEdit, _ context: EditContext) {
     // A series was checked as a whole, and its rollback must not depend on the network.
@@ -31,34 +36,40 @@ struct LinkPreflight: UsesEditContext {
     file = edit.candidate
     probes = NewNetworkCheck(of: edit, context.options, context.perChange)
     packetSize = KnetMTUCheck(of: edit, context.options, context.perChange)
-    if localNode.setup.machine?.network != nil, let state = edit.state {
+    if localNode.setup.machine != nil, let state = edit.state {
       links = PlannedLinks(
         from: edit.live, through: edit.intermediateContents.map(configuration) + [file], in: state,
         resolver: options.host?.resolver)
+      let kept = file.links
+      if links == nil, !edit.live.links.allSatisfy(kept.contains) {
+        let ofNodes = state.addressesInUse.filter { edit.candidate.nodeIDs.contains($0.key) }
+        remainingAddresses = ofNodes.mapValues { $0.filter { kept.contains($0.key) } }
+      }
     }
-    if links == nil, probes == nil, packetSize == nil { return nil }
+    if links == nil, remainingAddresses == nil, probes == nil, packetSize == nil { return nil }
   }
 
   /// Lets all members take part.
   func run(on group: [NodeConnection]) throws(SafeEditError) -> Findings {
+    let endpoints = try endpoints(of: group)
+    var probes = probes
+    probes?.endpoints = endpoints
+    var results = RehearsalResults()
     guard let links else {
-      let warnings = try probes?.run(on: group) ?? []
-      return Findings(warnings: try warnings + (packetSize?.run(on: group) ?? []))
-    }
-    let addresses = links.finalAddresses
-    let endpoints = try group.values([LinkEndpoint].self) { node in
-      .machine(.readEndpoints(LinkEndpoint.Request.all(for: node, in: addresses)))
+      var warnings = try probes?.run(on: group, completing: &results) ?? []
+      warnings += try packetSize?.run(on: group) ?? []
+      return Findings(warnings: warnings + weaknesses(of: endpoints))
     }
     let quality = LinkQuality(of: file, isProxmox: store.isOfProxmox)
     let rehearsal = LinkRehearsal(
       links: links, quality: quality, packetSize: file.knetMTU, group: group)
-    let results = try rehearsal.run()
-    let verdict = RehearsalVerdict(
-      links: links, results: results, quality: quality, configuration: file,
-      networks: links.members.flatMap { endpoints[$0] ?? [] }.compactMap(\.network))
+    results = try rehearsal.run()
 
     // A missing route or neighbor explains a silence better than a closed port does.
-    var warnings = try probes?.run(on: group, after: results) ?? []
+    var warnings = try probes?.run(on: group, completing: &results) ?? []
+    let verdict = RehearsalVerdict(
+      links: links, results: results, quality: quality, configuration: file,
+      endpoints: endpoints)
     warnings += try overriding(verdict.portObjections)
     warnings += try packetSize?.run(on: group, after: results) ?? []
     if role.isPartOfRepair {
@@ -74,8 +85,11 @@ struct LinkPreflight: UsesEditContext {
   /// Looks from this node only, for a change that starts no agents.
   func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> Findings
   {
+    let endpoints = [node: machine.network.endpoints(for: requests(to: node))]
+    var probes = probes
+    probes?.endpoints = endpoints
     let warnings = try probes?.run(from: node, on: machine) ?? []
-    var findings = try runWithoutProbes(from: node, on: machine)
+    var findings = try runWithoutProbes(from: node, on: machine, endpoints)
     findings.warnings.insert(contentsOf: warnings, at: 0)
     return findings
   }
@@ -84,17 +98,34 @@ struct LinkPreflight: UsesEditContext {
   func runWithoutProbes(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError)
     -> Findings
   {
+    let endpoints = [node: machine.network.endpoints(for: requests(to: node))]
+    return try runWithoutProbes(from: node, on: machine, endpoints)
+  }
+
+  private func runWithoutProbes(
+    from node: NodeID, on machine: any MachineEnvironment, _ endpoints: Endpoints
+  ) throws(SafeEditError) -> Findings {
     var warnings = try packetSize?.run(from: node, on: machine) ?? []
-    guard let links else { return Findings(warnings: warnings) }
+    guard let links else { return Findings(warnings: warnings + weaknesses(of: endpoints)) }
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
     if !ports.isEmpty {
       warnings.append(
         "\(ports.count == 1 ? "port" : "ports") \(list(ports)) could not be tested in advance: "
           + "the other nodes were not asked")
     }
-    let requests = LinkEndpoint.Request.all(for: node, in: links.finalAddresses)
-    let own = machine.network?.endpoints(for: requests) ?? []
-    return findings(about: links, [node: own], RehearsalResults(), after: warnings)
+    return findings(about: links, endpoints, RehearsalResults(), after: warnings)
+  }
+
+  /// The addresses on all links after the change; nil if the links stay as they are.
+  private var finalAddresses: AddressTable? { links?.finalAddresses ?? remainingAddresses }
+
+  private func requests(to node: NodeID) -> [LinkEndpoint.Request] {
+    LinkEndpoint.Request.all(for: node, in: finalAddresses ?? [:])
+  }
+
+  private func endpoints(of group: [NodeConnection]) throws(SafeEditError) -> Endpoints {
+    if finalAddresses == nil { return [:] }
+    return try group.values([LinkEndpoint].self) { .machine(.readEndpoints(requests(to: $0))) }
   }
 
   /// Returns objections as warnings; throws those that the user has not overridden.
@@ -105,16 +136,20 @@ struct LinkPreflight: UsesEditContext {
   }
 
   private func findings(
-    about links: PlannedLinks, _ endpoints: [NodeID: [LinkEndpoint]], _ results: RehearsalResults,
+    about links: PlannedLinks, _ endpoints: Endpoints, _ results: RehearsalResults,
     after warnings: [String]
   ) -> Findings {
     // A renumbering describes the links itself, for the nodes outside of this partition too.
     if role.isPartOfRepair { return Findings(warnings: warnings) }
-    let lasting = links.started.filter(links.final.contains).map(\.number)
-    let weaknesses = LinkWeakness.all(
-      of: endpoints, in: file, isProxmox: store.isOfProxmox, addressesOn: lasting)
     return Findings(
       links: LinkReport.all(of: links, in: file, endpoints, results),
-      warnings: warnings + weaknesses.map(\.message))
+      warnings: warnings + weaknesses(of: endpoints))
+  }
+
+  private func weaknesses(of endpoints: Endpoints) -> [String] {
+    let lasting = links.map { links in links.started.filter(links.final.contains) } ?? []
+    return LinkWeakness.all(
+      of: endpoints, in: file, isProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)
+    ).map(\.message)
   }
 }

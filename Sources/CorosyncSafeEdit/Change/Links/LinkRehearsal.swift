@@ -55,8 +55,12 @@ struct LinkRehearsal {
     var bindings: [UDPPath.End: RehearsalSockets.Binding] = [:]
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       let answers = try Array(part).values(type(of: bindings), waiting: Self.lockLimit) { node in
-        let own = paths.filter { $0.from == node }.map(\.udp)
-        return .rehearsal(.bind(.init(token: token, paths: own, packetSize: packetSize)))
+        let own = paths.filter { $0.from == node }
+        // The loss of a running network must not keep a cluster from leaving it.
+        let request = RehearsalSockets.Request(
+          token: token, paths: own.map(\.udp), packetSize: packetSize,
+          countedPaths: Set(own.filter(\.hasNewAddresses).map(\.udp)))
+        return .rehearsal(.bind(request))
       }
       for answer in answers.values { bindings.merge(answer) { first, _ in first } }
       if bindings.isEmpty { break }
@@ -77,7 +81,9 @@ struct LinkRehearsal {
   private func isSuspect(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
     guard let result = results.paths[path.udp], result.latency != nil else { return true }
     let lacksLargePackets = result.lostSize != nil || result.passedSize <= PacketSize.small
-    return path.hasNewAddresses && lacksLargePackets
+    // A socket may have overflowed after its own node had answered.
+    let seemsLossy = results.loss(on: path.udp)?.isHeavy == true
+    return path.hasNewAddresses && (lacksLargePackets || seemsLossy)
   }
 
   private func isSlow(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
@@ -119,10 +125,10 @@ extension [NodeConnection] {
 
 extension ReadsLocalNode {
   /// Keeps rehearsals off this machine's ports while the result lives; nil if no link is added.
-  func reservePorts(for edit: PreparedEdit) -> RehearsalLock? {
+  func reservePorts(for edit: PreparedEdit) -> (any PortReservation)? {
     guard cluster != nil, !edit.candidate.links.allSatisfy(edit.live.links.contains) else {
       return nil
     }
-    return localNode.setup.machine?.network?.awaitEndOfRehearsal()
+    return localNode.setup.machine?.network.awaitEndOfRehearsal()
   }
 }

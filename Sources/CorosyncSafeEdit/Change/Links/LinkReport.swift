@@ -15,13 +15,26 @@ package struct LinkReport: Sendable {
     /// The rehearsals of the paths to other nodes that got answers.
     var measurements: [RehearsedPath.Result] = []
 
-    package var interfaces: [String] { endpoint?.interfaces ?? [] }
+    var interfaces: [String] { endpoint?.interfaces ?? [] }
 
     /// The NICs below the routes to the other nodes, sorted; empty if they are unknown.
-    package var nics: [String] { Set(routes.flatMap(\.nics)).sorted() }
+    var nics: [String] { Set(routes.flatMap(\.nics)).sorted() }
 
-    /// True if packets leave through other NICs than those of the ``interfaces``.
-    package var bypassesInterface: Bool { routes.contains(where: \.bypassesInterface) }
+    /// The interfaces with what is below them, such as `vmbr0 on eno1`; nil if they are unknown.
+    package var interfaceText: String? {
+      if interfaces.isEmpty { return nil }
+      let tunnels = Set(routes.flatMap { $0.tunnels ?? [] })
+      func text(of names: Set<String>) -> String {
+        names.sorted().map { tunnels.contains($0) ? "\($0) (tunnel)" : $0 }.joined(separator: ", ")
+      }
+      let holders = Set(interfaces)
+      let exits = tunnels.union(nics)
+      guard !exits.isEmpty, exits.isDisjoint(with: holders) else {
+        return text(of: holders.union(exits))
+      }
+      let isDetour = !tunnels.isEmpty || routes.contains(where: \.bypassesInterface)
+      return "\(text(of: holders)) \(isDetour ? "via" : "on") \(text(of: exits))"
+    }
 
     /// The largest packet that reached all others, or else the MTU of the interface, in bytes.
     package var mtu: Int? {

@@ -5,6 +5,9 @@ struct NewNetworkCheck {
   private let paths: [NewPath]
   private let configuration: Configuration
 
+  /// The nodes' ends of the links, whose routes can explain a silence.
+  var endpoints: [NodeID: [LinkEndpoint]] = [:]
+
   /// Returns nil if the change has no new addresses, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
     guard !perChange.forced.contains(Preflight.Check.links.rawValue),
@@ -21,8 +24,9 @@ struct NewNetworkCheck {
 
   /// Lets all nodes probe each other at the same time; throws if some can't reach each other.
   ///
-  /// Returns warnings about the paths that could not be tested.
-  func run(on group: [NodeConnection], after rehearsal: RehearsalResults = RehearsalResults())
+  /// Returns warnings about the paths that could not be tested, and notes the answered ones in the
+  /// results of the rehearsal.
+  func run(on group: [NodeConnection], completing rehearsal: inout RehearsalResults)
     throws(SafeEditError) -> [String]
   {
     let rehearsed = rehearsal.byAddresses
@@ -37,6 +41,7 @@ struct NewNetworkCheck {
       }
       probes += zip(open[node.node, default: []], results).map { ($0, $1) }
     }
+    rehearsal.answeredProbes = Set(probes.filter { $0.result == .answered }.map(\.path.ends))
     return try judge(probes, rehearsed: Set(paths.filter { rehearsed[$0.ends] != nil }))
   }
 
@@ -53,7 +58,7 @@ struct NewNetworkCheck {
     throws(SafeEditError) -> [String]
   {
     let verdict = NewNetworkVerdict(
-      probes: probes, rehearsed: rehearsed, configuration: configuration)
+      probes: probes, rehearsed: rehearsed, endpoints: endpoints, configuration: configuration)
     let objections = verdict.objections
     guard objections.isEmpty else { throw .objected(objections) }
     return verdict.warnings

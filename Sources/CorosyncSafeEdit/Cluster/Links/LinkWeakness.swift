@@ -7,6 +7,7 @@ struct LinkWeakness: Hashable {
   enum Kind: CaseIterable {
     case sharedNIC
     case discouragedBond
+    case degradedBond
     case transientAddress
   }
 
@@ -27,37 +28,63 @@ struct LinkWeakness: Hashable {
     of endpoints: [NodeID: [LinkEndpoint]], in file: Configuration, isProxmox: Bool,
     addressesOn links: [LinkNumber]
   ) -> [LinkWeakness] {
-    let nodes = file.nodes(in: Set(endpoints.keys))
+    let machines = file.nodes(in: Set(endpoints.keys)).map { node in
+      (label: node.label, endpoints: node.id.flatMap { endpoints[$0.value] } ?? [])
+    }
     return Kind.allCases.flatMap { kind in
-      let texts = nodes.map { node -> [String] in
-        let own = node.id.flatMap { endpoints[$0.value] } ?? []
+      let found = machines.flatMap { label, own -> [Observation] in
         let routes = RoutesOfNode(own, in: file)
+        func observations(_ texts: [String]) -> [Observation] {
+          texts.map { Observation(node: label, text: $0) }
+        }
         switch kind {
-        case .sharedNIC: return routes.sharedNICs
-        case .discouragedBond: return isProxmox ? routes.discouragedBonds : []
+        case .sharedNIC: return observations(routes.sharedNICs)
+        case .discouragedBond: return observations(isProxmox ? routes.discouragedBonds : [])
+        case .degradedBond: return observations(routes.degradedBonds)
         case .transientAddress:
           return own.filter { links.contains(LinkNumber(rawValue: $0.link)) }
-            .compactMap(\.transience)
+            .compactMap { Observation(node: label, transienceOf: $0) }
         }
       }
-      return texts.joined().uniqued().map { text in
-        let affected = zip(nodes, texts).filter { _, own in own.contains(text) }
-        return LinkWeakness(kind: kind, nodes: affected.map { node, _ in node.label }, text: text)
+      let byText = Dictionary(grouping: found, by: \.text)
+      return found.uniqued(on: \.text).map { first in
+        let nodes = byText[first.text, default: []].map(\.node)
+        let specific = nodes.count == 1 ? first.textForOneNode : nil
+        return LinkWeakness(kind: kind, nodes: nodes, text: specific ?? first.text)
       }
     }
   }
 }
 
-extension LinkEndpoint {
-  /// The reason why the address may not last, as one clause; nil if none is known.
+/// A weakness of one node.
+private struct Observation {
+  let node: String
+
+  /// The words that fit all nodes with the same weakness.
+  let text: String
+
+  /// The words with the node's own address; nil if they would be the same.
+  var textForOneNode: String?
+}
+
+extension Observation {
+  fileprivate init?(node: String, transienceOf endpoint: LinkEndpoint) {
+    guard let transience = endpoint.origin.transience else { return nil }
+    self.init(
+      node: node, text: "the address of link \(endpoint.link) \(transience)",
+      textForOneNode: "\(escaped(endpoint.address)) \(transience)")
+  }
+}
+
+extension AddressOrigin {
+  /// The reason why an address may not last, to follow the address; nil if none is known.
   var transience: String? {
-    let address = escaped(address)
-    return switch origin {
+    switch self {
     case .configured, .unknown: nil
-    case .leased: "\(address) is leased from DHCP, so it may change"
-    case .temporary: "\(address) is a temporary IPv6 address, which will expire"
-    case .notConfigured(let file):
-      "\(address) is not in \(escaped(file)), so a reboot may remove it"
+    case .leased: "is leased from DHCP, so it may change"
+    case .temporary: "is a temporary IPv6 address, which will expire"
+    case .notConfigured(_, let obstacle?): "may not come back after a reboot: \(obstacle.text)"
+    case .notConfigured(let place, nil): "is not in \(escaped(place)), so a reboot may remove it"
     }
   }
 }
@@ -111,9 +138,20 @@ private struct RoutesOfNode {
       }
     guard let bypassed = endpoints.first(where: { $0.routes[peer]?.bypassesInterface == true })
     else { return sharing }
-    let holders = list(bypassed.interfaces.map { escaped($0) })
-    return
-      "\(sharing); link \(bypassed.link) has its address on \(holders), but is not routed there"
+    return "\(sharing); \(bypassed.detourText)"
+  }
+
+  var degradedBonds: [String] {
+    var links: [DegradedBond: Set<LinkNumber>] = [:]
+    for endpoint in endpoints {
+      for bond in endpoint.routes.values.flatMap({ $0.degradedBonds ?? [] }) {
+        links[bond, default: []].insert(LinkNumber(rawValue: endpoint.link))
+      }
+    }
+    return links.map { bond, links in
+      let members = list(bond.membersWithoutCarrier.map { escaped($0) })
+      return "\(escaped(bond.name)), below \(text(of: links)), has no carrier on \(members)"
+    }.sorted()
   }
 
   var discouragedBonds: [String] {

@@ -35,9 +35,7 @@ struct NewLinkTrial {
     guard let before, cluster is LocalCluster, configuration.totem.transport == .knet,
       !Set(configuration.links).isSubset(of: before.links.map(\.number)),
       let links = now?.links,
-      links.contains(where: {
-        !$0.isConnected || before.isNew($0.peer, $0.number, at: $0.remoteAddress)
-      })
+      links.contains(where: { !$0.isConnected || before.isNew($0) })
     else { return nil }
     let watch = LinkWatcher(configuration, from: before.localNode).watch {
       before.isNew($0) && $0.works
@@ -90,15 +88,17 @@ struct NewLinkTrial {
 extension ClusterState {
   fileprivate func isNew(_ path: PathSample) -> Bool {
     isNew(
-      NodeID(rawValue: path.peer), LinkNumber(rawValue: path.link),
-      at: path.remoteAddress.flatMap { IPAddress($0) })
+      Link(
+        peer: NodeID(rawValue: path.peer), number: LinkNumber(rawValue: path.link),
+        isConnected: path.isConnected, localAddress: path.local, remoteAddress: path.remote))
   }
 
-  /// True if a link leads to a member at an address that none of its present links has.
-  fileprivate func isNew(_ peer: NodeID, _ number: LinkNumber, at address: IPAddress?) -> Bool {
-    let isKnown = links.contains { link in
-      link.peer == peer && (link.number == number || link.remoteAddress == address)
-    }
-    return joinedIDs.contains(peer) && !isKnown
+  /// True if a link is added between addresses that none of the present links to a member has.
+  fileprivate func isNew(_ link: Link) -> Bool {
+    let isRunning = links.contains { $0.peer == link.peer && $0.number == link.number }
+    guard joinedIDs.contains(link.peer), !isRunning else { return false }
+    return addressesInUse.links(
+      from: localNode, at: link.localAddress, to: link.peer, at: link.remoteAddress
+    ).isEmpty
   }
 }

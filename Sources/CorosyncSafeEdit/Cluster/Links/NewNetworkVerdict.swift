@@ -11,15 +11,20 @@ struct NewNetworkVerdict {
 
   private let probes: [Probe]
   private let rehearsed: Set<NewPath>
+  private let endpoints: [NodeID: [LinkEndpoint]]
   private let configuration: Configuration
 
   /// On the `rehearsed` paths, a probe counts only if it explains a silence.
-  init(probes: [Probe], rehearsed: Set<NewPath> = [], configuration: Configuration) {
+  init(
+    probes: [Probe], rehearsed: Set<NewPath> = [], endpoints: [NodeID: [LinkEndpoint]] = [:],
+    configuration: Configuration
+  ) {
     self.probes = probes.filter { path, result in
       if path.leadsToOfflineNode { return result == .noRoute }
       return !rehearsed.contains(path) || result == .noRoute || result == .unresolved
     }
     self.rehearsed = rehearsed
+    self.endpoints = endpoints
     self.configuration = configuration
   }
 
@@ -32,7 +37,7 @@ struct NewNetworkVerdict {
         fault in
         let own = failed.filter { fault.pairs.contains($0.path.pair) }
         let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
-        return clearest.map { objection(to: fault, shownBy: $0) }
+        return clearest.map { objection(to: fault, shownBy: $0, detours: detours(of: own)) }
       }
     }
   }
@@ -47,8 +52,13 @@ struct NewNetworkVerdict {
         of: pairs(of: open), among: pairs(of: probes).union(rehearsed.map(\.pair)),
         in: configuration)
       let reason =
-        open.contains { $0.result == .unanswered }
-        ? "no ping is answered, probably because of a firewall" : "no ping could be sent"
+        if let detours = detours(of: open) {
+          "no ping is answered, and \(detours.text)"
+        } else if open.contains(where: { $0.result == .unanswered }) {
+          "no ping is answered, probably because of a firewall"
+        } else {
+          "no ping could be sent"
+        }
       return "the new network of link \(link) could not be tested in advance \(place): \(reason)"
     }
   }
@@ -59,6 +69,11 @@ struct NewNetworkVerdict {
   }
 
   private func pairs(of probes: [Probe]) -> Set<FaultyPairs.Pair> { Set(probes.map(\.path.pair)) }
+
+  private func detours(of probes: [Probe]) -> RouteDetours? {
+    let silent = probes.filter { $0.result == .unanswered || $0.result == .unresolved }
+    return RouteDetours(on: silent.map(\.path), endpoints, in: configuration)
+  }
 
   /// An answer has passed in both directions.
   private func workingPairs(among probes: [Probe]) -> Set<FaultyPairs.Pair> {
@@ -95,23 +110,28 @@ struct NewNetworkVerdict {
     return !own.isEmpty && own.allSatisfy { $0.result == .untested }
   }
 
-  private func objection(to fault: FaultyPairs, shownBy probe: Probe) -> Objection {
+  private func objection(to fault: FaultyPairs, shownBy probe: Probe, detours: RouteDetours?)
+    -> Objection
+  {
     let path = probe.path
     let cause: String
     let advice: String
-    switch probe.result {
-    case .noRoute:
+    switch (probe.result, detours) {
+    case (.noRoute, _):
       cause = "no route from \(path.local) to \(path.remote)"
       advice = "check the state, the netmask and the routes of the interface with \(path.local)"
-    case .unresolved where cannotSend(from: path.to, on: path.link):
+    case (.unresolved, _) where cannotSend(from: path.to, on: path.link):
       let name = configuration.node(path.to)?.nameOrID ?? "\(path.to)"
       cause = "\(configuration.label(of: path.to)) no longer has \(path.remote)"
       advice = "give its new address too: \(command: "--addr \(name + "=ADDRESS")")"
-    case .unresolved:
+    case (_, let detours?):
+      cause = detours.text
+      advice = detours.advice
+    case (.unresolved, nil):
       let request = if case .v4 = path.remote { "ARP" } else { "neighbor discovery" }
       cause = "\(path.remote) does not answer \(request)"
       advice = "check the VLAN, the switch ports and the cables"
-    case .unanswered, .answered, .untested:
+    case (.unanswered, nil), (.answered, nil), (.untested, nil):
       cause = "\(path.remote) answers the pings of other nodes, but not those from \(path.local)"
       advice = "check the firewalls, the netmasks and the routes"
     }

@@ -14,6 +14,16 @@ struct NewPath: Hashable, Sendable {
   var ends: PathProbe.Ends { PathProbe.Ends(local: "\(local)", remote: "\(remote)") }
   var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
 
+  /// Returns the paths between all of some nodes, in both directions.
+  static func all(on link: LinkNumber, between addresses: [NodeID: IPAddress]) -> [NewPath] {
+    let ends = addresses.sorted { $0.key < $1.key }
+    return ends.flatMap { near in
+      ends.filter { $0.key != near.key }.map { far in
+        NewPath(link: link, from: near.key, to: far.key, local: near.value, remote: far.value)
+      }
+    }
+  }
+
   /// Returns the paths that a change brings into use, in both directions.
   ///
   /// Nodes that are not members are left out: a new node need not be up yet. Without `old`, all
@@ -21,24 +31,15 @@ struct NewPath: Hashable, Sendable {
   static func all(
     from old: Configuration?, to new: Configuration, in state: ClusterState, resolver: Resolver?
   ) -> [NewPath] {
-    let members = new.nodes(in: state.joinedIDs)
-    return new.links.flatMap { link in
-      let ends = members.compactMap { End(of: $0, on: link, old, state) }
-      // A change that keeps its host names must not wait for their lookup.
-      guard ends.contains(where: { end in ends.contains(where: end.isNewPartner) }) else {
-        return [NewPath]()
-      }
-      let resolved = ends.compactMap { end in
-        new.address(of: end.text, resolver).map { (end: end, address: $0.unmapped) }
-      }
-      return resolved.flatMap { near in
-        resolved.filter { near.end.isNewPartner($0.end) }.map { far in
-          NewPath(
-            link: link, from: near.end.node, to: far.end.node, local: near.address,
-            remote: far.address)
-        }
+    guard let old else {
+      return new.links.flatMap { link in
+        let written = new.addresses(on: link).filter { state.joinedIDs.contains($0.key) }
+        let addresses = written.compactMapValues { new.address(of: $0, resolver)?.unmapped }
+        return all(on: link, between: addresses)
       }
     }
+    let links = PlannedLinks(from: old, through: [new], in: state, resolver: resolver)
+    return links?.paths.filter(\.hasNewAddresses).map(\.addresses) ?? []
   }
 
   /// Returns the paths from some nodes to the new addresses of the others, which are offline.
@@ -67,38 +68,14 @@ struct NewPath: Hashable, Sendable {
       }
     }
   }
+}
 
-  /// A member's address in the new file.
-  private struct End {
-    let node: NodeID
-
-    /// The address or host name as it is written.
-    let text: String
-
-    /// The running links on which the member has this address already.
-    let runningLinks: Set<LinkNumber>
-
-    init?(of member: Node, on link: LinkNumber, _ old: Configuration?, _ state: ClusterState) {
-      guard let node = member.id?.value, let text = member.addresses[link]?.value else {
-        return nil
-      }
-      self.node = node
-      self.text = text
-      guard let old else {
-        runningLinks = []
-        return
-      }
-      // Only knet reports its links.
-      let running = Set(state.links.isEmpty ? old.links : state.links.map(\.number))
-      let address = IPAddress(text)
-      runningLinks = running.filter { number in
-        if let address, let used = state.address(of: node, on: number) { return address == used }
-        return old.node(node)?.addresses[number]?.value == text
-      }
-    }
-
-    func isNewPartner(_ other: End) -> Bool {
-      node != other.node && runningLinks.isDisjoint(with: other.runningLinks)
-    }
+extension AddressTable {
+  /// Returns the links on which two nodes have these addresses; a path without any is new.
+  func links(
+    from near: NodeID, at local: IPAddress?, to far: NodeID, at remote: IPAddress?
+  ) -> [LinkNumber] {
+    (self[far] ?? [:]).filter { link, address in address == remote && self[near]?[link] == local }
+      .map(\.key)
   }
 }

@@ -10,11 +10,6 @@ struct PlannedLink: Hashable {
 
   /// The addresses of the nodes, without those of host names that don't resolve.
   let addresses: [NodeID: IPAddress]
-
-  func path(from near: NodeID, to far: NodeID) -> UDPPath? {
-    guard near != far, let local = addresses[near], let remote = addresses[far] else { return nil }
-    return UDPPath(local: "\(local)", remote: "\(remote)", port: port)
-  }
 }
 
 /// The links before, during and after a change that adds or moves some.
@@ -22,14 +17,15 @@ struct PlannedLinks {
   /// A path between two members that knet will use, and does not use now.
   struct Path: Hashable {
     let link: PlannedLink
-    let from: NodeID
-    let to: NodeID
+    let addresses: NewPath
     let udp: UDPPath
 
     /// True if no running link connects the two addresses, on whichever port.
     let hasNewAddresses: Bool
 
-    var pair: FaultyPairs.Pair { [from.rawValue, to.rawValue] }
+    var from: NodeID { addresses.from }
+    var to: NodeID { addresses.to }
+    var pair: FaultyPairs.Pair { addresses.pair }
   }
 
   let members: [NodeID]
@@ -78,18 +74,16 @@ struct PlannedLinks {
   }
 
   /// The addresses on all links after the change.
-  var finalAddresses: AddressTable {
-    var table: AddressTable = [:]
-    for link in final {
-      for (node, address) in link.addresses { table[node, default: [:]][link.number] = address }
-    }
-    return table
-  }
+  var finalAddresses: AddressTable { AddressTable(of: final) }
 
   /// The new paths in both directions.
   var paths: [Path] {
-    started.flatMap { link in
-      members.flatMap { near in members.compactMap { far in path(on: link, from: near, to: far) } }
+    let inUse = AddressTable(of: running)
+    let members = Set(members)
+    return started.flatMap { link in
+      NewPath.all(on: link.number, between: link.among(members).addresses).compactMap {
+        path(between: $0, on: link, besides: inUse)
+      }
     }
   }
 
@@ -105,13 +99,25 @@ struct PlannedLinks {
     final.contains(link) ? "link \(link.number)" : "temporary link \(link.number)"
   }
 
-  private func path(on link: PlannedLink, from near: NodeID, to far: NodeID) -> Path? {
-    guard let udp = link.path(from: near, to: far) else { return nil }
-    let parallel = running.filter { other in
-      other.addresses[near] == link.addresses[near] && other.addresses[far] == link.addresses[far]
+  /// Returns nil if a running link has the same addresses and port.
+  private func path(between ends: NewPath, on link: PlannedLink, besides inUse: AddressTable)
+    -> Path?
+  {
+    let parallel = inUse.links(from: ends.from, at: ends.local, to: ends.to, at: ends.remote)
+    if running.contains(where: { parallel.contains($0.number) && $0.hasPort(of: link) }) {
+      return nil
     }
-    if parallel.contains(where: link.hasPort) { return nil }
-    return Path(link: link, from: near, to: far, udp: udp, hasNewAddresses: parallel.isEmpty)
+    let udp = UDPPath(local: "\(ends.local)", remote: "\(ends.remote)", port: link.port)
+    return Path(link: link, addresses: ends, udp: udp, hasNewAddresses: parallel.isEmpty)
+  }
+}
+
+extension AddressTable {
+  fileprivate init(of links: [PlannedLink]) {
+    self.init()
+    for link in links {
+      for (node, address) in link.addresses { self[node, default: [:]][link.number] = address }
+    }
   }
 }
 

@@ -11,9 +11,27 @@ struct RehearsalResults {
   /// The latencies of the running links in milliseconds; only read if a new link is slow.
   var runningLatencies: [FaultyPairs.Pair: Double] = [:]
 
+  /// The silent paths on which a ping or a TCP connection was answered afterwards.
+  var answeredProbes: Set<PathProbe.Ends> = []
+
+  /// The addresses between which packets are known to pass, on whichever port or protocol.
+  var workingEnds: Set<PathProbe.Ends> {
+    // A TCP connection can come from another address, so one direction proves nothing.
+    let probed = answeredProbes.filter {
+      answeredProbes.contains(PathProbe.Ends(local: $0.remote, remote: $0.local))
+    }
+    return probed.union(byAddresses.filter { $0.value.latency != nil }.keys)
+  }
+
   /// Returns the lowest round trip that either end has seen; nil if neither got an answer.
   func latency(of path: UDPPath) -> Double? {
     [path, path.reversed].compactMap { paths[$0]?.latency }.min()
+  }
+
+  /// Returns the loss that both ends have seen; nil if either can't vouch for its socket.
+  func loss(on path: UDPPath) -> PacketLoss? {
+    guard let forth = paths[path]?.loss, let back = paths[path.reversed]?.loss else { return nil }
+    return forth + back
   }
 
   func isSilent(_ path: UDPPath) -> Bool { paths[path] != nil && latency(of: path) == nil }

@@ -52,11 +52,12 @@ enum AddressCheck: MachineCheck {
       (down.isEmpty ? "" : "bring \(list(down, "or")) up, or ")
       + "assign the address to an interface in the network configuration"
     // An interface that waits for its address shows that the node has not moved.
-    guard cause.commands.isEmpty, let name = machine.node?.nameOrID else { return cause }
-    let mayAllHaveMoved = machine.others.isEmpty || machine.target?.working == nil
-    cause.cure = .byHandOr(
-      .moveToUnknownAddress(node: name, link: link, mayAllHaveMoved: mayAllHaveMoved))
-    return cause
+    if cause.commands.isEmpty, let name = machine.node?.nameOrID {
+      let mayAllHaveMoved = machine.others.isEmpty || machine.target?.working == nil
+      cause.cure = .byHandOr(
+        .moveToUnknownAddress(node: name, link: link, mayAllHaveMoved: mayAllHaveMoved))
+    }
+    return explainingBoot(cause, withoutAddress: address, machine)
   }
 
   static func faultOfInterface(

@@ -27,6 +27,7 @@ extension LinkWeakness.Kind {
     switch self {
     case .sharedNIC: .linksShareNIC
     case .discouragedBond: .bondDiscouraged
+    case .degradedBond: .bondDegraded
     case .transientAddress: .addressTransient
     }
   }

@@ -28,6 +28,13 @@ struct IsolationText {
   }
 
   private var adviceOnNetwork: String {
+    if let detours = RouteDetours(among: own.silentPaths(among: paths)) {
+      return "\(detours.text): \(detours.advice); if that is not the cause, \(adviceOnHardware)"
+    }
+    return adviceOnHardware
+  }
+
+  private var adviceOnHardware: String {
     let hardware = "unless they are all powered off, check its NIC, cable, switch port and VLAN"
     switch paths.compactMap(\.echo?.refusal).first {
     case .noRoute: return "it has no route to them: check \"ip addr\" and \"ip route\""

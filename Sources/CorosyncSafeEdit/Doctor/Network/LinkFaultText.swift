@@ -14,7 +14,7 @@ struct LinkFaultText {
 
   private var cause: Cause {
     switch fault.nature {
-    case .cut: Cause(kind: .networkCut, message: cutMessage, advice: cutAdvice)
+    case .cut: cut
     case .blocked: blockedPort
     case .loss: Cause(kind: .packetLoss, message: "\(subject) \(lossText)", advice: partsToCheck)
     case .flapping:
@@ -69,12 +69,16 @@ struct LinkFaultText {
 
   private func names(_ ids: [UInt32]) -> String { list(ids.compactMap { picture.node($0)?.name }) }
 
+  private func between(_ near: [UInt32], _ far: [UInt32]) -> String {
+    FaultyPairs.place(between: near, and: far) { picture.node($0)?.name ?? "node \($0)" }
+  }
+
   /// The bad part of the network, as the subject of a sentence.
   private var subject: String {
     let link = fault.links.count == 1 ? linkText : "each of \(linkText)"
     return switch fault.scope {
     case .node: "\(link) of \(hubName)"
-    case .between(let near, let far): "\(link) between \(names(near)) and \(names(far))"
+    case .between(let near, let far): "\(link) \(between(near, far))"
     case .everywhere: "\(link) between all nodes"
     }
   }
@@ -108,6 +112,14 @@ struct LinkFaultText {
     return directions.first { from, to in
       !deliveries(from: from).contains(true) && deliveries(from: to).contains(true)
     }
+  }
+
+  private var cut: Cause {
+    guard let detours = RouteDetours(explaining: fault) else {
+      return Cause(kind: .networkCut, message: cutMessage, advice: cutAdvice)
+    }
+    return Cause(
+      kind: .networkCut, message: "\(cutMessage): \(detours.text)", advice: detours.advice)
   }
 
   private var cutMessage: String {
@@ -170,7 +182,7 @@ struct LinkFaultText {
       case (.node(let id), let way?): "\(way.from == [id] ? "from" : "to") \(hubName)"
       case (.node, nil): "to and from \(hubName)"
       case (.between, let way?): "from \(names(way.from)) to \(names(way.to))"
-      case (.between(let near, let far), nil): "between \(names(near)) and \(names(far))"
+      case (.between(let near, let far), nil): between(near, far)
       case (.everywhere, _): "between all nodes"
       }
     let candidates = hub.map { [$0] } ?? ends
@@ -227,8 +239,11 @@ struct LinkFaultText {
   }
 
   private var latencyText: String {
-    let latency = samples.compactMap(\.latency).max() ?? 0
-    return "the latency is \(millisecondsText(latency)), and should be at most "
+    let latencies = fault.links.map { link in
+      let latency = samples.filter { $0.link == link }.compactMap(\.latency).max() ?? 0
+      return millisecondsText(latency) + (fault.links.count == 1 ? "" : " on link \(link)")
+    }
+    return "the latency is \(list(latencies)), and should be at most "
       + millisecondsText(picture.latencyLimit)
   }
 

@@ -16,6 +16,7 @@ struct NetworkMeasurements {
     /// The ids of the members that it sees; nil if it could not be asked.
     var members: [UInt32]?
     var interfaces: [NetworkInterface] = []
+    var endpoints: [LinkEndpoint] = []
     var packetFilter = PacketFilterEvidence()
     var firewall: FirewallTool?
 

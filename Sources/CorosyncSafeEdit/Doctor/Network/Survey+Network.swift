@@ -34,6 +34,7 @@ extension Survey {
       return NetworkMeasurements.Node(
         id: id, label: machine.label, isHere: machine.label == here, watch: watch,
         members: machine.state.cluster?.members, interfaces: diagnostics?.interfaces ?? [],
+        endpoints: diagnostics?.linkEndpoints ?? [],
         packetFilter: diagnostics?.packetFilter ?? PacketFilterEvidence(),
         firewall: diagnostics?.firewall, reloadAges: diagnostics?.reloadAges ?? [])
     }

@@ -120,7 +120,7 @@ extension CheckDescription {
       "link-quality",
       """
       A new link loses packets, drops large packets (MTU), or has high latency, so nodes could \
-      drop out once the cluster depends on it. MTU and latency are measured before anything is \
+      drop out once the cluster depends on it. All three are measured before anything is \
       written. The link is tested again after the reload, and a fault then rolls the change back. \
       A latency that the running links have too is accepted.
       """),

@@ -56,12 +56,12 @@ struct PathProbe {
   private let resolutions: [NeighborResolution]
 
   init(_ ends: [Ends]) {
-    let interfaces = NetworkInterface.all()
+    let interfaces = NetworkInterface.indexed().keyed(by: \.index)
     var resolutions: [Origin: NeighborResolution] = [:]
     // The prefix does not tell: a route can lead out of it, or to a neighbor that is outside of it.
     func neighbors(from local: IPAddress, to remote: IPAddress) -> NeighborResolution? {
       guard let route = KernelRoute(from: local, to: remote), route.isDirect,
-        let interface = interfaces.first(for: route)
+        let interface = interfaces[route.interfaceIndex]?.interface
       else { return nil }
       let origin = Origin(local: local, route: route)
       resolutions[origin] = resolutions[origin] ?? NeighborResolution(on: interface, own: local)

@@ -41,3 +41,9 @@ struct Bond: Codable, Hashable, Sendable {
     }
   }
 }
+
+/// A bond that has lost some of its members.
+struct DegradedBond: Codable, Hashable, Sendable {
+  let name: String
+  let membersWithoutCarrier: [String]
+}

@@ -17,21 +17,45 @@ struct InterfaceTable {
 
   subscript(index: UInt32) -> KernelInterface? { interfaces[index] }
 
+  /// All names of all interfaces.
+  var names: Set<String> { Set(interfaces.values.flatMap(\.names)) }
+
   /// Returns the names of the NICs below some interfaces, sorted; empty if any of them is unknown.
   func nics(below indices: [UInt32]) -> [String] {
     var names: [String] = []
-    var pending = indices
-    var seen: Set<UInt32> = []
-    while let index = pending.popLast() {
-      guard seen.insert(index).inserted else { continue }
-      guard let interface = interfaces[index] else { return [] }
+    for interface in stack(from: indices) {
+      guard let interface else { return [] }
       switch interface.kind {
       case .nic: names.append(interface.name)
-      case .child, .bridge, .bond: pending += lowerIndices(of: interface)
+      case .child, .bridge, .bond: continue
       case .tunnel, .other: return []
       }
     }
     return names.sorted()
+  }
+
+  /// Returns the bonds below some interfaces that still work, but not with all of their members.
+  func degradedBonds(below indices: [UInt32]) -> [DegradedBond] {
+    stack(from: indices).compactMap { interface in
+      guard let interface, case .bond = interface.kind else { return nil }
+      let members = ports[interface.index] ?? []
+      let dead = members.filter { !$0.hasCarrier }.map(\.name)
+      if dead.isEmpty || dead.count == members.count { return nil }
+      return DegradedBond(name: interface.name, membersWithoutCarrier: dead.sorted())
+    }
+  }
+
+  /// Returns some interfaces and all below them; nil stands for one that is not in the table.
+  private func stack(from indices: [UInt32]) -> [KernelInterface?] {
+    var stack: [KernelInterface?] = []
+    var pending = indices
+    var seen: Set<UInt32> = []
+    while let index = pending.popLast() {
+      guard seen.insert(index).inserted else { continue }
+      stack.append(interfaces[index])
+      pending += interfaces[index].map(lowerIndices) ?? []
+    }
+    return stack
   }
 
   /// Returns the bond through which all packets of some interfaces pass; nil if there is none.

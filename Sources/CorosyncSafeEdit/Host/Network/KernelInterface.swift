@@ -16,6 +16,7 @@ struct KernelInterface {
   }
 
   private enum Attribute: UInt16 {
+    case hardwareAddress = 1
     case name = 3
     case mtu = 4
     case parent = 5
@@ -23,6 +24,7 @@ struct KernelInterface {
     case details = 18
     case filter = 29
     case namespaceOfParent = 37
+    case alternativeNames = 52
   }
 
   private enum Detail: UInt16 {
@@ -33,10 +35,18 @@ struct KernelInterface {
   /// The size of `ifinfomsg`, which precedes the attributes.
   private static let headerSize = 16
 
+  /// The kinds of interfaces that wrap their packets in others.
+  private static let tunnelKinds: Set<String?> = [
+    "tun", "wireguard", "vxlan", "geneve", "gre", "gretap", "ip6gre", "ip6gretap", "ipip", "ip6tnl",
+    "sit", "vti", "vti6", "xfrm",
+  ]
+
   let index: UInt32
   let name: String
   let kind: Kind
   let mtu: Int
+  private let flags: UInt32
+  private let attributes: [Attribute: NetlinkBytes]
 
   /// The index of the bridge or bond of which this is a port; nil if there is none.
   let master: UInt32?
@@ -57,8 +67,31 @@ struct KernelInterface {
     self.index = index
     self.name = name
     self.mtu = Int(mtu)
+    self.flags = flags
+    self.attributes = attributes
     master = attributes[.master]?.number()
     kind = flags & UInt32(IFF_LOOPBACK) != 0 ? .other : Self.kind(of: name, attributes)
+  }
+
+  var isUp: Bool { flags & UInt32(IFF_UP) != 0 }
+  var isLoopback: Bool { flags & UInt32(IFF_LOOPBACK) != 0 }
+
+  /// False also while the interface is down.
+  var hasCarrier: Bool { flags & UInt32(IFF_RUNNING) != 0 }
+
+  var isTunnel: Bool {
+    Self.tunnelKinds.contains(attributes[.details]?.attributes(Detail.self)[.kind]?.text)
+  }
+
+  /// The Ethernet address; nil if the interface has none.
+  var hardwareAddress: String? {
+    attributes[.hardwareAddress]?.ethernetAddress.map { hardwareAddressText($0) }
+  }
+
+  /// The name, and the alternative ones that `ip link` shows as `altname`.
+  var names: [String] {
+    let others = attributes[.alternativeNames]?.records(lengthType: UInt16.self, headerSize: 4)
+    return [name] + (others ?? []).map { $0.dropFirst(4).text }
   }
 
   /// True for a port of a bridge that leads to a virtual machine or a container.

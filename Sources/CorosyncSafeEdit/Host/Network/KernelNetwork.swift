@@ -1,19 +1,29 @@
+import CorosyncConf
+import CorosyncStore
+
 /// The network stack of the machine on which this program runs.
-struct KernelNetwork: Sendable {
+struct KernelNetwork: MachineNetwork {
+  var clock: any StoreClock { SystemClock() }
   var addresses: [AssignedAddress] { AssignedAddress.all() }
 
-  /// Describes this machine's ends of some links, without those that it can't.
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] {
     guard !requests.isEmpty, let snapshot = NetworkSnapshot.here() else { return [] }
     return requests.compactMap(snapshot.endpoint)
   }
 
-  /// Waits until the rehearsal of another command has closed its sockets, which corosync may need.
-  ///
-  /// The wait is bounded, because a suspended process must not block changes. No other rehearsal
-  /// begins on this machine while the caller keeps the result.
-  @discardableResult
-  func awaitEndOfRehearsal() -> RehearsalLock? {
-    RehearsalLock.take(within: RehearsalSockets.lifetime)
+  /// Returns what the next boot does about those of some addresses that the machine lacks; nil if
+  /// it has all, or can't tell.
+  func origins(ofMissingAmong wanted: [IPAddress]) -> [String: AddressOrigin]? {
+    let missing = Set(wanted).subtracting(addresses.compactMap(\.address))
+    guard !missing.isEmpty, let snapshot = NetworkSnapshot.here() else { return nil }
+    return Dictionary(keepingFirst: missing.map { ("\($0)", snapshot.origin(ofMissing: $0)) })
+  }
+
+  func reservePorts() -> (any PortReservation)? { RehearsalLock() }
+
+  func startRehearsal(_ request: RehearsalSockets.Request, under reservation: any PortReservation)
+    throws -> any RunningRehearsal
+  {
+    try RehearsalSockets(request, under: reservation)
   }
 }

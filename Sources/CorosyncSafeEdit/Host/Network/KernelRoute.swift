@@ -45,18 +45,37 @@ struct KernelRoute: Hashable {
     return nextHops.compactMap { $0.number(at: 4) }.uniqued()
   }
 
+  /// Returns false only if the kernel has no route, whichever address the packets come from.
+  static func exists(to address: IPAddress) -> Bool {
+    let remote = address.unmapped
+    if remote.isLinkLocal || !isUnreachable(remote, from: nil) { return true }
+    // Policy routing chooses the table by the source address.
+    let sources = AssignedAddress.all().compactMap(\.address).filter { source in
+      source.family == remote.family && !source.isLoopback && !source.isLinkLocal
+    }
+    return sources.contains { !isUnreachable(remote, from: $0) }
+  }
+
+  private static func isUnreachable(_ remote: IPAddress, from local: IPAddress?) -> Bool {
+    guard let reply = ask(from: local, to: remote, flags: 0), reply.kind == .error,
+      let code: Int32 = reply.body.number()
+    else { return false }
+    return code == -ENETUNREACH || code == -EHOSTUNREACH
+  }
+
   private static func attributes(of reply: NetlinkMessage?) -> [Attribute: NetlinkBytes] {
     guard let reply, reply.kind == .route, reply.body.number(at: 7) == unicast else { return [:] }
     return reply.body.dropFirst(headerSize).attributes(Attribute.self)
   }
 
-  private static func ask(from local: IPAddress, to remote: IPAddress, flags: UInt32)
+  private static func ask(from local: IPAddress?, to remote: IPAddress, flags: UInt32)
     -> NetlinkMessage?
   {
     let bits: UInt8 = remote.socketFamily == AF_INET ? 32 : 128
-    var body = [UInt8(remote.socketFamily), bits, bits, 0, 0, 0, 0, 0] + flags.nativeBytes
+    let sourceBits = local == nil ? 0 : bits
+    var body = [UInt8(remote.socketFamily), bits, sourceBits, 0, 0, 0, 0, 0] + flags.nativeBytes
     body += NetlinkBytes.attribute(Attribute.destination, remote.networkBytes)
-    body += NetlinkBytes.attribute(Attribute.source, local.networkBytes)
+    if let local { body += NetlinkBytes.attribute(Attribute.source, local.networkBytes) }
     return NetlinkMessage.reply(to: .getRoute, body)
   }
 }
@@ -67,16 +86,5 @@ extension IPAddress {
     case .v4(let number): number.bigEndian.nativeBytes
     case .v6(let number): number.bigEndian.nativeBytes
     }
-  }
-}
-
-extension [NetworkInterface] {
-  /// Returns the interface through which a route leaves; nil if it has gone meanwhile.
-  func first(for route: KernelRoute) -> NetworkInterface? {
-    var buffer = [CChar](repeating: 0, count: Int(IF_NAMESIZE))
-    guard if_indextoname(route.interfaceIndex, &buffer) != nil else { return nil }
-    let name = String(
-      decoding: buffer.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
-    return first { $0.name == name }
   }
 }

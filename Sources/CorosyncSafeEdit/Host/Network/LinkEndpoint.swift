@@ -24,6 +24,12 @@ struct LinkEndpoint: Codable, Hashable, Sendable {
 
     /// The MTU of the interface through which the packets leave, in bytes.
     let mtu: Int
+
+    /// The tunnels through which the packets leave, whose NICs are unknown; nil means none.
+    var tunnels: [String]?
+
+    /// Nil means none.
+    var degradedBonds: [DegradedBond]?
   }
 
   let link: UInt8

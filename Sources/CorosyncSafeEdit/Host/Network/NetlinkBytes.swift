@@ -21,6 +21,9 @@ struct NetlinkBytes {
 
   var text: String { String(decoding: bytes.prefix { $0 != 0 }, as: UTF8.self) }
 
+  /// The bytes of an Ethernet address; nil for any other length.
+  var ethernetAddress: ArraySlice<UInt8>? { bytes.count == 6 ? bytes : nil }
+
   var address: IPAddress? {
     switch bytes.count {
     case 4: number().map { .v4(UInt32(bigEndian: $0)) }

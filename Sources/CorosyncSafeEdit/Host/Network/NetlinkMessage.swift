@@ -44,11 +44,11 @@ struct NetlinkMessage {
   /// Asks the kernel for all objects of a kind; see ``isCompleteDump(_:)``.
   static func dump(_ kind: Kind, _ body: [UInt8]) -> [NetlinkMessage] {
     // A guest that starts or stops meanwhile interrupts the dump.
-    for _ in 1...3 {
-      let messages = exchange(kind, body, flags: isRequest | isDump)
-      if isCompleteDump(messages) { return messages }
+    var messages: [NetlinkMessage] = []
+    for _ in 1...3 where !isCompleteDump(messages) {
+      messages = exchange(kind, body, flags: isRequest | isDump)
     }
-    return []
+    return messages
   }
 
   /// Returns false if objects may be missing from a dump.

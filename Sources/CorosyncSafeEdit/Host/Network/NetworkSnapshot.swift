@@ -17,7 +17,8 @@ struct NetworkSnapshot {
   static func here() -> NetworkSnapshot? {
     guard let interfaces = InterfaceTable() else { return nil }
     return NetworkSnapshot(
-      interfaces: interfaces, addresses: AssignedAddress.all(), configured: ConfiguredAddresses(),
+      interfaces: interfaces, addresses: AssignedAddress.all(),
+      configured: ConfiguredAddresses(interfaces: interfaces.names),
       isProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       route: KernelRoute.interfaceIndices(from:to:))
   }
@@ -37,7 +38,8 @@ struct NetworkSnapshot {
       return LinkEndpoint.Route(
         nics: nics, bond: interfaces.bond(below: exits),
         bypassesInterface: !ownNICs.isEmpty && !nics.isEmpty && ownNICs.isDisjoint(with: nics),
-        mtu: mtu)
+        mtu: mtu, tunnels: exits.compactMap { interfaces[$0] }.filter(\.isTunnel).map(\.name),
+        degradedBonds: interfaces.degradedBonds(below: exits))
     }
     return LinkEndpoint(
       link: request.link, address: request.address, prefixLength: assigned.prefixLength,

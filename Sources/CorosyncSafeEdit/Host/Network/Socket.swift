@@ -45,11 +45,15 @@ final class Socket: Sendable {
   /// Returns false, with the reason in `errno`, if the datagram was not sent.
   func send(_ bytes: [UInt8]) -> Bool { Glibc.send(descriptor, bytes, bytes.count, 0) >= 0 }
 
-  /// Sends a datagram; one that can't be sent is lost like any other.
-  func send(_ bytes: [UInt8], to address: IPAddress, port: UInt16) {
-    _ = address.withSocketAddress(port: port) {
-      Int32(sendto(descriptor, bytes, bytes.count, 0, $0, $1))
+  /// Sends a datagram; returns false if the socket has no room for it.
+  ///
+  /// A datagram that a firewall or a missing route stops is lost like any other.
+  @discardableResult
+  func send(_ bytes: [UInt8], to address: IPAddress, port: UInt16) -> Bool {
+    let code = address.withSocketAddress(port: port) {
+      sendto(descriptor, bytes, bytes.count, 0, $0, $1) >= 0 ? 0 : errno
     }
+    return ![EAGAIN, ENOBUFS, ENOMEM].contains(code)
   }
 
   /// Returns the next datagram; nil if none has arrived.
@@ -99,6 +103,15 @@ extension Socket {
     var size = socklen_t(MemoryLayout<Int32>.size)
     getsockopt(descriptor, level, isIPv6 ? IPV6_MTU : IP_MTU, &mtu, &size)
     return min(max(Int(mtu), PacketSize.small + 1), PacketSize.largest)
+  }
+
+  /// The number of datagrams that arrived while the buffer was full; nil if it can't be read.
+  var droppedDatagrams: UInt32? {
+    // This is SO_MEMINFO, whose ninth counter is SK_MEMINFO_DROPS; Glibc has neither name.
+    let option: Int32 = 55
+    var counters = [UInt32](repeating: 0, count: 9)
+    var size = socklen_t(counters.count * MemoryLayout<UInt32>.size)
+    return getsockopt(descriptor, SOL_SOCKET, option, &counters, &size) == 0 ? counters.last : nil
   }
 
   private var level: Int32 { Int32(isIPv6 ? IPPROTO_IPV6 : IPPROTO_IP) }

@@ -72,7 +72,7 @@ extension AddressesInNetwork {
     guard let state = try editor.clusterState() else { return }
     let own = editor.localMachine.addresses
     machines[state.localNode] = Machine(
-      addresses: own, details: editor.localNode.setup.machine?.network?.addresses)
+      addresses: own, details: editor.localNode.setup.machine?.network.addresses)
     if state.joined.count > 1 {
       let others = try editor.otherNodes(seesCluster: false)
       for node in others.nodes {

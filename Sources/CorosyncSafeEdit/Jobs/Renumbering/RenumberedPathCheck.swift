@@ -22,17 +22,16 @@ struct RenumberedPathCheck {
     }
     // A firewall may still admit pings only from the old addresses.
     probes.removeAll { $0.result == .unanswered }
-    return NewNetworkVerdict(probes: probes, configuration: file).objections
+    let isAnySilent = probes.contains { $0.result == .unresolved }
+    return NewNetworkVerdict(
+      probes: probes, endpoints: isAnySilent ? endpoints(surveyor) : [:], configuration: file
+    ).objections
   }
 
   /// Describes the moved links as the machines see them, with warnings of their weaknesses.
   func findings(_ surveyor: Surveyor, isProxmox: Bool) -> LinkPreflight.Findings {
     let addresses = AddressTable(survey.locations(in: file))
-    var endpoints: [NodeID: [LinkEndpoint]] = [:]
-    for node in file.nodes where renumbering.nodes.contains(node.label) {
-      guard let id = node.id?.value else { continue }
-      endpoints[id] = surveyor[node.label]?.endpoints(of: id, at: addresses)
-    }
+    let endpoints = endpoints(surveyor)
     let links = renumbering.links.map { link in
       let onLink = addresses.compactMapValues { $0[link] }
       return LinkReport(
@@ -56,22 +55,25 @@ struct RenumberedPathCheck {
   private var paths: [NewPath] {
     let found = Set(
       file.nodes.filter { renumbering.nodes.contains($0.label) }.compactMap(\.id?.value))
-    let ends = survey.locations(in: file)
-      .filter { renumbering.links.contains($0.link) && found.contains($0.node) }
+    let addresses = AddressTable(survey.locations(in: file)).filter { found.contains($0.key) }
     // A node has also moved if its host name stays, and resolves to another address.
     let running = survey.pinningOutdatedNames(in: former)
     let toAbsentNodes = NewPath.toOfflineNodes(from: found, changing: running, to: file) {
       survey.locations(in: file)
     }
     return toAbsentNodes
-      + ends.flatMap { near in
-        ends.compactMap { far in
-          guard far.link == near.link, far.node != near.node, let local = near.agreedAddress,
-            let remote = far.agreedAddress
-          else { return nil }
-          return NewPath(
-            link: near.link, from: near.node, to: far.node, local: local, remote: remote)
-        }
+      + renumbering.links.flatMap { link in
+        NewPath.all(on: link, between: addresses.compactMapValues { $0[link] })
       }
+  }
+
+  private func endpoints(_ surveyor: Surveyor) -> [NodeID: [LinkEndpoint]] {
+    let addresses = AddressTable(survey.locations(in: file))
+    var endpoints: [NodeID: [LinkEndpoint]] = [:]
+    for node in file.nodes where renumbering.nodes.contains(node.label) {
+      guard let id = node.id?.value else { continue }
+      endpoints[id] = surveyor[node.label]?.endpoints(of: id, at: addresses)
+    }
+    return endpoints
   }
 }

@@ -63,7 +63,7 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     return links.filter(\.isConnected).map(\.peer)
   }
 
-  func hasRoute(to address: IPAddress) -> Bool { RouteLookup.succeeds(to: address) }
+  func hasRoute(to address: IPAddress) -> Bool { KernelRoute.exists(to: address) }
 
   func changeTime(of path: String) -> Duration? { statusChangeTime(of: path) }
 

@@ -1,3 +1,4 @@
+import CorosyncConf
 import TestSupport
 import Testing
 
@@ -31,6 +32,33 @@ struct LinkWeaknessTests {
   func proxmoxNeedsOneLinkWithoutADiscouragedBond(networks: [Int], bonds: [String]) throws {
     let warnings = try RecordedHost().warnings(networks: networks, isProxmox: true)
     #expect(warnings.map { String($0.firstMatch(of: /bond\d uses [\w-]+/)?.0 ?? "") } == bonds)
+  }
+
+  @Test func aBondMemberWithoutCarrierIsNamed() throws {
+    var host = try RecordedHost()
+    // The name is the first attribute, and begins 12 bytes after the flags with IFF_RUNNING.
+    let name = try #require(host.links.firstRange(of: Array("eno3\0".utf8)))
+    host.links[name.lowerBound - 12] &= ~0x40
+    #expect(host.warnings(networks: [2, 4]) == ["bond0, below link 1, has no carrier on eno3"])
+  }
+
+  @Test func nodesWithTheSameMissingAddressShareAWarning() {
+    var endpoints: [NodeID: [LinkEndpoint]] = [:]
+    for id in UInt32(1)...3 {
+      let origin: AddressOrigin = id == 3 ? .leased : .notConfigured(file: "/etc/netplan")
+      endpoints[NodeID(rawValue: id)] = [
+        LinkEndpoint(
+          link: 0, address: "10.0.0.\(id)", prefixLength: 24, interfaces: [], routes: [:],
+          origin: origin)
+      ]
+    }
+    let file = configuration(nodes: 3, networks: [0: 0])
+    let weaknesses = LinkWeakness.all(of: endpoints, in: file, isProxmox: false, addressesOn: [0])
+    #expect(
+      weaknesses.map(\.message) == [
+        "n1 and n2: the address of link 0 is not in /etc/netplan, so a reboot may remove it",
+        "n3: 10.0.0.3 is leased from DHCP, so it may change",
+      ])
   }
 
   @Test func damagedRepliesCauseNoTrapAndShortOnesNoTable() throws {

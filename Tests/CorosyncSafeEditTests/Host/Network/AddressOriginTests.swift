@@ -6,22 +6,17 @@ import Testing
 /// Whether the addresses of a ``RecordedHost`` will last, with various network configurations.
 struct AddressOriginTests {
   private let interfaces = [
-    "network/interfaces": "iface vmbr0 inet static\n  address 10.0.0.1/24\n"
+    "network/interfaces": "auto vmbr0\niface vmbr0 inet static\n  address 10.0.0.1/24\n"
   ]
 
   /// `files` has the contents by their paths below `/etc`.
   private func origin(of prefix: String, _ files: [String: String], isProxmox: Bool = false) throws
     -> AddressOrigin
   {
-    let root = try CommandFolder()
-    defer { withExtendedLifetime(root) {} }
-    for (path, content) in files {
-      _ = try CommandProcess.run(["install", "-D", "/dev/null", root["etc/\(path)"]])
-      try root.write("etc/\(path)", content)
-    }
+    let names = try #require(try RecordedHost().snapshot()).interfaces.names
+    let configured = try ConfiguredAddresses.reading(files, interfaces: names)
     let snapshot = try #require(
-      try RecordedHost().snapshot(
-        configured: ConfiguredAddresses(root: root.path), isProxmox: isProxmox))
+      try RecordedHost().snapshot(configured: configured, isProxmox: isProxmox))
     return snapshot.origin(of: try #require(snapshot.addresses.first { $0.text.hasPrefix(prefix) }))
   }
 
@@ -50,6 +45,60 @@ struct AddressOriginTests {
     #expect(try origin(of: "10.0.2.1", all) == .notConfigured(file: "/etc/network/interfaces"))
   }
 
+  @Test(arguments: [
+    ("network/interfaces.new", "auto vmbr0\niface vmbr0\naddress 10.0.0.1", "replaces"),
+    ("sysconfig/network-scripts/ifcfg-eno1", "ONBOOT=\"no\"\nIPADDR=10.0.2.1", "has ONBOOT=no"),
+    ("sysconfig/network-scripts/ifcfg-eno1.rpmsave", "IPADDR=10.0.2.1", "because of its name"),
+    ("sysconfig/network/ifcfg-eno1", "STARTMODE='off'\nIPADDR=10.0.2.1", "has STARTMODE=off"),
+  ])
+  func aFileThatTheBootSkipsIsNamed(path: String, content: String, reason: String) throws {
+    var files = interfaces
+    files[path] = content
+    if path.hasSuffix(".new") {
+      files["network/interfaces"] = "auto eno1\niface eno1\naddress 10.0.2.1"
+    }
+    #expect(try origin(of: "10.0.2.1", files).transience?.contains(reason) == true)
+  }
+
+  @Test(arguments: [
+    "allow-vmbr2 eno1", "auto /eno*", "auto eno[0-3]", "mapping eno0\n script /bin/choose",
+    "auto eno0\niface eno0 inet manual\n post-up /sbin/ifup eno1",
+    "auto eno0\niface eno0 inet manual\n bond-master eno1",
+  ])
+  func aStanzaThatMayStartIsTrusted(start: String) throws {
+    let files = ["network/interfaces": "\(start)\niface eno1 inet static\n address 10.0.2.1"]
+    #expect(try origin(of: "10.0.2.1", files) == .configured)
+  }
+
+  @Test func aPendingFileMayUseTheNamesAfterTheBoot() throws {
+    let files = ["network/interfaces.new": "auto nic1\niface nic1 inet static\n address 10.0.2.1"]
+    #expect(try origin(of: "10.0.2.1", files) == .configured)
+  }
+
+  @Test(arguments: [
+    ("network/interfaces", "allow-hotplug eno0\niface eno0 inet dhcp", "network/interfaces"),
+    ("netplan/50.yaml", "eno0:\n  dhcp4: true", "netplan"),
+    (
+      "NetworkManager/system-connections/a", "[ipv4]\nmethod=auto",
+      "NetworkManager/system-connections"
+    ),
+  ])
+  func anAddressWithoutALeaseIsNamedBesideDHCP(path: String, content: String, place: String) throws
+  {
+    #expect(try origin(of: "10.0.3.1", [path: content]) == .notConfigured(file: "/etc/\(place)"))
+    #expect(try origin(of: "10.0.12.1", [path: content]) == .unknown)
+  }
+
+  @Test func anEndlessLeaseIsNoAddressByHand() throws {
+    let files = ["network/interfaces": "auto bond0\niface bond0 inet dhcp"]
+    #expect(try origin(of: "10.0.3.1", files) == .unknown)
+  }
+
+  @Test func anAddressOfTheOtherFamilyShowsThatTheFilesCount() throws {
+    let origin = try origin(of: "fd00:7::1", interfaces)
+    #expect(origin == .notConfigured(file: "/etc/network/interfaces"))
+  }
+
   @Test func leasesCountBesideStaticAddressesAndOnProxmox() throws {
     #expect(try origin(of: "10.0.12.1", interfaces) == .leased)
     #expect(try origin(of: "10.0.12.1", [:]) == .unknown)
@@ -63,7 +112,7 @@ struct AddressOriginTests {
 
   @Test func withoutEvidenceNothingIsClaimed() throws {
     #expect(try origin(of: "10.0.10.1", interfaces) == .unknown)
-    #expect(try origin(of: "fd00:7::1", interfaces) == .unknown)
+    #expect(try origin(of: "fd00:7::1", [:]) == .unknown)
     var files = interfaces
     files["rc.local"] = String(repeating: "x", count: 5 << 20)
     #expect(try origin(of: "10.0.2.1", files) == .unknown)

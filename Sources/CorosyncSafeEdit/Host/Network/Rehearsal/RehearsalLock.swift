@@ -5,7 +5,7 @@ import Glibc
 ///
 /// It is the name of an abstract socket; see unix(7). Like the ports, it belongs to the network
 /// namespace and ends with its process, and a dry run needs no file for it.
-struct RehearsalLock: Sendable {
+struct RehearsalLock: PortReservation {
   private static let name = "corosync-edit/rehearsal"
 
   private let socket: Socket
@@ -21,10 +21,6 @@ struct RehearsalLock: Sendable {
     }
     guard result == 0 else { return nil }
     self.socket = socket
-  }
-
-  static func take(within limit: Duration) -> RehearsalLock? {
-    SystemClock().poll(every: .milliseconds(20), within: limit) { RehearsalLock() }
   }
 
   /// The inode of the lock's socket, by which its holder is known; nil if nobody has the lock.

@@ -7,7 +7,7 @@ import SystemPackage
 /// This node's part in a rehearsal: UDP sockets on the addresses and ports that knet will use.
 ///
 /// A thread answers the other nodes for as long as the sockets are open.
-final class RehearsalSockets: Sendable {
+final class RehearsalSockets: RunningRehearsal {
   struct Request: Codable, Hashable, Sendable {
     let token: UInt64
 
@@ -16,6 +16,9 @@ final class RehearsalSockets: Sendable {
 
     /// The value of `knet_mtu`; nil if there is none.
     var packetSize: Int?
+
+    /// Those of the ``paths`` on which lost packets are counted; nil if there are none.
+    var countedPaths: Set<UDPPath>?
   }
 
   enum Binding: Codable, Hashable, Sendable {
@@ -26,9 +29,20 @@ final class RehearsalSockets: Sendable {
   }
 
   private struct State {
-    var lock: RehearsalLock?
+    var lock: (any PortReservation)?
     var sockets: [UDPPath.End: Socket]
     var paths: [UDPPath: RehearsedPath]
+
+    /// The sockets that had no room for a datagram to send.
+    var congested: Set<UDPPath.End> = []
+
+    /// Returns the result of a path, without a loss that its socket may have caused.
+    func result(of path: UDPPath) -> RehearsedPath.Result? {
+      var result = paths[path]?.result
+      let hasKeptAll = sockets[path.localEnd]?.droppedDatagrams == 0
+      if !hasKeptAll || congested.contains(path.localEnd) { result?.loss = nil }
+      return result
+    }
   }
 
   /// The time after which the sockets close, even if the command has died.
@@ -44,13 +58,18 @@ final class RehearsalSockets: Sendable {
   /// True until the thread has ended, and with it the last reference to a socket.
   private let isAnswering = Atomic(true)
 
-  init(_ request: Request, under lock: RehearsalLock) throws(Errno) {
+  init(_ request: Request, under lock: any PortReservation) throws(Errno) {
     var sockets: [UDPPath.End: Socket] = [:]
     var bindings: [UDPPath.End: Binding] = [:]
     for end in Set(request.paths.map(\.localEnd)) {
       (sockets[end], bindings[end]) = Self.bind(end)
     }
-    let paths = request.paths.map { ($0, RehearsedPath(wantedSize: request.packetSize)) }
+    let counted = request.countedPaths ?? []
+    let burst = RehearsedPath.burst(forEachOf: counted.count)
+    let paths = request.paths.map { path in
+      let own = counted.contains(path) ? burst : 0
+      return (path, RehearsedPath(wantedSize: request.packetSize, burst: own))
+    }
     self.bindings = bindings
     token = request.token
     state = Mutex(State(lock: lock, sockets: sockets, paths: Dictionary(keepingFirst: paths)))
@@ -74,7 +93,6 @@ final class RehearsalSockets: Sendable {
     return (socket, .bound)
   }
 
-  /// Sends on some paths for up to a second; the results include those of earlier calls.
   func measure(_ paths: [UDPPath]) -> [UDPPath: RehearsedPath.Result] {
     _ = SystemClock().poll(every: Self.interval, within: Self.roundLimit) { () -> Bool? in
       state.withLock { state in
@@ -83,11 +101,13 @@ final class RehearsalSockets: Sendable {
         return open.isEmpty ? true : nil
       }
     }
-    let wanted = Set(paths)
-    return state.withLock { $0.paths.filter { wanted.contains($0.key) }.mapValues(\.result) }
+    return state.withLock { state in
+      var results: [UDPPath: RehearsedPath.Result] = [:]
+      for path in paths { results[path] = state.result(of: path) }
+      return results
+    }
   }
 
-  /// Frees the ports, and then the lock; returns false if their ``lifetime`` was over already.
   func close() -> Bool {
     let wasOpen = state.withLock { state in
       defer { state.sockets = [:] }
@@ -111,7 +131,8 @@ final class RehearsalSockets: Sendable {
       let padding = [UInt8](repeating: 0, count: size - headers - RehearsalDatagram.size)
       let number = log.recordRequest(size: size, at: LocalDateTime.now.seconds)
       let request = RehearsalDatagram(token: token, kind: .request, number: number)
-      socket.send(request.bytes + padding, to: remote, port: path.port)
+      let hadRoom = socket.send(request.bytes + padding, to: remote, port: path.port)
+      if !hadRoom { state.congested.insert(path.localEnd) }
     }
     state.paths[path] = log
   }
@@ -158,7 +179,8 @@ final class RehearsalSockets: Sendable {
       let delay = UInt32(clamping: Int((LocalDateTime.now.seconds - arrival) * 1e6))
       let reply = RehearsalDatagram(
         token: token, kind: .reply, number: datagram.number, delay: delay)
-      socket.send(reply.bytes, to: sender.address, port: end.port)
+      let hadRoom = socket.send(reply.bytes, to: sender.address, port: end.port)
+      if !hadRoom { state.withLock { _ = $0.congested.insert(end) } }
     }
   }
 }

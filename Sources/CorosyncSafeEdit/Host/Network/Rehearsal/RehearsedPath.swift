@@ -9,6 +9,9 @@ struct RehearsedPath {
 
     /// The MTU of the route, if all packets of that size got lost while small ones passed.
     var lostSize: Int?
+
+    /// Nil if it was not counted, or if the socket has dropped datagrams itself.
+    var loss: PacketLoss?
   }
 
   private struct Request {
@@ -23,6 +26,15 @@ struct RehearsedPath {
   /// which the size counts as lost.
   private static let losses = (suspicious: 2, certain: 8)
 
+  /// The number of bursts that are counted.
+  private static let bursts = 20
+
+  /// The number of requests without any later answer at which the bursts pause.
+  private static let window = 20
+
+  /// The number of small requests at a time while the loss is counted; 0 if it is not.
+  private let burst: Int
+
   /// A size that matters besides the MTU of the route; nil if there is none.
   private let wantedSize: Int?
 
@@ -32,23 +44,36 @@ struct RehearsedPath {
   private var routeMTU = 0
   private var measured = Result()
 
-  init(wantedSize: Int?) { self.wantedSize = wantedSize }
+  init(wantedSize: Int?, burst: Int) {
+    self.wantedSize = wantedSize
+    self.burst = burst
+  }
+
+  /// Returns smaller bursts for many paths, because the running link may share their NIC.
+  static func burst(forEachOf paths: Int) -> Int { min(max(40 / max(paths, 1), 1), 5) }
 
   var result: Result {
     var result = measured
     if !hasPassedMTU, sentAtMTU >= Self.losses.certain { result.lostSize = routeMTU }
+    if burst > 0 { result.loss = loss }
     return result
   }
 
   /// True if more requests would show nothing new.
   var isMeasured: Bool {
-    guard let latency = measured.latency, hasPassedMTU else { return false }
+    guard let latency = measured.latency, hasPassedMTU, !isCountingLoss else { return false }
     // The first round trips include neighbor resolution, so a slow path gets more of them.
     return answers >= (latency < 1 ? 3 : 20)
   }
 
   private var hasPassedMTU: Bool { measured.passedSize >= routeMTU }
   private var sentAtMTU: Int { requests.count { $0.size == routeMTU } }
+
+  private var smallAnswers: [Bool] {
+    requests.filter { $0.size == PacketSize.small }.map(\.isAnswered)
+  }
+  private var loss: PacketLoss { PacketLoss(answers: smallAnswers) }
+  private var isCountingLoss: Bool { loss.sent < burst * Self.bursts }
 
   /// Returns the sizes of the requests to send now.
   mutating func nextSizes(routeMTU: Int) -> [Int] {
@@ -57,12 +82,21 @@ struct RehearsedPath {
     // A path that takes long gets only every fifth turn, to keep the traffic low.
     let isDue = calls <= 3 || calls.isMultiple(of: 5)
     guard measured.latency != nil else { return isDue ? [PacketSize.small] : [] }
-    if hasPassedMTU { return [PacketSize.small] }
-    guard isDue else { return [] }
-    guard sentAtMTU >= Self.losses.suspicious else { return [PacketSize.small, routeMTU] }
+    let small = Array(repeating: PacketSize.small, count: numberOfSmallRequests(isDue: isDue))
+    return isDue && !hasPassedMTU ? small + largeSizes : small
+  }
+
+  private func numberOfSmallRequests(isDue: Bool) -> Int {
+    guard isCountingLoss else { return isDue || hasPassedMTU ? 1 : 0 }
+    let isPeerBehind = !smallAnswers.suffix(Self.window).contains(true)
+    if isPeerBehind { return isDue ? 1 : 0 }
+    return burst
+  }
+
+  private var largeSizes: [Int] {
+    guard sentAtMTU >= Self.losses.suspicious else { return [routeMTU] }
     let smaller = PacketSize.usual + [wantedSize].compactMap(\.self)
-    return [PacketSize.small, routeMTU]
-      + smaller.filter { $0 > measured.passedSize && $0 < routeMTU }
+    return [routeMTU] + smaller.filter { $0 > measured.passedSize && $0 < routeMTU }
   }
 
   /// Returns the number for a request.

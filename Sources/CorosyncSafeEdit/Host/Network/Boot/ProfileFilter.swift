@@ -1,0 +1,126 @@
+import SystemPackage
+
+/// Finds the files that a boot skips, for the network managers besides ifupdown.
+///
+/// In doubt, a file counts as applied.
+struct ProfileFilter {
+  private typealias File = NetworkFileReader.File
+
+  /// The files, as a shell pattern.
+  private let pattern: FilePath
+
+  /// The end of the names that the manager reads; nil if it reads any name.
+  private var suffix: String?
+
+  /// The ends of the names of backups that the manager skips.
+  private var backups: [String] = []
+
+  /// The settings with which a profile does not start at boot, and what to write in their place.
+  private var disablers: [String: String] = [:]
+
+  /// The settings that turn on DHCP for IPv4.
+  private var dhcp: Set<String> = []
+
+  /// Source: the lists that both initscripts and wicked have.
+  private static let ifcfgBackups = [
+    "~", ".bak", ".old", ".orig", ".rpmnew", ".rpmorig", ".rpmsave",
+  ]
+  private static let networkdDHCP: Set = ["DHCP=yes", "DHCP=true", "DHCP=ipv4"]
+
+  private static let all = [
+    Self(
+      pattern: "/etc/NetworkManager/system-connections/*", backups: ["~"],
+      disablers: ["autoconnect=false": "autoconnect=true"], dhcp: ["method=auto"]),
+    Self(pattern: "/etc/netplan/*", suffix: ".yaml", dhcp: ["dhcp4:true", "dhcp4:yes"]),
+    Self(pattern: "/etc/systemd/network/*", suffix: ".network", dhcp: networkdDHCP),
+    Self(pattern: "/etc/systemd/network/*.network.d/*", suffix: ".conf", dhcp: networkdDHCP),
+    Self(
+      pattern: "/etc/sysconfig/network-scripts/*", backups: ifcfgBackups,
+      disablers: ["ONBOOT=no": "ONBOOT=yes"], dhcp: ["BOOTPROTO=dhcp"]),
+    Self(
+      pattern: "/etc/sysconfig/network/*", backups: ifcfgBackups,
+      disablers: ["STARTMODE=manual": "STARTMODE=auto", "STARTMODE=off": "STARTMODE=auto"],
+      dhcp: ["BOOTPROTO=dhcp", "BOOTPROTO=dhcp4"]),
+    Self(pattern: "/etc/frr/frr.conf"), Self(pattern: "/etc/dhcpcd.conf"),
+    Self(pattern: "/etc/rc.local"), Self(pattern: "/etc/network/if-up.d/*"),
+    Self(pattern: "/etc/systemd/system/*"), Self(pattern: "/etc/systemd/system/*.d/*"),
+  ]
+
+  /// The keys with which a profile names itself, and with which a port names its bridge or bond.
+  private static let nameKeys: Set<Substring> = ["id", "uuid", "interface-name", "DEVICE", "UUID"]
+  private static let controllerKeys: Set<Substring> = [
+    "master", "controller", "MASTER", "BRIDGE", "TEAM_MASTER",
+  ]
+
+  /// Returns all files, each with its obstacle.
+  static func passages(below root: String) throws -> [ConfiguredAddresses.Passage] {
+    var reader = NetworkFileReader(root: root)
+    return try all.flatMap { filter in
+      filter.passages(of: try reader.files(matching: filter.pattern))
+    }
+  }
+
+  /// The directory, if there is a file for each NIC: that of another NIC is no place for an address.
+  private var place: String {
+    let fixed = pattern.components.prefix { !$0.string.contains("*") }
+    return FilePath(root: pattern.root, fixed).string
+  }
+
+  private func passages(of files: [File]) -> [ConfiguredAddresses.Passage] {
+    // The addresses in a .netdev file are the ends of a tunnel.
+    let files = files.filter { !$0.name.hasSuffix(".netdev") }
+    let hasSettings = !dhcp.isEmpty || !disablers.isEmpty
+    let profiles = files.map { file in
+      (file: file, settings: hasSettings ? Settings(file) : Settings())
+    }
+    let startingPorts = profiles.filter { file, settings in
+      reasonInName(of: file) == nil && reason(in: settings) == nil
+    }
+    let controllers = Set(startingPorts.flatMap { $0.settings.values(of: Self.controllerKeys) })
+    return profiles.map { file, settings in
+      let startsWithPort = !controllers.isDisjoint(with: settings.values(of: Self.nameKeys))
+      let inSettings = startsWithPort ? nil : reason(in: settings)
+      let reason = reasonInName(of: file) ?? inSettings
+      return ConfiguredAddresses.Passage(
+        place: place, lines: file.lines,
+        obstacle: reason.map { BootObstacle(file: file.path.string, reason: $0) },
+        usesDHCP: settings.lines.contains(where: dhcp.contains))
+    }
+  }
+
+  private func reasonInName(of file: File) -> BootObstacle.Reason? {
+    if let suffix, !file.name.hasSuffix(suffix) { return .wrongSuffix(expected: suffix) }
+    return backups.contains(where: file.name.hasSuffix) ? .backupName : nil
+  }
+
+  private func reason(in settings: Settings) -> BootObstacle.Reason? {
+    for line in settings.lines {
+      if let correction = disablers[line] { return .disabled(by: line, correction: correction) }
+    }
+    return nil
+  }
+}
+
+/// The lines of a profile without spaces and quotes, such as `ONBOOT=no`.
+private struct Settings {
+  var lines: [String] = []
+
+  func values(of keys: Set<Substring>) -> [Substring] {
+    lines.compactMap { line in
+      let parts = line.split(separator: "=", maxSplits: 1)
+      return parts.count == 2 && keys.contains(parts[0]) ? parts[1] : nil
+    }
+  }
+}
+
+extension Settings {
+  /// Leaves out NetworkManager's section for IPv6, where `method=auto` does not mean DHCP.
+  fileprivate init(_ file: NetworkFileReader.File) {
+    var section = ""
+    for written in file.lines {
+      let line = String(written.filter { !$0.isWhitespace && $0 != "\"" && $0 != "'" })
+      if line.hasPrefix("[") { section = line }
+      if section != "[ipv6]" { lines.append(line) }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import CorosyncConf
+import CorosyncStore
+import Synchronization
+import SystemPackage
+import TestSupport
+
+@testable import CorosyncSafeEdit
+
+/// The interfaces and sockets of a machine, as one program sees them.
+struct SimulatedNetwork: MachineNetwork {
+  let program: SimulatedProgram
+
+  var clock: any StoreClock { program }
+
+  var addresses: [AssignedAddress] {
+    zip(program.addresses, 1...).map { address, index in
+      AssignedAddress(
+        text: "\(address)", prefixLength: 24, interfaceIndex: index, lifetime: .unlimited)
+    }
+  }
+
+  /// Each address has a NIC of its own, and comes back after a reboot.
+  func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] {
+    let own = addresses
+    return requests.compactMap { request in
+      guard let assigned = own.first(where: { $0.text == request.address }) else { return nil }
+      let nics = ["eth\(assigned.interfaceIndex)"]
+      let route = LinkEndpoint.Route(nics: nics, bond: nil, bypassesInterface: false, mtu: 1500)
+      return LinkEndpoint(
+        link: request.link, address: request.address, prefixLength: 24, interfaces: nics,
+        routes: request.peers.mapValues { _ in route }, origin: .configured)
+    }
+  }
+
+  func reservePorts() -> (any PortReservation)? {
+    let number = program.world.state.withLock { $0.reservePorts(for: program.number) }
+    return number.map { SimulatedReservation(world: program.world, number: $0) }
+  }
+
+  func startRehearsal(_ request: RehearsalSockets.Request, under reservation: any PortReservation)
+    throws -> any RunningRehearsal
+  {
+    guard program.world.step(program.number, "bind"),
+      let reservation = reservation as? SimulatedReservation
+    else { throw Errno.noSuchProcess }
+    let own = addresses.map(\.text)
+    let ends = Set(request.paths.map(\.localEnd))
+    let sockets = ends.filter { own.contains($0.address) }
+    program.world.state.withLock { $0.open(sockets, under: reservation.number) }
+    let bindings = ends.map {
+      ($0, sockets.contains($0) ? RehearsalSockets.Binding.bound : .unavailable)
+    }
+    return SimulatedRehearsal(
+      program: program, number: reservation.number,
+      bindings: Dictionary(uniqueKeysWithValues: bindings))
+  }
+}
+
+private final class SimulatedReservation: PortReservation {
+  let world: World
+
+  /// Its place in ``World/State/reservations``.
+  let number: Int
+
+  init(world: World, number: Int) {
+    self.world = world
+    self.number = number
+  }
+
+  /// Sockets keep their reservation, whatever becomes of this reference.
+  deinit {
+    let number = number
+    world.state.withLock { state in
+      if state.reservations[number].rehearsal == nil {
+        state.reservations[number].isReleased = true
+      }
+    }
+  }
+}
+
+private struct SimulatedRehearsal: RunningRehearsal {
+  let program: SimulatedProgram
+  let number: Int
+  let bindings: [UDPPath.End: RehearsalSockets.Binding]
+
+  func measure(_ paths: [UDPPath]) -> [UDPPath: RehearsedPath.Result] {
+    let world = program.world
+    guard world.step(program.number, "measure") else { return [:] }
+    let answered = world.state.withLock { state in
+      paths.filter { state.isAnswered($0, from: program.node) }
+    }
+    let duration = Time.milliseconds(answered == paths ? 200 : 1000)
+    world.wait(program.number, for: .time(world.now + duration))
+    var results: [UDPPath: RehearsedPath.Result] = [:]
+    for path in paths { results[path] = RehearsedPath.Result() }
+    for path in answered { results[path] = RehearsedPath.Result(latency: 0.2, passedSize: 1500) }
+    return results
+  }
+
+  func close() -> Bool {
+    guard program.world.step(program.number, "close the sockets") else { return false }
+    return program.world.state.withLock { state in
+      let wasOpen = state.isHeld(state.reservations[number])
+      state.reservations[number].isReleased = true
+      state.reservations[number].rehearsal?.closingStep = state.steps
+      state.noteChange()
+      return wasOpen
+    }
+  }
+}
