@@ -22,3 +22,13 @@ static inline unsigned long long attributes(int folder, const char *name) {
   const int without_following = 0x100, without_asking = 0x4000;
   return statx(folder, name, without_following | without_asking, 0, &facts) ? 0 : facts.stx_attributes;
 }
+
+// The device of the file system that is mounted at a path, which is not asked either; 0 if the path
+// is no mount point.
+static inline unsigned long long mounted_device(const char *path) {
+  struct statx facts = {0};
+  const int working_directory = -100, without_asking = 0x4000;
+  if (statx(working_directory, path, without_asking, 0, &facts)) return 0;
+  if (!(facts.stx_attributes & ATTRIBUTE_MOUNT_ROOT)) return 0;
+  return (unsigned long long)facts.stx_dev_major << 32 | facts.stx_dev_minor;
+}

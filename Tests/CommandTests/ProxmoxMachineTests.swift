@@ -128,12 +128,12 @@ struct ProxmoxMachineTests {
   @Test(.slow, .enabled(if: ProxmoxMachine.canHang, "needs /dev/fuse and python3"))
   func aFileSystemThatHangsIsNamed() throws {
     let machine = try ProxmoxMachine()
-    let commands = ["get totem.token --file", "lint", "fmt", "show", "convert"]
+    let commands = ["get totem.token --file", "lint", "fmt", "show", "convert", "diff"]
     let running = try commands.map { try machine.start("\($0) \(Self.shared)", isHanging: true) }
     for (command, process) in zip(commands, running) {
       let result = try process.wait()
       #expect(result.status == 2, "\(command): \(result)")
-      #expect(result.errors.contains("systemctl restart pve-cluster"), "\(command): \(result)")
+      #expect(result.errors.contains("run: corosync-edit doctor"), "\(command): \(result)")
     }
   }
 }
@@ -158,19 +158,29 @@ private struct ProxmoxMachine {
   /// A network namespace of its own hides every corosync of the machine.
   private static let mounting = """
     mount --bind "$0/etc" /etc && mount --bind "$0/lib" /var/lib || exit 99
-    if [ "$HANGING" ]; then exec python3 "$0/hang" "$@"; fi
+    if [ "$HANGING" ]; then mount -t tmpfs tmpfs /run && exec python3 "$0/hang" "$@"; fi
     { cat /proc/self/mountinfo; echo "999 1 0:99 / /etc/pve rw - fuse /dev/fuse rw"; } >"$0/mounts"
     mount --bind "$0/mounts" /proc/$$/mountinfo && exec "$@"
     """
 
-  /// Mounts a file system that never answers, and runs a command beside it.
+  /// Mounts a file system that takes requests and never answers, and runs a command beside it.
+  ///
+  /// No signal ends a call whose request was taken.
   private static let hang = """
-    import ctypes, os, sys
+    import ctypes, os, struct, subprocess, sys, threading
     fuse = os.open("/dev/fuse", os.O_RDWR)
     options = b"fd=%d,rootmode=40000,user_id=0,group_id=0" % fuse
     if ctypes.CDLL(None).mount(b"/dev/fuse", b"/etc/pve", b"fuse", 0, options):
         sys.exit(99)
-    sys.exit(os.spawnvp(os.P_WAIT, sys.argv[1], sys.argv[1:]))
+    request_number = os.read(fuse, 1 << 20)[8:16]
+    version = struct.pack("4I2HI", 7, 22, 0, 0, 0, 0, 4096)
+    os.write(fuse, struct.pack("Ii", 16 + len(version), 0) + request_number + version)
+    command = subprocess.Popen(sys.argv[1:])
+    def take_requests():
+        while True:
+            os.read(fuse, 1 << 20)
+    threading.Thread(target=take_requests, daemon=True).start()
+    sys.exit(command.wait())
 
     """
 

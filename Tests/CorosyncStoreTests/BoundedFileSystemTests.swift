@@ -22,7 +22,7 @@ import Testing
     #expect {
       try ConfigurationFile(path: "/etc/pve/corosync.conf", fileSystem: files)
     } throws: {
-      "\($0)".contains("systemctl restart pve-cluster")
+      "\($0)".contains("corosync-edit doctor")
     }
     #expect { try files.rename("/etc/pve/a", to: "/etc/pve/b") } throws: {
       ($0 as? FileSystemError)?.errno == .timedOut

@@ -10,6 +10,20 @@ struct ExternalProgramTests {
     #expect(result.status == 124 && result.text == "in" && result.lastError == "two")
   }
 
+  /// No machine could reserve that much.
+  @Test func memoryGrowsWithTheOutputAndNotWithItsLimit() async throws {
+    var program = ExternalProgram("head", ["-c", "3000000", "/dev/zero"], limit: 600)
+    program.outputLimit = 1 << 60
+    #expect(try await program.outcome().get().output.count == 3_000_000)
+  }
+
+  @Test func endlessOutputEndsTheProgram() async {
+    let failure = ExternalProgram.Failure.notRun("yes", reason: "its output exceeds 1048576 bytes")
+    await #expect(throws: failure) {
+      try await ExternalProgram("yes", [], limit: 600).outcome().get()
+    }
+  }
+
   @Test func aMissingProgramIsNamed() async {
     await #expect(throws: ExternalProgram.Failure.notInstalled("no-such-program")) {
       try await ExternalProgram("no-such-program", []).outcome().get()

@@ -215,10 +215,10 @@ import Testing
   }
 
   /// The node would else count as one of a plain cluster, and could get a file of its own.
-  @Test func aFileSystemThatHasEndedIsToBeRestarted() throws {
+  @Test func aFileSystemThatHasEndedIsLeftToDoctor() throws {
     for path in [Self.copy, Self.live] {
       let text = try objection(to: path, isMounted: true, isDead: true)
-      #expect(text?.hasSuffix("systemctl restart pve-cluster") == true, "\(text ?? "none")")
+      #expect(text?.hasSuffix("corosync-edit doctor") == true, "\(text ?? "none")")
     }
   }
 

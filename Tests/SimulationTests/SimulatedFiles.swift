@@ -43,6 +43,9 @@ struct SimulatedFiles: FileSystem {
     _ name: String, _ path: FilePath, in pmxcfs: MemoryFileSystem, changes: Bool,
     _ body: (MemoryFileSystem) throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
+    if program.world.state.withLock({ $0.isPmxcfsHung(program.node) }) {
+      throw FileSystemError(call: name, path: path, errno: .timedOut)
+    }
     guard changes else { return try body(pmxcfs) }
     if let errno = program.world.state.withLock({ $0.pmxcfsRefusal(on: program.node) }) {
       throw FileSystemError(call: name, path: path, errno: errno)

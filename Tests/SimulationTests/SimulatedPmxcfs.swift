@@ -148,7 +148,7 @@ extension World.State {
   /// it did.
   @discardableResult
   mutating func updateCopy(_ node: Int) -> Bool {
-    guard nodes[node].isUp, nodes[node].pmxcfs?.mode == .clustered,
+    guard nodes[node].isUp, nodes[node].pmxcfs?.mode == .clustered, !isPmxcfsHung(node),
       let shared = nodes[node].pmxcfs?.content, shared != nodes[node].content,
       let version = versionForPmxcfs(of: shared),
       version >= versionForPmxcfs(of: nodes[node].content) ?? 0

@@ -60,25 +60,31 @@ package final class NodeAgent {
   package static func run(state: FilePath?, advice: @escaping MessageAdvice = { _ in nil }) {
     let channel = JSONLineChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramToUpload.remove() }
+    let isPmxcfsDead = PmxcfsState.isDeadHere
     do {
-      try run(
-        for: try StoreAndDaemon(path: nil, state: state, command: Self.command), channel, advice)
+      let live = try StoreAndDaemon(path: nil, state: state, command: Self.command)
+      try run(for: live, channel, advice, isPmxcfsDead: isPmxcfsDead)
     } catch {
-      try? channel.send(NodeGreeting(version: NodeProtocol.version, node: nil, problem: "\(error)"))
+      var greeting = NodeGreeting(version: NodeProtocol.version, node: nil, problem: "\(error)")
+      if isPmxcfsDead { greeting.isPmxcfsDead = true }
+      try? channel.send(greeting)
     }
   }
 
   /// Answers the requests of a channel until it ends; throws if no corosync runs or answers on this
   /// node.
   static func run(
-    for live: StoreAndDaemon, _ channel: JSONLineChannel, _ advice: @escaping MessageAdvice
+    for live: StoreAndDaemon, _ channel: JSONLineChannel, _ advice: @escaping MessageAdvice,
+    isPmxcfsDead: Bool = false
   ) throws {
     guard let cluster = live.cluster else {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
     }
     let node = try cluster.state(within: LocalDaemonProcess.askLimit).localNode
     let agent = try NodeAgent(live, cluster, channel, advice)
-    try channel.send(NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil))
+    var greeting = NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil)
+    if isPmxcfsDead { greeting.isPmxcfsDead = true }
+    try channel.send(greeting)
     agent.serve()
   }
 

@@ -14,6 +14,9 @@ extension Cause {
     case costsQuorum
     case costsDeviceVote
 
+    /// Some of corosync's messages have to be sent again, and large ones may never arrive.
+    case losesMessages
+
     /// The node does not have the cluster's `/etc/pve`.
     case costsPmxcfs
 
@@ -94,14 +97,14 @@ extension Cause.Kind {
 
     // The network between the machines.
     case .addressOutdated: [.blocksJoin, .endedByMove]
-    case .portFiltered, .multicastLost, .networkCut: [.blocksJoin, .ofNetwork]
+    case .portFiltered, .networkCut: [.blocksJoin, .ofNetwork]
+    case .multicastLost: [.blocksJoin, .ofNetwork, .losesMessages]
 
     // Problems with which the cluster works badly.
     case .nameServerSlow: [.ofNameServer]
-    case .nodePaused, .mtuDiffers, .bigFramesLost, .linkFull, .packetLoss, .linkFlapping, .linkSlow,
-      .messagesLost:
-      []
-    case .knetMTUTooHigh: [.shared]
+    case .nodePaused, .mtuDiffers, .linkSlow: []
+    case .bigFramesLost, .linkFull, .packetLoss, .linkFlapping, .messagesLost: [.losesMessages]
+    case .knetMTUTooHigh: [.shared, .losesMessages]
     case .membersDiffer: [.explainsShortfall, .endedByMove]
 
     // Proxmox VE.

@@ -166,7 +166,7 @@ package struct Cause: Sendable, Hashable {
   /// True if the user can fix the problem without a command of ours.
   var isOutside: Bool {
     switch cure {
-    case .byHand, .byHandOr, .wait, .returnOfAbsentNodes: true
+    case .byHand, .startOfPmxcfs, .byHandOr, .wait, .returnOfAbsentNodes: true
     default: false
     }
   }

@@ -7,6 +7,9 @@ enum Cure: Sendable, Hashable {
   /// The user follows the hint of the cause.
   case byHand
 
+  /// The user follows the hint, which starts or restarts pmxcfs; ``CureOrder`` says when.
+  case startOfPmxcfs
+
   /// The hint comes first, and the other cure is an alternative.
   indirect case byHandOr(Cure)
 

@@ -7,6 +7,7 @@ import CorosyncConf
 /// 3. The network is judged on the links that have no such cause, so that an unplugged cable is not
 ///    reported as a dead link, too.
 /// 4. The faults that others explain are left out: see ``Consequence``.
+/// 5. A hint that would do harm now is replaced: see ``CureOrder``.
 ///
 /// What to do about the faults is for ``NextStepChooser`` to say.
 struct Diagnosis {
@@ -116,6 +117,7 @@ struct Diagnosis {
     faults = Consequence.removing(
       from: findings(ofChecks: found), machines: nodes.map(\.label), links: file?.links ?? [],
       named: named)
+    faults = faults.map(CureOrder(self).postponingHint)
   }
 
   /// Returns the links that a machine can't use because of its own outside causes.

@@ -36,6 +36,11 @@ package struct JoinFailureReasons: Sendable {
       commands = [ShellCommandPrefix.here.line(Cause.repair.appending(source))]
       isRepairable = true
     }
+    if isRepairable, CureOrder(diagnosis).obstacle(to: .step(.repair)) == .fullDisk {
+      problems.append("a repair has to wait, because the disk of a node is full")
+      commands = []
+      isRepairable = false
+    }
     guard problems.isEmpty else { return }
     let reached = (machine.cluster?.members.count ?? 0) - 1
     let nodes = reached > 0 ? "only \(counted(reached, "other node"))" : "no other node"

@@ -87,7 +87,8 @@ extension MachineDiagnostics {
     var diagnostics = MachineDiagnostics(
       time: 0, release: Release.installed()?.description, manager: .here, installer: installer,
       firewall: .here, services: services, interfaces: NetworkInterface.all(), names: names,
-      process: process, isStopped: isStopped, folderFaults: folderFaults(file), portHolders: [],
+      process: process, isStopped: isStopped, folderFaults: FolderFault.all(for: file),
+      portHolders: [],
       hasDeviceCertificates: exists(QdeviceStatusReader.certificateFolder),
       logged: logged(file, services, hasLockFile: hasLockFile), proxmox: PmxcfsState.here())
     diagnostics.hasRemovedFile = exists("\(machine.path).removed")
@@ -298,19 +299,6 @@ extension MachineDiagnostics {
     let host = file?.quorum.device?.net.host?.value
     let names = Set(written + own + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
     return NameLookups(of: Array(names.prefix(64)), by: resolver)
-  }
-
-  private static func folderFaults(_ file: Configuration?) -> [FolderFault] {
-    let work = file?.stateDirectory ?? Configuration.usualStateDirectory
-    let log = file.flatMap { DaemonLogReader.file($0.logging.settings) }
-    let folders = [work, log?.removingLastComponent().string, "/run", "/dev/shm"]
-    return folders.compactMap(\.self).compactMap { path in
-      var disk = statvfs()
-      guard statvfs(path, &disk) == 0 else { return FolderFault(path: path, kind: .missing) }
-      if disk.f_flag & UInt(ST_RDONLY) != 0 { return FolderFault(path: path, kind: .readOnly) }
-      let isFull = disk.f_bavail == 0 && disk.f_blocks > 0
-      return isFull ? FolderFault(path: path, kind: .full) : nil
-    }
   }
 
   private static func logged(

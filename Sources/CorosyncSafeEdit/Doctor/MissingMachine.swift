@@ -26,7 +26,7 @@ struct MissingMachine {
         kind: .pmxcfsStopped,
         message: "its corosync is a member, but pmxcfs is not running there, so ssh can't log in; "
           + "if pmxcfs runs already or does not start, doctor on that node says why",
-        commands: ["systemctl start pve-cluster"])
+        commands: ["systemctl start pve-cluster"], cure: .startOfPmxcfs)
     }
     // A bad path also keeps ssh out, which is no problem of its own.
     if network.findings.contains(where: { $0.concerned.contains(label) }) { return nil }

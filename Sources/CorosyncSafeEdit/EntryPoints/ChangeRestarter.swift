@@ -4,7 +4,7 @@ import SystemPackage
 
 /// Checks and runs the phases of a plan that are restart jobs.
 struct ChangeRestarter {
-  private let runner: JobRunner
+  private var runner: JobRunner
 
   /// Throws if the options keep the change from being final on all nodes.
   init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
@@ -23,6 +23,7 @@ struct ChangeRestarter {
       JobRunner(
         for: request, path: path, state: store.journal.directory.path, options: options,
         observer: context.observer))
+    runner.isPartOfChange = true
   }
 
   /// Adds the effects of its restart to a plan; throws if the restart would be refused.

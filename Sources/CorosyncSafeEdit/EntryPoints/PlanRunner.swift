@@ -60,6 +60,14 @@ struct PlanRunner: UsesEditContext {
 }
 
 extension PlanRunner: PlanSupervisor {
+  func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {
+    guard store.backend.distributes, !role.isPreview, !plan.phases.isEmpty else { return [] }
+    // A record that can't be read is reported with those of other jobs.
+    let isMoveUnfinished = (try? jobFolder.record())?.repair?.move != nil
+    if isMoveUnfinished { return [] }
+    return try context.pmxcfsMemberCheck.run(keeping: plan.edit.candidate.nodeIDs)
+  }
+
   mutating func check(_ plan: inout ChangePlan) -> ChangeOutcome? {
     do {
       if plan.changesFile, plan.edit.state != nil, plan.edit.pendingKeys == nil {

@@ -51,6 +51,10 @@ protocol MachineEnvironment: Sendable {
   @discardableResult
   func awaitPmxcfs() -> Bool
 
+  /// Finds the members whose pmxcfs hangs or has left the cluster; `local` is this node.
+  func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
+    -> PmxcfsOfMembers
+
   /// The reader of the copies that other nodes of Proxmox VE have.
   var copyReader: ProxmoxCopyReader { get }
   var clusterLog: ProxmoxClusterLogWriter { get }
@@ -151,6 +155,12 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func awaitPmxcfs() -> Bool {
     PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }
+  }
+
+  func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
+    -> PmxcfsOfMembers
+  {
+    PmxcfsOfMembers(asking: members, from: local, by: reach)
   }
 
   var copyReader: ProxmoxCopyReader { .ssh }

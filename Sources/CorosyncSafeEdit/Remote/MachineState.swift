@@ -123,6 +123,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The groups of csync2 that copy the file or the key; nil if there are none.
   var csync2: [Csync2Group]?
 
+  /// True if no space is left in a directory to which corosync writes; nil means false.
+  var hasFullDisk: Bool?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -144,7 +147,7 @@ package struct MachineState: Codable, Sendable, Hashable {
     case hostName, addresses, assignedAddresses, unplugged
     case path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2
+    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2, hasFullDisk
   }
 }
 
@@ -182,6 +185,9 @@ extension MachineState {
     }
     let csync2 = Csync2Group.all(
       copying: path, configuration, on: CorosyncStore.hostName(), in: WorkloadFileReader())
+    let hasFullDisk = MachineDiagnostics.FolderFault.all(for: configuration).contains {
+      $0.kind == .full
+    }
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -201,7 +207,8 @@ extension MachineState {
       fileFault: fileFault, jobFault: jobFault,
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
-      logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2)
+      logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
+      hasFullDisk: hasFullDisk ? true : nil)
   }
 
   private static func runningCluster() -> CurrentCluster? {

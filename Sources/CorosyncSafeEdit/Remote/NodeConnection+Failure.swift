@@ -16,6 +16,8 @@ extension NodeConnection {
       case hostKey
       /// Another machine answers at the address.
       case stranger
+      /// sshd accepted the connection, and gave no answer in all the time that a login may take.
+      case hung
       /// sshd accepted the connection, but did not finish the login in time.
       case slow
       /// Nothing answers at the address.
@@ -43,6 +45,20 @@ extension NodeConnection {
     /// True if the machine answers, but nothing listens on its ssh port.
     var isPortClosed = false
 
+    /// True if ssh was still running and had printed nothing when the time for a login was over.
+    var isUnanswered = false
+
+    /// True if the program there has reported that pmxcfs does not respond.
+    var isPmxcfsDead = false
+
+    /// Returns the failure of a target at which the login hangs.
+    static func hang(at target: SSHTarget) -> Failure {
+      Failure(
+        reason: "\(target.hostAndPort) accepts the connection but never answers, so the machine "
+          + "seems to hang",
+        kind: .hung, target: target)
+    }
+
     /// True if the machine would fail in the same way at another of its targets.
     func rulesOut(_ other: SSHTarget) -> Bool {
       guard kind == .login || kind == .machine else { return false }
@@ -52,7 +68,7 @@ extension NodeConnection {
     /// True if a machine that may be the node has shown that it is up.
     var isSignOfLife: Bool {
       switch kind {
-      case .hostKey, .login, .machine, .slow: target != nil
+      case .hostKey, .login, .machine, .hung, .slow: target != nil
       case .stranger: false
       case .address: isPortClosed
       }

@@ -42,6 +42,12 @@ final class NodeConnection: Sendable {
     return node.hostName
   }
 
+  /// True if the program has reported that the node's pmxcfs does not respond.
+  var isPmxcfsDead: Bool {
+    guard case .success(.node(let node)) = greeting.value else { return false }
+    return node.isPmxcfsDead == true
+  }
+
   /// The state of the last request; `isLost` is true once the other side is known to be gone.
   private struct State {
     var number = 0
@@ -203,6 +209,7 @@ extension NodeConnection {
       channel.close()
       var failure = error
       failure.target = target
+      failure.isPmxcfsDead = isPmxcfsDead
       throw failure
     }
   }
@@ -216,7 +223,11 @@ extension NodeConnection {
       if target == nil { throw Failure(reason: end.lastError ?? "it exited without a message") }
       throw Failure(of: end, loginMessage: process.loginMessage.withLock { $0 })
     }
-    guard let greeting else { throw Failure(reason: "no answer in time", kind: .address) }
+    guard let greeting else {
+      var failure = Failure(reason: "no answer in time", kind: .address)
+      failure.isUnanswered = process.isReal && !channel.hasReceived
+      throw failure
+    }
     if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {
       throw Failure(reason: mismatch, kind: .stranger)
     }

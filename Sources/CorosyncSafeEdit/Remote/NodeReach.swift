@@ -24,6 +24,7 @@ public struct NodeReach: Sendable {
   private let kept = ConnectionPool()
 
   let logins = KnownLogins()
+  private let hungLogins = HungLogins()
 
   /// The targets with which another program finds the machines if this one is interrupted.
   var loginsToRecord: KnownLogins.Stored {
@@ -53,6 +54,16 @@ public struct NodeReach: Sendable {
     connections(to: nodes) { missing in
       inParts(missing) { attempts(by: plan(for: $0, .optional)) }
     }
+  }
+
+  /// Connects like ``connectWithoutPassword(to:)``, and keeps the new connections with the old ones.
+  func connectAndKeep(to nodes: [Node]) -> [Result<NodeConnection, UnreachableNode>] {
+    let earlier = kept.take()
+    kept.put(earlier)
+    let results = connectWithoutPassword(to: nodes)
+    let reached = results.valuesAndErrors().0
+    kept.put((earlier + reached).uniqued(on: \.label))
+    return results
   }
 
   /// Returns a result for each node: its kept connection, or else the one that `start` makes.
@@ -198,7 +209,10 @@ extension NodeReach {
   func plan(for destination: MachineToReach, _ need: SSHLoginAttemptOrder.MachineImportance)
     -> SSHLoginAttemptOrder
   {
-    .init(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+    var plan = SSHLoginAttemptOrder(
+      destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+    plan.memory = (hungLogins, machine.clock)
+    return plan
   }
 
   private func attempts(by plan: SSHLoginAttemptOrder) -> AttemptsToOneMachine {

@@ -1,5 +1,6 @@
 import CorosyncStore
 import Glibc
+import SystemPackage
 
 /// The ssh command lines that start this program on another node.
 package enum SSHCommand {
@@ -72,7 +73,8 @@ package enum SSHCommand {
   }
 
   private static func isReadable(_ path: String) -> Bool {
-    TimeLimitedCall.read(below: Pmxcfs().root) { access(path, R_OK) == 0 } == true
+    if PmxcfsProbe.hangs(at: FilePath(path)) { return false }
+    return TimeLimitedCall.read(below: Pmxcfs().root) { access(path, R_OK) == 0 } == true
   }
 
   /// Returns a command that runs a script of `sh` as root on another machine, for any login shell.

@@ -1,3 +1,5 @@
+import CorosyncConf
+import CorosyncStore
 import SystemPackage
 
 /// The order in which the ways to log in on a machine are tried.
@@ -27,6 +29,9 @@ struct SSHLoginAttemptOrder: Sendable {
   /// The folder of the logins on the terminal; nil if none can be kept.
   private var folder: FilePath?
   private var mayAsk = false
+
+  /// The logins that have hung before, with the clock by which they are forgotten.
+  var memory: (logins: HungLogins, clock: any StoreClock)?
 
   private var untried: [SSHTarget] = []
   private var failures: [NodeConnection.Failure] = []
@@ -66,6 +71,7 @@ struct SSHLoginAttemptOrder: Sendable {
   /// Notes the failure of a route.
   mutating func add(_ failure: NodeConnection.Failure) {
     if failure.kind == .login { failure.target.flatMap(login)?.noteRefusal() }
+    let failure = hang(shownBy: failure) ?? failure
     // Connections end in any order, but the report must not depend on it.
     func place(_ failure: NodeConnection.Failure) -> Int {
       destination.targets.firstIndex { $0 == failure.target } ?? 0
@@ -74,17 +80,32 @@ struct SSHLoginAttemptOrder: Sendable {
     failures.insert(failure, at: failures.count { place($0) < place(failure) })
   }
 
+  /// Returns a hang if sshd has accepted the connection, and the login has had all of its time.
+  private func hang(shownBy failure: NodeConnection.Failure) -> NodeConnection.Failure? {
+    guard let target = failure.target else { return nil }
+    if hasWaited {
+      return failure.kind == .slow || failure.isUnanswered ? .hang(at: target) : nil
+    }
+    // ssh gives up on a silent address much earlier, but not on the lookup of a name.
+    return failure.isUnanswered && IPAddress(target.host) != nil ? .hang(at: target) : nil
+  }
+
   /// Returns the routes to try at the same time after all earlier ones have failed; empty if none
   /// is left.
   mutating func next() -> [SSHTargetWithOptions] {
     guard hasBegun else {
       hasBegun = true
-      return first()
+      guard let memory, let hung = memory.logins.first(of: untried, by: memory.clock) else {
+        return first()
+      }
+      failures = [.hang(at: hung)]
+      return []
     }
     let promising = untried.filter { target in !failures.contains { $0.rulesOut(target) } }
     if !promising.isEmpty { return take(promising, seconds: 4) }
     let failure = failure
     guard let target = failure.target else { return [] }
+    if failure.kind == .hung, let memory { memory.logins.note(target, by: memory.clock) }
     if failure.kind == .slow, !hasWaited {
       hasWaited = true
       let seconds = SSHCommand.loginSeconds

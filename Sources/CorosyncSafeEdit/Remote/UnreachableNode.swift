@@ -30,6 +30,12 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if a machine that may be the node has answered, although the login has failed.
   var showsLife = false
 
+  /// True if sshd accepts connections, and never answers.
+  var seemsToHang = false
+
+  /// True if the program there has reported that pmxcfs does not respond.
+  var isPmxcfsDead = false
+
   /// The targets that were tried, if ssh has connected to none of them; otherwise empty.
   var tried: [SSHTarget] = []
 
@@ -98,6 +104,7 @@ extension UnreachableNode {
     case (.machine, let target?) where failure.isOfAccount:
       let option = "\(label)=USER@\(target.hostAndPort)"
       remedy = "log in as a user with passwordless sudo: \(command: "--ssh \(option)")"
+    case (.hung, _): remedy = "check the console of \(escaped(label))"
     case (_, let target?) where failure.isOfSSH || failure.kind == .slow:
       remedy = "test the login: \(target.line("true"))"
     default: break
@@ -106,7 +113,8 @@ extension UnreachableNode {
       label: label, reason: reason, advice: advice?.description,
       isReached: failure.kind == .machine && target != nil && !failure.isOfAccount,
       refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed,
-      remedy: remedy, showsLife: failure.isSignOfLife,
+      remedy: remedy, showsLife: failure.isSignOfLife, seemsToHang: failure.kind == .hung,
+      isPmxcfsDead: failure.isPmxcfsDead,
       tried: failure.kind == .address && !failure.isOfSSH ? failure.tried : [])
   }
 

@@ -2,9 +2,9 @@ public import SystemPackage
 
 /// The file system of this machine, with a time limit for all calls below `/etc/pve`.
 ///
-/// If the daemon of a cluster file system hangs, a call never returns. So each call there runs on
-/// its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
-/// behind.
+/// If the daemon of a cluster file system hangs, a call never returns. So a child process probes
+/// the path first, and the call then runs on its own thread. If either takes too long, the call
+/// throws `Errno.timedOut`.
 public struct BoundedFileSystem: FileSystem {
   /// The way to deal with a file system that does not carry out a call at once.
   private enum Policy {
@@ -22,7 +22,7 @@ public struct BoundedFileSystem: FileSystem {
   public init() { self.init(LocalFileSystem()) }
 
   init(
-    _ base: any FileSystem, root: FilePath = Pmxcfs().root, looking: Duration = .seconds(5),
+    _ base: any FileSystem, root: FilePath = Pmxcfs().root, looking: Duration = PmxcfsProbe.limit,
     changing: Duration = .seconds(60)
   ) {
     self.base = base
@@ -39,10 +39,31 @@ public struct BoundedFileSystem: FileSystem {
     policy = .repeatWhileBusy(limit: limit, clock: clock)
   }
 
-  /// Makes a call as the policy says.
+  /// Makes a call with a path, unless the probe finds that it would hang.
   private func call<Value: Sendable>(
     _ name: String, _ path: FilePath, to destination: FilePath? = nil, changes: Bool = false,
     _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value
+  ) throws(FileSystemError) -> Value {
+    if case .giveUp(_, let looking, let changing) = policy,
+      PmxcfsProbe.hangs(at: path, isWrite: changes, within: changes ? changing : looking)
+    {
+      throw FileSystemError(call: name, path: path, destination: destination, errno: .timedOut)
+    }
+    return try perform(name, path, to: destination, changes: changes, body)
+  }
+
+  /// Makes a call with an open file, which needs no lookup and has to be closed in any case.
+  private func call<Value: Sendable>(
+    _ name: String, _ file: OpenFile, changes: Bool = false,
+    _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value
+  ) throws(FileSystemError) -> Value {
+    try perform(name, file.path, to: nil, changes: changes, body)
+  }
+
+  /// Makes a call as the policy says.
+  private func perform<Value: Sendable>(
+    _ name: String, _ path: FilePath, to destination: FilePath?, changes: Bool,
+    _ body: @escaping @Sendable () throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
     switch policy {
     case .giveUp(let root, let looking, let changing):
@@ -82,11 +103,11 @@ extension BoundedFileSystem {
   }
 
   public func close(_ file: OpenFile) {
-    _ = try? call("close", file.path, base.close(file))
+    _ = try? call("close", file, base.close(file))
   }
 
   public func status(of file: OpenFile) throws(FileSystemError) -> FileStatus {
-    try call("fstat", file.path, base.status(of: file))
+    try call("fstat", file, base.status(of: file))
   }
 
   public func status(at path: FilePath) throws(FileSystemError) -> FileStatus {
@@ -98,39 +119,39 @@ extension BoundedFileSystem {
   }
 
   public func read(from file: OpenFile, upTo count: Int) throws(FileSystemError) -> [UInt8] {
-    try call("read", file.path, base.read(from: file, upTo: count))
+    try call("read", file, base.read(from: file, upTo: count))
   }
 
   public func write(_ bytes: ArraySlice<UInt8>, to file: OpenFile) throws(FileSystemError) -> Int {
-    try call("write", file.path, changes: true, base.write(bytes, to: file))
+    try call("write", file, changes: true, base.write(bytes, to: file))
   }
 
   public func synchronize(_ file: OpenFile) throws(FileSystemError) {
-    try call("fsync", file.path, changes: true, base.synchronize(file))
+    try call("fsync", file, changes: true, base.synchronize(file))
   }
 
   public func setOwner(of file: OpenFile, user: UInt32, group: UInt32) throws(FileSystemError) {
-    try call("fchown", file.path, changes: true, base.setOwner(of: file, user: user, group: group))
+    try call("fchown", file, changes: true, base.setOwner(of: file, user: user, group: group))
   }
 
   public func setPermissions(of file: OpenFile, to permissions: UInt32) throws(FileSystemError) {
-    try call("fchmod", file.path, changes: true, base.setPermissions(of: file, to: permissions))
+    try call("fchmod", file, changes: true, base.setPermissions(of: file, to: permissions))
   }
 
   public func value(
     of attribute: ExtendedAttribute, in file: OpenFile
   ) throws(FileSystemError) -> [UInt8]? {
-    try call("fgetxattr", file.path, base.value(of: attribute, in: file))
+    try call("fgetxattr", file, base.value(of: attribute, in: file))
   }
 
   public func set(
     _ attribute: ExtendedAttribute, to value: [UInt8], in file: OpenFile
   ) throws(FileSystemError) {
-    try call("fsetxattr", file.path, changes: true, base.set(attribute, to: value, in: file))
+    try call("fsetxattr", file, changes: true, base.set(attribute, to: value, in: file))
   }
 
   public func remove(_ attribute: ExtendedAttribute, from file: OpenFile) throws(FileSystemError) {
-    try call("fremovexattr", file.path, changes: true, base.remove(attribute, from: file))
+    try call("fremovexattr", file, changes: true, base.remove(attribute, from: file))
   }
 
   public func rename(_ path: FilePath, to destination: FilePath) throws(FileSystemError) {
@@ -162,7 +183,7 @@ extension BoundedFileSystem {
   }
 
   public func tryLock(_ file: OpenFile, shared: Bool) throws(FileSystemError) -> Bool {
-    try call("flock", file.path, base.tryLock(file, shared: shared))
+    try call("flock", file, base.tryLock(file, shared: shared))
   }
 
   public func resetTimes(of path: FilePath) throws(FileSystemError) {

@@ -26,10 +26,10 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   public var description: String {
     if isOfDeadFileSystem {
       let reason = errno == .timedOut ? "hangs" : "is disconnected"
+      // A restart of pmxcfs can spread the hang, and only `doctor` knows if it would.
       return
         "\(quoted(path)) is not accessible, because its file system \(reason); on Proxmox VE, "
-        + "run: systemctl "
-        + "restart pve-cluster"
+        + "run: corosync-edit doctor"
     }
     // `realpath` is the first call for every file, so a missing file is reported here.
     if call == "realpath" {

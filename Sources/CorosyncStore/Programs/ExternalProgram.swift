@@ -60,7 +60,7 @@ package struct ExternalProgram: Sendable {
   /// The time limit in seconds.
   private let limit: Int
 
-  /// The size limit of the standard output, in bytes.
+  /// The size limit of the standard output, in bytes; memory is taken only as the output arrives.
   package var outputLimit = 1 << 20
 
   /// The environment variables that the program gets besides those of this process.
@@ -104,14 +104,35 @@ package struct ExternalProgram: Sendable {
   private func start(_ file: String, _ input: some InputProtocol) async throws -> Result {
     var added: [Environment.Key: String?] = [:]
     for (name, value) in variables { added[Environment.Key(stringLiteral: name)] = value }
+    // Subprocess would reserve the whole limit in advance if it collected the output.
     let result = try await Subprocess.run(
-      .path(FilePath(path(ofProgram: "timeout") ?? "/usr/bin/timeout")),
-      arguments: Arguments(["-k", "5", "\(limit)", file] + arguments),
+      .path(Self.timeout), arguments: Arguments(["-k", "5", "\(limit)", file] + arguments),
       environment: added.isEmpty ? .inherit : .inherit.updating(added), input: input,
-      output: .bytes(limit: outputLimit), error: .string(limit: 1 << 16))
+      output: .sequence, error: .string(limit: 1 << 16)
+    ) { execution in
+      try await collect(execution.standardOutput)
+    }
     return Result(
-      result.terminationStatus.code, output: result.standardOutput, errors: result.standardError)
+      result.terminationStatus.code, output: result.closureResult, errors: result.standardError)
   }
+
+  private func collect(_ output: SubprocessOutputSequence) async throws -> [UInt8] {
+    var bytes: [UInt8] = []
+    for try await part in output {
+      guard part.count <= outputLimit - bytes.count else { throw TooMuchOutput(limit: outputLimit) }
+      part.withUnsafeBytes { bytes.append(contentsOf: $0) }
+    }
+    return bytes
+  }
+
+  private struct TooMuchOutput: Error, CustomStringConvertible {
+    let limit: Int
+
+    var description: String { "its output exceeds \(limit) bytes" }
+  }
+
+  /// The path of timeout(1).
+  static var timeout: FilePath { FilePath(path(ofProgram: "timeout") ?? "/usr/bin/timeout") }
 
   /// Runs a program in which the user types, and which has no time limit for that reason.
   ///

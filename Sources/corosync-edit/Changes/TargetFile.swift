@@ -48,6 +48,10 @@ final class TargetFile: Sendable {
       live = try Invocation.machine.live(
         path: files.file, state: state, command: CurrentUser.command)
     } catch {
+      if case .call(let failure)? = error as any Error as? StoreError, failure.isOfDeadFileSystem {
+        let advice = change == nil ? nil : SafeEditor.adviceWhilePmxcfsHangs()
+        throw CommandError(.files, failure.description, hints: [advice].compactMap(\.self))
+      }
       guard files.file == nil else { throw error }
       if let separation = FinishedSeparation.here(state: state) {
         throw CommandError(.files, separation.message)

@@ -172,7 +172,7 @@ struct DiffSide {
       try document.requireSections(in: self.name)
       configuration = Configuration(document)
     } catch {
-      let isFolder = name != "-" && (try? LocalFileSystem().names(in: FilePath(name))) != nil
+      let isFolder = name != "-" && (try? BoundedFileSystem().names(in: FilePath(name))) != nil
       throw isFolder
         ? CommandError(.files, "\"\(name)\" is a directory; name the file in it") : error
     }

@@ -62,6 +62,14 @@ struct TwinMachine: MachineEnvironment {
 
   func awaitPmxcfs() -> Bool { hasPmxcfsJoined() }
 
+  var pmxcfsOfMembers = PmxcfsOfMembers()
+
+  func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
+    -> PmxcfsOfMembers
+  {
+    pmxcfsOfMembers
+  }
+
   func startAgent(
     of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
   ) throws -> PipedProcess {

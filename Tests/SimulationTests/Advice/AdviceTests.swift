@@ -32,6 +32,19 @@ import Testing
     if SimulatedRuns.wanted != nil { print("advice: \(arrivals) of \(seeds.count) runs arrive") }
   }
 
+  @Test(arguments: SimulatedRuns.starts)
+  func theOperatorArrivesBesideSickHosts(from start: UInt64) throws {
+    guard SimulatedRuns.includes(SickHosts.name) else { return }
+    let results = KnownResults()
+    let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40, few: 4))
+    let arrivals = try seeds.count {
+      try arrives(from: SickHosts(seed: $0), results, job: "'\(SickHosts.name)'")
+    }
+    if SimulatedRuns.wanted != nil {
+      print("\(SickHosts.name): \(arrivals) of \(seeds.count) runs arrive")
+    }
+  }
+
   private static let formerFailures: [UInt64] = [
     8_100_024,  // the removal of a node while another one is offline
     8_100_092,  // the shared file beside an edit of a local copy
@@ -114,7 +127,9 @@ import Testing
 
   /// Follows the advice, and records an issue unless it arrives.
   @discardableResult
-  private func arrives(from trouble: any Trouble, _ results: KnownResults) throws -> Bool {
+  private func arrives(from trouble: any Trouble, _ results: KnownResults, job: String = Self.name)
+    throws -> Bool
+  {
     do {
       let transcripts = try trouble.followAdvice(results: results)
       if SimulatedRuns.chosen != nil {
@@ -125,7 +140,7 @@ import Testing
       Issue.record(
         """
         \(failure.flaw.rawValue)
-          to run it again: COROSYNC_EDIT_SEED=\(trouble.seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+          to run it again: COROSYNC_EDIT_SEED=\(trouble.seed) COROSYNC_EDIT_JOB=\(job) make simulate
         \(trouble)
         \(failure.transcript.joined(separator: "\n"))
         """)

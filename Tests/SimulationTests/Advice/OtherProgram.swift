@@ -11,6 +11,8 @@ struct OtherProgram {
   init?(_ words: [String], on node: Int, in state: World.State) {
     let run =
       switch words.first {
+      case "systemctl" where words == ["systemctl", "restart", "pve-cluster"]:
+        Self.restartOfPmxcfs(on: node)
       case "systemctl": Self.systemctl(words, on: node)
       case "scp": Self.copy(words.filter { !$0.hasPrefix("-") }, from: node)
       case "cp": Self.copyOfSharedFile(words, on: state.nodes[node])
@@ -19,6 +21,10 @@ struct OtherProgram {
       }
     guard let run else { return nil }
     self.run = run
+  }
+
+  private static func restartOfPmxcfs(on node: Int) -> ((inout World.State) throws -> Void)? {
+    { try $0.restartPmxcfs(on: node) }
   }
 
   /// Starts, stops or enables simulated services.

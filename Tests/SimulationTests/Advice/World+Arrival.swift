@@ -42,6 +42,8 @@ extension World.State {
       return "does not have and run the cluster's file"
     }
     if own.hasJobRecord, living.count == file.votes.count { return "has an unfinished job" }
+    if isPmxcfsHung(node) { return "has a pmxcfs that hangs" }
+    if site?.machines[node].hasFullDisk == true { return "has a full disk" }
     if own.hasSeriesRecord { return "has an unfinished change" }
     if file.deviceVotes > 0, hasQuorum(node), !hasVotingDevice(node) {
       return "lacks the vote of the device"

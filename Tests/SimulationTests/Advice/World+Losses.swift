@@ -13,7 +13,8 @@ extension World.State {
     losses += witness.stoppedResources.sorted().map {
       .resource("service\($0 + 1)", on: Site.name(of: $0))
     }
-    return losses
+    let hung = nodes.indices.filter { isPmxcfsHung($0) && !before.isPmxcfsHung($0) }
+    return losses + hung.map { .pmxcfs(on: Site.name(of: $0)) }
   }
 
   /// Returns the members of the only quorate partition that were stopped, and run the same as before.

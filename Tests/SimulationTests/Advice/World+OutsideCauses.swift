@@ -56,7 +56,8 @@ extension World.State {
       return machines.contains { !$0.hasRoute(to: address) }
     // Only a machine that was not asked has a key, and the hint says to copy that first.
     case .lastKey: return true
-    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost: return false
+    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .loss:
+      return false
     }
   }
 
@@ -101,6 +102,17 @@ extension World.State {
       for node in clones { site.machines[node].cloneOf = nil }
       return !clones.isEmpty
     case .deviceHost: return exchange(&site.isDeviceHostDown, with: false)
+    case .fullDisk:
+      let full = suspects.filter { site.machines[$0].hasFullDisk }
+      for node in full {
+        site.machines[node].hasFullDisk = false
+        nodes[node].diskFault = nil
+      }
+      return !full.isEmpty
+    case .loss:
+      let lossy = site.machines.indices.filter { site.machines[$0].losesMessages }
+      for node in lossy { site.machines[node].losesMessages = false }
+      return !lossy.isEmpty
     case .lastKey:
       return nodes.allSatisfy { node in
         isDead(node.number) || allegiance(of: node.number) == .stranger

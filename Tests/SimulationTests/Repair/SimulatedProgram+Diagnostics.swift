@@ -42,6 +42,12 @@ extension World.State {
       proxmox: own.pmxcfs.map {
         PmxcfsState(isMounted: true, localProcess: nil, file: Data($0.content))
       })
+    if isPmxcfsHung(node) {
+      diagnostics.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
+    }
+    if site?.machines[node].hasFullDisk == true {
+      diagnostics.folderFaults = [.init(path: "/var/lib/corosync", kind: .full)]
+    }
     guard own.corosync.isRunning, let loaded = own.corosync.loaded, let site else {
       return diagnostics
     }
@@ -62,6 +68,7 @@ extension World.State {
       }
     }
     diagnostics.watch = LinkMeasurement(paths: paths)
+    if retransmitsMessages(node) { diagnostics.watch?.retransmits = 50 }
     diagnostics.decryptionErrors = errors
     return diagnostics
   }

@@ -68,6 +68,12 @@ struct Site {
     /// False if corosync-qdevice has lost the certificates with which the cluster began.
     var hasCertificates = true
 
+    var hasFullDisk = false
+    var isPmxcfsHung = false
+
+    /// True if its switch port drops bursts, so that large messages never arrive.
+    var losesMessages = false
+
     /// True if an interface that is up leads to the network of an address, whose prefix has 24 bits.
     func hasRoute(to address: IPAddress) -> Bool {
       let routed = nics.filter { $0.isUp && $0.hasRoute }.flatMap(\.addresses)

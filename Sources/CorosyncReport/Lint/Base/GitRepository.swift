@@ -12,6 +12,9 @@ struct GitRepository: Sendable, Hashable {
 
   /// Finds the repository of a file; `path` is absolute and has no symbolic links.
   init(around path: FilePath) throws(InputError) {
+    if PmxcfsProbe.hangs(at: path) {
+      throw InputError(FileSystemError(call: "lstat", path: path, errno: .timedOut).description)
+    }
     // git is asked last, because in a hook it takes any folder for the top one.
     var folder = path
     while folder.removeLastComponent() {
@@ -117,15 +120,11 @@ struct GitRepository: Sendable, Hashable {
   ) throws(InputError) -> ExternalProgram.Result {
     var git = ExternalProgram(
       "git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, input: input, limit: 60)
-    // The whole limit is allocated in advance, so it is raised only if the output needs that.
-    while true {
-      do {
-        return try git.run()
-      } catch .notRun where git.outputLimit < largestOutput {
-        git.outputLimit *= 16
-      } catch {
-        throw InputError("cannot run git: \(error)")
-      }
+    git.outputLimit = largestOutput
+    do {
+      return try git.run()
+    } catch {
+      throw InputError("cannot run git: \(error)")
     }
   }
 }

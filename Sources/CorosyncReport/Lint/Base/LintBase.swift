@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import Glibc
 import SystemPackage
 
@@ -11,7 +12,7 @@ enum LintBase: Sendable {
   /// Reads the argument of `--base`; throws if it does not suit the files found at `paths`.
   init(_ text: String, for files: [String], at paths: [String], settings: LintSettingsFinder) throws
   {
-    let isDirectory = access("\(text)/", F_OK) == 0
+    let isDirectory = !PmxcfsProbe.hangs(at: FilePath(text)) && access("\(text)/", F_OK) == 0
     if !isDirectory, let bytes = try InputReader.readIfPresent(text) {
       self = .file(try InputReader.withinLimit(bytes, of: text))
       guard files.count > 1 else { return }

@@ -35,7 +35,7 @@ extension KnownLogMessages {
       error: pmxcfs can't join its CPG group again, usually since corosync has not yet released its
         old connection
       do: wait a minute; if it persists run "systemctl restart pve-cluster" on this node: guests
-        keep running
+        keep running; if corosync logs "Retransmit List", end the packet loss first
     cpg_send_message failed | cpg_send_message retry | cpg_send_message retried
       warning: corosync was busy and did not accept a message: a membership was forming, or the
         network is slow
@@ -79,7 +79,8 @@ extension KnownLogMessages {
       error: this node's copy of /etc/pve is inconsistent with the others, and pmxcfs resynchronizes
         automatically
       do: nothing if "all data is up to date" follows; otherwise run "systemctl restart pve-cluster"
-        on this node: guests keep running
+        on this node: guests keep running; if corosync logs "Retransmit List", end the packet loss
+        first
     splite3_open_v2 failed | sqlite3_ | unable to set WAL mode | unable to set synchronous mode
     init database failed | delete_inode | begin transaction failed | commit transaction failed
     rollback transaction failed | select returned error | chmod failed | memdb_open failed

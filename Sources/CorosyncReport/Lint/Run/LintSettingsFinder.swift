@@ -120,8 +120,7 @@ final class LintSettingsFinder: Sendable {
   }
 
   private func isRepositoryTop(_ folder: String) -> Bool {
-    var status = stat()
-    return lstat("\(folder)/.git", &status) == 0
+    (try? BoundedFileSystem().status(at: FilePath("\(folder)/.git"))) != nil
   }
 
   /// A path from the root, without `.` and `..`.

@@ -23,9 +23,10 @@ struct AttemptLoop: UsesEditContext {
         }
 
       // 2. Plan. Most refusals happen here, before any other node is asked.
-      let draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
+      var draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
 
       // 3. Let every node check its part.
+      draft.warnings += try supervisor.checkMembers(for: draft)
       guard var plan = try nodes.check(draft) else {
         attempt.scope = .allMembers
         continue
@@ -52,6 +53,9 @@ struct AttemptLoop: UsesEditContext {
 /// The caller of an ``AttemptLoop``, which adds the question and the phases after the file.
 protocol PlanSupervisor {
   associatedtype Outcome
+
+  /// Throws if the members are in no state to begin new work; returns warnings.
+  func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String]
 
   /// Checks the phases that ``finish(_:after:)`` runs; returns an outcome if they are refused.
   mutating func check(_ plan: inout ChangePlan) -> Outcome?

@@ -45,6 +45,7 @@ struct UnattendedChange: UsesEditContext {
 
 /// Nobody is asked, and nothing follows the change of the file.
 extension UnattendedChange: PlanSupervisor {
+  func checkMembers(for plan: ChangePlan) -> [String] { [] }
   func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
   func showWithoutAsking(_ plan: ChangePlan) {}
   func ask(about plan: ChangePlan) -> FileOutcome? { nil }

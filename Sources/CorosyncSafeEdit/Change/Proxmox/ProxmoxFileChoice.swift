@@ -31,7 +31,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
     if let node = missing.first {
       // A node whose corosync has just died counts as a member for some more seconds. After these,
       // the checks of the change name it.
-      let hasLeft = node.isReached && hasLostMember(since: state)
+      let hasLeft = node.isReached && !node.isPmxcfsDead && hasLostMember(since: state)
       return hasLeft ? nil : Obstacle(reason: Objection(message: node.description))
     }
     let views = try wait.states(of: group)

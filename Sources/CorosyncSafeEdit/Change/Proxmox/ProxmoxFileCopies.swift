@@ -118,7 +118,7 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     guard let copy else {
       return ProxmoxCopyFault(
         node: node, reason: "\(name) is missing, and corosync can't start without it",
-        advice: "to recreate it, run on that node: systemctl restart pve-cluster", version: 0,
+        advice: "to recreate it: \(here: "corosync-edit doctor --fix")", version: 0,
         copy: nil)
     }
     let version = ProxmoxVersion(firstIn: copy)?.value ?? 0

@@ -14,6 +14,6 @@ enum PmxcfsNameCheck: MachineCheck {
     return .problem(
       .pmxcfsNameOutdated,
       "pmxcfs still runs as \"\(escaped(running))\", but the node is now \"\(escaped(name))\"",
-      commands: ["systemctl restart pve-cluster"])
+      commands: ["systemctl restart pve-cluster"], cure: .startOfPmxcfs)
   }
 }

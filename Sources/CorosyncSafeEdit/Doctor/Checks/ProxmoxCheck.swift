@@ -25,32 +25,30 @@ enum ProxmoxCheck: MachineCheck {
         "p=$(cat /run/pve-cluster.pid); kill $p; tail --pid=$p -f /dev/null"
       }
     let restart: ShellCommand = "systemctl restart pve-cluster"
+    func problem(_ kind: Cause.Kind, starting commands: [ShellCommand]) -> CausesOrSkipped {
+      .problem(kind, absence.message, commands: commands, cure: .startOfPmxcfs)
+    }
     switch absence {
     case .dead:
       if let unusable { return .found(waiting(.pmxcfsDead, absence, for: unusable)) }
       let kill: ShellCommand =
         "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
-      return .problem(.pmxcfsDead, absence.message, commands: [isService ? restart : kill])
+      return problem(.pmxcfsDead, starting: [isService ? restart : kill])
     case .stopped:
       if let unusable { return .found([unusable]) }
-      return .problem(.pmxcfsStopped, absence.message, commands: [start])
+      return problem(.pmxcfsStopped, starting: [start])
     case .forcedLocal(let process):
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
-      return .problem(.pmxcfsLocal, absence.message, commands: [InitSystem.ending(process), start])
+      return problem(.pmxcfsLocal, starting: [InitSystem.ending(process), start])
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
       if proxmox.file != nil, machine.runsWithoutClusterName { return namelessCluster(machine) }
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
       return .found([standalone(machine, stop: stop, start: start)])
-    case .left where diagnostics.folderFaults.contains { $0.kind == .full }:
-      return .problem(
-        .pmxcfsNotJoined, absence.message,
-        advice: "free disk space first, or pmxcfs won't start again")
     case .notJoined, .left:
       if let unusable { return .found(waiting(.pmxcfsNotJoined, absence, for: unusable)) }
-      return .problem(
-        .pmxcfsNotJoined, absence.message, commands: isService ? [restart] : [stop, start])
+      return problem(.pmxcfsNotJoined, starting: isService ? [restart] : [stop, start])
     }
   }
 
@@ -96,12 +94,13 @@ enum ProxmoxCheck: MachineCheck {
       cause.advice =
         "only if another node has the cluster's /etc/pve, join with a new database (\(effect) "
         + "\(backup)): \(command: line)"
+      cause.cure = .startOfPmxcfs
       return cause
     }
     return Cause(
       kind: cause.kind,
       message: "\(cause.message); it must join with a new database, and \(effect) \(backup)",
-      commands: commands)
+      commands: commands, cure: .startOfPmxcfs)
   }
 
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
@@ -136,7 +135,7 @@ enum ProxmoxCheck: MachineCheck {
     }
     return Cause(
       kind: .pmxcfsStopped, message: "\(problem), so pmxcfs can't start, and /etc/pve is empty",
-      advice: "\(advice), then run: \(machine.state.line(start))")
+      advice: "\(advice), then run: \(machine.state.line(start))", cure: .startOfPmxcfs)
   }
 
   /// Returns the cause if the host name is not the node name, by which Proxmox VE finds a node.
@@ -168,7 +167,7 @@ enum ProxmoxCheck: MachineCheck {
       return Cause(
         kind: .managementAddressMissing,
         message: "the host name resolves to \(address), which no interface has",
-        advice: "correct /etc/hosts, then run: \(restart)")
+        advice: "correct /etc/hosts, then run: \(restart)", cure: .startOfPmxcfs)
     }
     guard let address = proxmox.address.flatMap({ IPAddress($0) }), isMissing(address) else {
       return nil
@@ -176,7 +175,7 @@ enum ProxmoxCheck: MachineCheck {
     return Cause(
       kind: .managementAddressMissing,
       message: "/etc/pve/.members has the address \(address), which no interface has",
-      commands: ["systemctl restart pve-cluster"])
+      commands: ["systemctl restart pve-cluster"], cure: .startOfPmxcfs)
   }
 }
 

@@ -5,11 +5,14 @@ enum WritableFolderCheck: MachineCheck {
   static let subject = "disk"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    // The machine has looked at the folders that its own file names.
-    guard let diagnostics = machine.diagnostics, machine.steps.replacedFile == nil else {
-      return .skipped
+    guard var faults = machine.diagnostics?.folderFaults else { return .skipped }
+    if machine.steps.replacedFile != nil {
+      // The machine has looked at the folders of its own file, and the new one may name others.
+      // A full disk would make the repair fail in any case.
+      faults.removeAll { $0.kind != .full }
+      if faults.isEmpty { return .skipped }
     }
-    let causes: [Cause] = diagnostics.folderFaults.map { fault in
+    let causes: [Cause] = faults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {
       case .missing:

@@ -7,7 +7,7 @@ enum CureAdvisor {
   /// There are none for work by hand, nor for work that has a planner of its own.
   static func steps(for cure: Cure) -> [AdvisedStep] {
     switch cure {
-    case .byHand, .wait, .returnOfAbsentNodes, .postponed: []
+    case .byHand, .startOfPmxcfs, .wait, .returnOfAbsentNodes, .postponed: []
     case .repair, .repairWithoutAbsentNodes, .move, .unloadedEdit: []
     case .byHandOr(let alternative): steps(for: alternative)
 

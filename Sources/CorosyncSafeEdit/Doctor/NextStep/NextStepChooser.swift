@@ -3,7 +3,7 @@ import CorosyncConf
 /// Finds the first kind of work that has something to do, and that its planner accepts.
 ///
 /// An outside cause holds back a step that would be refused for it, fail on it, or need `--force`
-/// because of it. A dead node does not.
+/// because of it; see also ``CureOrder``. A dead node does not.
 struct NextStepChooser {
   /// The answer for one kind of work.
   enum Verdict {
@@ -36,12 +36,18 @@ struct NextStepChooser {
       switch verdict() {
       case .noWork: continue
       case .heldBack(let objections): obstacles += objections
+      case .accepted(let action, _) where mustWait(action): continue
       case .accepted(let action, let solved):
         let leavesFaults = faults.contains { !solved.contains($0.cause) }
         return NextStep(action: action.seen(from: desk), solved: solved, leavesFaults: leavesFaults)
       }
     }
     return NextStep(action: .byHand(obstacles: obstacles), lastResort: lastResort)
+  }
+
+  /// A choice waits as a whole, because one that a fault narrows would not be the user's.
+  private func mustWait(_ action: NextStep.Action) -> Bool {
+    NextStep(action: action).steps.map(\.work).contains(where: CureOrder(diagnosis).holdsBack)
   }
 
   private var order: [() -> Verdict] {
@@ -130,6 +136,7 @@ struct NextStepChooser {
 
   /// Returns a step with the options that it needs; nil if the state of the cluster rules it out.
   func accepted(_ step: AdvisedStep, for fault: Diagnosis.Finding) -> AdvisedStep? {
+    if CureOrder(diagnosis).holdsBack(step.work) { return nil }
     let isLinkBroken = !causes { $0.link == fault.cause.link && $0.kind == .noRoute }.isEmpty
     if step.work == .move, isLinkBroken { return nil }
     if step.work <= .standalone { return step }

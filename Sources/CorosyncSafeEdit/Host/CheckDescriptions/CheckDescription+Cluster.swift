@@ -14,7 +14,8 @@ extension CheckDescription {
       """
       Every node that remains in the nodelist must be a member. If a node rejoins with an old \
       file, its corosync exits on seeing the new version. Copy the new file to that node before \
-      corosync starts there. \(ConfigVersionExit.risk).
+      corosync starts there. \(ConfigVersionExit.risk). On Proxmox VE, the check also fails if a \
+      member or its pmxcfs hangs, or if that pmxcfs has left the cluster.
       """),
     CheckDescription(
       "version",

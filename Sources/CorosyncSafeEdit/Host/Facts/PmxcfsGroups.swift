@@ -24,6 +24,9 @@ struct PmxcfsGroups {
     }
   }
 
+  /// The nodes whose pmxcfs is in the group that gets the files.
+  var synchronized: Set<NodeID> { ofFiles }
+
   /// The nodes whose pmxcfs is connected to corosync, but gets no files.
   var unsynchronized: Set<NodeID> { ofStatus.subtracting(ofFiles) }
 
@@ -39,7 +42,8 @@ struct PmxcfsGroups {
     return suspects
   }
 
-  private static func here() throws(Objection) -> PmxcfsGroups {
+  /// Asks the corosync of this machine.
+  static func here() throws(Objection) -> PmxcfsGroups {
     let result: ExternalProgram.Result
     do {
       result = try ExternalProgram("corosync-cpgtool", []).run()

@@ -53,6 +53,10 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     let isMounted = backend?.distributes ?? false
     var state = PmxcfsState(
       isMounted: isMounted, localProcess: isMounted ? processStartedAlone() : nil, file: nil)
+    if isMounted, isDeadHere {
+      state.isDead = true
+      return state
+    }
     // The file is only read if a request for its status succeeds.
     do throws(FileSystemError) {
       let status = try files.status(at: "/etc/pve/corosync.conf")
@@ -73,6 +77,17 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       }
     }
     return state
+  }
+
+  /// True if this machine has a pmxcfs that hangs, or has ended and left its mount behind.
+  static var isDeadHere: Bool {
+    if PmxcfsProbe.hangsAnywhere() { return true }
+    do {
+      _ = try BoundedFileSystem().status(at: Pmxcfs().sharedFile)
+      return false
+    } catch {
+      return error.isOfDeadFileSystem
+    }
   }
 
   /// Sets ``failsToJoin``, after waiting for pmxcfs; `isQuorate` asks this node's corosync.

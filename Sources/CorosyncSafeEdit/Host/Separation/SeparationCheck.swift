@@ -18,7 +18,8 @@ extension SeparationFacts {
   /// `isWritable` is true if the cluster can still change the node's `/etc/pve`.
   func objections(leaving others: [String], isWritable: Bool) -> [Objection] {
     if let absence = pmxcfs?.absence, [.dead, .stopped].contains(absence) {
-      return [Objection(message: absence.message, advice: "run: systemctl restart pve-cluster")]
+      let advice = "to find out if it can be restarted now: \(here: "corosync-edit doctor")"
+      return [Objection(message: absence.message, advice: advice)]
     }
     var objections = readFailures.map { failure in
       Objection(WorkloadsUnknownHazard.hazard(readFailure: failure))

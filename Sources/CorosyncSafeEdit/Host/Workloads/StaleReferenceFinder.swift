@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncStore
 
 /// Finds what else has the old name or address of a node, in the files of this machine.
 ///
@@ -113,7 +114,9 @@ package struct StaleReferenceFinder {
         "/etc/iptables/rules.v4", "/etc/iptables/rules.v6", "/etc/ufw/user.rules",
         "/etc/ufw/user6.rules",
       ]
-    let ceph = files.exists("/etc/pve/ceph.conf") ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
+    // On Proxmox VE the usual path is a link into /etc/pve, which would bypass the time limit.
+    let isShared = files.exists("/etc/pve/ceph.conf") || PmxcfsProbe.hangs(at: Pmxcfs().root)
+    let ceph = isShared ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
     return [
       Place(subject: "the hosts file of each node", path: Self.hostsFile),
       Place(subject: "the HA rules", path: "/etc/pve/ha/rules.cfg"),

@@ -149,6 +149,16 @@ final class JobContext {
       check.run(loading: reloaded.map { check.configuration(Array($0)) }, over: live))
   }
 
+  /// Throws if the pmxcfs of one of the ``members`` hangs or has left the cluster; returns warnings.
+  func checkPmxcfs() throws(StepFailure) -> [String] {
+    // A job that needs a running Proxmox VE cluster has refused by now if there is none.
+    guard !members.isEmpty, let live = try? runner.live(), live.store.backend.distributes else {
+      return []
+    }
+    let check = live.editor(runner.options).context.pmxcfsMemberCheck
+    return try refusing(check.run(keeping: Set(members.map { NodeID(rawValue: $0.id) })))
+  }
+
   private func nameLookupCheck() throws(StepFailure) -> NameLookupCheck {
     NameLookupCheck(
       localNode: try editor().localNode, reach: runner.reach, forced: runner.options.forced)

@@ -18,6 +18,9 @@ public struct JobRunner: Sendable {
   /// The path of the file; nil for the one that the running corosync uses.
   let path: String?
 
+  /// True if the jobs are phases of a change, which has checked the members' pmxcfs before it began.
+  var isPartOfChange = false
+
   /// The command and the user, for the journal.
   private let origin: EditRequest
 
@@ -112,6 +115,7 @@ public struct JobRunner: Sendable {
       }
       var plan = try job.plan(context)
       if plan.whyUnchanged == nil, !plan.isPastReturn {
+        if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
       }
       return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)

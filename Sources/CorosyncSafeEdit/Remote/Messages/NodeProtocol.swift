@@ -39,4 +39,7 @@ struct NodeGreeting: Codable, Hashable, Sendable {
 
   /// Nil if the program there is too old to send it.
   var hostName: String? = CorosyncStore.hostName()
+
+  /// True if the node's pmxcfs does not respond; nil means false.
+  var isPmxcfsDead: Bool?
 }

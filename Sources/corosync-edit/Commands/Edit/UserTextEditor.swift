@@ -47,7 +47,7 @@ struct UserTextEditor: TextEditor {
     else { return false }
     // On Debian, "editor" and "vi" are links to the user's choice, such as vim.basic.
     let file = program.contains("/") ? program : path(ofProgram: program)
-    let target = file.flatMap { try? LocalFileSystem().resolve(FilePath($0)) }?.stem
+    let target = file.flatMap { try? BoundedFileSystem().resolve(FilePath($0)) }?.stem
     if target == "busybox" { return false }
     return [FilePath(program).stem, target].contains { $0.map(Self.takingLine.contains) ?? false }
   }

@@ -4,6 +4,7 @@ import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
+import SystemPackage
 
 struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
@@ -119,7 +120,7 @@ struct LintCommand: CommandWithConsole {
   /// The file to check if none is named; throws on a machine that has none.
   private func liveFile() throws -> String {
     let path = LocalDaemonProcess.file()
-    if access(path, F_OK) != 0, errno == ENOENT { try input.requireFile() }
+    if BoundedFileSystem().isMissing(FilePath(path)) { try input.requireFile() }
     if format == .text { console.note("checking \(escaped(path))") }
     return path
   }

@@ -72,6 +72,7 @@ struct NodeAddCommand: ChangingCommand {
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(addition)]))
     }
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
+      try target.requireWorkingPmxcfs(by: change.nodes.reach(for: console), change.overridden)
       throw proxmox.refusalToAdd(addition)
     }
     let steps = ManualNodeSteps(target)

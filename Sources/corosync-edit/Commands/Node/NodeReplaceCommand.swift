@@ -40,6 +40,7 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
       .mapValues { try HostNameLookup.address(of: $0) }
     try refuseToReaddressMember(steps.configuration.node(steps.id(of: node)), to: places, target)
     if let proxmox = ProxmoxNodeAdvice(target) {
+      try target.requireWorkingPmxcfs(by: job.ssh.reach(for: console), job.overridden)
       throw proxmox.refusalToReplace(name, addresses: places)
     }
     var reporter = try JobReporter(job, target)

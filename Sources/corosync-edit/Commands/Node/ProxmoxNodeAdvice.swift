@@ -99,3 +99,11 @@ struct ProxmoxNodeAdvice {
       hints: steps.prefix(1) + steps.dropFirst().map { "then \($0)" })
   }
 }
+
+extension TargetFile {
+  /// Ends the command if pvecm, which it is about to advise, would hang in `/etc/pve`.
+  func requireWorkingPmxcfs(by reach: NodeReach?, _ overridden: ForceOptions) throws {
+    let editor = editor(EditOptions(reach: reach, forced: overridden.force, isDryRun: true))
+    try console.showingObjections(of: editor.requireWorkingPmxcfs())
+  }
+}

@@ -35,6 +35,7 @@ public struct AdviceFollower {
   /// The ways in which advice can be wrong.
   public enum Flaw: String, Sendable {
     case refused = "an advised command is refused"
+    case defeated = "an advised command fails on a fault that was named before"
     case circle = "a state comes back after its advice was followed"
     case unexplained = "a fault remains without a command or a cause"
     case unannouncedLoss = "something is lost without a warning"
@@ -198,6 +199,7 @@ public struct AdviceFollower {
       try read(reply)
       let isRefused = try reply.isRefusal && cluster.state() == before
       if reply.status == 64 || isRefused && !advice.isOutdated { throw failure(.refused) }
+      if advice.namesFullDisk, reply.output.contains("ENOSPC") { throw failure(.defeated) }
       try requireWarnings(ofLossesIn: reply, after: advice)
       if reply.status != 0 { break }
     }
@@ -263,6 +265,8 @@ extension AdviceFollower.Reply {
     }
     return command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
   }
+
+  fileprivate var namesFullDisk: Bool { output.contains("no space is left") }
 
   /// True for the exit codes of a command that has not begun its work.
   var isRefusal: Bool { !command.isInquiry && [1, 2, 3].contains(status) }

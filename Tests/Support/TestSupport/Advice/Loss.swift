@@ -8,12 +8,16 @@ public enum Loss: Hashable, Sendable, CustomStringConvertible {
   /// A node reaches only some members, so that they form one membership after another.
   case stall(by: String)
 
+  /// `/etc/pve` hangs on a node on which it had worked.
+  case pmxcfs(on: String)
+
   public var description: String {
     switch self {
     case .member(let node): "\(node) was taken out of the quorate partition"
     case .quorum(let nodes): "\(nodes) lost quorum"
     case .resource(let name, let node): "\(name) was stopped on \(node)"
     case .stall(let node): "\(node) reaches only some members, and stalls them"
+    case .pmxcfs(let node): "/etc/pve hangs on \(node) too"
     }
   }
 }
@@ -46,7 +50,7 @@ public struct Warnings {
     case .quorum: clauses.contains { $0.contains(/loses? quorum|quorum is lost|no quorum while/) }
     case .resource(let name, let node):
       clauses(naming: node).contains { $0.contains(name) && $0.contains("stop") }
-    case .stall: false
+    case .stall, .pmxcfs: false
     }
   }
 

@@ -12,7 +12,10 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
 
     /// Nothing answers at the addresses of a machine.
     case silence
-    case hostName, deviceHost
+    case hostName, deviceHost, fullDisk
+
+    /// Messages of corosync have to be sent again.
+    case loss
 
     /// No machine has a key file any more.
     case lastKey
@@ -48,6 +51,7 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     ("are lost on link", .path), ("receives nothing", .path), ("nothing that ", .path),
     (" is split, ", .path), ("no node can reach", .path), ("reaches some members", .path),
     ("no response from", .silence), ("ssh failed", .ssh), ("corosync-keygen", .lastKey),
+    ("no space is left", .fullDisk), ("messages are being lost", .loss),
   ]
 
   /// Returns the causes in the errors and warnings of an output, and the nodes that were not checked.

@@ -1,0 +1,100 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// Refuses a new change on Proxmox VE if the pmxcfs of a member hangs, or has left the cluster.
+///
+/// That member would not get the file, and the write could hang. Only work that has not begun is
+/// checked: a rollback, a recovery or a repair must go on whatever pmxcfs does.
+struct PmxcfsMemberCheck: ReadsLocalNode {
+  let localNode: LocalNode
+
+  /// Nil if the other members can't be asked.
+  let reach: NodeReach?
+  let forced: Set<String>
+
+  private static let name = Preflight.Check.members.rawValue
+
+  /// Throws the objections to a change after which these nodes remain; returns warnings.
+  func run(keeping staying: Set<NodeID>) throws(SafeEditError) -> [String] {
+    guard store.backend.distributes, let machine = localNode.setup.machine,
+      let state = try clusterState()
+    else { return [] }
+    let local = state.localNode
+    let members = try liveConfiguration()
+      .nodes(in: state.joinedIDs.intersection(staying).union([local]))
+    let found = machine.pmxcfs(ofMembers: members, from: local, by: reach)
+    var working = members.filter { found.fault(of: $0) == nil }
+    working.prefer { $0.id?.value == local }
+
+    let objections = members.compactMap { member in
+      found.fault(of: member).map { fault in
+        Self.objection(
+          to: fault, on: member, worksHere: found.faults[local] == nil, working: working.first)
+      }
+    }
+    guard objections.allSatisfy({ $0.isOverridden(by: forced) }) else {
+      throw .objected(objections)
+    }
+    let unchecked = found.failure.map { "could not check if each pmxcfs is in the cluster: \($0)" }
+    return objections.map(\.description) + [unchecked].compactMap(\.self)
+  }
+
+  private static func objection(
+    to fault: PmxcfsOfMembers.Fault, on member: Node, worksHere: Bool, working: Node?
+  ) -> Objection {
+    // Only `doctor` knows if a restart of pmxcfs is safe: see `CureOrder`.
+    var advice = "to find the cause: \(here: "corosync-edit doctor")"
+    let message: String
+    switch fault {
+    case .dead: message = PmxcfsState.Absence.dead.message
+    case .left: message = PmxcfsState.Absence.left.message
+    case .machineHangs(let node):
+      message = node.failure
+      advice = node.solution
+    }
+    if !worksHere, let working { advice = "\(wayOut(on: working)); \(advice)" }
+    var objection = Objection(
+      node: member.label, id: name, message: message, advice: advice, isForcible: worksHere)
+    if worksHere, let working {
+      objection.risk =
+        "pmxcfs works on \(escaped(working.label)), but \(escaped(member.label)) may not get the "
+        + "change, which then can't be verified"
+    }
+    return objection
+  }
+
+  fileprivate static func wayOut(on node: Node) -> String {
+    "if the change can't wait, make it with --force \(name) on a node whose pmxcfs works, such as "
+      + escaped(node.label)
+  }
+}
+
+extension PmxcfsOfMembers {
+  fileprivate func fault(of node: Node) -> Fault? { node.id.flatMap { faults[$0.value] } }
+}
+
+extension EditContext {
+  var pmxcfsMemberCheck: PmxcfsMemberCheck {
+    PmxcfsMemberCheck(localNode: localNode, reach: options.reach, forced: perChange.forcedByCaller)
+  }
+}
+
+extension SafeEditor {
+  /// Throws if the pmxcfs of a member hangs or has left the cluster, which would defeat pvecm too.
+  package func requireWorkingPmxcfs() throws(SafeEditError) {
+    _ = try context.pmxcfsMemberCheck.run(keeping: liveConfiguration().nodeIDs)
+  }
+
+  /// Returns where a change can be made while this node's `/etc/pve` hangs; nil if that is unknown.
+  ///
+  /// This asks only corosync, because the host keys of the other nodes are in `/etc/pve`.
+  package static func adviceWhilePmxcfsHangs() -> String? {
+    let machine = MachineState.here()
+    guard let file = machine.configuration, let own = machine.cluster?.node,
+      let groups = try? PmxcfsGroups.here()
+    else { return nil }
+    let others = groups.synchronized.subtracting([NodeID(rawValue: own)])
+    return file.nodes(in: others).first.map(PmxcfsMemberCheck.wayOut)
+  }
+}
