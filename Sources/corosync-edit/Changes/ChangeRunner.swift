@@ -183,8 +183,8 @@ struct ChangeRunner {
     }
   }
 
-  private func text(_ edit: PreparedEdit, _ source: String) -> PreparedChangeText {
-    PreparedChangeText(
+  private func text(_ edit: PreparedEdit, _ source: String) -> RefusalText {
+    RefusalText(
       edit: edit, path: source, isOwnText: source != target.path, corrections: corrections)
   }
 

@@ -116,7 +116,7 @@ struct ReloadCommand: CommandWithOutputOptions {
   private func objections(
     to edit: PreparedEdit, _ editor: SafeEditor, _ target: TargetFile
   ) -> [String] {
-    let text = PreparedChangeText(edit: edit, path: target.path)
+    let text = RefusalText(edit: edit, path: target.path)
     let isAboutFile = !edit.objections.findings.isEmpty || !edit.objections.hazards.isEmpty
     let edits = isAboutFile ? unloadedEdits(editor) : []
     let isApplicable = edits.contains { if case .applicable = $0.verdict { true } else { false } }

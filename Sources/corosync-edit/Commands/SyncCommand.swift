@@ -52,6 +52,11 @@ struct SyncCommand: ChangingCommand {
     if isForStart { try editor.leaveToOthers() }
     var runner = ChangeRunner(target, change)
     runner.unifiesFiles = true
+    if withKey, target.cluster == nil {
+      runner.additions.changes = [
+        "copy the authkey from \(escaped(from)), if this machine lacks it"
+      ]
+    }
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.additions.notes = [PacemakerFacts.announcement(for: "this machine")] }
     if target.cluster == nil {

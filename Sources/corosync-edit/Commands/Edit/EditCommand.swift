@@ -66,7 +66,7 @@ struct EditCommand: ChangingCommand {
   /// Returns the line of the copy that has the first objection; nil if none names a line.
   private func firstLine(with error: SafeEditError, in copy: WorkingCopy) -> Int? {
     guard case .refused(let edit) = error else { return nil }
-    return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true)
+    return RefusalText(edit: edit, path: copy.path.string, isOwnText: true)
       .lineOfFirstObjection
   }
 

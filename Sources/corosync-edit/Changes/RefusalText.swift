@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// The objections to a change as lines for the user.
-struct PreparedChangeText {
+struct RefusalText {
   let edit: PreparedEdit
 
   /// The file whose lines are named: the changed one, or the one that the user wrote.
@@ -82,7 +82,7 @@ extension SafeEditError {
     if nodes.count == reasons.count, let login = RefusedLoginText(nodes) { return login.lines }
     let details =
       switch self {
-      case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
+      case .refused(let edit): RefusalText(edit: edit, path: path).objections
       case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
       default: self.details
       }
