@@ -42,7 +42,14 @@ struct NextStepChooser {
         return NextStep(action: action.seen(from: desk), solved: solved, leavesFaults: leavesFaults)
       }
     }
-    return NextStep(action: .byHand(obstacles: obstacles), lastResort: lastResort)
+    let action = NextStep.Action.byHand(obstacles: obstacles.map(withoutHintToRepair))
+    return NextStep(action: action, lastResort: lastResort)
+  }
+
+  /// A refused move may point to a repair, which is not advised unless it is the next step.
+  private func withoutHintToRepair(_ obstacle: Objection) -> Objection {
+    guard obstacle.advice.contains(Cause.repair.description) else { return obstacle }
+    return Objection(node: obstacle.node, id: obstacle.id, message: obstacle.message)
   }
 
   /// A choice waits as a whole, because one that a fault narrows would not be the user's.
