@@ -132,6 +132,16 @@ import Testing
     for row in Self.rows { try check(row, on: lab, among: Self.nodes) }
   }
 
+  @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func aRepeatedSetupAnnouncesNoReload() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--qnetd"])
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit qdevice setup qnetd --yes; systemctl stop corosync-qdevice")
+    let plan = try lab.planOfDryRun("corosync-edit qdevice setup qnetd").joined(separator: "\n")
+    #expect(plan.contains("corosync-qdevice starts"), "\(plan)")
+    #expect(!plan.contains("reloads") && !plan.contains("no setting changes"), "\(plan)")
+  }
+
   @Test(.needsLab) func aValueThatNeedsARestartIsNoRestart() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

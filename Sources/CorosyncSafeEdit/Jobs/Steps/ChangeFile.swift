@@ -15,7 +15,10 @@ struct ChangeFile: JobStep {
   /// True if the members undo the last change unless ``ConfirmChangeStep`` follows in time.
   var isGuarded = false
 
-  var reloadedContents: [Data] { Array(contents.dropFirst()) }
+  /// A job that is repeated has the same content before and after, which is not reloaded.
+  var reloadedContents: [Data] {
+    zip(contents, contents.dropFirst()).compactMap { old, new in old == new ? nil : new }
+  }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let (live, _) = try context.cluster()

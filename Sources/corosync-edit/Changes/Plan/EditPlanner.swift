@@ -50,6 +50,8 @@ struct EditPlanner {
   /// Returns the plan of a job, with that of its change of the file if it has one.
   func plan(ofJob job: ShownPlan, changing edit: PreparedEdit?) -> ShownPlan {
     var plan = edit.map { changeOfFile($0).adding(job) } ?? job
+    // "no setting changes" would read as if the job did nothing.
+    if let edit, edit.isUnchanged { plan.changes = job.changes }
     plan.heading = job.heading
     return plan.adding(additions).withNoteOnWorkloads
   }
