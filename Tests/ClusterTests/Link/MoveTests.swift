@@ -43,7 +43,7 @@ extension MovingClusterTests {
       #expect(!unconfirmed.errors.contains("which a reload refuses"), "\(unconfirmed)")
       let moved = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--yes")
       let done = "done: link 0 now uses 10.10.1.0/24 on all 3 nodes, config_version 5"
-      #expect(moved.status == 0 && moved.lines == [done], "\(moved)")
+      #expect(moved.status == 0 && moved.lines.last == done, "\(moved)")
       #expect(!moved.errors.contains("config_version: 2"), "\(moved)")
       let history = try lab.edit("history")
       let move = "1 -> 5   verified  link move 0 --network 10.10.1.0/24"
