@@ -25,12 +25,19 @@ struct LinkMigration {
   /// The links that only the new configuration has.
   private let coming: [LinkNumber]
 
-  /// The link that exists only during the change; nil if another link carries the traffic.
-  private let spare: LinkNumber?
+  /// A link that exists only during the change.
+  private struct TemporaryLink {
+    let number: LinkNumber
+    let addresses: [NodeID: String]
+  }
 
-  /// A temporary link with old addresses, which the last step removes; nil if none is needed or
-  /// no number is free.
-  private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
+  /// The temporary link that carries the traffic while the others are replaced; nil if another
+  /// link does.
+  private var spare: TemporaryLink?
+
+  /// The temporary link that keeps old addresses until the last step; nil if none is needed or no
+  /// number is free.
+  private var fallback: TemporaryLink?
 
   /// True if some of the ``nodes`` are not members.
   private let hasOfflineNodes: Bool
@@ -41,39 +48,96 @@ struct LinkMigration {
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
     self.new = new
+
     disputed = subject.disputedNodes
     nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
       .subtracting(subject.disputedNodes)
     if nodes.isEmpty { throw .noCommonNode }
     let members = subject.cluster?.joinedIDs ?? nodes
     hasOfflineNodes = !nodes.isSubset(of: members)
+
     let common = subject.keptLinks
     replaced = common.filter { subject.replaces($0) }
     leaving = old.links.filter { !common.contains($0) }
     coming = new.links.filter { !common.contains($0) }
-    let hasCarrier = common.count > replaced.count || !leaving.isEmpty || !coming.isEmpty
-    spare = hasCarrier ? nil : try Self.spareLink(old, new)
-    guard replaced.count == old.links.count else { return }
-    // A member that is alone needs no link, and may have lost its old address.
-    if hasOfflineNodes, members.count == 1 { return }
-    let paths = (subject.cluster?.links ?? []).filter { members.contains($0.peer) }
-    let dead = Set(paths.filter { !$0.isConnected }.map(\.number))
-    guard let source = replaced.first(where: { !dead.contains($0) }) else { return }
-    let former = addresses(of: source, in: old)
-    let future = addresses(of: source, in: new)
-    if members.allSatisfy({ former[$0] == future[$0] }) { return }
-    fallback = (try? Self.spareLink(old, new, besides: spare)).map { ($0, former) }
+
+    switch carrier {
+    case .unchangedLink, .leavingLink, .newLink: break
+    case .missing:
+      guard let number = freeLinkNumber() else { throw .noSpareLink }
+      spare = TemporaryLink(
+        number: number, addresses: addresses(of: replaced.first ?? .lowest, in: new))
+    }
+
+    switch rollbackPath(for: members, in: subject.cluster) {
+    case .oldLinkRemains, .notNeeded, .noWorkingLink: break
+    case .copy(let source):
+      // Without a free number, the change is made without this safeguard.
+      guard let number = freeLinkNumber(besides: spare?.number) else { break }
+      fallback = TemporaryLink(number: number, addresses: addresses(of: source, in: old))
+    }
   }
 
-  private static func spareLink(
-    _ old: Configuration, _ new: Configuration, besides taken: LinkNumber? = nil
-  ) throws(MigrationError) -> LinkNumber {
+}
+
+// MARK: The need for temporary links
+
+extension LinkMigration {
+  /// The kind of link that carries the traffic while the ``replaced`` links are down.
+  private enum Carrier {
+    case unchangedLink
+    case leavingLink
+    case newLink
+    /// Neither file has such a link, so a spare link is needed.
+    case missing
+  }
+
+  private var carrier: Carrier {
+    let hasUnchangedLink = old.links.contains { !replaced.contains($0) && !leaving.contains($0) }
+    if hasUnchangedLink { return .unchangedLink }
+    if !leaving.isEmpty { return .leavingLink }
+    if !coming.isEmpty { return .newLink }
+    return .missing
+  }
+
+  /// The way in which the members reach each other for a rollback if the new network fails.
+  private enum RollbackPath {
+    /// A link of the old file is not replaced, and so exists until the last step.
+    case oldLinkRemains
+    /// A member is alone, or the members keep their addresses.
+    case notNeeded
+    /// Every old link is already down between some members.
+    case noWorkingLink
+    /// A temporary link has to keep the old addresses of this link.
+    case copy(of: LinkNumber)
+  }
+
+  private func rollbackPath(for members: Set<NodeID>, in cluster: ClusterState?) -> RollbackPath {
+    guard old.links.allSatisfy(replaced.contains) else { return .oldLinkRemains }
+
+    // A member that is alone needs no link, and may have lost its old address.
+    let isAlone = hasOfflineNodes && members.count == 1
+    if isAlone { return .notNeeded }
+
+    let pathsToMembers = (cluster?.links ?? []).filter { members.contains($0.peer) }
+    let downLinks = Set(pathsToMembers.filter { !$0.isConnected }.map(\.number))
+    guard let working = replaced.first(where: { !downLinks.contains($0) }) else {
+      return .noWorkingLink
+    }
+
+    let oldAddresses = addresses(of: working, in: old)
+    let newAddresses = addresses(of: working, in: new)
+    let keepsAddresses = members.allSatisfy { oldAddresses[$0] == newAddresses[$0] }
+    return keepsAddresses ? .notNeeded : .copy(of: working)
+  }
+
+  /// Returns the lowest link whose number and port neither file uses; nil if there is none.
+  private func freeLinkNumber(besides taken: LinkNumber? = nil) -> LinkNumber? {
     let used = Set(old.links + new.links + old.interfaces.keys + new.interfaces.keys)
     let ports = Set(old.links.map { old.port(of: $0) } + new.links.map { new.port(of: $0) })
-    for link in LinkNumber.all {
-      if link != taken, !used.contains(link), !ports.contains(old.port(of: link)) { return link }
+    return LinkNumber.all.first { link in
+      link != taken && !used.contains(link) && !ports.contains(old.port(of: link))
     }
-    throw .noSpareLink
   }
 }
 
@@ -86,8 +150,8 @@ extension LinkMigration {
     // While one of the disputed nodes is listed, some member refuses the file.
     try remove(old.nodes(in: disputed), &list)
     for node in old.nodes(notIn: nodes.union(disputed)) { try remove([node], &list) }
-    try add(&list)
-    try replace(&list)
+    try addLinks(&list)
+    try replaceLinks(&list)
     try finish(&list)
     return list.steps
   }
@@ -105,7 +169,7 @@ extension LinkMigration {
   /// Adds the steps that create the temporary links and the new links, if there are any.
   ///
   /// These links carry the traffic while others are replaced or removed.
-  private func add(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
+  private func addLinks(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     if !temporary.isEmpty {
       try list.add("add temporary \(text(of: temporary))", temporaryAdditions)
     }
@@ -114,7 +178,7 @@ extension LinkMigration {
     }
   }
 
-  private func replace(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
+  private func replaceLinks(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     guard !replaced.isEmpty else { return }
     let links = text(of: replaced)
     try list.add("remove \(links)", replaced.map { RemoveLink($0) })
@@ -126,17 +190,24 @@ extension LinkMigration {
     try list.add("add \(links) with \(replaced.count == 1 ? "its" : "their") new settings", later)
   }
 
+  /// Adds the step that leads to the new file: it removes the last old links, and adds new nodes.
   private func finish(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
-    let rest = temporary + leaving
-    let added = new.nodes.filter { node in node.id.map { !nodes.contains($0.value) } ?? true }
-    var titles = rest.isEmpty ? [] : ["remove \(text(of: rest))"]
-    if !added.isEmpty { titles.append("add \(Self.names(of: added))") }
-    if titles.isEmpty, try list.document.bytes == unversioned(new.document).bytes {
+    let removedLinks = temporary + leaving
+    let addedNodes = new.nodes.filter { node in
+      guard let id = node.id?.value else { return true }
+      return !nodes.contains(id)
+    }
+    var titles: [String] = []
+    if !removedLinks.isEmpty { titles.append("remove \(text(of: removedLinks))") }
+    if !addedNodes.isEmpty { titles.append("add \(Self.names(of: addedNodes))") }
+
+    if !titles.isEmpty {
+      list.add(titles.joined(separator: ", and "), leadingTo: new.document)
+    } else if try list.document.bytes == unversioned(new.document).bytes {
+      // Only `config_version` is left, which needs no step of its own.
       list.endWith(new.document)
     } else {
-      list.add(
-        titles.isEmpty ? "apply the remaining changes" : titles.joined(separator: ", and "),
-        leadingTo: new.document)
+      list.add("apply the remaining changes", leadingTo: new.document)
     }
   }
 
@@ -168,18 +239,13 @@ extension LinkMigration {
   }
 
   /// The links that exist only during the change.
-  private var temporary: [LinkNumber] { [spare, fallback?.link].compactMap(\.self) }
+  private var temporary: [LinkNumber] { [spare, fallback].compactMap { $0?.number } }
 
   /// The operations that add the temporary links.
-  ///
-  /// The spare link gets the new addresses of the lowest link that is replaced.
   private var temporaryAdditions: [any EditOperation] {
-    let carrier = spare.map {
-      (link: $0, addresses: addresses(of: replaced.first ?? .lowest, in: new))
-    }
-    return [carrier, fallback].compactMap(\.self).map { link, addresses in
+    [spare, fallback].compactMap(\.self).map { link in
       var addition = AddLink(
-        link, addresses: addresses, allowsSharedAddresses: true, allowsHostNames: true)
+        link.number, addresses: link.addresses, allowsSharedAddresses: true, allowsHostNames: true)
       // A machine may have taken over the address of a node that is offline.
       addition.allowsAddressesOfOthers = hasOfflineNodes
       return addition.trustingAddresses
@@ -191,39 +257,5 @@ extension LinkMigration {
   ) -> [NodeID: String] {
     configuration.nodesByID.filter { nodes.contains($0.key) }
       .compactMapValues { $0.addresses[link]?.value }
-  }
-}
-
-/// A list of steps, each made from the one before.
-struct MigrationStepsBuilder {
-  private(set) var steps: [Migration.Step] = []
-
-  /// The document from which the next step is made.
-  var document: Document
-
-  init(_ document: Document) { self.document = document }
-
-  mutating func add(_ title: String, _ operations: [any EditOperation]) throws(MigrationError) {
-    add(title, leadingTo: try Self.apply(operations, to: document))
-  }
-
-  static func apply(
-    _ operations: [any EditOperation], to document: Document
-  ) throws(MigrationError) -> Document {
-    do {
-      return try document.applying(operations)
-    } catch {
-      throw .edit(error)
-    }
-  }
-
-  /// Gives the last step another content.
-  mutating func endWith(_ result: Document) {
-    if let last = steps.popLast() { add(last.title, leadingTo: result) }
-  }
-
-  mutating func add(_ title: String, leadingTo result: Document) {
-    document = result
-    steps.append(Migration.Step(title: title, bytes: document.bytes))
   }
 }
