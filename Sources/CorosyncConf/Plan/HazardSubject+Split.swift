@@ -3,7 +3,8 @@ extension HazardSubject {
   ///
   /// That is so if it takes a link away from them, or changes the encryption.
   var canSplitCluster: Bool {
-    guard cluster?.joined.count ?? old.nodes.count > 1 else { return false }
+    let memberCount = cluster?.joined.count ?? old.nodes.count
+    guard memberCount > 1 else { return false }
     let after = new.nodesByID
     let losesLink = old.nodesByID.contains { id, node in
       guard let kept = after[id] else { return false }

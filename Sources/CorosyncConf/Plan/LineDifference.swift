@@ -2,8 +2,14 @@
 package struct LineDifference {
   /// A line of one of the contents, or of both.
   struct Row {
-    /// `-` for a removed line, `+` for a new one, and a blank for one that stays.
-    let sign: Character
+    /// The fate of a line; the raw value is its sign in a diff.
+    enum Kind: String {
+      case removed = "-"
+      case added = "+"
+      case kept = " "
+    }
+
+    let kind: Kind
 
     /// The number of the line in the old content, from 1; `new` is that in the new content.
     let old: Int
@@ -30,21 +36,21 @@ package struct LineDifference {
     let new = Self.lines(of: new, keepingLineFeeds)
     let (removed, added) = Self.changes(old, new)
     var rows: [Row] = []
-    var left = 0
-    var right = 0
-    while left < old.count || right < new.count {
-      let sign: Character =
-        if removed.contains(left) {
-          "-"
-        } else if added.contains(right) {
-          "+"
+    var oldIndex = 0
+    var newIndex = 0
+    while oldIndex < old.count || newIndex < new.count {
+      let kind: Row.Kind =
+        if removed.contains(oldIndex) {
+          .removed
+        } else if added.contains(newIndex) {
+          .added
         } else {
-          " "
+          .kept
         }
-      let line = sign == "+" ? new[right] : old[left]
-      rows.append(Row(sign: sign, old: left + 1, new: right + 1, line: line))
-      if sign != "+" { left += 1 }
-      if sign != "-" { right += 1 }
+      let line = kind == .added ? new[newIndex] : old[oldIndex]
+      rows.append(Row(kind: kind, old: oldIndex + 1, new: newIndex + 1, line: line))
+      if kind != .added { oldIndex += 1 }
+      if kind != .removed { newIndex += 1 }
     }
     self.rows = rows
   }
@@ -61,6 +67,7 @@ package struct LineDifference {
   private static func changes(
     _ old: [ArraySlice<UInt8>], _ new: [ArraySlice<UInt8>]
   ) -> (removed: Set<Int>, added: Set<Int>) {
+    // Only the lines between the common start and the common end have to be compared.
     let start = zip(old, new).prefix { $0 == $1 }.count
     let end = zip(old.dropFirst(start).reversed(), new.dropFirst(start).reversed())
       .prefix { $0 == $1 }.count
@@ -82,15 +89,16 @@ package struct LineDifference {
 
   /// The lines that differ, with their numbers: `+ 12:     token: 5000`; empty for equal contents.
   package var lines: [String] {
-    rows.filter { $0.sign != " " }.map {
-      "\($0.sign) \($0.sign == "-" ? $0.old : $0.new): \(text(of: $0))"
+    rows.filter { $0.kind != .kept }.map { row in
+      let number = row.kind == .removed ? row.old : row.new
+      return "\(row.kind.rawValue) \(number): \(text(of: row))"
     }
   }
 
   /// The bytes of a line without its line feed, and without secrets.
   func content(of row: Row) -> ArraySlice<UInt8> {
     let line = row.line.last == .lineFeed ? row.line.dropLast() : row.line
-    return (row.sign == "+" ? secrets.new : secrets.old).hidden(inLine: line)
+    return (row.kind == .added ? secrets.new : secrets.old).hidden(inLine: line)
   }
 
   /// The text of a line for a terminal, without secrets.

@@ -42,11 +42,12 @@ public struct Migration: Sendable, Hashable {
     if hazards.contains(where: \.isRemovedBySteps) {
       changes = try Self.linkSteps(of: subject, rules)
     }
+    let needsVoteSteps = hazards.contains { $0.id == .votesJump }
     var steps: [Step] = []
     var before = subject.old
     for change in changes {
       let after = Configuration(before.document.withContent(change.bytes))
-      if hazards.contains(where: { $0.id == .votesJump }) {
+      if needsVoteSteps {
         steps += try VoteMigration(from: before, to: after, cluster: subject.cluster).steps()
       }
       steps.append(change)
@@ -62,10 +63,10 @@ public struct Migration: Sendable, Hashable {
     let old = subject.old
     var steps = try LinkMigration(subject).steps()
     // A name that the first step removes is never resolved again.
-    let first = Configuration(old.document.withContent(steps.first?.bytes ?? []))
+    let afterFirstStep = Configuration(old.document.withContent(steps.first?.bytes ?? []))
     let names = old.unreliableNames(in: subject.cluster, subject.options.resolver).filter { name in
       let isReplaced = name.isOutdated || subject.replaces(name.link)
-      return isReplaced && first.node(name.node)?.addresses[name.link] != nil
+      return isReplaced && afterFirstStep.node(name.node)?.addresses[name.link] != nil
     }
     let pinned = subject.withoutHost(from: old.pinning(names))
     if !names.isEmpty { steps = try LinkMigration(pinned).steps() }

@@ -87,25 +87,27 @@ public final class Plan: Sendable {
     let old = subject.old
     let new = subject.new
     let difference = ConfigurationDifference(from: old, to: new, in: sections)
-    let judge = ReloadEffectPredictor(subject)
-    let items = difference.items.map { Item($0, judge) }
-      .filter { $0.steps.map(\.change.name) != ["totem.config_version"] }
+    let predictor = ReloadEffectPredictor(subject)
+    let items = difference.items.map { Item($0, predictor) }.filter { !$0.isOnlyConfigVersion }
     self.items = items.sorted { $0.effect < $1.effect }
     steps = items.flatMap(\.steps).sorted { $0.change.name < $1.change.name }
     oldVersion = old.totem.configVersion?.value
     newVersion = new.totem.configVersion?.value
-    let view = FaultsAtReloadAndStart(of: new, over: old, options: subject.options)
-    refusals = view.refusals
-    startFaults = view.startFaults
+
+    let faults = FaultsAtReloadAndStart(of: new, over: old, options: subject.options)
+    refusals = faults.refusals
+    startFaults = faults.startFaults
     hazards = rules.hazards(of: subject)
     let stepsHelp = hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
     let needsSteps =
       refusals.isEmpty && stepsHelp
-      && view.newStartFaults(over: old, options: subject.options).isEmpty
+      && faults.newStartFaults(over: old, options: subject.options).isEmpty
     migration = needsSteps ? Self.migration(subject, rules) : nil
+
     restart = Restart(for: steps, from: old, to: new, cluster: subject.cluster)
-    deviceRestart =
-      steps.contains(where: \.effect.isQdeviceRestart) && new.quorum.device != nil ? new.nodes : []
+    let restartsDevice =
+      steps.contains(where: \.effect.isQdeviceRestart) && new.quorum.device != nil
+    deviceRestart = restartsDevice ? new.nodes : []
     quorum = QuorumEffect(from: old, to: new, seen: subject.cluster)
     memberVotes = subject.cluster.map { cluster in
       MemberVotes(
@@ -145,98 +147,18 @@ public final class Plan: Sendable {
 }
 
 extension Plan.Item {
-  init(_ item: ConfigurationDifference.Item, _ judge: ReloadEffectPredictor) {
+  init(_ item: ConfigurationDifference.Item, _ predictor: ReloadEffectPredictor) {
     kind = item.kind
-    steps = item.changes.map { Plan.Step(change: $0, effect: judge.effect(of: $0)) }
+    steps = item.changes.map { Plan.Step(change: $0, effect: predictor.effect(of: $0)) }
     effect =
       switch item.kind {
       case .key: steps.first?.effect ?? .none
       case .nodeRenumbered: .harmful
       case .nodeAdded, .nodeRemoved, .linkAdded, .linkRemoved:
-        min(steps.map(\.effect).min() ?? .live, .live)
+        // The reload adds or removes it, even if none of its keys has an effect.
+        steps.map(\.effect).reduce(ChangeEffect.live) { min($0, $1) }
       }
   }
-}
 
-/// The restart of corosync that a change needs to take effect.
-public struct Restart: Sendable {
-  /// A way to restart the nodes.
-  public enum Manner: String, Sendable, Hashable {
-    /// A rolling restart: nodes with the old and the new value work together.
-    case oneAtATime = "one-at-a-time"
-    /// All nodes are stopped before the first one is started: nodes with the old and the new value
-    /// don't work together.
-    case allStopped = "all-stopped"
-  }
-
-  /// The way to restart the nodes.
-  public let manner: Manner
-
-  /// The nodes in the order in which to restart them: as in the file, but the local node last.
-  ///
-  /// The order is different if that keeps quorum while the nodes run different quorum options.
-  /// New nodes are left out, and so are absent ones if the running cluster is known.
-  public let nodes: [Node]
-
-  /// The nodes in ``nodes`` whose restart leaves the others without quorum; all nodes if they must
-  /// be stopped together.
-  public let losingQuorum: [Node]
-
-  init?(
-    for steps: [Plan.Step], from old: Configuration, to new: Configuration, cluster: ClusterState?
-  ) {
-    let waiting = steps.filter { $0.effect.isRestart }
-    guard !waiting.isEmpty else { return nil }
-    let needsFullStop = waiting.contains { Self.dividesNodes($0.change, from: old, to: new) }
-    manner = needsFullStop ? .allStopped : .oneAtATime
-    let formerIDs = old.nodeIDs
-    let joined = cluster?.joinedIDs
-    let staying = new.nodes.filter { node in
-      guard let id = node.id?.value else { return true }
-      return formerIDs.contains(id) && joined?.contains(id) ?? true
-    }
-    let isLocal = { (node: Node) in node.id != nil && node.id?.value == cluster?.localNode }
-    let preferred = staying.filter { !isLocal($0) } + staying.filter(isLocal)
-    if needsFullStop {
-      nodes = preferred
-      losingQuorum = preferred
-      return
-    }
-    let quorum = RollingRestartQuorum(from: old, to: new, reloadsFirst: true, seen: cluster)
-    nodes = quorum.ordered(preferred, id: QuorumSettings.id)
-    let losers = Set(quorum.losers(in: nodes.map(QuorumSettings.id)))
-    losingQuorum = nodes.filter { losers.contains(QuorumSettings.id(of: $0)) }
-  }
-
-  /// Returns the changes for which a plan asks for ``Manner/allStopped``.
-  package static func changesNeedingFullStop(
-    in subject: HazardSubject
-  ) -> [ConfigurationDifference.Change] {
-    let predictor = ReloadEffectPredictor(subject)
-    return ConfigurationDifference(from: subject.old, to: subject.new).changes.filter {
-      dividesNodes($0, from: subject.old, to: subject.new) && predictor.effect(of: $0).isRestart
-    }
-  }
-
-  /// Returns true if nodes with the old value and nodes with the new one can't form one cluster.
-  private static func dividesNodes(
-    _ change: ConfigurationDifference.Change, from old: Configuration, to new: Configuration
-  ) -> Bool {
-    let key = change.key.description
-    switch key {
-    case "totem.transport", "totem.version", "totem.crypto_model", "totem.crypto_cipher",
-      "totem.crypto_hash", "totem.secauth", "totem.keyfile", "totem.key",
-      "totem.clear_node_high_bit", "quorum.provider":
-      return true
-    case "totem.cluster_name":
-      // The multicast address is made from the name.
-      return old.totem.transport == .udp || new.totem.transport == .udp
-    case "totem.ip_version":
-      // The key only matters if host names have to be looked up.
-      return new.hasHostNames
-    default:
-      return key.hasPrefix("totem.interface.")
-        && [".mcastaddr", ".broadcast", ".mcastport"].contains { key.hasSuffix($0) }
-    }
-  }
+  fileprivate var isOnlyConfigVersion: Bool { steps.map(\.change.name) == ["totem.config_version"] }
 }

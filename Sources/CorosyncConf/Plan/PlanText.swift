@@ -63,8 +63,8 @@ public struct PlanText: Sendable {
     return items.flatMap { item -> [String] in
       let action = text(of: item, as: .action)
       let isAboutReload = [.refused, .harmful, .halfApplied, .live].contains(item.effect)
-      return (isAboutReload ? action : "\(action) (\(word(for: shownEffect(of: item))))")
-        .wrapped(width)
+      if isAboutReload { return action.wrapped(width) }
+      return "\(action) (\(word(for: shownEffect(of: item))))".wrapped(width)
     }
   }
 
@@ -172,8 +172,7 @@ extension PlanText {
       return "\(wording.adding(name(of: node))): \(addresses(of: node))\(otherKeys(item))"
     case .nodeRemoved(let node): return wording.removing(name(of: node))
     case .nodeRenumbered(let former, let node):
-      let ids = [former, node].map { $0.id.map { "\($0.value)" } ?? "unset" }
-      return "\(node.quotedMention): nodeid \(ids[0]) -> \(ids[1])"
+      return "\(node.quotedMention): nodeid \(id(of: former)) -> \(id(of: node))"
     case .linkAdded(let link, _) where linksShownElsewhere.contains(link):
       return "link \(link)\(otherKeys(item, after: ":"))"
     case .linkAdded(let link, let nodes):
@@ -189,9 +188,11 @@ extension PlanText {
   }
 
   private func name(of node: Node) -> String {
-    let id = node.name == nil ? nil : node.id
-    return node.quotedMention + (id.map { " (nodeid \($0.value))" } ?? "")
+    guard node.name != nil, let id = node.id?.value else { return node.quotedMention }
+    return "\(node.quotedMention) (nodeid \(id))"
   }
+
+  private func id(of node: Node) -> String { node.id?.value.description ?? "unset" }
 
   private func addresses(of node: Node) -> String {
     let addresses = node.addresses.values.map { redacted($0.value) }
@@ -202,9 +203,9 @@ extension PlanText {
   private func otherKeys(_ item: Plan.Item, after separator: String = ";") -> String {
     let others = item.steps.compactMap { step -> String? in
       let key = step.change.label.split(separator: ".").last ?? ""
-      guard key != "nodeid", key != "name", !(key.hasPrefix("ring") && key.hasSuffix("_addr")),
-        let value = step.change.new
-      else { return nil }
+      let isAddress = key.hasPrefix("ring") && key.hasSuffix("_addr")
+      let isShownAlready = key == "nodeid" || key == "name" || isAddress
+      guard !isShownAlready, let value = step.change.new else { return nil }
       return "\(key) \(Self.text(of: value, of: step.change))"
     }
     return others.isEmpty ? "" : "\(separator) \(shortened(others))"

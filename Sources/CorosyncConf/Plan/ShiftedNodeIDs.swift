@@ -17,14 +17,17 @@ struct ShiftedNodeIDs {
 
   init(_ subject: HazardSubject) {
     let formerNodes = Dictionary(keepingFirst: subject.old.nodes.map { (Self.machine(of: $0), $0) })
-    // A nodeid that two nodes have is a mistake in the file, which has a finding of its own.
     let before = subject.old.nodesByID
     let after = subject.new.nodesByID
     for node in subject.new.nodes {
       guard let id = node.id, let formerID = formerNodes[Self.machine(of: node)]?.id?.value,
-        id.value != formerID, after[id.value] != nil, before[formerID] != nil,
-        before[id.value] != nil || after[formerID] != nil
+        id.value != formerID
       else { continue }
+      // A nodeid that two nodes have is a mistake in the file, which has a finding of its own.
+      let areIDsUnique = after[id.value] != nil && before[formerID] != nil
+      let takesIDOfAnother = before[id.value] != nil
+      let leavesIDToAnother = after[formerID] != nil
+      guard areIDsUnique, takesIDOfAnother || leavesIDToAnother else { continue }
       shifts.append(Shift(node: node, id: id, formerID: formerID))
       affected.formUnion([id.value, formerID])
     }

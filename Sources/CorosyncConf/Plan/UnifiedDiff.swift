@@ -30,7 +30,7 @@ package struct UnifiedDiff {
   private var hunks: [ArraySlice<LineDifference.Row>] {
     let rows = difference.rows
     var ranges: [Range<Int>] = []
-    for index in rows.indices where rows[index].sign != " " {
+    for index in rows.indices where rows[index].kind != .kept {
       var start = index - Self.context
       if let last = ranges.last, start < last.upperBound { start = ranges.removeLast().lowerBound }
       ranges.append(start..<index + Self.context + 1)
@@ -39,13 +39,13 @@ package struct UnifiedDiff {
   }
 
   private func bytes(of rows: ArraySlice<LineDifference.Row>, escaping: Bool) -> [UInt8] {
-    let old = rows.count { $0.sign != "+" }
-    let new = rows.count { $0.sign != "-" }
+    let old = rows.count { $0.kind != .added }
+    let new = rows.count { $0.kind != .removed }
     let oldStart = old == 0 ? 0 : rows[rows.startIndex].old
     let newStart = new == 0 ? 0 : rows[rows.startIndex].new
     var bytes = Array("@@ -\(oldStart),\(old) +\(newStart),\(new) @@\n".utf8)
     for row in rows {
-      bytes += row.sign.utf8
+      bytes += row.kind.rawValue.utf8
       if escaping {
         bytes += difference.text(of: row).utf8
       } else {

@@ -8,8 +8,11 @@ struct VoteMigration {
 
   init(from old: Configuration, to new: Configuration, cluster: ClusterState?) {
     self.old = old
-    let change = QuorumOverlapCheck(from: old, to: new, cluster: cluster)
-    stages = change?.jump == nil ? [] : change?.stages ?? []
+    if let change = QuorumOverlapCheck(from: old, to: new, cluster: cluster), change.jump != nil {
+      stages = change.stages ?? []
+    } else {
+      stages = []
+    }
   }
 
   /// Returns the steps; empty if none are needed, or if none help.

@@ -8,10 +8,13 @@ enum DeviceCertificateOutdatedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let former = subject.old.totem.clusterName?.value,
-      let name = subject.new.totem.clusterName, name.value != former,
-      subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice,
-      !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
+      let name = subject.new.totem.clusterName, name.value != former
     else { return [] }
+    guard subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice else {
+      return []
+    }
+    let usesCertificate = !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
+    guard usesCertificate else { return [] }
     let host = device.net.host?.withoutSecret ?? "HOST"
     return [
       hazard(

@@ -7,9 +7,10 @@ enum DeviceWeakensSBDHazard: HazardRule {
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard subject.host?.machine?.hasSBDDisk == true, let device = subject.new.quorum.device,
-      device.effectiveSyncTimeout > subject.old.quorum.device?.effectiveSyncTimeout ?? 0
-    else { return [] }
+    guard let machine = subject.host?.machine, machine.hasSBDDisk else { return [] }
+    guard let device = subject.new.quorum.device else { return [] }
+    let formerTimeout = subject.old.quorum.device?.effectiveSyncTimeout ?? 0
+    guard device.effectiveSyncTimeout > formerTimeout else { return [] }
     return [
       hazard(
         "with a quorum device, SBD resets a node that loses the SBD disk even if it has quorum, "

@@ -7,12 +7,15 @@ enum KeyNotReadHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // A misspelt section is one mistake, however many keys it has.
-    var unknown: Set<String> = []
-    return MisnamedKey.added(to: subject.new, since: subject.old).filter { key in
+    var reportedSections: Set<String> = []
+    var hazards: [Hazard] = []
+    for key in MisnamedKey.added(to: subject.new, since: subject.old) {
       let section = key.names.split(separator: ".").dropLast().joined(separator: ".")
-      return section.isEmpty || Catalogue.section(section) != nil
-        || unknown.insert(section).inserted
-    }.map { hazard($0.message, advice: $0.advice, at: $0.range) }
+      let isInUnknownSection = !section.isEmpty && Catalogue.section(section) == nil
+      if isInUnknownSection, !reportedSections.insert(section).inserted { continue }
+      hazards.append(hazard(key.message, advice: key.advice, at: key.range))
+    }
+    return hazards
   }
 }
 
@@ -58,8 +61,12 @@ package struct MisnamedKey: Sendable {
     if !key.path.isEmpty {
       return key.nearestNames.filter { Catalogue.areClose($0, key.name) }
     }
-    return MisplacedKeyRule.outermost.filter { Catalogue.areClose($0.key, key.name) }
-      .flatMap { name, homes in homes.map { "\($0).\(name)" } }.sorted()
+    // A key at the top level may be both misspelt and outside of its section.
+    var paths: [String] = []
+    for (name, homes) in MisplacedKeyRule.outermost where Catalogue.areClose(name, key.name) {
+      paths += homes.map { "\($0).\(name)" }
+    }
+    return paths.sorted()
   }
 
   /// Returns the keys that were probably meant by a key in an unknown section.
@@ -68,9 +75,10 @@ package struct MisnamedKey: Sendable {
   private static func meant(inUnknownSection key: KeyInSection) -> [String] {
     if key.isReserved { return [] }
     func last(_ path: String) -> String { String(path.split(separator: ".").last ?? "") }
-    return UnknownSectionRule.proposals(for: key.path).filter { section in
+    let similarSections = UnknownSectionRule.proposals(for: key.path).filter { section in
       last(section) == last(key.path) || Catalogue.areClose(last(section), last(key.path))
-    }.filter { Catalogue.key(key.name, inSection: $0)?.isWildcard == false }
+    }
+    return similarSections.filter { Catalogue.key(key.name, inSection: $0)?.isWildcard == false }
       .map { "\($0).\(key.name)" }
   }
 }

@@ -28,10 +28,13 @@ enum NodeIDChangedHazard: HazardRule {
     let formerNodes = NodeMatcher(old.nodes)
     let unique = new.nodesByID
     return new.nodes.compactMap { node in
-      guard let id = node.id, unique[id.value] != nil, let former = formerNodes.first(like: node),
-        let formerID = former.id, formerID.value != id.value, !remaining.contains(formerID.value),
-        !shifted.contains(id.value)
+      guard let id = node.id, let formerID = formerNodes.first(like: node)?.id,
+        formerID.value != id.value
       else { return nil }
+      // An id that two nodes have, or that goes to another machine, has a finding of its own.
+      let isRepeated = unique[id.value] == nil
+      let isReassigned = remaining.contains(formerID.value) || shifted.contains(id.value)
+      if isRepeated || isReassigned { return nil }
       return hazard(
         "the nodeid of \(node.quotedMention) changes from \(formerID.value) to "
           + "\(id.value), but running daemons keep the old one and lose the node",

@@ -50,8 +50,8 @@ enum NodeIdentityChangedHazard: HazardRule {
       return nil
     }
     guard let entry = node(in: subject.new), entry.id?.value != machine.node else { return nil }
-    return node(in: subject.old)?.id?.value == entry.id?.value
-      ? nil : Mix(host: host, id: machine.node, entry: entry)
+    let wasMistakenBefore = node(in: subject.old)?.id?.value == entry.id?.value
+    return wasMistakenBefore ? nil : Mix(host: host, id: machine.node, entry: entry)
   }
 
   private static func presumedMixes(in subject: HazardSubject) -> [Mix] {
@@ -60,9 +60,11 @@ enum NodeIdentityChangedHazard: HazardRule {
       node.name?.value.prefix { $0 != "." }
     }
     return subject.old.nodes.compactMap { node in
-      guard let id = node.id?.value, let host = node.name?.value, let kept = after[id],
-        kept.name?.value != host, IPAddress(host) == nil,
-        let candidates = namesakes[host.prefix { $0 != "." }],
+      guard let id = node.id?.value, let host = node.name?.value, let kept = after[id] else {
+        return nil
+      }
+      let losesHostName = kept.name?.value != host && IPAddress(host) == nil
+      guard losesHostName, let candidates = namesakes[host.prefix { $0 != "." }],
         let entry = LocalNodeFinder.find(in: candidates, RuleOptions(localNode: host))
       else { return nil }
       return entry.id?.value == id ? nil : Mix(host: host, id: id, entry: entry)

@@ -23,9 +23,12 @@ enum NodeNameRepeatedHazard: HazardRule {
 
   private static func repeatedNames(in configuration: Configuration) -> Set<[UInt8]> {
     var seen: Set<[UInt8]> = []
-    return Set(
-      configuration.nodes.compactMap { $0.name.map { Array($0.value.utf8) } }
-        .filter { !seen.insert($0).inserted })
+    var repeated: Set<[UInt8]> = []
+    for name in configuration.nodes.compactMap(\.name) {
+      let bytes = Array(name.value.utf8)
+      if !seen.insert(bytes).inserted { repeated.insert(bytes) }
+    }
+    return repeated
   }
 
   private static func hazard(_ name: Sourced<String>, of first: Node, and second: Node) -> Hazard {

@@ -10,10 +10,10 @@ enum NodeRenamedHazard: HazardRule {
     guard let known = subject.host?.machine?.namesInPacemaker else { return [] }
     let before = subject.old.nodesByID
     return subject.new.nodes.compactMap { node in
-      guard let id = node.id?.value, node.name?.value != before[id]?.name?.value,
-        let former = known[id] ?? before[id]?.name?.value, let name = node.name,
-        name.value != former
-      else { return nil }
+      guard let id = node.id?.value, let name = node.name else { return nil }
+      let nameInOldFile = before[id]?.name?.value
+      guard name.value != nameInOldFile else { return nil }
+      guard let former = known[id] ?? nameInOldFile, name.value != former else { return nil }
       let advice =
         if before[id] == nil {
           "first remove that node from Pacemaker: \(PacemakerCommand.forget(former))"

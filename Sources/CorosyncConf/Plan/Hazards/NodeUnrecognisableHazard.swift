@@ -14,10 +14,10 @@ enum NodeUnrecognisableHazard: HazardRule {
 
   /// Returns the hazard if the change removes link 0, by which alone this machine finds its node.
   private static func localNodeWithoutLink0(in subject: HazardSubject) -> [Hazard] {
-    guard let machine = subject.host?.machine, let host = machine.hostName,
-      let former = subject.old.node(machine.node)?.addresses[.lowest],
-      let node = subject.new.node(machine.node), node.addresses[.lowest] == nil,
-      let name = node.name
+    guard let machine = subject.host?.machine, let host = machine.hostName else { return [] }
+    guard let node = subject.new.node(machine.node), let name = node.name else { return [] }
+    guard let former = subject.old.node(machine.node)?.addresses[.lowest],
+      node.addresses[.lowest] == nil
     else { return [] }
     let resolver = subject.options.resolver
     let options = RuleOptions(

@@ -6,9 +6,9 @@ enum QuorumLostHazard: HazardRule {
   static let ids: [Hazard.ID] = [.quorumLost]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard let state = subject.cluster, state.quorum?.isQuorate == true,
-      subject.new.node(state.localNode) != nil
-    else { return [] }
+    guard let state = subject.cluster, state.quorum?.isQuorate == true else { return [] }
+    let keepsLocalNode = subject.new.node(state.localNode) != nil
+    guard keepsLocalNode else { return [] }
     let cluster = QuorumCluster(loading: subject.new, over: subject.old, seen: state)
     guard let verdict = cluster.verdicts.first, !verdict.isQuorate else { return [] }
     let need =

@@ -1,7 +1,8 @@
 /// Votes with which diskless SBD resets both halves of a cluster.
 ///
 /// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
-/// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the checks of pcs.
+/// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the
+/// checks of pcs.
 enum SBDNeedsTieBreakerHazard: HazardRule {
   static let ids: [Hazard.ID] = [.sbdNeedsTieBreaker]
 
@@ -11,7 +12,9 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
     var new = QuorumSettings(subject.new)
     let advice = advice(for: subject.old)
     // sbd reads the key itself, and doesn't care whether a tie breaker overrides it in votequorum.
-    if subject.new.quorum.twoNode?.value == true, subject.old.quorum.twoNode?.value != true {
+    let hadTwoNode = subject.old.quorum.twoNode?.value == true
+    let hasTwoNode = subject.new.quorum.twoNode?.value == true
+    if hasTwoNode, !hadTwoNode {
       return [
         hazard(
           "with two_node, diskless SBD resets a node that loses its peer, so one failure takes "

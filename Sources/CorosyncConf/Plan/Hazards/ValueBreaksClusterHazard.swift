@@ -26,9 +26,10 @@ enum ValueBreaksClusterHazard: HazardRule {
     }
     if found.isEmpty { return [] }
     let former = faults(of: subject.old)
-    return found.filter { fault in
+    let newOrWorse = found.filter { fault in
       !former.contains { $0.kind == fault.kind && $0.degree >= fault.degree }
-    }.map { hazard($0.message, advice: $0.advice, at: $0.range) }
+    }
+    return newOrWorse.map { hazard($0.message, advice: $0.advice, at: $0.range) }
   }
 
   private static func faults(of file: Configuration) -> [Fault] {
@@ -77,15 +78,19 @@ enum ValueBreaksClusterHazard: HazardRule {
       ping.startup >= TimerTooHighRule.longWait.rawValue
     else { return nil }
     let interface = file.interfaces[link]
-    let own = interface?.pingInterval?.range ?? interface?.pongCount?.range
+    let linkSetting = interface?.pingInterval?.range ?? interface?.pongCount?.range
+    let tokenSetting = file.totem.token ?? file.totem.tokenCoefficient
+    let advice =
+      if linkSetting == nil {
+        "lower the token timeout, or set knet_ping_interval and knet_ping_timeout"
+      } else {
+        "lower knet_ping_interval or knet_pong_count"
+      }
     return Fault(
       kind: slowLinksKind, degree: ping.startup,
       message: "with a ping every \(ping.interval), link \(link) can take \(ping.startup / 1000) s "
         + "to come up after a restart",
-      advice: own == nil
-        ? "lower the token timeout, or set knet_ping_interval and knet_ping_timeout"
-        : "lower knet_ping_interval or knet_pong_count",
-      range: own ?? (file.totem.token ?? file.totem.tokenCoefficient)?.range)
+      advice: advice, range: linkSetting ?? tokenSetting?.range)
   }
 
   /// Returns the fault if a link times out before its next ping.
@@ -108,11 +113,12 @@ enum ValueBreaksClusterHazard: HazardRule {
   private static let totemHeaders: UInt32 = 101
 
   private static func netMTU(of file: Configuration) -> Fault? {
+    guard let size = file.totem.netMTU, size.value != 0 else { return nil }
     // A value that ends the daemon is an error of the file.
-    guard let size = file.totem.netMTU, size.value != 0,
-      !ValueEndsDaemonRule.isFatal(netMTU: size.value),
-      size.value <= totemHeaders || size.value > PacketSizeRule.limit(with: file.totem.transport)
-    else { return nil }
+    if ValueEndsDaemonRule.isFatal(netMTU: size.value) { return nil }
+    let isTooSmall = size.value <= totemHeaders
+    let isTooLarge = size.value > PacketSizeRule.limit(with: file.totem.transport)
+    guard isTooSmall || isTooLarge else { return nil }
     return Fault(
       kind: "netmtu", degree: 0,
       message: "with a netmtu of \(size.value), large messages are lost, and block all others",
@@ -133,8 +139,12 @@ enum ValueBreaksClusterHazard: HazardRule {
       let block = 16
       payload = (payload / block - 1) * block - 1
     }
-    let packet = file.totem.netMTU.flatMap { $0.value == 0 ? nil : Int($0.value) } ?? 65536
-    guard (payload - headers.knet) * Int(UInt8.max) < min(packet, 65536) else { return nil }
+    var largestPacket = 65536
+    if let netMTU = file.totem.netMTU?.value, netMTU != 0 {
+      largestPacket = min(largestPacket, Int(netMTU))
+    }
+    let bytesInAllFragments = (payload - headers.knet) * Int(UInt8.max)
+    guard bytesInAllFragments < largestPacket else { return nil }
     return Fault(
       kind: "knet_mtu", degree: Int64(-size),
       message: "with a knet_mtu of \(size), large messages need more than 255 fragments, and are "
@@ -150,7 +160,8 @@ extension Timers.Ping {
 
   /// The milliseconds that really pass between two pings.
   fileprivate var period: Int64 {
-    max(1, (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution) * Self.resolution
+    let roundsPerPing = (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution
+    return max(1, roundsPerPing) * Self.resolution
   }
 
   /// The milliseconds after which a link is up if its first ping is lost, as at a cold start.
