@@ -66,8 +66,8 @@ extension RemoveDevice: NonRepeatableOperation {
 extension Configuration {
   /// Returns true if no node has this name or nodeid, so that its removal is not needed.
   package func lacksNode(_ text: String) -> Bool {
-    document.isWellFormed
-      && !nodes.contains { $0.name?.value == text || $0.id?.value.description == text }
+    guard document.isWellFormed else { return false }
+    return !nodes.contains { $0.name?.value == text || $0.id?.value.description == text }
   }
 }
 

@@ -38,11 +38,14 @@ public struct FormatDocument: EditOperation {
     guard new.isWellFormed else { return false }
     let before = Projection(old)
     let after = Projection(new)
-    return before.entries.elementsEqual(after.entries) { $0.key == $1.key && $0.value == $1.value }
-      && before.problems.elementsEqual(after.problems) {
-        ($0.kind, $0.key, $0.value) == ($1.kind, $1.key, $1.value)
-      }
-      && before.instances.map(\.role) == after.instances.map(\.role)
+    let hasSameEntries = before.entries.elementsEqual(after.entries) { old, new in
+      old.key == new.key && old.value == new.value
+    }
+    let hasSameProblems = before.problems.elementsEqual(after.problems) { old, new in
+      old.kind == new.kind && old.key == new.key && old.value == new.value
+    }
+    let hasSameRoles = before.instances.map(\.role) == after.instances.map(\.role)
+    return hasSameEntries && hasSameProblems && hasSameRoles
   }
 }
 
@@ -79,151 +82,4 @@ public struct Layout: Sendable, Hashable {
 
   /// Creates a layout; the default is that of corosync's own example file, with tabs.
   public init(indentation: Indentation = .tab) { self.indentation = indentation }
-}
-
-/// Makes the edits that format a document line by line.
-///
-/// Only the bytes around names, values and texts of comments are replaced.
-struct LineFormatter {
-  private let document: Document
-  private let step: [UInt8]
-  private let lineEnd: [UInt8]
-  private let keepsFinalBlankLine: Bool
-
-  init(_ document: Document, _ layout: Layout) {
-    self.document = document
-    step = layout.indentation.bytes
-    lineEnd = document.usualLineEnd
-    keepsFinalBlankLine = layout.indentation == .blanks(2) && document.isInOrderOfProxmox
-  }
-
-  func edits() -> [SourceEdit] {
-    var edits: [SourceEdit] = []
-    // The blank lines since the last line with text; at most one of them stays.
-    var blanks: [Line] = []
-    var isFirst = true
-    for line in document.lines {
-      if line.kind == .blank, document[line.content].allSatisfy({ $0 != 0 }) {
-        blanks.append(line)
-        continue
-      }
-      edits += self.edits(ofBlanks: blanks, keepsOne: !isFirst)
-      blanks = []
-      isFirst = false
-      edits += self.edits(of: line)
-    }
-    return edits + self.edits(ofBlanks: blanks, keepsOne: keepsFinalBlankLine)
-  }
-
-  private func edits(ofBlanks blanks: [Line], keepsOne: Bool) -> [SourceEdit] {
-    guard let first = blanks.first, let last = blanks.last else { return [] }
-    return edit(first.range.lowerBound..<last.range.upperBound, to: keepsOne ? lineEnd : [])
-  }
-
-  private func edits(of line: Line) -> [SourceEdit] {
-    guard let parts = parts(of: line), !isOdd(line, parts) else { return [] }
-    let length = parts.reduce(0) { $0 + $1.length } - 1
-    guard length <= ValueRoundTripCheck.lineLimit else { return [] }
-    return parts.flatMap { part -> [SourceEdit] in
-      guard case .replaced(let range, let bytes) = part else { return [] }
-      return edit(range, to: bytes)
-    }
-  }
-
-  private func edit(_ range: Range<Int>, to bytes: [UInt8]) -> [SourceEdit] {
-    document[range].elementsEqual(bytes) ? [] : [SourceEdit(range: range, replacement: bytes)]
-  }
-
-  // MARK: The parts of a line
-
-  /// A stretch of a line; the parts of a line follow each other without gaps.
-  private enum KeptOrReplacedRange {
-    case kept(Range<Int>)
-    case replaced(Range<Int>, [UInt8])
-
-    var length: Int {
-      switch self {
-      case .kept(let range): range.count
-      case .replaced(_, let bytes): bytes.count
-      }
-    }
-  }
-
-  /// Returns the parts of a line in its new layout; nil for a line that stays as it is.
-  private func parts(of line: Line) -> [KeptOrReplacedRange]? {
-    let depth = document.sections[line.section].depth
-    switch line.kind {
-    case .comment: return comment(line, depth)
-    case .open: return parts(line, line.name, depth - 1, end: Array(" {".utf8))
-    case .close: return brace(in: line).map { parts(line, $0, depth - 1, end: []) }
-    case .pair: return pair(line, depth)
-    case .blank, .invalid: return nil
-    }
-  }
-
-  /// Returns the parts of a line that keeps only `kept`, with new bytes around it.
-  private func parts(_ line: Line, _ kept: Range<Int>, _ depth: Int, end: [UInt8])
-    -> [KeptOrReplacedRange]
-  {
-    [
-      .replaced(line.range.lowerBound..<kept.lowerBound, indentation(depth)),
-      .kept(kept),
-      .replaced(kept.upperBound..<line.range.upperBound, end + lineEnd),
-    ]
-  }
-
-  private func comment(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
-    let content = document[line.content]
-    guard let start = content.firstIndex(of: .numberSign),
-      let last = content.lastIndex(where: { $0 != .space && $0 != .tab })
-    else { return nil }
-    return parts(line, start..<last + 1, depth, end: [])
-  }
-
-  private func brace(in line: Line) -> Range<Int>? {
-    document[line.content].firstIndex(of: .closeBrace).map { $0..<$0 + 1 }
-  }
-
-  private func pair(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
-    // If the name is empty or has a colon, the daemon splits the line in another way.
-    guard !line.name.isEmpty, !document[line.name].contains(.colon) else { return nil }
-    if line.value.isEmpty { return parts(line, line.name, depth, end: [.colon]) }
-    return [
-      .replaced(line.range.lowerBound..<line.name.lowerBound, indentation(depth)),
-      .kept(line.name),
-      .replaced(line.name.upperBound..<line.value.lowerBound, [.colon, .space]),
-      .kept(line.value),
-      .replaced(line.value.upperBound..<line.range.upperBound, lineEnd),
-    ]
-  }
-
-  /// Returns the indentation for a depth; empty if it would be longer than a line may be.
-  ///
-  /// That only happens in sections that are nested deeper than any path can be.
-  private func indentation(_ depth: Int) -> [UInt8] {
-    guard depth * step.count <= ValueRoundTripCheck.lineLimit else { return [] }
-    return [UInt8](repeatElement(step, count: depth).joined())
-  }
-
-  /// Returns true if a line has bytes that make it unsafe to format.
-  ///
-  /// A NUL or a carriage return would mean something else in another place, and replacing a byte
-  /// outside ASCII would damage a character.
-  private func isOdd(_ line: Line, _ parts: [KeptOrReplacedRange]) -> Bool {
-    let hasControl = document[line.content].contains { $0 == 0 || $0 == .carriageReturn }
-    return hasControl
-      || parts.contains { part in
-        guard case .replaced(let range, _) = part else { return false }
-        return document[range].contains { $0 >= 0x80 }
-      }
-  }
-}
-
-extension Document {
-  /// The line end that most lines have; a line feed if both kinds are equally frequent.
-  fileprivate var usualLineEnd: [UInt8] {
-    let ends = lines.filter { $0.range.upperBound > $0.contentEnd }
-    let returns = ends.count { bytes[$0.contentEnd] == .carriageReturn }
-    return returns > ends.count - returns ? [.carriageReturn, .lineFeed] : [.lineFeed]
-  }
 }

@@ -12,8 +12,8 @@ struct QuorumSectionUpdater {
   /// `voteChange` is the change of the nodes' total votes.
   func nodeChangeEdits(voteChange: Int64, newNodeCount: Int) throws(EditError) -> [SourceEdit] {
     var edits = try deviceVoteEdits(voteChange: voteChange)
-    // If the device's votes are adjusted, they change by `voteChange` too.
-    edits += try expectedVotesEdits(adding: edits.isEmpty ? voteChange : 2 * voteChange)
+    let deviceVoteChange = edits.isEmpty ? 0 : voteChange
+    edits += try expectedVotesEdits(adding: voteChange + deviceVoteChange)
     if let twoNode = configuration.quorum.twoNode, twoNode.value, newNodeCount != 2 {
       edits += try document.replacingValue(at: twoNode.range, with: "0")
     }
@@ -26,8 +26,9 @@ struct QuorumSectionUpdater {
     let settings = QuorumSettings(configuration)
     let change = Int64(deviceVotes) - Int64(settings.votesOfDevice ?? 0)
     let all = Int64(settings.votesOfNodes) + Int64(deviceVotes)
+    if change == 0 { return [] }
     // Someone may have adjusted `expected_votes` by hand already.
-    if change == 0 || settings.expectedVotes.map({ Int64($0) }) == all { return [] }
+    if let expected = settings.expectedVotes, Int64(expected) == all { return [] }
     return try expectedVotesEdits(adding: change)
   }
 
@@ -69,12 +70,11 @@ struct QuorumSectionUpdater {
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }
 
-  /// True if the file belongs to Proxmox VE, or comes from nowhere and is written as Proxmox VE
-  /// writes it.
+  /// True if the file belongs to Proxmox VE; if its origin is unknown, its layout decides.
   private var isOfProxmox: Bool {
     if document.profile == .proxmox { return true }
-    return document.isOfProxmox
-      ?? (document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil })
+    if let belongsToProxmox = document.isOfProxmox { return belongsToProxmox }
+    return document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil }
   }
 
   /// Returns the edit that keeps the votes of an lms device at one less than the sum of the nodes'
@@ -83,11 +83,13 @@ struct QuorumSectionUpdater {
   /// Empty if the device has another number of votes. If the file has no votes for the device, the
   /// daemon computes them itself.
   private func deviceVoteEdits(voteChange: Int64) throws(EditError) -> [SourceEdit] {
-    let sum = Int64(QuorumSettings(configuration).votesOfNodes)
-    guard let device = configuration.quorum.device, device.net.algorithm?.value == "lms",
-      let written = device.votes, Int64(written.value) == sum - 1, sum + voteChange > 1
+    guard let device = configuration.quorum.device, let written = device.votes,
+      device.net.algorithm?.value == "lms"
     else { return [] }
-    return try document.replacingValue(at: written.range, with: "\(sum + voteChange - 1)")
+    let allButOne = Int64(QuorumSettings(configuration).votesOfNodes) - 1
+    let newVotes = allButOne + voteChange
+    guard Int64(written.value) == allButOne, newVotes > 0 else { return [] }
+    return try document.replacingValue(at: written.range, with: "\(newVotes)")
   }
 
   /// Returns the edits that remove a node from `auto_tie_breaker_node`, if others are listed there.
@@ -95,7 +97,8 @@ struct QuorumSectionUpdater {
     guard let key = configuration.quorum.autoTieBreakerNode else { return [] }
     let nodes = key.value.split { $0 == " " || $0 == "\t" }
     let rest = nodes.filter { UInt32($0) != id.rawValue }
-    guard !rest.isEmpty, rest.count < nodes.count else { return [] }
+    let isListed = nodes.contains { UInt32($0) == id.rawValue }
+    guard isListed, !rest.isEmpty else { return [] }
     return try document.replacingValue(at: key.range, with: rest.joined(separator: " "))
   }
 }

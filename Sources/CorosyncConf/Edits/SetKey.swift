@@ -31,6 +31,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     guard path.last.selector == nil else { throw .notAKey(path) }
     let sections = index.sections(path.parent)
     if let collected = RepeatableKey(names: path.names) {
+      // The daemon uses every line of such a key, so with several it is unclear which to replace.
       let lines = index.pairs(path)
       if lines.contains(where: { index.document[$0.value].elementsEqual(value.utf8) }) { return [] }
       if lines.count > 1 {
@@ -79,13 +80,25 @@ public struct SetKey: EditOperation, CustomStringConvertible {
 
   /// Returns the edit that adds the missing section with the key in it.
   private func newSection(in index: DocumentIndex) throws(EditError) -> SourceEdit {
-    if case .value(path.last.name, let chosen) = path.parent?.last.selector, chosen != value,
-      let parent = path.parent
-    {
-      throw .noSuchSection(parent)
+    // A new section can't have both values, as in setting `uidgid[uid=33].uid` to 34.
+    if let parent = path.parent, case .value(let key, let selected) = parent.last.selector {
+      if key == path.last.name, selected != value { throw .noSuchSection(parent) }
     }
     let document = index.document
     let (around, missing) = try missingSections(in: index)
+    let isTopLevel = around == 0
+    let needsBlankLine = isTopLevel && !document.bytes.isEmpty
+    var lines = needsBlankLine ? document.lineEnd : []
+    let indentation = isTopLevel ? [] : KeyLineStyle.indentation(inside: around, of: document)
+    for section in nestedSections(missing) {
+      lines += try section.lines(indentation, step: document.indentationStep, document.lineEnd)
+    }
+    return InsertionPoint(atEndOfSection: around, of: document).insert(lines)
+  }
+
+  /// Returns the outermost missing section, with the others nested in it and the key in the
+  /// innermost one; empty if none is missing.
+  private func nestedSections(_ missing: ArraySlice<ConfigurationPath.Component>) -> [NewSection] {
     var pairs: [KeyValue] = [(path.last.name, value)]
     var inner: [NewSection] = []
     for component in missing.reversed() {
@@ -96,12 +109,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
       inner = [NewSection(component.name, pairs, inner)]
       pairs = []
     }
-    var lines = around == 0 && !document.bytes.isEmpty ? document.lineEnd : []
-    let indentation = around == 0 ? [] : KeyLineStyle.indentation(inside: around, of: document)
-    for section in inner {
-      lines += try section.lines(indentation, step: document.indentationStep, document.lineEnd)
-    }
-    return InsertionPoint(atEndOfSection: around, of: document).insert(lines)
+    return inner
   }
 
   /// Returns the innermost section of the path that the file has, and the parts that are missing.
@@ -126,88 +134,15 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   }
 }
 
-/// Removes a key, or a section with everything in it.
-///
-/// All lines of the key are removed, even those in sections that the daemon merges with this one.
-/// If only the last line were removed, an earlier one would take effect.
-public struct UnsetKey: EditOperation {
-  /// The path of the key or section.
-  public let path: ConfigurationPath
-
-  /// Creates the removal of a key or section.
-  public init(_ path: ConfigurationPath) { self.path = path }
-
-  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let keys = index.pairs(path)
-    if !keys.isEmpty {
-      try index.requireOne(of: index.sections(path.parent), at: path.parent)
-      return keys.map { .remove($0.range) }
-    }
-    let sections = index.sections(path)
-    if sections.isEmpty { throw .noSuchKey(path) }
-    try index.requireOne(of: sections, at: path)
-    return sections.compactMap { removal(of: $0, in: index.document) }
-  }
-
-  private func removal(of section: Int, in document: Document) -> SourceEdit? {
-    guard let open = document.sections[section].openLine else { return nil }
-    let close = document.sections[section].closeLine ?? document.lines.count - 1
-    return .remove(document.lines[open].range.lowerBound..<document.lines[close].range.upperBound)
-  }
-}
-
-/// Sets `totem.config_version` to a number.
-public struct SetConfigVersion: EditOperation {
-  /// The new value of `config_version`.
-  public let version: UInt64
-
-  /// Creates the change of `config_version` to a number.
-  public init(_ version: UInt64) { self.version = version }
-
-  /// Returns the change that sets `config_version` to the highest of `versions` plus 1; to 1 if
-  /// there are none.
-  ///
-  /// Throws ``EditError/versionAtMaximum(_:)`` if the highest one can't be raised.
-  public static func after(_ versions: some Sequence<UInt64>) throws(EditError) -> SetConfigVersion
-  {
-    let highest = versions.max() ?? 0
-    guard highest < UInt64.max else { throw .versionAtMaximum(highest) }
-    return SetConfigVersion(highest + 1)
-  }
-
-  /// Returns `document` with the new `config_version`.
-  ///
-  /// If corosync parses the sections differently from how they appear, the document is returned
-  /// unchanged; rules report that fault.
-  ///
-  /// Throws ``EditError`` if the number can't be written.
-  public func apply(to document: Document) throws(EditError) -> Document {
-    document.hidesSections ? document : try applied(to: document)
-  }
-
-  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let path = ConfigurationPath.configVersion
-    let set = SetKey(path, to: String(version))
-    guard index.pair(path) == nil, let version = index.pair(.totemVersion) else {
-      return try set.edits(in: index)
-    }
-    // People look for `config_version` next to the key `version`.
-    let style = KeyLineStyle(section: version.section, in: index)
-    let line = style.line("config_version", String(self.version).utf8)
-    let lineIndex = index.document.lineIndex(at: version.range.lowerBound)
-    return [InsertionPoint(behind: lineIndex, in: index.document).insert(line)]
-  }
-}
-
 extension Document {
   /// Returns the edit that replaces the value of a line; empty if the value is the same.
   func replacingValue(of line: Line, with value: String) throws(EditError) -> [SourceEdit] {
     if self[line.value].elementsEqual(value.utf8) { return [] }
     let replacement = replacement(ofValueOf: line, by: value.utf8)
     let hasLineFeed = line.contentEnd < line.range.upperBound
+    let oldLength = hasLineFeed ? line.range.count - 1 : line.range.count
     try ValueRoundTripCheck.check(
-      value: value,
-      lineLength: line.range.count - (hasLineFeed ? 1 : 0) - line.value.count + replacement.count)
+      value: value, lineLength: oldLength - line.value.count + replacement.count)
     return [SourceEdit(range: line.value, replacement: replacement)]
   }
 

@@ -36,22 +36,26 @@ public struct ConvertToKnet: EditOperation {
   /// ``EditError/notConvertible(_:)`` with everything that is missing.
   public func conversion(of index: DocumentIndex) throws(EditError) -> Conversion {
     try index.document.requireWellFormed()
-    let sign = AlreadyKnetEvidence(index, runsKnet: runsKnet)
-    if sign == .transport { return try conversion(of: index, sign) }
-    let spelling = ConversionTypoCorrector(in: index)
-    let corrected = DocumentIndex(spelling.corrected)
-    if let sign = sign ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
-      return try nothing(sign)
+    let evidence = AlreadyKnetEvidence(index, runsKnet: runsKnet)
+    // A file with `transport: knet` can still have legacy settings to convert.
+    if evidence == .transport { return try convert(index, evidence: evidence) }
+
+    let typos = ConversionTypoCorrector(in: index)
+    let corrected = DocumentIndex(typos.corrected)
+    if let evidence = evidence ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
+      return try emptyConversion(because: evidence)
     }
-    if !OldReleaseDetector.isIn(corrected) { return try nothing(.nothingOlder) }
-    let rest = try conversion(of: corrected, nil)
-    if spelling.changes.isEmpty { return rest }
-    guard let bytes = try? rest.edits.apply(to: corrected.document.bytes) else {
+    if !OldReleaseDetector.isIn(corrected) { return try emptyConversion(because: .nothingOlder) }
+
+    let converted = try convert(corrected, evidence: nil)
+    if typos.changes.isEmpty { return converted }
+    // These edits fit the corrected file, but the caller needs edits of the original.
+    guard let bytes = try? converted.edits.apply(to: corrected.document.bytes) else {
       preconditionFailure("the edits of a conversion don't fit")
     }
     return Conversion(
       edits: SourceEdit.difference(from: index.document.bytes, to: bytes),
-      changes: spelling.changes + rest.changes, needsKey: rest.needsKey)
+      changes: typos.changes + converted.changes, needsKey: converted.needsKey)
   }
 
   /// Returns true if a file is for corosync 1 or 2: something in it is only for older releases, and
@@ -61,19 +65,21 @@ public struct ConvertToKnet: EditOperation {
   }
 
   /// Returns an empty conversion, for a file that already uses knet by default.
-  private func nothing(_ sign: AlreadyKnetEvidence) throws(EditError) -> Conversion {
+  private func emptyConversion(because evidence: AlreadyKnetEvidence) throws(EditError)
+    -> Conversion
+  {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
-        EditAdvice.editNodesInstead.following("nothing to convert: \(sign.reason)")
+        EditAdvice.editNodesInstead.following("nothing to convert: \(evidence.reason)")
       ])
     }
-    return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: sign.reason)
+    return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: evidence.reason)
   }
 
-  private func conversion(
-    of index: DocumentIndex, _ sign: AlreadyKnetEvidence?
+  private func convert(
+    _ index: DocumentIndex, evidence: AlreadyKnetEvidence?
   ) throws(EditError) -> Conversion {
-    var draft = KnetConversionBuilder(index, isForKnet: sign != nil)
+    var draft = KnetConversionBuilder(index, isForKnet: evidence != nil)
     draft.refuseValues()
     let interfaces = draft.convertInterfaces()
     let links = draft.convertNodes(interfaces, self)
@@ -91,103 +97,7 @@ public struct ConvertToKnet: EditOperation {
     }
     return Conversion(
       edits: draft.edits, changes: draft.changes, needsKey: needsKey,
-      reasonForNone: draft.changes.isEmpty ? sign?.reason : nil)
-  }
-}
-
-/// The result of a conversion to knet.
-public struct Conversion: Sendable, Hashable {
-  /// The edits; empty if the file is for knet already.
-  public let edits: [SourceEdit]
-
-  /// The changes that the edits make, in the order of the file's lines.
-  public let changes: [ConversionChange]
-
-  /// The reason why there is nothing to convert, a clause; nil if there are ``changes``.
-  public let reasonForNone: String?
-
-  /// True if traffic is encrypted or authenticated afterwards, so that every node needs the secret
-  /// key.
-  public let needsKey: Bool
-
-  /// Creates a result, with its changes in the order of the file's lines.
-  init(
-    edits: [SourceEdit], changes: [ConversionChange], needsKey: Bool, reasonForNone: String? = nil
-  ) {
-    self.edits = edits
-    self.changes = changes.sorted { ($0.line ?? .max) < ($1.line ?? .max) }
-    self.needsKey = needsKey
-    self.reasonForNone = reasonForNone
-  }
-}
-
-/// One change of a conversion, with its reason.
-public struct ConversionChange: Sendable, Hashable {
-  /// The line number before the conversion, from 1; nil if the change belongs to no line.
-  public let line: Int?
-
-  /// The change: a clause such as `removed "ttl"`.
-  public let change: String
-
-  /// The reason: a clause.
-  public let reason: String
-}
-
-/// Evidence that a file is for knet already.
-///
-/// Most such files, for example those of Proxmox VE, have no key `transport`: without it corosync 3
-/// uses knet, and older releases used udp.
-enum AlreadyKnetEvidence: Equatable {
-  /// The file has `transport: knet`.
-  case transport
-  /// A line with a key that no release before corosync 3 reads.
-  case key(name: String, line: Int)
-  /// A running daemon uses knet with this file.
-  case running
-  /// No line is only for older releases, as in the files that packages of corosync 3 bring.
-  case nothingOlder
-
-  /// Finds the evidence in a file; nil if the file names another transport or has no evidence.
-  init?(_ index: DocumentIndex, runsKnet: Bool) {
-    let document = index.document
-    if let last = index.pairs("totem.transport").last {
-      // Text behind the first word of the value was meant as a comment.
-      let word = document[last.value].prefix { !$0.isBlank }
-      guard word.elementsEqual(Transport.knet.rawValue.utf8) else { return nil }
-      self = .transport
-      return
-    }
-    for path in ["totem", "totem.interface"] {
-      for line in index.sections(path).flatMap({ index.pairs[$0] }) {
-        let name = document.text(document.lines[line].name)
-        guard Self.isNew(name, inSection: path) else { continue }
-        self = .key(name: name, line: document.lines[line].number)
-        return
-      }
-    }
-    guard runsKnet else { return nil }
-    self = .running
-  }
-
-  /// Returns true if a key is only read by releases whose default transport is knet.
-  private static func isNew(_ name: String, inSection path: String) -> Bool {
-    guard let key = Catalogue.key(name, inSection: path), !key.isWildcard,
-      let first = key.since.first
-    else { return false }
-    // The 2.99 releases led to corosync 3.
-    return first >= Release(2, 99, 0)
-  }
-
-  /// The reason why there is nothing to convert: a clause.
-  var reason: String {
-    switch self {
-    case .transport: "it already uses knet, and has no legacy settings"
-    case .key(let name, let line):
-      "it already uses knet: line \(line) has \"\(name)\", which only corosync 3 reads"
-    case .running: "the running corosync uses knet with it"
-    case .nothingOlder:
-      "it has no legacy settings, and corosync 3 defaults to knet"
-    }
+      reasonForNone: draft.changes.isEmpty ? evidence?.reason : nil)
   }
 }
 
@@ -204,104 +114,25 @@ private enum OldReleaseDetector {
     let document = index.document
     return document.sections.indices.contains { section in
       let path = document.path(ofSection: section).map { document.text($0) }.joined(separator: ".")
-      if Catalogue.section(path)?.isLegacy == true || path == "totem.interface.member" {
-        return true
-      }
+      if isLegacy(section: path) { return true }
       return index.pairs[section].contains { line in
-        let name = document.text(document.lines[line].name)
-        let value = document.text(document.lines[line].value)
-        if path == "totem", name == "transport" { return true }
-        if path == "totem", name == "crypto_cipher", value == "3des" { return true }
-        guard let key = Catalogue.key(name, inSection: path), !key.isWildcard else { return false }
-        let isForOtherTransports = key.isUsed && !key.isUsed(by: .knet)
-        return key.isLegacy || isForOtherTransports
+        isLegacy(document.lines[line], inSection: path, of: document)
       }
     }
   }
-}
 
-/// Corrections of misspelt names that no corosync reads.
-///
-/// A conversion follows what was meant: if `two-node: 1` stayed as it is, the new cluster would
-/// have no `two_node`.
-struct ConversionTypoCorrector {
-  /// The file with the corrected names; line numbers stay the same.
-  var corrected: Document { edits.isEmpty ? document : (try? document.edited(edits)) ?? document }
-
-  private let document: Document
-  private var edits: [SourceEdit] = []
-  private(set) var changes: [ConversionChange] = []
-
-  /// The corrected path of each section; nil if the section is unknown.
-  private var paths: [String?] = [""]
-
-  /// A corrected key; sections that the daemon keeps apart count separately.
-  private struct CorrectedKeyInSection: Hashable {
-    let path: String
-    let section: Int?
-    let name: String
+  private static func isLegacy(section path: String) -> Bool {
+    if path == "totem.interface.member" { return true }
+    return Catalogue.section(path)?.isLegacy == true
   }
 
-  /// Finds the misspellings in time proportional to the file.
-  init(in index: DocumentIndex) {
-    document = index.document
-    for section in document.sections.dropFirst() { read(section, index) }
-    let keys = index.pairs.indices.flatMap { section in
-      index.pairs[section].compactMap { key(onLine: $0, in: section) }
-    }
-    let lineCounts = Dictionary(keys.map { ($0.place, 1) }, uniquingKeysWith: +)
-    for key in keys where key.isMisspelt && lineCounts[key.place] == 1 {
-      rename(document.lines[key.line].name, to: key.place.name, at: key.line, "key")
-    }
-  }
-
-  private mutating func read(_ section: Section, _ index: DocumentIndex) {
-    let name = document.text(section.name)
-    guard let parent = section.parent, let outer = paths[parent],
-      section.pathLength < Section.pathLimit
-    else { return paths.append(nil) }
-    let prefix = outer.isEmpty ? "" : "\(outer)."
-    if Catalogue.section(prefix + name) != nil { return paths.append(prefix + name) }
-    let near = Catalogue.nearestSections(to: prefix + name).first {
-      $0.hasPrefix(prefix) && Catalogue.areClose(String($0.dropFirst(prefix.count)), name)
-        && index.sections($0).isEmpty
-    }
-    paths.append(near)
-    guard let near else { return }
-    rename(section.name, to: String(near.dropFirst(prefix.count)), at: section.openLine, "section")
-  }
-
-  /// Returns the corrected name of a key; nil if the key is unknown.
-  private func key(
-    onLine line: Int, in section: Int
-  ) -> (place: CorrectedKeyInSection, line: Int, isMisspelt: Bool)? {
-    guard let path = paths[section], let known = Catalogue.section(path) else { return nil }
-    let name = document.text(document.lines[line].name)
-    let own = known.repetition == .merged ? nil : section
-    let key = Catalogue.key(name, inSection: path)
-    if key?.isWildcard == false {
-      return (CorrectedKeyInSection(path: path, section: own, name: name), line, false)
-    }
-    guard !name.contains("."), let near = Self.meant(by: name, inSection: path) else { return nil }
-    return (CorrectedKeyInSection(path: path, section: own, name: near), line, true)
-  }
-
-  private static func meant(by name: String, inSection path: String) -> String? {
-    let old = Catalogue.keys.lazy.filter { $0.section == path && $0.isLegacy }.map(\.name)
-    let near =
-      Catalogue.nearestKeys(to: name, inSection: path) + Catalogue.nearest(to: name, in: old)
-    return near.first { Catalogue.areClose(name.replacing("-", with: "_"), $0) }
-  }
-
-  private mutating func rename(
-    _ range: Range<Int>, to name: String, at line: Int?, _ kind: String
-  ) {
-    edits.append(SourceEdit(range: range, replacement: Array(name.utf8)))
-    changes.append(
-      ConversionChange(
-        line: line.map { document.lines[$0].number },
-        change: "renamed \"\(document.text(range))\" to \"\(name)\"",
-        reason: "corosync never reads a \(kind) with the old name, so its settings now take effect")
-    )
+  private static func isLegacy(_ line: Line, inSection path: String, of document: Document) -> Bool
+  {
+    let name = document.text(line.name)
+    if path == "totem", name == "transport" { return true }
+    if path == "totem", name == "crypto_cipher", document.text(line.value) == "3des" { return true }
+    guard let key = Catalogue.key(name, inSection: path), !key.isWildcard else { return false }
+    let isForOtherTransports = key.isUsed && !key.isUsed(by: .knet)
+    return key.isLegacy || isForOtherTransports
   }
 }

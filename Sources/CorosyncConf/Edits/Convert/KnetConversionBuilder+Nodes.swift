@@ -53,6 +53,7 @@ extension KnetConversionBuilder {
     return nodes
   }
 
+  /// Reports addresses that are missing or invalid, and rings and members that belong to no node.
   private mutating func check(
     _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ interfaces: PreKnetInterfaceSections
   ) {
@@ -87,31 +88,35 @@ extension KnetConversionBuilder {
     _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ names: inout [ComparableAddress: String]
   ) -> [NodeBeingConverted] {
     refuseRepeatedNumbers(nodes)
-    let used = nodes.compactMap(\.id).filter { $0.rawValue <= NodeIDAllocator.highest }
-    var numbering = NodeIDAllocator(used: used)
+    var numbering = NodeIDAllocator(used: nodes.compactMap(\.idForKnet))
     var complete: [NodeBeingConverted] = []
     for var node in nodes {
-      let given = node.addresses.values.reduce(String?.none) { given, address in
-        names.removeValue(forKey: ComparableAddress(address)) ?? given
-      }
-      if let name = node.name, let given, name != given {
-        miss("node \(quoted(name)) was given a different name, \"\(given)\"")
-      }
-      node.name = node.name ?? given
-      if let given, !HostNameValidator.isPlausible(given) {
-        miss("\"\(given)\" is not a valid host name")
-      }
+      giveName(to: &node, from: &names)
       if node.name == nil, links.count > 1 {
         miss(
           "\(node.label) has no name, which is required with multiple links", advising: .giveName)
       }
-      if node.id.map({ $0.rawValue > NodeIDAllocator.highest }) ?? true {
-        node.id = numbering.take()
-      }
+      if node.idForKnet == nil { node.id = numbering.take() }
       complete.append(node)
     }
     refuseRepeatedNames(complete)
     return complete
+  }
+
+  /// Names a node as `names` says for one of its addresses, and removes its addresses from `names`.
+  private mutating func giveName(
+    to node: inout NodeBeingConverted, from names: inout [ComparableAddress: String]
+  ) {
+    var given: String?
+    for address in node.addresses.values {
+      if let name = names.removeValue(forKey: ComparableAddress(address)) { given = name }
+    }
+    guard let given else { return }
+    if let name = node.name, name != given {
+      miss("node \(quoted(name)) was given a different name, \"\(given)\"")
+    }
+    if node.name == nil { node.name = given }
+    if !HostNameValidator.isPlausible(given) { miss("\"\(given)\" is not a valid host name") }
   }
 
   /// Reports names that several nodes would have.
@@ -120,8 +125,9 @@ extension KnetConversionBuilder {
   private mutating func refuseRepeatedNames(_ nodes: [NodeBeingConverted]) {
     let old = configuration.nodes.compactMap(\.name?.value)
     let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
-    for (name, nodes) in owners.sorted(by: { $0.key < $1.key })
-    where nodes.count > max(old.count { $0 == name }, 1) {
+    for (name, nodes) in owners.sorted(by: { $0.key < $1.key }) where nodes.count > 1 {
+      let formerCount = old.count { $0 == name }
+      guard nodes.count > formerCount else { continue }
       miss("\(counted(nodes.count, "node")) would have the same name, \(quoted(name))")
     }
   }
@@ -133,6 +139,7 @@ extension KnetConversionBuilder {
     }
   }
 
+  /// Writes the name and the id that a node of the file has got.
   private mutating func write(_ new: NodeBeingConverted, over old: NodeBeingConverted) {
     let sections = old.position.flatMap { configuration.nodeSections[$0] } ?? []
     guard let section = sections.last else { return }
@@ -185,83 +192,5 @@ extension KnetConversionBuilder {
       let lines = end + Array("nodelist {".utf8) + end + list + [.closeBrace] + end
       add(InsertionPoint(behind: totem, in: document).insert(lines))
     }
-  }
-}
-
-/// The name, id and addresses of a node during a conversion.
-struct NodeBeingConverted {
-  /// The node's position in the file's node list; nil if the node is not from that list.
-  private(set) var position: Int?
-
-  var name: String?
-  var id: NodeID?
-  let addresses: [LinkNumber: String]
-
-  init(_ node: Node) {
-    position = node.position
-    name = node.name?.value
-    id = node.id?.value
-    addresses = node.addresses.mapValues(\.value)
-  }
-
-  init(_ node: NewNode) {
-    name = node.name
-    id = node.id
-    addresses = Dictionary(uniqueKeysWithValues: zip(LinkNumber.all, node.addresses))
-  }
-
-  init(addresses: [LinkNumber: String]) { self.addresses = addresses }
-
-  var label: String {
-    if let name { return "node \"\(redacted(name))\"" }
-    let lowest = addresses.min { $0.key < $1.key }
-    return lowest.map { "the node with the address \"\(redacted($0.value))\"" }
-      ?? "a node without an address"
-  }
-}
-
-/// An address that equals any other notation of the same address.
-struct ComparableAddress: Hashable {
-  let text: String
-
-  init(_ text: String) { self.text = text }
-
-  /// The same text for all notations of an address.
-  private var normalized: String { IPAddress(text)?.description ?? text }
-
-  static func == (left: Self, right: Self) -> Bool { left.normalized == right.normalized }
-
-  func hash(into hasher: inout Hasher) { hasher.combine(normalized) }
-}
-
-extension NodeBeingConverted {
-  /// Returns the nodes with their addresses on all rings; nil if the file doesn't say which
-  /// addresses belong together.
-  ///
-  /// With several rings, the last byte of the IPv4 addresses must be different for each node and
-  /// the same on every ring.
-  static func pairing(_ members: [LinkNumber: [String]]) -> [NodeBeingConverted]? {
-    let links = members.keys.sorted()
-    guard let first = links.first, let list = members[first] else { return [] }
-    var rows = list.map { [first: $0] }
-    let places = places(list)
-    for link in links.dropFirst() {
-      guard let places, let others = members[link].flatMap(Self.places), others.keys == places.keys
-      else { return nil }
-      for (host, place) in others { rows[places[host] ?? 0][link] = members[link]?[place] }
-    }
-    return rows.map { NodeBeingConverted(addresses: $0) }
-  }
-
-  /// Returns the index of each address, by its last byte; nil if two addresses have the same last
-  /// byte, or if one is not an IPv4 address.
-  private static func places(_ addresses: [String]) -> [UInt32: Int]? {
-    var places: [UInt32: Int] = [:]
-    for (place, address) in addresses.enumerated() {
-      guard case .v4(let number) = IPAddress(address),
-        places.updateValue(place, forKey: number & 0xFF) == nil
-      else { return nil }
-    }
-    return places
   }
 }

@@ -101,23 +101,18 @@ extension KnetConversionBuilder {
   /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.
   ///
   /// Returns true if traffic is encrypted or authenticated.
-  ///
-  /// Releases before 3 encrypted unless `secauth` was exactly `off`. They can't read a file with
-  /// `transport: knet`, so the keys of such a file keep the meaning that they have in corosync 3.
   mutating func convertCrypto() -> Bool {
     let sections = index.sections("totem")
     guard let totem = sections.last else { return false }
     let switches = lines(of: "secauth", in: sections)
     let ciphers = lines(of: "crypto_cipher", in: sections)
     let hashes = lines(of: "crypto_hash", in: sections)
-    let wasOn =
-      if isForKnet {
-        configuration.totem.crypto.secauth?.value == "on"
-      } else {
-        switches.last.map { value(ofLine: $0) } != "off"
-      }
-    var cipher = ciphers.last.map { value(ofLine: $0) } ?? (wasOn ? "aes256" : "none")
-    var hash = hashes.last.map { value(ofLine: $0) } ?? (wasOn ? "sha256" : "none")
+    let wasOn = isSecauthOn(lastLine: switches.last)
+    var cipher = wasOn ? "aes256" : "none"
+    var hash = wasOn ? "sha256" : "none"
+    if let line = ciphers.last { cipher = value(ofLine: line) }
+    if let line = hashes.last { hash = value(ofLine: line) }
+
     if cipher == "3des", let line = ciphers.last {
       cipher = "aes256"
       set(line: line, to: cipher, "corosync 3 has no 3des")
@@ -126,6 +121,7 @@ extension KnetConversionBuilder {
       hash = "sha256"
       if let line = hashes.last { set(line: line, to: hash, "a cipher requires a hash") }
     }
+
     if !isForKnet {
       var added: [KeyValue] = []
       if ciphers.isEmpty { added.append(("crypto_cipher", cipher)) }
@@ -136,6 +132,16 @@ extension KnetConversionBuilder {
       insert([("crypto_hash", hash)], inSection: totem)
     }
     return cipher != "none" || hash != "none"
+  }
+
+  /// Returns true if `secauth`, written or by default, turned encryption on before the conversion.
+  ///
+  /// Releases before 3 encrypted unless `secauth` was exactly `off`. They can't read a file with
+  /// `transport: knet`, so the keys of such a file keep the meaning that they have in corosync 3.
+  private func isSecauthOn(lastLine: Int?) -> Bool {
+    if isForKnet { return configuration.totem.crypto.secauth?.value == "on" }
+    guard let lastLine else { return true }
+    return value(ofLine: lastLine) != "off"
   }
 
   /// Replaces the lines of `secauth` with `keys`, which name the cipher and the hash.
@@ -149,10 +155,18 @@ extension KnetConversionBuilder {
     }
     if keys.isEmpty { return }
     if switches.isEmpty { insert(keys, inSection: totem) }
-    note(
-      "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and "), at: nil,
-      switches.last.map { "what \"secauth: \(redacted(value(ofLine: $0)))\" meant in 1.x and 2.x" }
-        ?? "1.x and 2.x encrypted by default, corosync 3 does not")
+    let reason =
+      if let line = switches.last {
+        "what \"secauth: \(redacted(value(ofLine: line)))\" meant in 1.x and 2.x"
+      } else {
+        "1.x and 2.x encrypted by default, corosync 3 does not"
+      }
+    note("added \(Self.text(of: keys))", at: nil, reason)
+  }
+
+  /// Returns keys for a message: `"crypto_cipher: aes256" and "crypto_hash: sha256"`.
+  private static func text(of keys: [KeyValue]) -> String {
+    keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
   }
 
   /// Removes sections and keys of openais and corosync 1.x; comments in them stay.
@@ -164,21 +178,25 @@ extension KnetConversionBuilder {
       note(
         "removed the section \"\(name)\"", at: document.sections[section].openLine,
         Self.reason(name))
-      tellOfStrangers(in: section)
-      hasComments(section) ? dropKeepingComments(section) : dropAll(section)
+      reportForeignContent(of: section)
+      if hasComments(section) {
+        dropKeepingComments(section)
+      } else {
+        dropAll(section)
+      }
     }
   }
 
   /// Records a change for each key that is removed with a section but doesn't belong in it.
   ///
   /// Inner sections are reported as faults, since a missing brace put them there.
-  mutating func tellOfStrangers(in section: Int) {
+  mutating func reportForeignContent(of section: Int) {
     let outer = document.path(ofSection: section).map { document.text($0) }
     for inner in index.children[section] {
       let name = document.text(document.sections[inner].name)
-      let line = document.sections[inner].openLine
+      let prefix = document.sections[inner].openLine.map { "\(place($0)): " } ?? ""
       miss(
-        "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) is nested in "
+        "\(prefix)the section \(quoted(name)) is nested in "
           + "\(quoted(outer.last ?? "")), which is removed; check for a missing \"}\" before it")
     }
     for line in index.pairs[section]
@@ -207,21 +225,24 @@ extension KnetConversionBuilder {
     // A conversion adds no provider to a file that is already for corosync 3.
     guard configuration.quorum.provider == nil, !isForKnet else { return }
     var keys: [KeyValue] = [("provider", "corosync_votequorum")]
-    if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil,
-      document.profile != .proxmox
-    {
-      keys.append(("two_node", "1"))
-    }
-    let added = keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
     var reason = "without a provider every partition is considered quorate"
-    if keys.count > 1 {
+    if needsTwoNode {
+      keys.append(("two_node", "1"))
       reason += "; two_node keeps either node quorate on its own, and requires fencing"
     }
-    note("added \(added) to quorum", at: nil, reason)
+    note("added \(Self.text(of: keys)) to quorum", at: nil, reason)
     if let section = sections.last { return insert(keys, inSection: section) }
     let end = document.lineEnd
     let lines = try? NewSection("quorum", keys).lines([], step: document.indentationStep, end)
     let gap = document.lines.last?.kind == .blank ? [] : end
     add(InsertionPoint(atEndOfSection: 0, of: document).insert(gap + (lines ?? [])))
+  }
+
+  /// True if the cluster has two nodes, and nothing in the file says what happens when one fails.
+  ///
+  /// Proxmox VE does not use `two_node`.
+  private var needsTwoNode: Bool {
+    guard nodeCount == 2, document.profile != .proxmox else { return false }
+    return configuration.quorum.twoNode == nil && configuration.quorum.device == nil
   }
 }

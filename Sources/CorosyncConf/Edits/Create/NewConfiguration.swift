@@ -45,10 +45,13 @@ public struct NewConfiguration: Sendable, Hashable {
       NewNode(name: $0.name, addresses: $0.addresses, id: $0.id ?? ids.take())
     }
     self.profile = profile
-    // Proxmox VE refuses new nodes if only some links have settings.
-    let needed = profile == .proxmox && !links.isEmpty ? nodes[0].addresses.count : 0
-    let others = Set(LinkNumber.all.prefix(needed)).subtracting(links.map(\.number))
-    self.links = (links + others.map { NewLink($0) }).sorted { $0.number < $1.number }
+    var allLinks = links
+    if profile == .proxmox, !links.isEmpty {
+      // Proxmox VE refuses new nodes if only some links have settings.
+      let numbers = Set(LinkNumber.all.prefix(nodes[0].addresses.count))
+      allLinks += numbers.subtracting(links.map(\.number)).map { NewLink($0) }
+    }
+    self.links = allLinks.sorted { $0.number < $1.number }
   }
 
   /// The content of the file, with a newline after every line.
@@ -88,24 +91,14 @@ public struct NewConfiguration: Sendable, Hashable {
   private static func check(
     addressesOf nodes: [NewNode], _ allowsHostNames: Bool
   ) throws(EditError) {
-    let first = nodes[0]
     var owners: [IPOrHostName: String] = [:]
     var families: [LinkNumber: (family: IPAddress.Family, text: String)] = [:]
     for node in nodes {
-      let count = node.addresses.count
-      if count > 8 {
-        throw .refused(
-          "node \"\(node.name)\" has \(counted(count, "address", "addresses"))",
-          instead: "corosync supports at most 8 links")
-      }
-      if count != first.addresses.count {
-        throw .refused(
-          "node \"\(node.name)\" has \(counted(count, "address", "addresses")) and \"\(first.name)\" "
-            + "\(first.addresses.count)", instead: "every node needs one for each link")
-      }
+      try checkAddressCount(of: node, like: nodes[0])
       for (link, text) in zip(LinkNumber.all, node.addresses) {
         let address = IPAddress(text)
-        guard address != nil || (allowsHostNames && HostNameValidator.isPlausible(text)) else {
+        let isAllowedHostName = allowsHostNames && HostNameValidator.isPlausible(text)
+        guard address != nil || isAllowedHostName else {
           throw .refused(
             "\"\(text)\" of node \"\(node.name)\" is neither an IPv4 nor an IPv6 address")
         }
@@ -130,6 +123,20 @@ public struct NewConfiguration: Sendable, Hashable {
     }
   }
 
+  private static func checkAddressCount(of node: NewNode, like first: NewNode) throws(EditError) {
+    let count = node.addresses.count
+    if count > 8 {
+      throw .refused(
+        "node \"\(node.name)\" has \(counted(count, "address", "addresses"))",
+        instead: "corosync supports at most 8 links")
+    }
+    if count != first.addresses.count {
+      throw .refused(
+        "node \"\(node.name)\" has \(counted(count, "address", "addresses")) and \"\(first.name)\" "
+          + "\(first.addresses.count)", instead: "every node needs one for each link")
+    }
+  }
+
   private static func check(_ links: [NewLink], count: Int) throws(EditError) {
     var seen: Set<LinkNumber> = []
     for link in links {
@@ -144,90 +151,6 @@ public struct NewConfiguration: Sendable, Hashable {
       }
       if count == 1, link.priority != nil {
         throw .refused("a link priority has no effect with only one link")
-      }
-    }
-  }
-}
-
-/// The values to write for a node that is not in any file yet.
-public struct NewNode: Sendable, Hashable {
-  /// The host name of the node.
-  public let name: String
-
-  /// The addresses, in the order of the links from 0.
-  public let addresses: [String]
-
-  /// The id of the node; nil for the lowest free one.
-  public let id: NodeID?
-
-  /// Creates a node with its addresses, from link 0 on.
-  public init(name: String, addresses: [String], id: NodeID? = nil) {
-    self.name = name
-    self.addresses = addresses
-    self.id = id
-  }
-
-  /// Reads `NAME=ADDRESS[,ADDRESS…]`; nil if the text has another form.
-  public init?(_ text: String) {
-    guard let equals = text.firstIndex(of: "=") else { return nil }
-    let addresses = text[text.index(after: equals)...].split(
-      separator: ",", omittingEmptySubsequences: false)
-    guard equals > text.startIndex, addresses.allSatisfy({ !$0.isEmpty }) else { return nil }
-    self.init(name: String(text[..<equals]), addresses: addresses.map { String($0) })
-  }
-}
-
-/// Gives nodes the lowest free ids.
-struct NodeIDAllocator {
-  /// The highest id that knet accepts.
-  static let highest: UInt32 = 65535
-
-  private var used: Set<UInt32>
-  private var next: UInt32 = 1
-
-  init(used: some Sequence<NodeID>) { self.used = Set(used.map(\.rawValue)) }
-
-  /// Returns the lowest free id, from 1, and marks it as used.
-  mutating func take() -> NodeID {
-    while !used.insert(next).inserted { next += 1 }
-    return NodeID(rawValue: next)
-  }
-}
-
-/// The settings to write for a link that is not in any file yet.
-public struct NewLink: Sendable, Hashable {
-  /// The number of the link.
-  public let number: LinkNumber
-
-  /// `knet_link_priority`: the working link with the highest priority carries the traffic.
-  public var priority: UInt8?
-
-  /// `mcastport`: the UDP port.
-  public var port: UInt16?
-
-  /// Creates settings of a link; nil leaves a setting at its default.
-  public init(_ number: LinkNumber, priority: UInt8? = nil, port: UInt16? = nil) {
-    self.number = number
-    self.priority = priority
-    self.port = port
-  }
-
-  /// Reads `NUMBER,priority=P,port=P`; nil if the text has another form.
-  ///
-  /// Priorities are 1 to 255, ports 1 to 65535.
-  public init?(_ text: String) {
-    let parts = text.split(separator: ",", omittingEmptySubsequences: false)
-    guard let number = parts.first.flatMap({ UInt8($0) }), number <= LinkNumber.highest.rawValue
-    else { return nil }
-    self.init(LinkNumber(rawValue: number))
-    for part in parts.dropFirst() {
-      guard let value = part.split(separator: "=", maxSplits: 1).last else { return nil }
-      if part.hasPrefix("priority="), priority == nil, let value = UInt8(value), value > 0 {
-        priority = value
-      } else if part.hasPrefix("port="), port == nil, let value = UInt16(value), value > 0 {
-        port = value
-      } else {
-        return nil
       }
     }
   }

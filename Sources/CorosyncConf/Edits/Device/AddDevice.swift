@@ -36,11 +36,11 @@ public struct AddDevice: EditOperation {
     try requirements.checkFile()
     try requirements.check(settings)
     let votes = try requirements.votes(for: algorithm, asked: settings.votes)
-    let device = NewSection(
-      "device", given([("model", "net"), ("votes", votes.map { "\($0)" })]) + settings.devicePairs,
-      [
-        NewSection("net", settings.netPairs), NewSection("heuristics", settings.heuristics.pairs),
-      ].filter { !$0.pairs.isEmpty })
+    let keys = given([("model", "net"), ("votes", votes.map { "\($0)" })]) + settings.devicePairs
+    let subsections = [
+      NewSection("net", settings.netPairs), NewSection("heuristics", settings.heuristics.pairs),
+    ]
+    let device = NewSection("device", keys, subsections.filter { !$0.pairs.isEmpty })
     return try withoutTwoNode(configuration)
       + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes ?? 0)
       + [index.adding(device, to: .quorum)]
@@ -155,125 +155,6 @@ public struct SetDevice: EditOperation {
         + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes)
     }
     return index.pair(path) == nil ? [] : try UnsetKey(path).edits(in: index)
-  }
-}
-
-/// Checks that the file and the device's settings meet the requirements of a quorum device.
-private struct DeviceRequirementsCheck {
-  let configuration: Configuration
-
-  func checkFile() throws(EditError) {
-    let provider = configuration.quorum.provider?.value
-    guard provider == "corosync_votequorum" else {
-      throw .refused(
-        "a quorum device requires votequorum, but quorum.provider is "
-          + (provider.map { "\"\(redacted($0))\"" } ?? "not set"),
-        instead: "set it to corosync_votequorum and restart corosync on all nodes first")
-    }
-    if configuration.nodes.isEmpty {
-      throw .refused(
-        "a quorum device needs a nodelist, which this file does not have",
-        instead: "list the nodes first")
-    }
-    if configuration.totem.clusterName?.value.isEmpty ?? true {
-      throw .refused(
-        "a quorum device requires totem.cluster_name, which corosync-qnetd uses to identify the "
-          + "cluster",
-        instead: "set it and restart corosync on all nodes first")
-    }
-  }
-
-  /// Returns the value of `votes` for an algorithm; nil if the daemon works it out by itself.
-  ///
-  /// Throws if the device would have no votes.
-  func votes(for algorithm: DeviceAlgorithm, asked: UInt32?) throws(EditError) -> UInt32? {
-    let quorum = QuorumSettings(configuration)
-    let all = algorithm == .ffsplit ? 1 : max(quorum.votesOfNodes, 1) - 1
-    if (asked ?? all) == 0 {
-      throw .refused(
-        "the quorum device would have 0 votes, and so no effect",
-        instead: "give it votes (with the lms algorithm it has those of all nodes but one)")
-    }
-    // If the file has `expected_votes`, the daemon needs the device's votes in the file too.
-    let isKnown =
-      algorithm == .lms && quorum.hasOneVotePerNode && configuration.quorum.expectedVotes == nil
-    return isKnown ? asked : asked ?? all
-  }
-
-  /// Throws for settings that corosync-qdevice refuses or that don't fit this cluster.
-  func check(_ settings: DeviceSettings) throws(EditError) {
-    if let host = settings.host { try check(host: host, settings.hostAddresses) }
-    if settings.port == 0 { throw Self.outOfRange("port", 0, "1 to 65535") }
-    let times: [(String, Milliseconds?, ClosedRange<UInt32>)] = [
-      ("timeout", settings.timeout, 1...UInt32.max),
-      ("sync_timeout", settings.syncTimeout, 1...UInt32.max),
-      ("connect_timeout", settings.connectTimeout, 1000...120_000),
-      ("heuristics timeout", settings.heuristics.timeout, 1000...120_000),
-      ("heuristics sync_timeout", settings.heuristics.syncTimeout, 1000...120_000),
-      ("heuristics interval", settings.heuristics.interval, 1000...3_600_000),
-    ]
-    for (name, time, range) in times {
-      guard let time, !range.contains(time.rawValue) else { continue }
-      let allowed = "\(range.lowerBound) to \(range.upperBound) ms"
-      throw Self.outOfRange(
-        name, time.rawValue, range.upperBound == .max ? "1 or more" : allowed)
-    }
-    try check(settings.heuristics.commands)
-  }
-
-  private static func outOfRange(_ setting: String, _ value: UInt32, _ range: String) -> EditError {
-    .refused(
-      "\(setting) \"\(value)\" is out of range", instead: "corosync-qdevice accepts \(range)")
-  }
-
-  private func check(host: String, _ known: [IPAddress]) throws(EditError) {
-    if host.isEmpty {
-      throw .refused(
-        "the corosync-qnetd host is empty",
-        instead:
-          "specify its IP address or host name")
-    }
-    // An IPv6 address may name its interface, and a host name may end with the dot of the DNS root.
-    let name = host.hasSuffix(".") ? String(host.dropLast()) : host
-    guard IPAddress(host) != nil || HostNameValidator.isPlausible(name) else {
-      throw .refused(
-        "host \"\(redacted(host))\" is neither an IP address nor a host name",
-        instead: "a host name consists of letters, digits, \"-\", \"_\" and dots")
-    }
-    let identities = ([IPOrHostName(name)] + known.map(IPOrHostName.address)).map(\.identity)
-    for node in configuration.nodes {
-      let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
-      if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
-        throw .refused(
-          "host \"\(redacted(host))\" is \(node.quotedMention) of this cluster",
-          instead: "corosync-qnetd must run outside the cluster")
-      }
-    }
-  }
-
-  private func check(_ commands: [DeviceHeuristics.Command]) throws(EditError) {
-    let former = configuration.quorum.device?.heuristics.commands.keys.map { $0 } ?? []
-    let count = Set(former + commands.map(\.name)).count
-    if count > DeviceHeuristics.limit {
-      throw .refused(
-        "\(counted(count, "command")) exceed the limit of \(DeviceHeuristics.limit), so "
-          + "corosync-qdevice would run none")
-    }
-    var names: Set<String> = []
-    for command in commands {
-      let reason: String? =
-        if !names.insert(command.name).inserted {
-          "it is given twice"
-        } else if command.name.isEmpty || command.name.contains(".") {
-          "its name must not be empty or contain a dot"
-        } else {
-          HeuristicsCommand(command.line.utf8).flaw?.description
-        }
-      if let reason {
-        throw .refused(
-          "command \"\(redacted(command.name))\" would not work as intended: \(reason)")
-      }
-    }
   }
 }
 

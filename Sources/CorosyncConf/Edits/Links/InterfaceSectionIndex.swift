@@ -55,7 +55,8 @@ struct InterfaceSectionIndex {
   ) throws(EditError) -> SourceEdit {
     let pairs = [(key: "linknumber", value: "\(link)")] + settings.pairs
     let all = sections.values.joined().sorted()
-    let lower = sections.filter { $0.key < link.rawValue }.max { $0.key < $1.key }?.value.last
+    let nextLowerLink = sections.keys.filter { $0 < link.rawValue }.max()
+    let lower = nextLowerLink.flatMap { sections[$0]?.last }
     guard let model = lower ?? all.last else { return try firstSection(pairs) }
     let template = SectionLayoutToCopy(like: model, among: all, in: index)
     // The lowest link comes first, unless the sections are separated by blank lines.
@@ -79,116 +80,5 @@ struct InterfaceSectionIndex {
     }
     let template = SectionLayoutToCopy("interface", in: totem, of: index)
     return try template.insertion(of: pairs, behind: close - 1, in: document)
-  }
-}
-
-/// Gives every link a section `interface` again if a change left some links without one.
-///
-/// Proxmox VE lets no further node join if some links have a section and others have none. Source:
-/// PVE::Corosync `verify_conf`.
-public struct KeepInterfaces: EditOperation {
-  private let wasEven: Bool
-
-  /// Creates the repair for a change of `old`.
-  ///
-  /// - Parameter old: The file before the change. If some of its links already had no section, the
-  ///   repair does nothing.
-  public init(asIn old: Configuration) {
-    wasEven = InterfaceSectionIndex(old).linksWithoutSection.isEmpty
-  }
-
-  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    guard wasEven, index.document.isWellFormed else { return [] }
-    let links = InterfaceSectionIndex(Configuration(index.document))
-    var edits: [SourceEdit] = []
-    for link in links.linksWithoutSection {
-      edits += try links.edits(giving: LinkSettings(), to: link)
-    }
-    return edits
-  }
-}
-
-extension Document {
-  /// True if the sections are in alphabetical order with `totem` at the end, as Proxmox VE writes
-  /// them.
-  package var isInOrderOfProxmox: Bool {
-    let names = sections.dropFirst().filter { $0.depth == 1 }.map { text($0.name) }
-    return names.last == "totem" && names.contains("nodelist") && names == names.sorted()
-  }
-
-  /// True if Proxmox VE may read the file, so that changes need ``KeepInterfaces``.
-  package var mayBeForProxmox: Bool { profile == .proxmox || isInOrderOfProxmox }
-}
-
-/// Removes a link from all nodes, together with its `interface` sections.
-public struct RemoveLink: EditOperation {
-  /// The number of the link.
-  public let link: LinkNumber
-
-  /// Creates the removal of a link.
-  public init(_ link: LinkNumber) { self.link = link }
-
-  /// Returns the edits that remove the link.
-  ///
-  /// Throws ``EditError`` if there is no such link, if a node would have no link left, or if a
-  /// daemon would no longer find its own node.
-  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try EditableNodes(index)
-    try nodes.requirePlainAddressKeys()
-    try check(nodes)
-    var removal = LineAndSectionRemover(from: nodes.document)
-    for node in nodes.nodes {
-      for address in nodes.addressLines(of: node) where address.link == link {
-        removal.add(nodes.document.lines[address.line])
-      }
-    }
-    for section in InterfaceSectionIndex(nodes.configuration).sections(of: link) {
-      removal.add(section: section, withComments: true)
-    }
-    try refuseStrayKeys(after: removal.edits, of: nodes)
-    return removal.edits
-  }
-
-  /// Throws if corosync would still see settings of link 0 after its removal, though no node has an
-  /// address on it.
-  ///
-  /// In any section `interface`, corosync treats a key with a dot (`x.y`) or a key in an inner
-  /// section as a setting of link 0. Source: totemconfig.c `get_interface_params`.
-  private func refuseStrayKeys(
-    after edits: [SourceEdit], of nodes: EditableNodes
-  ) throws(EditError) {
-    guard link == .lowest, let after = try? nodes.document.edited(edits) else { return }
-    let stray = Projection(after).entries(prefix: "totem.interface.").first { entry in
-      let parts = entry.key.description.split(separator: ".", omittingEmptySubsequences: false)
-      return parts.count > 3 && UInt8(parts[2]) == nil
-    }
-    guard let stray else { return }
-    let key = after.text(after.lines[stray.origin.line].name)
-    throw .refused(
-      "corosync treats the key \"\(key)\" in an interface section as a setting of link 0",
-      instead: "remove that key first")
-  }
-
-  private func check(_ nodes: EditableNodes) throws(EditError) {
-    let present = nodes.configuration.links
-    guard present.contains(link) else {
-      throw .refused(
-        "no node has an address on link \(link)",
-        instead: "the file has \(present.phrase)")
-    }
-    if present.count == 1 {
-      throw .refused(
-        "link \(link) is the only link", instead: "add another link first, or move this one")
-    }
-    if let lonely = nodes.nodes.first(where: { $0.addresses.keys.allSatisfy { $0 == link } }) {
-      throw .refused(
-        "\(lonely.mention) has no other link",
-        instead: "give it an address on link \(present.first { $0 != link } ?? .lowest) first")
-    }
-    if link == .lowest {
-      try nodes.requireNames(
-        because:
-          "without link 0 corosync identifies the local node only by name")
-    }
   }
 }

@@ -27,7 +27,8 @@ package struct LinkPrerequisites: Sendable {
     let isFirstLink = !hasLinks && (link ?? .lowest) == .lowest
     if isFirstLink || configuration.links.contains(where: { $0 == link }) { return nil }
     let totem = configuration.totem
-    otherTransport = totem.transport == .knet ? nil : totem.transportName?.withoutSecret ?? ""
+    let transportName = totem.transportName?.withoutSecret ?? ""
+    otherTransport = totem.transport == .knet ? nil : transportName
     unnamedNodes = nodes.nodes.filter { $0.name?.value.isEmpty ?? true }.map { node in
       UnnamedNode(
         label: node.id?.value.description ?? node.label, path: "\(nodes.path(of: node)).name",

@@ -56,10 +56,12 @@ public struct AddNode: EditOperation {
     let id = try checkedID(in: nodes)
     try checkAddresses(in: nodes)
     let adjustment = QuorumSectionUpdater(nodes.configuration)
-    return [try insertion(id, in: nodes)]
-      + (try adjustment.nodeChangeEdits(
-        voteChange: Int64(votes ?? 1), newNodeCount: nodes.nodes.count + 1))
-      + (try adjustment.twoNodeEdits(secondNodeVotes: votes ?? 1))
+    let voteCount = votes ?? 1
+    var edits = [try insertion(id, in: nodes)]
+    edits += try adjustment.nodeChangeEdits(
+      voteChange: Int64(voteCount), newNodeCount: nodes.nodes.count + 1)
+    edits += try adjustment.twoNodeEdits(secondNodeVotes: voteCount)
+    return edits
   }
 
   /// Returns the id above the highest one in the file and in ``formerIDs``.
@@ -121,9 +123,9 @@ public struct AddNode: EditOperation {
 
   private func insertion(_ id: NodeID, in nodes: EditableNodes) throws(EditError) -> SourceEdit {
     let (last, model) = try nodes.lastSections()
-    let isWritten = nodes.nodes.allSatisfy { $0.votes != nil }
+    let allNodesHaveVotes = nodes.nodes.allSatisfy { $0.votes != nil }
     let addresses: [KeyValue] = addresses.sorted { $0.key < $1.key }.map { ($0.addressKey, $1) }
-    let defaultVotes = isWritten ? "1" : nil
+    let defaultVotes = allNodesHaveVotes ? "1" : nil
     let writtenVotes = votes.map { "\($0)" } ?? defaultVotes
     let pairs =
       given([("name", name), ("nodeid", "\(id)"), ("quorum_votes", writtenVotes)]) + addresses
@@ -149,7 +151,10 @@ extension EditableNodes {
           + "node",
         instead: "move the keys out of the nested section first")
     }
-    let model = index.pairs[last].isEmpty ? nodes.last.flatMap { sections(of: $0).last } : last
-    return (last, model ?? last)
+    // An empty section has no layout to copy.
+    if index.pairs[last].isEmpty, let node = nodes.last, let model = sections(of: node).last {
+      return (last, model)
+    }
+    return (last, last)
   }
 }

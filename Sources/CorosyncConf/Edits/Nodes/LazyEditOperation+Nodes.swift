@@ -7,9 +7,11 @@ extension LazyEditOperation {
       LazyEditOperation { index throws(EditError) in
         let file = Configuration(index.document)
         if ifNeeded, file.lacksNode(name) { return [] }
-        let isLast = names[(position + 1)...].allSatisfy { later in
-          ifNeeded && (later == name || file.lacksNode(later))
+        func willBeSkipped(_ later: String) -> Bool {
+          guard ifNeeded else { return false }
+          return later == name || file.lacksNode(later)
         }
+        let isLast = names[(position + 1)...].allSatisfy(willBeSkipped)
         return try RemoveNode(file.nodeID(of: name), settingTwoNode: isLast).edits(in: index)
       }
     }

@@ -1,0 +1,109 @@
+/// Carries out a ``MergePlan`` in two passes, so that no edits overlap.
+struct MergeWriter {
+  let plan: MergePlan
+  let comments: CommentsToMerge
+
+  /// The source of the new keys and sections.
+  let mine: DocumentIndexForMerge
+
+  /// Returns the edits that remove lines and give keys their new values.
+  func reductions(of theirs: DocumentIndexForMerge) -> [SourceEdit] {
+    var removal = LineAndSectionRemover(from: theirs.document)
+    for path in plan.removed {
+      for section in theirs.sections[path] ?? [] { removal.add(section: section) }
+    }
+    for line in comments.removed { removal.add(line) }
+    var edits: [SourceEdit] = []
+    for (path, value) in plan.changes {
+      guard let key = theirs.keys[path] else { continue }
+      if let value {
+        let replacement = theirs.document.replacement(ofValueOf: key.line, by: value)
+        edits.append(SourceEdit(range: key.line.value, replacement: replacement))
+      } else {
+        for line in key.lines { removal.add(line) }
+      }
+    }
+    return removal.edits + edits
+  }
+
+  /// Returns the edits that add the new keys, sections and comments.
+  func additions(to theirs: DocumentIndexForMerge) -> [SourceEdit] {
+    let lineEnd = theirs.document.lineEnd
+    // The comments above a new key or section are written with it, and the others at the end.
+    var unwritten = comments.added
+    func lines(before path: ConfigurationPath) -> [UInt8] {
+      (unwritten.removeValue(forKey: .before(path)) ?? []).flatMap { $0 + lineEnd }
+    }
+    var edits: [SourceEdit] = []
+    for (section, keys) in newKeys(in: theirs).sorted(by: { $0.key < $1.key }) {
+      let style = KeyLineStyle(section: section, in: theirs.index)
+      let new = keys.flatMap { path, value in
+        lines(before: path) + style.line(path.last.name, value)
+      }
+      edits.append(InsertionPoint(inSection: section, of: theirs.index).insert(new))
+    }
+    for path in plan.added {
+      let parent = theirs.lastSection(at: path.parent)
+      let gap = isSetOff(path) ? lineEnd : []
+      let new = gap + lines(before: path) + section(path, lineEnd)
+      edits.append(InsertionPoint(atEndOfSection: parent, of: theirs.document).insert(new))
+    }
+    for place in comments.places {
+      guard let texts = unwritten[place] else { continue }
+      edits.append(point(for: place, in: theirs).insert(texts.flatMap { $0 + lineEnd }))
+    }
+    return edits
+  }
+
+  /// Returns the new keys for existing sections of the file, by section.
+  private func newKeys(
+    in theirs: DocumentIndexForMerge
+  ) -> [Int: [(path: ConfigurationPath, value: [UInt8])]] {
+    var keys: [Int: [(path: ConfigurationPath, value: [UInt8])]] = [:]
+    for (path, value) in plan.changes where theirs.keys[path] == nil {
+      guard let value else { continue }
+      let section = theirs.lastSection(at: mine.keys[path]?.section)
+      keys[section, default: []].append((path, value))
+    }
+    return keys
+  }
+
+  /// Returns the lines of a section with everything in it, as written in ``mine``.
+  private func section(_ path: ConfigurationPath, _ lineEnd: [UInt8]) -> [UInt8] {
+    let document = mine.document
+    return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
+      guard let lines = document.sections[section].lineIndices else { return [] }
+      let open = document.lines[lines.lowerBound]
+      let close = document.lines[lines.upperBound]
+      return document[open.range.lowerBound..<close.contentEnd] + lineEnd
+    }
+  }
+
+  /// Returns true if a section has a blank line before it in ``mine``.
+  private func isSetOff(_ path: ConfigurationPath) -> Bool {
+    guard let section = mine.sections[path]?.first,
+      let open = mine.document.sections[section].openLine
+    else { return false }
+    return mine.document.lines[..<open].last { $0.kind != .comment }?.kind == .blank
+  }
+
+  /// Returns the place for a comment: before the same key or section, or at the end of the section.
+  private func point(for place: CommentsToMerge.Position, in theirs: DocumentIndexForMerge)
+    -> InsertionPoint
+  {
+    let around: ConfigurationPath?
+    switch place {
+    case .end(let section): around = section
+    case .before(let path):
+      let open = theirs.sections[path]?.first.flatMap { theirs.document.sections[$0].openLine }
+      let start = theirs.keys[path]?.line ?? open.map { theirs.document.lines[$0] }
+      if let start {
+        let index = theirs.document.lineIndex(at: start.range.lowerBound) ?? 0
+        return InsertionPoint(behind: index > 0 ? index - 1 : nil, in: theirs.document)
+      }
+      around = path.parent
+    }
+    let section = theirs.lastSection(at: around)
+    return InsertionPoint(atEndOfSection: section, of: theirs.document)
+  }
+}
