@@ -13,9 +13,12 @@ enum DeviceVotesWithLMSRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let ofNodes = subject.votequorum.votesOfNodes
-    guard subject.votequorum.device?.algorithm == .lms, let votes = subject.quorum.device?.votes,
-      subject.votequorum.hasNodeList, ofNodes > 0, votes.value != ofNodes - 1,
-      DeviceVotesMissingRule.check(subject).isEmpty, DeviceVotesTooHighRule.check(subject).isEmpty
+    guard subject.votequorum.device?.algorithm == .lms, let votes = subject.quorum.device?.votes
+    else { return [] }
+    guard subject.votequorum.hasNodeList, ofNodes > 0, votes.value != ofNodes - 1 else { return [] }
+    // Votes with which the daemon does not start have a finding of their own.
+    guard DeviceVotesMissingRule.check(subject).isEmpty,
+      DeviceVotesTooHighRule.check(subject).isEmpty
     else { return [] }
     return oneFinding(
       at: votes.range,

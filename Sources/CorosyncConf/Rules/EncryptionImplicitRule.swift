@@ -11,8 +11,9 @@ enum EncryptionImplicitRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let crypto = subject.totem.crypto
-    guard subject.release.isAlwaysEncrypted, subject.transport == .knet, crypto.secauth == nil,
-      crypto.cipher == nil, subject.nodes.count > 1, EncryptionOffRule.check(subject).isEmpty
+    guard subject.release.isAlwaysEncrypted, subject.transport == .knet else { return [] }
+    let reliesOnDefault = crypto.secauth == nil && crypto.cipher == nil
+    guard reliesOnDefault, subject.nodes.count > 1, EncryptionOffRule.check(subject).isEmpty
     else { return [] }
     return oneFinding(
       at: subject.place(ofSection: "totem"),

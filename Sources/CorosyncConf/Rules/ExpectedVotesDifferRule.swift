@@ -12,10 +12,14 @@ enum ExpectedVotesDifferRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard quorum.isVoting, quorum.hasNodeList, let expected = subject.quorum.expectedVotes,
-      quorum.startFaults.allSatisfy({ $0 != .deviceVotesMissing && $0 != .deviceVotesTooHigh }),
-      QuorumTooHighRule.check(subject).isEmpty
-    else { return [] }
+    guard quorum.isVoting, quorum.hasNodeList, let expected = subject.quorum.expectedVotes else {
+      return []
+    }
+    // Other rules report wrong votes of the device, and a quorum that can never be reached.
+    let hasWrongDeviceVotes = quorum.startFaults.contains { fault in
+      fault == .deviceVotesMissing || fault == .deviceVotesTooHigh
+    }
+    guard !hasWrongDeviceVotes, QuorumTooHighRule.check(subject).isEmpty else { return [] }
     let total = quorum.count.votes
     if expected.value == total { return [] }
     let danger =

@@ -19,13 +19,15 @@ enum FencedWhileFormingRule: Rule {
     let token = Double(timers.token.rawValue)
     let consensus = Double(timers.consensus.rawValue)
     guard subject.options.profile == .proxmox, token + consensus >= limit else { return [] }
-    // The token timeout with a coefficient of 125.
-    let least = token - Double(timers.tokenSurcharge.rawValue) + 125 * Double(subject.nodes.count)
-    let isForMany = totem.consensus == nil && least * 2.2 < limit
-    let cause = isForMany ? totem.tokenCoefficient : totem.token ?? totem.consensus
+    let baseToken = token - Double(timers.tokenSurcharge.rawValue)
+    let tokenWithLowCoefficient = baseToken + 125 * Double(subject.nodes.count)
+    // The default of `consensus` is 1.2 times the token timeout.
+    let lowCoefficientHelps = totem.consensus == nil && tokenWithLowCoefficient * 2.2 < limit
+    var cause = totem.token ?? totem.consensus
     var advice = "lower the timeouts, or remove them"
     var fixIts: [Diagnostic.FixIt] = []
-    if isForMany {
+    if lowCoefficientHelps {
+      cause = totem.tokenCoefficient
       advice = "set \"token_coefficient: 125\""
       fixIts = subject.setting(
         "totem.token_coefficient", to: "125", "use a token_coefficient of 125")

@@ -17,10 +17,10 @@ enum HeuristicsWithoutCommandRule: Rule {
   private static let limit = 32
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.quorum.netDevice != nil,
-      let mode = subject.text("quorum.device.heuristics.mode"),
-      ["on", "sync", "yes", "1"].contains(mode.value.lowercased())
+    guard subject.quorum.netDevice != nil, let mode = subject.text("quorum.device.heuristics.mode")
     else { return [] }
+    let isEnabled = ["on", "sync", "yes", "1"].contains(mode.value.lowercased())
+    guard isEnabled else { return [] }
     let commands = subject.keys.filter { $0.path == section && $0.name.hasPrefix("exec_") }
     let findings = commands.compactMap { command -> Diagnostic? in
       if command.name.contains(".") {

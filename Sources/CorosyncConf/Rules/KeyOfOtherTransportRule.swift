@@ -19,10 +19,13 @@ enum KeyOfOtherTransportRule: Rule {
       return []
     }
     return subject.keys.compactMap { key in
-      guard key.path.hasPrefix("totem"), !exceptions.contains(key.name), let known = key.known,
-        known.retirement == nil, known.isUsed, !known.isUsed(by: transport),
-        known.since.last.map({ $0 <= subject.release }) ?? true, !isInvalid(key, known, subject)
+      guard key.path.hasPrefix("totem"), !exceptions.contains(key.name), let known = key.known
       else { return nil }
+      let isForOtherTransports = known.isUsed && !known.isUsed(by: transport)
+      guard isForOtherTransports else { return nil }
+      // Other rules report keys that are retired or too new, and invalid values.
+      if let since = known.since.last, since > subject.release { return nil }
+      if known.retirement != nil || isInvalid(key, known, subject) { return nil }
       let names = Transport.allCases.filter(known.isUsed(by:)).map(\.rawValue)
       return finding(
         at: key.nameRange,

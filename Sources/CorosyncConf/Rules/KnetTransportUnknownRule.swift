@@ -12,7 +12,7 @@ enum KnetTransportUnknownRule: Rule {
     let links = subject.links
     guard links.hasTexts else { return [] }
     return links.described(subject).compactMap { link in
-      let isRead = links.hasSettings(link) || (subject.transport == .udp && links.readsUDP(link))
+      let isRead = subject.transport == .udp ? links.readsUDP(link) : links.hasSettings(link)
       guard isRead, let transport = subject.text("totem.interface.\(link).knet_transport"),
         let values = subject.allowedValues(
           insteadOf: transport.value, of: "knet_transport", in: "totem.interface")

@@ -12,9 +12,10 @@ enum LastManStandingRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard quorum.isVoting, quorum.lastManStanding, quorum.device == nil, !quorum.isTieBreakerOdd,
-      let place = subject.quorum.lastManStanding
+    guard quorum.isVoting, quorum.lastManStanding, let place = subject.quorum.lastManStanding
     else { return [] }
+    // Other rules report the combination with a device, or with a tie breaker and odd votes.
+    if quorum.device != nil || quorum.isTieBreakerOdd { return [] }
     if let heavy = subject.nodes.lazy.compactMap(\.votes).first(where: { $0.value > 1 }) {
       return oneFinding(
         at: place.range, "last_man_standing is disabled, because a node has more than one vote",

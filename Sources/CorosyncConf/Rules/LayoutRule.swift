@@ -44,7 +44,7 @@ enum LayoutRule: Rule {
   static func joinedKinds(of faults: [CorrectedLayout.Fault]) -> Set<CorrectedLayout.Fault.RuleName>
   {
     let counts = Dictionary(faults.map { ($0.kind, 1) }, uniquingKeysWith: +)
-    return Set(counts.filter { $0.key.isOfCopying || $0.value > 10 }.keys)
+    return Set(counts.filter { kind, count in kind.isOfCopying || count > 10 }.keys)
   }
 
   /// Returns the finding about places with the same cause; at least one place.

@@ -14,9 +14,10 @@ enum LinkPriorityWithoutKnetRule: Rule {
     let links = subject.links
     return subject.interfaces.values.compactMap { interface in
       let link = UInt32(interface.link.rawValue)
-      guard let priority = interface.priority, priority.value != 1, interface.link <= .highest,
-        transport == .udpu || links.readsUDP(link), !countsAsOne(priority.value, link, links)
+      guard let priority = interface.priority, priority.value != 1, interface.link <= .highest
       else { return nil }
+      let isRead = transport == .udpu || links.readsUDP(link)
+      guard isRead, !countsAsOne(priority.value, link, links) else { return nil }
       return finding(
         at: priority.range,
         "knet_link_priority is for knet only; with \(transport.rawValue) it must be 1",

@@ -27,7 +27,8 @@ enum LoggingValueUnknownRule: Rule {
     return subject.projection.entries(prefix: prefix).compactMap { entry in
       let name = entry.key.description.utf8
       let key = home?.key(name.span.extracting(droppingFirst: prefix.utf8.count))
-      return key.flatMap { $0.name == "subsys" ? nil : problem(entry, $0, subject) }
+      guard let key, key.name != "subsys" else { return nil }
+      return problem(entry, key, subject)
     }
   }
 

@@ -29,9 +29,9 @@ enum MisplacedKeyRule: Rule {
     let isInNode = key.path == nodeSection
     if key.home.isFree, !isInNode { return nil }
     let known = key.path.isEmpty || isInNode ? outermost[key.name] : sections[key.name]
-    guard let homes = known ?? (isAddress(key.name) ? [nodeSection] : nil),
-      !homes.contains(key.path)
-    else { return nil }
+    guard let homes = known ?? Self.homes(ofAddress: key.name), !homes.contains(key.path) else {
+      return nil
+    }
     // If the name is the end of a longer key name in this section, that longer key was probably
     // meant, and not a key of a distant section.
     let isNear = homes.contains { $0.hasPrefix(key.path + ".") || key.path.hasPrefix($0 + ".") }
@@ -40,8 +40,10 @@ enum MisplacedKeyRule: Rule {
 
   private static let nodeSection = "nodelist.node"
 
-  private static func isAddress(_ name: String) -> Bool {
-    Catalogue.key(name, inSection: nodeSection)?.name == "ringX_addr"
+  /// Returns the section of a node if a name is a `ringX_addr`; nil for other names.
+  private static func homes(ofAddress name: String) -> [String]? {
+    let isAddress = Catalogue.key(name, inSection: nodeSection)?.name == "ringX_addr"
+    return isAddress ? [nodeSection] : nil
   }
 
   /// The sections that have a key, by the key's name; without names that more than two sections
@@ -56,8 +58,9 @@ enum MisplacedKeyRule: Rule {
   }.filter { $0.value.count <= 2 }
 
   private static let all: [String: [String]] = Dictionary(
-    grouping: Catalogue.keys.filter {
-      !$0.isWildcard && !$0.isLegacy && $0.origin == .file && !$0.section.isEmpty
+    grouping: Catalogue.keys.filter { key in
+      let isNamedKeyOfFile = key.origin == .file && !key.isWildcard
+      return isNamedKeyOfFile && !key.isLegacy && !key.section.isEmpty
     }, by: \.name
   ).mapValues { keys in
     let lasting = keys.filter { $0.retirement == nil }

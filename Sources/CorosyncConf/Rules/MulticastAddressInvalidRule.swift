@@ -34,9 +34,11 @@ enum MulticastAddressInvalidRule: Rule {
   /// Returns the address that a daemon binds to on a link.
   private static func bound(_ link: UInt32, _ subject: RuleSubject) -> IPAddress? {
     let links = subject.links
-    let node = links.readers.lazy.compactMap { $0.address(on: link)?.text }.first
-    let interface = subject.interfaces[LinkNumber(rawValue: UInt8(link))]
-    let text = links.ignoresBindAddress ? node ?? interface?.bindAddress : interface?.bindAddress
+    var text = subject.interfaces[LinkNumber(rawValue: UInt8(link))]?.bindAddress
+    if links.ignoresBindAddress {
+      let nodeAddress = links.readers.lazy.compactMap { $0.address(on: link)?.text }.first
+      text = nodeAddress ?? text
+    }
     return text.flatMap {
       IPOrHostName($0.value).address(links.families, subject.options.resolver)
     }

@@ -14,10 +14,11 @@ enum RetiredKeyRule: Rule {
     guard subject.marks.contains(.retired) else { return [] }
     lazy var places = KeyNameClashIndex(subject)
     return subject.keys.compactMap { key in
-      guard let known = key.ownEntry,
-        let retirement = known.retirement, retirement.since.map({ $0 <= subject.release }) ?? true,
-        key.home.known?.isLegacy != true, isWorthSaying(known, key, subject)
-      else { return nil }
+      guard let known = key.ownEntry, let retirement = known.retirement else { return nil }
+      if let since = retirement.since, since > subject.release { return nil }
+      // A retired section has one finding for all its keys.
+      let isInRetiredSection = key.home.known?.isLegacy == true
+      guard !isInRetiredSection, isWorthSaying(known, key, subject) else { return nil }
       let what =
         switch retirement.kind {
         case .deprecated: "deprecated"

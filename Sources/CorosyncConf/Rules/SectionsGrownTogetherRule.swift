@@ -84,29 +84,54 @@ struct SectionsSharingBraces {
     let parts = Self.parts(keys)
     guard parts.count > 1, let kind = Self.kinds[keys[0].path] else { return nil }
     let document = subject.configuration.document
-    let differ = { (name: String, parts: [[KeyInSection]]) in
-      let values = parts.flatMap { $0 }.filter { $0.name == name }.map { document[$0.valueRange] }
-      return Set(values).count == values.count
-    }
     let areSeveral = zip(parts, parts.dropFirst()).allSatisfy { first, second in
-      let shared = Set(first.map(\.name)).intersection(second.map(\.name))
-      // A single repeated key was probably meant to replace the first one, unless each node has
-      // nothing but an address.
-      let isWhole = first.count == 1 && second.count == 1 && first[0].name.hasSuffix("_addr")
-      guard shared.count > 1 || isWhole else { return false }
-      return shared.contains { kind.marks.contains($0) && differ($0, [first, second]) }
+      Self.areTwoSections(first, second, of: kind, in: document)
     }
     guard areSeveral else { return nil }
     self.section = section
     noun = kind.noun
     self.parts = parts
-    let names = parts.map { Set($0.map(\.name)) }
+    isCertain = Self.isOnlyReading(parts, of: kind, in: document)
+  }
+
+  /// Returns true if two lists of keys describe different nodes, links or subsystems.
+  private static func areTwoSections(
+    _ first: [KeyInSection], _ second: [KeyInSection], of kind: IdentifyingKeys,
+    in document: Document
+  ) -> Bool {
+    let sharedNames = Set(first.map(\.name)).intersection(second.map(\.name))
+    // A single repeated key was probably meant to replace the first one, unless each node has
+    // nothing but an address.
+    let areBareAddresses = first.count == 1 && second.count == 1 && first[0].name.hasSuffix("_addr")
+    guard sharedNames.count > 1 || areBareAddresses else { return false }
+    return sharedNames.intersection(kind.marks).contains { name in
+      valuesDiffer(of: name, among: first + second, in: document)
+    }
+  }
+
+  /// Returns true if the parts are complete sections, which can't be divided anywhere else.
+  private static func isOnlyReading(
+    _ parts: [[KeyInSection]], of kind: IdentifyingKeys, in document: Document
+  ) -> Bool {
+    let names = parts.map { part in Set(part.map(\.name)) }
     let marks = names.map { $0.intersection(kind.marks) }
-    // With the same keys in each part there is no other place to divide them.
-    let isOnlyPlace = Set(names).count == 1 || Set(parts.map { $0[0].name }).count == 1
-    isCertain =
-      names[0].count > 1 && Set(marks).count == 1 && isOnlyPlace
-      && marks[0].allSatisfy { differ($0, parts) }
+    let haveSameMarks = Set(marks).count == 1
+    guard names[0].count > 1, haveSameMarks else { return false }
+
+    let haveSameKeys = Set(names).count == 1
+    let startWithSameKey = Set(parts.map { $0[0].name }).count == 1
+    guard haveSameKeys || startWithSameKey else { return false }
+
+    let keys = Array(parts.joined())
+    return marks[0].allSatisfy { valuesDiffer(of: $0, among: keys, in: document) }
+  }
+
+  /// Returns true if no two keys with this name have the same value.
+  private static func valuesDiffer(
+    of name: String, among keys: [KeyInSection], in document: Document
+  ) -> Bool {
+    let values = keys.filter { $0.name == name }.map { document[$0.valueRange] }
+    return Set(values).count == values.count
   }
 
   /// Splits the keys into lists; a new list begins at each key whose name the current list has.

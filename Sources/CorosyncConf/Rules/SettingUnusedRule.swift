@@ -25,10 +25,12 @@ enum SettingUnusedRule: Rule {
   }
 
   private static func logFile(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let written = subject.text("logging.to_logfile"), ["yes", "on"].contains(written.value),
-      subject.text("logging.logfile") == nil,
-      subject.configuration.logging.subsystems.allSatisfy({ $0.settings.logFile == nil })
+    guard let written = subject.text("logging.to_logfile"), ["yes", "on"].contains(written.value)
     else { return [] }
+    let hasLogFile =
+      subject.text("logging.logfile") != nil
+      || subject.configuration.logging.subsystems.contains { $0.settings.logFile != nil }
+    if hasLogFile { return [] }
     return oneFinding(at: written.range, "no log file is written, because logfile is not set")
   }
 

@@ -16,9 +16,9 @@ enum TimerTooLowRule: Rule {
       timers.consensus, timers.merge, timers.downcheck,
     ]
     let totem = subject.totem
-    let causeOfDefaults =
-      (totem.tokenRetransmit ?? totem.token)?.range ?? totem.tokenRetransmitsBeforeLoss?.range
-      ?? totem.tokenCoefficient?.range
+    let writtenTimer = totem.tokenRetransmit?.range ?? totem.token?.range
+    let writtenFactor = totem.tokenRetransmitsBeforeLoss?.range ?? totem.tokenCoefficient?.range
+    let causeOfDefaults = writtenTimer ?? writtenFactor
     return zip(limits, values).compactMap { timer, value in
       let (name, limit) = timer
       guard value.rawValue < limit else { return nil }

@@ -18,9 +18,10 @@ enum TooManyNodesRule: Rule {
     guard subject.projection.entries.count > Node.highestCount else { return [] }
     // Links with too high numbers can have too many addresses as well.
     let strays = Dictionary(grouping: subject.links.strays, by: \.link)
-    let links =
-      ConfiguredLinks.numbers.map { (link: $0, addresses: subject.links.addresses(on: $0)) }
-      + strays.map { (link: $0.key, addresses: $0.value) }
+    var links = ConfiguredLinks.numbers.map { link in
+      (link: link, addresses: subject.links.addresses(on: link))
+    }
+    for (link, addresses) in strays { links.append((link, addresses)) }
     return links.filter { $0.addresses.count > Node.highestCount }.map { link, addresses in
       finding(
         at: addresses.map(\.range).max { $0.lowerBound < $1.lowerBound } ?? 0..<0,

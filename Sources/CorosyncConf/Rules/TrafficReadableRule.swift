@@ -9,10 +9,9 @@ enum TrafficReadableRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let crypto = subject.totem.crypto
-    guard !subject.release.isAlwaysEncrypted, subject.transport == .knet,
-      crypto.effectiveCipher == "none",
-      crypto.effectiveHash != "none", let place = crypto.cipher ?? crypto.hash
-    else { return [] }
+    guard !subject.release.isAlwaysEncrypted, subject.transport == .knet else { return [] }
+    let isOnlyAuthenticated = crypto.effectiveCipher == "none" && crypto.effectiveHash != "none"
+    guard isOnlyAuthenticated, let place = crypto.cipher ?? crypto.hash else { return [] }
     // A cipher that the parser refuses has its own finding.
     if crypto.cipher == nil, subject.hasValue(at: "totem.crypto_cipher") { return [] }
     let refusal = crypto.cipher == nil ? "" : ", which the next corosync refuses"

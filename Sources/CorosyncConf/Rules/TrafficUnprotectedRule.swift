@@ -13,16 +13,16 @@ enum TrafficUnprotectedRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let crypto = subject.totem.crypto
-    let isAsked = crypto.keyFile != nil || crypto.key != nil || crypto.model != nil
-    guard subject.transport == .knet, !crypto.isOn, !isAsked, !isRefused(subject),
-      subject.configuration.taskBeforeUpgrade != nil
-    else { return [] }
-    let isWritten = [crypto.cipher, crypto.hash, crypto.secauth].contains { $0 != nil }
+    guard subject.transport == .knet, !crypto.isOn else { return [] }
+    // Other rules report a key that is not used, and a cipher or hash that is unknown.
+    let hasKeySettings = crypto.keyFile != nil || crypto.key != nil || crypto.model != nil
+    if hasKeySettings || isRefused(subject) { return [] }
+    guard subject.configuration.taskBeforeUpgrade != nil else { return [] }
+    let written = crypto.cipher ?? crypto.hash ?? crypto.secauth
     let effect =
-      isWritten ? "which the next corosync refuses" : "and the next corosync can't join it"
+      written != nil ? "which the next corosync refuses" : "and the next corosync can't join it"
     return oneFinding(
-      at: (crypto.cipher ?? crypto.hash ?? crypto.secauth)?.range
-        ?? subject.place(ofSection: "totem"),
+      at: written?.range ?? subject.place(ofSection: "totem"),
       "traffic is unprotected, \(effect); copy one authkey to all nodes, set "
         + "\"crypto_cipher: aes256\", \"crypto_hash: sha256\"")
   }

@@ -13,9 +13,9 @@ enum TwoNodeCountRule: Rule {
     let quorum = subject.votequorum
     let nodes = quorum.members.count
     let votes = quorum.votesOfNodes
-    guard quorum.isVoting, quorum.twoNode, nodes != 2 || votes != 2, quorum.hasNodeList,
-      let place = subject.quorum.twoNode
-    else { return [] }
+    guard quorum.isVoting, quorum.twoNode, let place = subject.quorum.twoNode else { return [] }
+    let isPair = nodes == 2 && votes == 2
+    guard quorum.hasNodeList, !isPair else { return [] }
     let count = "\(nodes == 1 ? "is" : "are") \(counted(nodes, "node"))"
     return oneFinding(
       at: place.range,

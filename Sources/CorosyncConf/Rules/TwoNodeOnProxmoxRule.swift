@@ -13,11 +13,11 @@ enum TwoNodeOnProxmoxRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    // Other rules report a `two_node` that is not in effect, or is in another kind of cluster.
-    guard subject.options.profile == .proxmox, quorum.isVoting, quorum.isTwoNodeInEffect,
-      quorum.device == nil, quorum.members.count == 2, quorum.votesOfNodes == 2,
-      let place = subject.quorum.twoNode
+    guard subject.options.profile == .proxmox, quorum.isVoting, let place = subject.quorum.twoNode
     else { return [] }
+    // Other rules report a `two_node` that is not in effect, or is in another kind of cluster.
+    let isPair = quorum.members.count == 2 && quorum.votesOfNodes == 2
+    guard quorum.isTwoNodeInEffect, isPair, quorum.device == nil else { return [] }
     return oneFinding(
       at: place.range,
       "with two_node both nodes stay quorate if they lose contact, and Proxmox VE fences neither; "

@@ -13,9 +13,10 @@ enum TwoNodeWithTieBreakerRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard quorum.isVoting, quorum.twoNode, !quorum.isTwoNodeInEffect, quorum.device == nil,
-      let place = subject.quorum.twoNode
-    else { return [] }
+    let isDisabled = quorum.twoNode && !quorum.isTwoNodeInEffect
+    guard quorum.isVoting, isDisabled, let place = subject.quorum.twoNode else { return [] }
+    // With a device, another rule reports the options as incompatible.
+    if quorum.device != nil { return [] }
     return oneFinding(
       at: place.range, "two_node is disabled by auto_tie_breaker; keep one of the two")
   }

@@ -42,7 +42,8 @@ enum UnknownSectionRule: Rule {
     var unknown: [String?] = []
     for (home, section) in zip(subject.sections, subject.document.sections) {
       let outer = section.parent.flatMap { unknown[$0] }
-      unknown.append(outer ?? (home.isKnown ? nil : home.path))
+      let own = home.isKnown ? nil : home.path
+      unknown.append(outer ?? own)
     }
     let places = KeyNameClashIndex(subject)
     let keys = Dictionary(grouping: subject.keys) { unknown[$0.section] }
@@ -62,7 +63,8 @@ enum UnknownSectionRule: Rule {
     // The right name in the wrong place.
     let name = path.split(separator: ".").last.map(String.init) ?? path
     return Catalogue.sections.map(\.name).filter { home in
-      home != path && (home == name || home.hasSuffix(".\(name)"))
+      let hasSameName = home == name || home.hasSuffix(".\(name)")
+      return hasSameName && home != path
     }
   }
 

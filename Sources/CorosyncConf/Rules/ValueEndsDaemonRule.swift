@@ -19,7 +19,11 @@ enum ValueEndsDaemonRule: Rule {
   ///
   /// The daemon's header takes 90 bytes of each packet, and its queue of 4 MiB must hold two
   /// packets.
-  static func isFatal(netMTU size: UInt32) -> Bool { size != 0 && (size <= 90 || size > 2_097_242) }
+  static func isFatal(netMTU size: UInt32) -> Bool {
+    // 0 stands for the default.
+    if size == 0 { return false }
+    return size <= 90 || size > 2_097_242
+  }
 
   /// The largest packet size that ends the daemon with the provider corosync_ykd.
   ///

@@ -18,9 +18,11 @@ enum ValueIgnoredRule: Rule {
       }
       if ignoring.isEmpty { return nil }
       let value = subject.document.text(key.valueRange)
-      guard let constraint = ignoring.first(where: { $0.values.contains(value) == false }),
-        known.isUsed(by: subject.transport ?? .knet), !isJudged(known, value, subject)
-      else { return nil }
+      let broken = ignoring.first { $0.values.contains(value) == false }
+      guard let constraint = broken else { return nil }
+      guard known.isUsed(by: subject.transport ?? .knet), !isJudged(known, value, subject) else {
+        return nil
+      }
       let values = constraint.values
       let consequence = consequence(constraint.otherwise, known, value)
       return finding(

@@ -30,10 +30,10 @@ public enum CrossFileRules {
     guard clusters.count > 1 else { return [] }
     let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }
     let findings = names(files) + addresses(files) + multicast(files)
-    return findings.sorted {
-      ($0.file, $0.diagnostic.range.lowerBound, $0.diagnostic.rule.rawValue)
-        < ($1.file, $1.diagnostic.range.lowerBound, $1.diagnostic.rule.rawValue)
+    func order(_ finding: CrossFileFinding) -> (file: Int, offset: Int, rule: String) {
+      (finding.file, finding.diagnostic.range.lowerBound, finding.diagnostic.rule.rawValue)
     }
+    return findings.sorted { order($0) < order($1) }
   }
 
   private struct FileWithTraits {
@@ -56,6 +56,12 @@ public enum CrossFileRules {
       !traits.identities.isSubset(of: other.traits.identities)
         && !other.traits.identities.isSubset(of: traits.identities)
     }
+  }
+
+  /// A cluster that has an address, with the place of the address in its file.
+  private struct AddressOwner {
+    let cluster: FileWithTraits
+    let address: NodeAddress
   }
 
   private static func finding(
@@ -91,10 +97,9 @@ public enum CrossFileRules {
   private static func difference(_ copy: FileWithTraits, _ original: FileWithTraits)
     -> CrossFileFinding?
   {
-    guard let version = copy.traits.version, let known = original.traits.version,
-      version.value == known.value, version.value > 0,
-      copy.traits.contents != original.traits.contents
-    else { return nil }
+    guard let version = copy.traits.version, let known = original.traits.version else { return nil }
+    let claimToBeEqual = version.value == known.value && version.value > 0
+    guard claimToBeEqual, copy.traits.contents != original.traits.contents else { return nil }
     return finding(
       "copies-differ", copy, at: version.range,
       "another file of this cluster also has config_version \(version.value), but different "
@@ -108,13 +113,12 @@ public enum CrossFileRules {
     if owners.isEmpty { return [] }
     var findings: [CrossFileFinding] = []
     for cluster in clusters {
-      var others: Set<Int> = []
+      var reportedFiles: Set<Int> = []
       for address in cluster.traits.addresses {
-        guard let known = owners[address.meaning], known.count > 1, let owner = known.first,
-          owner.cluster.file < cluster.file, !cluster.isCopy(of: owner.cluster),
-          address.isOnlyOneEverywhere || (known.count == 2 && cluster.isApart(from: owner.cluster)),
-          others.insert(owner.cluster.file).inserted
+        guard let known = owners[address.meaning],
+          let owner = rival(of: cluster, for: address, among: known)
         else { continue }
+        guard reportedFiles.insert(owner.cluster.file).inserted else { continue }
         let port = cluster.traits.port(of: address)
         let isSamePort = port == owner.cluster.traits.port(of: owner.address)
         let samePort = isSamePort ? ", with the same port \(port)" : ""
@@ -129,27 +133,47 @@ public enum CrossFileRules {
     return findings
   }
 
+  /// Returns the earlier cluster whose use of an address is a conflict; nil if there is none.
+  private static func rival(
+    of cluster: FileWithTraits, for address: NodeAddress, among owners: [AddressOwner]
+  ) -> AddressOwner? {
+    guard owners.count > 1, let first = owners.first else { return nil }
+    guard first.cluster.file < cluster.file, !cluster.isCopy(of: first.cluster) else { return nil }
+    if address.isOnlyOneEverywhere { return first }
+    // A private address that more than two clusters have is reused in separate networks.
+    let mayShareNetwork = owners.count == 2 && cluster.isApart(from: first.cluster)
+    return mayShareNetwork ? first : nil
+  }
+
   /// Returns the first three clusters with each repeated address; copies of one file count once.
-  ///
-  /// A private address that more than two clusters have is reused in separate networks.
-  private static func owners(
-    _ clusters: [FileWithTraits]
-  ) -> [IPOrHostName: [(cluster: FileWithTraits, address: NodeAddress)]] {
-    var owners: [IPOrHostName: [(cluster: FileWithTraits, address: NodeAddress)]] = [:]
-    let codes = clusters.flatMap { $0.traits.addresses.map { $0.code ?? 0 } }.sorted()
-    let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
-    for cluster in clusters where !repeated.isEmpty {
+  private static func owners(_ clusters: [FileWithTraits]) -> [IPOrHostName: [AddressOwner]] {
+    let repeated = repeatedHashes(clusters)
+    if repeated.isEmpty { return [:] }
+    var owners: [IPOrHostName: [AddressOwner]] = [:]
+    for cluster in clusters {
       for address in cluster.traits.addresses where repeated.contains(address.code ?? 0) {
         let known = owners[address.meaning] ?? []
-        let isKnown = known.contains {
-          $0.cluster.file == cluster.file || cluster.isCopy(of: $0.cluster)
+        let isKnown = known.contains { owner in
+          owner.cluster.file == cluster.file || cluster.isCopy(of: owner.cluster)
         }
         if known.count < 3, !isKnown {
-          owners[address.meaning, default: []].append((cluster, address))
+          let owner = AddressOwner(cluster: cluster, address: address)
+          owners[address.meaning, default: []].append(owner)
         }
       }
     }
     return owners
+  }
+
+  /// Returns the hashes that several addresses have; 0 stands for addresses without a hash.
+  ///
+  /// Most addresses are unique, and sorting hashes is cheaper than a dictionary of them all.
+  private static func repeatedHashes(_ clusters: [FileWithTraits]) -> Set<UInt64> {
+    let hashes = clusters.flatMap { cluster in cluster.traits.addresses.map { $0.code ?? 0 } }
+      .sorted()
+    var repeated: Set<UInt64> = []
+    for (hash, next) in zip(hashes, hashes.dropFirst()) where hash == next { repeated.insert(hash) }
+    return repeated
   }
 
   /// Returns findings about multicast clusters that receive each other's packets.
@@ -184,72 +208,6 @@ public struct CrossFileFinding: Sendable, Hashable {
   public let otherPlace: Diagnostic.Note
 }
 
-/// The parts of a cluster's file that are compared with the files of other clusters and with
-/// copies.
-///
-/// A small object, so that thousands of files can be compared.
-public final class ClusterTraits: Sendable {
-  let name: String
-  let nameRange: Range<Int>
-  let version: Sourced<UInt64>?
-
-  /// The addresses by node and link, without those that every machine has, such as loopback
-  /// addresses.
-  let addresses: [NodeAddress]
-  private let ports: [LinkNumber: Int]
-
-  /// All addresses, to tell whether two files with one cluster name are copies.
-  var identities: Set<IPOrHostName> {
-    madeIdentities { AddressSet(all: Set(allAddresses.map(\.meaning))) }.all
-  }
-  private let allAddresses: [NodeAddress]
-  private let madeIdentities = LazyValue<AddressSet>()
-
-  /// Wraps the set so that Swift need not search all conformances at each start, as ``ValueSinceRelease``
-  /// explains.
-  private struct AddressSet { let all: Set<IPOrHostName> }
-
-  /// The multicast group of the cluster; nil unless the transport is udp.
-  let group: MulticastGroup?
-
-  /// A hash of all keys and values, which is only comparable within one run of a program; 0 for a
-  /// file without a version, whose copies are not compared.
-  let contents: UInt64
-
-  /// Creates the traits of a configuration.
-  public init(_ configuration: Configuration) {
-    let name = configuration.totem.clusterName
-    self.name = name?.value ?? ""
-    nameRange = name?.range ?? configuration.place(ofSection: "totem")
-    version = configuration.totem.configVersion
-    allAddresses = configuration.addresses
-    ports = Dictionary(
-      uniqueKeysWithValues: configuration.links.map { ($0, configuration.port(of: $0)) })
-    addresses = allAddresses.filter { address in
-      switch address.meaning {
-      case .address(let own): own.specialKind == nil
-      case .name: true
-      case .invalid: false
-      }
-    }
-    group = configuration.totem.transport == .udp ? MulticastGroup(configuration) : nil
-    let entries = (version?.value ?? 0) > 0 ? configuration.projection.entries : []
-    contents = entries.indices.reduce(0) { code, index in
-      code.mixed(with: entries[index].key.description.code()).mixed(with: entries[index].value.code)
-    }
-  }
-
-  func port(of address: NodeAddress) -> Int { ports[address.linkNumber] ?? 0 }
-}
-
-extension CmapValue {
-  /// A hash of the value, which is only comparable within one run of a program.
-  fileprivate var code: UInt64 {
-    if case .string(let bytes) = self { return bytes.span.code() }
-    return UInt64(type.rawValue).mixed(with: unsigned ?? UInt64(truncatingIfNeeded: hashValue))
-  }
-}
-
 extension NodeAddress {
   /// True if the address means the same machine in every network: it is neither private nor a
   /// short name.
@@ -258,38 +216,6 @@ extension NodeAddress {
     case .address(let address): !address.isPrivate
     case .name(let name): name.contains(".")
     case .invalid: false
-    }
-  }
-}
-
-extension ClusterTraits {
-  struct MulticastGroup: Hashable, Sendable {
-    let address: IPOrHostName
-    var port: Int
-
-    init?(_ configuration: Configuration) {
-      let written = configuration.interfaces[.lowest]?.multicastAddress?.value
-      guard
-        let address = written ?? configuration.totem.clusterName.map({ Self.made(of: $0.value) })
-      else { return nil }
-      self.address = IPOrHostName(address)
-      port = configuration.port(of: .lowest)
-    }
-
-    func moved(by distance: Int) -> MulticastGroup {
-      var group = self
-      group.port += distance
-      return group
-    }
-
-    /// Returns the multicast address that the daemon makes from a cluster's name.
-    ///
-    /// Source: totemconfig.c generate_cluster_id, get_cluster_mcast_addr.
-    private static func made(of name: String) -> String {
-      let id = name.utf8.reduce(UInt16(0)) {
-        $0 &<< 1 &+ UInt16(bitPattern: Int16(Int8(bitPattern: $1)))
-      }
-      return "239.192.\(id >> 8).\(id % 255)"
     }
   }
 }

@@ -51,7 +51,7 @@ public struct RuleSet: Sendable {
     let checksLayout = rules.contains { $0 is LayoutRule.Type }
     let findings =
       if checksLayout {
-        self.findings(about: subject, CorrectedLayout.PassKind.allCases[...])
+        self.findings(about: subject, correcting: CorrectedLayout.PassKind.allCases[...])
       } else {
         self.findings(about: subject)
       }
@@ -59,86 +59,33 @@ public struct RuleSet: Sendable {
   }
 
   /// Returns the findings about the file as it is, except those about its layout.
-  private func findings(about subject: RuleSubject) -> [Diagnostic] {
+  func findings(about subject: RuleSubject) -> [Diagnostic] {
     var findings: [Diagnostic] = []
     for rule in rules where rule != LayoutRule.self {
       for finding in rule.check(subject) { findings.append(finding) }
     }
     findings = findings.sortedByPosition()
-    let cause =
-      findings.first { $0.rule == UnrelatedFileRule.foreign }
-      ?? findings.first { UnreadableTextRule.ids.contains($0.rule) }
-    if let whole = cause ?? findings.first(where: \.rule.isAboutWholeText) { return [whole] }
-    guard findings.contains(where: { $0.rule == SectionsGrownTogetherRule.id }) else {
-      return findings.withRepairsThatFit(subject.configuration.document)
+    if let cause = Self.findingAboutWholeText(among: findings) { return [cause] }
+    if findings.contains(where: { $0.rule == SectionsGrownTogetherRule.id }) {
+      // Until the sections are split, the counts of nodes and links are wrong, and other repairs
+      // have to wait.
+      findings = findings.filter { !Self.countingRules.contains($0.rule) }.map { finding in
+        finding.rule == SectionsGrownTogetherRule.id ? finding : finding.withoutFixIts
+      }
     }
-    return findings.filter { !Self.countingRules.contains($0.rule) }.map {
-      $0.rule == SectionsGrownTogetherRule.id ? $0 : $0.withoutFixIts
-    }.withRepairsThatFit(subject.configuration.document)
-  }
-}
-
-extension RuleSet {
-  /// Returns the findings about the lines that `steps` correct, and about the corrected file.
-  ///
-  /// If the corrections remove no refusal of corosync, the uncorrected file is checked instead.
-  private func findings(
-    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.PassKind>
-  ) -> [Diagnostic] {
-    guard let step = steps.first else { return findings(about: subject) }
-    let asRead = findings(about: subject, steps.dropFirst())
-    let document = subject.configuration.document
-    if asRead.contains(where: \.rule.isAboutWholeText) { return asRead }
-    guard step.mayBeNeeded(subject), let layout = CorrectedLayout(document, step) else {
-      return asRead
-    }
-    let asMeant = layout.inPlace(findings(about: subject.about(layout.document), steps.dropFirst()))
-    let left = refusals(among: asMeant)
-    let solved = refusals(among: asRead).subtracting(left)
-    let line = { (range: Range<Int>) in document.lineIndex(at: range.lowerBound) }
-    if solved.isEmpty {
-      let lines = Set(layout.faults.map { line($0.range) })
-      let rest = asRead.filter { $0.severity == .error || !lines.contains(line($0.range)) }
-      return (rest + warnings(layout.faults)).sortedByPosition().withRepairsThatFit(document)
-    }
-    // Only a fault in a value can count as accepted: one in a name or brace affects other lines too.
-    let lines = Set(solved.map { line($0.range) })
-    let isTaken = { (fault: CorrectedLayout.Fault) in
-      let place = line(fault.range)
-      return document.isWellFormed && !lines.contains(place)
-        && place.map { document.lines[$0].value.contains(fault.range.lowerBound) } ?? false
-    }
-    // A fault of many lines is reported once, even if corosync accepts some of them.
-    let refused = LayoutRule.joinedKinds(of: layout.faults).intersection(
-      layout.faults.filter { !isTaken($0) }.map(\.kind))
-    let taken = layout.faults.filter { isTaken($0) && !refused.contains($0.kind) }
-    let areAllTaken = taken.count == layout.faults.count
-    let errors = LayoutRule.findings(
-      layout.faults.filter { areAllTaken || !isTaken($0) || refused.contains($0.kind) }, .error)
-    // Further faults of layout on a corrected line are reported only once the file is corrected.
-    let places = Set(layout.faults.map { line($0.range) })
-    let others = asMeant.filter {
-      !LayoutRule.ids.contains($0.rule) || !places.contains(line($0.range))
-    }
-    let remaining = warnings(areAllTaken ? [] : taken)
-    return (errors + remaining + others).sortedByPosition()
+    return findings.withRepairsThatFit(subject.configuration.document)
   }
 
-  /// Returns warnings about faults; none if this set only has rules for what the daemon refuses.
-  private func warnings(_ faults: [CorrectedLayout.Fault]) -> [Diagnostic] {
-    rules.allSatisfy { $0.stage.isDaemonRefusal } ? [] : LayoutRule.findings(faults, .warning)
-  }
-
-  private func refusals(among findings: [Diagnostic]) -> Set<RefusalLocation> {
-    Set(
-      findings.lazy.filter {
-        $0.severity == .error && stage(of: $0.rule)?.isDaemonRefusal ?? false
-      }.map { RefusalLocation(rule: $0.rule, range: $0.range.lowerBound..<$0.range.lowerBound) })
-  }
-
-  private struct RefusalLocation: Hashable {
-    let rule: RuleID
-    let range: Range<Int>
+  /// Returns the finding that makes all others pointless, such as a wrong encoding; nil if there is
+  /// none.
+  private static func findingAboutWholeText(among findings: [Diagnostic]) -> Diagnostic? {
+    if let foreign = findings.first(where: { $0.rule == UnrelatedFileRule.foreign }) {
+      return foreign
+    }
+    if let unreadable = findings.first(where: { UnreadableTextRule.ids.contains($0.rule) }) {
+      return unreadable
+    }
+    return findings.first(where: \.rule.isAboutWholeText)
   }
 }
 

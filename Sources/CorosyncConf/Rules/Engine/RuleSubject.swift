@@ -64,7 +64,8 @@ public struct RuleSubject: Sendable {
     self.isReload = isReload
     options.resolver?.prefetch(configuration.hostNames)
     let release = configuration.document.release
-    transport = configuration.totem.transport ?? (release < Release(3, 1, 0) ? .knet : nil)
+    let transportForUnknownName: Transport? = release < Release(3, 1, 0) ? .knet : nil
+    transport = configuration.totem.transport ?? transportForUnknownName
     (marks, unknownKeys, hasRepeatedKeys) = Self.surveyKeys(of: configuration)
     links = ConfiguredLinks(configuration, options: options, isReload: isReload)
     logSubsystems = SubsystemNameInCmap.names(in: configuration.projection)
@@ -87,9 +88,10 @@ public struct RuleSubject: Sendable {
   /// The secrets of the file and of its other versions, for messages with names from the file.
   var secrets: Secrets {
     madeSecrets {
-      (originals + [base].compactMap(\.self)).reduce(configuration.secrets) {
-        $0.including($1.secrets)
-      }
+      var secrets = configuration.secrets
+      for original in originals { secrets = secrets.including(original.secrets) }
+      if let base { secrets = secrets.including(base.secrets) }
+      return secrets
     }
   }
 
@@ -109,9 +111,11 @@ public struct RuleSubject: Sendable {
       let own = RulePrefilterFlags(line, home, in: bytes)
       marks.formUnion(own)
       if own.contains(.unknown) { unknown.append(KeyInSection(line: index, of: configuration)) }
-      // With the section in their high bits, the codes are nearly sorted.
+      // A key's code has its section in the high 24 bits, so that the codes are nearly sorted, and
+      // a hash of its name in the low 40.
       let section = home.sharesKeys ? home.code : UInt64(line.section)
-      codes.append(section << 40 | bytes.span.extracting(line.name).code() >> 24)
+      let nameHash = bytes.span.extracting(line.name).code()
+      codes.append((section << 40) | (nameHash >> 24))
     }
     return (marks, unknown.filter(\.isUnknown), codes.hasRepetition)
   }
@@ -194,81 +198,6 @@ extension Configuration {
   /// is no such section.
   package func place(ofSection path: String) -> Range<Int> {
     index.sections(path).first.map { document.sections[$0].name } ?? 0..<0
-  }
-}
-
-// MARK: Repairs
-
-/// Repairs for findings.
-///
-/// A repair may remove something that the file's author wanted, unless `isSafe` is true.
-extension RuleSubject {
-  /// Returns a repair that makes a change; empty if the change can't be made or alters nothing.
-  func applying(_ change: some EditOperation, _ title: String) -> [Diagnostic.FixIt] {
-    guard let edits = try? change.edits(in: index), !edits.isEmpty else { return [] }
-    return [Diagnostic.FixIt(title, isSafe: false, changesMap: true, edits: edits)]
-  }
-
-  /// Returns a repair that sets a key to a value.
-  ///
-  /// Empty if the key can't be set, or if the section has a misspelt key that was meant as this
-  /// one.
-  func setting(_ path: String, to value: String, _ title: String) -> [Diagnostic.FixIt] {
-    let path = ConfigurationPath(stringLiteral: path)
-    return hasMisspelling(of: path) ? [] : applying(SetKey(path, to: value), title)
-  }
-
-  private func hasMisspelling(of path: ConfigurationPath) -> Bool {
-    guard let section = path.parent?.names, RepeatableSection(names: section) == nil else {
-      return false
-    }
-    return unknownKeys.contains { $0.path == section && $0.nearestNames.first == path.last.name }
-  }
-
-  /// Returns a repair that removes a key everywhere; empty if that is impossible.
-  func unsetting(_ path: String, _ title: String = "remove the key") -> [Diagnostic.FixIt] {
-    applying(UnsetKey(ConfigurationPath(stringLiteral: path)), title)
-  }
-
-  /// Returns a repair that renames a key; nil if the daemon refuses its value under the new name.
-  func renaming(_ key: KeyInSection, to name: String) -> [Diagnostic.FixIt]? {
-    let value = document.text(key.valueRange)
-    if Catalogue.key(name, inSection: key.path)?.isRefused(value, by: self) == true { return nil }
-    return replacing(key.nameRange, with: name, "rename the key to \"\(name)\"")
-  }
-
-  /// Returns a repair that removes a key of a link from all sections `interface` of that link.
-  ///
-  /// If only the line that counts were removed, another line with the key would take effect.
-  func removingKey(
-    _ name: String, of link: LinkNumber, at place: Range<Int>
-  ) -> [Diagnostic.FixIt] {
-    let sections = Set(projection.interfaceSections[link.rawValue] ?? [])
-    let others = keys.filter { sections.contains($0.section) && $0.name == name }.map(\.line)
-    let lines = Set(others + [document.lineIndex(at: place.lowerBound)].compactMap(\.self))
-    return removingLines(lines.sorted())
-  }
-
-  /// Returns a repair that removes a section with everything in it; empty if the section is not
-  /// closed.
-  func removingSection(_ section: Section) -> [Diagnostic.FixIt] {
-    guard let open = section.openLine, let close = section.closeLine else { return [] }
-    return removingLines(open...close, "remove the section")
-  }
-
-  func removingLines(
-    _ lines: some Sequence<Int>, changesMap: Bool = true, _ title: String = "remove the key"
-  ) -> [Diagnostic.FixIt] {
-    let edits = lines.map { SourceEdit.remove(document.lines[$0].range) }
-    return [Diagnostic.FixIt(title, isSafe: false, changesMap: changesMap, edits: edits)]
-  }
-
-  func replacing(
-    _ range: Range<Int>, with text: String, isSafe: Bool = false, _ title: String? = nil
-  ) -> [Diagnostic.FixIt] {
-    let edit = SourceEdit(range: range, replacement: text.utf8)
-    let title = title ?? "change it to \"\(text)\""
-    return [Diagnostic.FixIt(title, isSafe: isSafe, changesMap: true, edits: [edit])]
   }
 }
 

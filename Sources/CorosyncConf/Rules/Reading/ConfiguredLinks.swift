@@ -42,9 +42,9 @@ struct ConfiguredLinks: Sendable {
     families = Self.families(configuration)
     let inMapOrder = nodes.inMapOrder
     local = LocalNodeFinder.find(in: inMapOrder, options)
-    ignoresBindAddress =
-      nodes.first.map { $0.position == 0 && $0.linkAddresses.first?.link == 0 } ?? false
-      || projection["totem.interface.0.bindnetaddr"] == nil
+    let firstNode = nodes.first
+    let firstNodeHasLink0 = firstNode?.position == 0 && firstNode?.linkAddresses.first?.link == 0
+    ignoresBindAddress = firstNodeHasLink0 || projection["totem.interface.0.bindnetaddr"] == nil
     if isReload || configuration.nodeListCounts {
       for link in configuration.links { byLink[Int(link.rawValue)].reserveCapacity(nodes.count) }
       readAddresses(inMapOrder)
@@ -155,7 +155,7 @@ extension [Node] {
   /// Returns a value by which numbers sort as text.
   ///
   /// It is the number with zeros appended up to 19 digits, and the count of its original digits.
-  private static func order(_ number: Int) -> (UInt64, Int) {
+  private static func order(_ number: Int) -> (padded: UInt64, digits: Int) {
     var scaled = UInt64(clamping: number)
     var digits = 19
     while scaled > 0, scaled < 1_000_000_000_000_000_000 {
@@ -163,39 +163,5 @@ extension [Node] {
       digits -= 1
     }
     return (scaled, digits)
-  }
-}
-
-/// Finds the daemon's own node.
-///
-/// Source: totemconfig.c find_local_node. Names are looked up if the options have a resolver.
-enum LocalNodeFinder {
-  /// Returns the daemon's own node from nodes in the order of the map; nil if the host is unknown
-  /// or not in the list.
-  static func find(in nodes: [Node], _ options: RuleOptions) -> Node? {
-    guard let host = options.localNode else { return nil }
-    var name = Substring(host)
-    while true {
-      if let node = nodes.first(where: { names($0).contains(String(name)) }) { return node }
-      guard let dot = name.lastIndex(of: ".") else { break }
-      name = name[..<dot]
-    }
-    if let node = nodes.first(where: { names($0).contains { $0.prefix { $0 != "." } == name } }) {
-      return node
-    }
-    let own = Set(options.localAddresses)
-    func isOwn(_ text: String) -> Bool {
-      switch IPOrHostName(text) {
-      case .address(let address): own.contains(address)
-      case .name(let name):
-        options.resolver?.addresses(of: name).contains(where: own.contains) ?? false
-      case .invalid: false
-      }
-    }
-    return nodes.first { names($0).contains(where: isOwn) }
-  }
-
-  static func names(_ node: Node) -> [String] {
-    [node.name?.value, node.addresses[.lowest]?.value].compactMap(\.self)
   }
 }

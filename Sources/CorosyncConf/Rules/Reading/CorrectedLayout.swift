@@ -67,10 +67,9 @@ struct CorrectedLayout {
       }
     if faults.isEmpty { return nil }
     let edits = faults.flatMap(\.edits).sorted { $0.range.lowerBound < $1.range.lowerBound }
+    guard let bytes = try? edits.apply(to: document.bytes) else { return nil }
     // Splitting lines can make many more of them than the file has.
-    guard let bytes = try? edits.apply(to: document.bytes),
-      step != .statements || !FileSizeLimit.isExceeded(by: bytes)
-    else { return nil }
+    if step == .statements, FileSizeLimit.isExceeded(by: bytes) { return nil }
     self.document = Document(bytes, release: document.release)
     var growth = 0
     moves = edits.map { edit in
@@ -102,15 +101,19 @@ extension CorrectedLayout {
 
   private func inPlace(_ range: Range<Int>) -> Range<Int> {
     let start = inPlace(range.lowerBound)
-    return start..<(range.isEmpty ? start : max(start, inPlace(range.upperBound - 1) + 1))
+    if range.isEmpty { return start..<start }
+    let lastByte = inPlace(range.upperBound - 1)
+    return start..<max(start, lastByte + 1)
   }
 
+  /// Returns the offset in the original file; inside a replacement, that of the replaced text.
   private func inPlace(_ offset: Int) -> Int {
-    let next = moves.prefixCount { $0.place <= offset }
-    guard next > 0 else { return offset }
-    let (place, edit) = moves[next - 1]
-    let behind = offset - place - edit.replacement.count
-    return behind < 0 ? edit.range.lowerBound : edit.range.upperBound + behind
+    let earlierEdits = moves.prefixCount { $0.place <= offset }
+    guard earlierEdits > 0 else { return offset }
+    let (place, edit) = moves[earlierEdits - 1]
+    let replacementEnd = place + edit.replacement.count
+    if offset < replacementEnd { return edit.range.lowerBound }
+    return edit.range.upperBound + (offset - replacementEnd)
   }
 }
 
@@ -147,7 +150,7 @@ extension CorrectedLayout.Fault {
   private static func marks(around value: ArraySlice<UInt8>) -> (start: Int, end: Int)? {
     guard let first = value.first, let last = value.last else { return nil }
     if first < 0x80 {
-      let startsWithQuote = first == 0x22 || first == 0x27
+      let startsWithQuote = first == UInt8(ascii: "\"") || first == UInt8(ascii: "'")
       let isQuoted = startsWithQuote && value.count >= 2 && first == last
       return isQuoted ? (1, 1) : nil
     }

@@ -14,9 +14,12 @@ extension Document {
   /// The values of such a text would only mislead.
   package var garbling: Diagnostic? {
     let isHidden = hasGarbledSections
-    guard isHidden || !isWellFormed, let faults = CorrectedLayout(self, .characters)?.faults,
-      isHidden || faults.count > max(10, lines.count { !$0.isBlankOrComment } / 2)
+    guard isHidden || !isWellFormed, let faults = CorrectedLayout(self, .characters)?.faults
     else { return nil }
+    if !isHidden {
+      let statementCount = lines.count { !$0.isBlankOrComment }
+      guard faults.count > max(10, statementCount / 2) else { return nil }
+    }
     return LayoutRule.findings(faults, .error).first
   }
 
@@ -39,8 +42,8 @@ extension Document {
       let text = self[line.content].drop(while: \.isBlank)
       let name = text.prefix { UInt8(ascii: "a")...UInt8(ascii: "z") ~= $0 }
       let next = text.dropFirst(name.count).first { !$0.isBlank }
-      return next.map(Array("{[#".utf8).contains) ?? true
-        && Self.mainSections.contains { name.elementsEqual($0.utf8) }
+      if let next, !"{[#".utf8.contains(next) { return false }
+      return Self.mainSections.contains { name.elementsEqual($0.utf8) }
     }
   }
 
@@ -50,17 +53,17 @@ extension Document {
   var hasMainSection: Bool {
     let own = ["totem", "nodelist", "quorum"]
     let names = sections.dropFirst().lazy.map { self[$0.name] }
-    return names.contains { name in own.contains { name.elementsEqual($0.utf8) } }
-      || Set(names).contains { Self.isName($0, closeToOneOf: own) }
+    let hasExactName = names.contains { name in own.contains { name.elementsEqual($0.utf8) } }
+    return hasExactName || Set(names).contains { Self.isName($0, closeToOneOf: own) }
   }
 
   /// True if the text has statements, but no section with a name like those of corosync.
   var hasOnlyOtherLines: Bool {
     // Nearly every file has a known section, which saves the search for similar names.
     if hasKnownSection { return false }
-    return !Set(sections.dropFirst().lazy.map { self[$0.name] }).contains(
-      where: Self.isNameOfSection)
-      && lines.contains { !$0.isBlankOrComment }
+    let names = Set(sections.dropFirst().lazy.map { self[$0.name] })
+    if names.contains(where: Self.isNameOfSection) { return false }
+    return lines.contains { !$0.isBlankOrComment }
   }
 
   /// True if a name is that of one of corosync's sections, or close to it.

@@ -35,10 +35,11 @@ struct LookalikeCharacterFinder {
     var faults: [CorrectedLayout.Fault] = []
     var count = 0
     for line in document.lines where !line.isBlankOrComment {
-      guard line.range.count <= FileSizeLimit.correctedLine,
-        document[line.content].contains(where: isSuspicious)
-          || (hasEqualsSign && document[beforeValue(line)].contains(equalsSign))
-      else { continue }
+      guard line.range.count <= FileSizeLimit.correctedLine else { continue }
+      let mayHaveEqualsForColon = hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
+      guard mayHaveEqualsForColon || document[line.content].contains(where: isSuspicious) else {
+        continue
+      }
       let characters = LookalikeCharacterFinder(in: line, of: document)
       count += characters.found.count
       if count > FileSizeLimit.edits { return [] }
@@ -108,45 +109,62 @@ extension LookalikeCharacterFinder {
   }
 
   private mutating func read(_ character: Unicode.Scalar, at range: Range<Int>) {
-    if range.lowerBound < codeEnd { return }
-    if let end = endOfTerminalCode(at: range.lowerBound) {
-      codeEnd = end
-      let purpose = document.bytes[end - 1] == UInt8(ascii: "~") ? "pasted text" : "a color"
-      add(
-        .invisibleCharacter, range.lowerBound..<end, "",
-        "corosync reads this terminal escape sequence for \(purpose) as text; remove it")
-    } else if let code = garbledCharacter(at: range.lowerBound) {
-      codeEnd = range.lowerBound + code.text.utf8.count
-      add(.characterLookAlike, range.lowerBound..<codeEnd, code.meant, code.message)
+    let place = range.lowerBound
+    if place < codeEnd { return }
+    if let end = endOfTerminalCode(at: place) {
+      addTerminalCode(at: place..<end)
+    } else if let code = garbledCharacter(at: place) {
+      codeEnd = place + code.text.utf8.count
+      add(.characterLookAlike, place..<codeEnd, code.meant, code.message)
     } else if Self.isInvisible(character) {
-      let isSpace = character.properties.isWhitespace
-      let endOfMarks = found.last.flatMap { $0.kind == .byteOrderMark ? $0.range.upperBound : nil }
-      if range.lowerBound == endOfMarks ?? 0, character == "\u{FEFF}" {
-        add(
-          .byteOrderMark, range, "",
-          "the file starts with a byte order mark, which corosync reads as part of the first line; "
-            + "save it without one")
-      } else {
-        let advice = isSpace ? "replace it with a space" : "remove it"
-        add(
-          .invisibleCharacter, range, isSpace ? " " : "",
-          "corosync reads \(Self.name(of: character)) here as an ordinary character; \(advice)")
-      }
-    } else if let text = meant(by: character, at: range.lowerBound) {
+      addInvisible(character, at: range)
+    } else if let text = meant(by: character, at: place) {
       let name = character.properties.name?.lowercased() ?? "another character"
       add(
         .characterLookAlike, range, text,
         "corosync does not read \"\(character)\" (\(name)) as \"\(text)\"; use \"\(text)\"")
     } else if character == "&" || character == "<", !isCommand {
-      readCode(at: range.lowerBound)
+      readHTML(at: place)
     } else if character == "=", !isBehindEqualsSign {
-      isBehindEqualsSign = true
-      if standsForColon(at: range.lowerBound) {
-        add(
-          .characterLookAlike, range, ":",
-          "corosync does not accept \"=\" between a key and its value; use \":\"")
-      }
+      readFirstEqualsSign(at: range)
     }
+  }
+
+  private mutating func addTerminalCode(at range: Range<Int>) {
+    codeEnd = range.upperBound
+    let purpose = document[range].last == UInt8(ascii: "~") ? "pasted text" : "a color"
+    add(
+      .invisibleCharacter, range, "",
+      "corosync reads this terminal escape sequence for \(purpose) as text; remove it")
+  }
+
+  private mutating func addInvisible(_ character: Unicode.Scalar, at range: Range<Int>) {
+    if character == "\u{FEFF}", range.lowerBound == startOfText {
+      add(
+        .byteOrderMark, range, "",
+        "the file starts with a byte order mark, which corosync reads as part of the first line; "
+          + "save it without one")
+      return
+    }
+    let isSpace = character.properties.isWhitespace
+    let advice = isSpace ? "replace it with a space" : "remove it"
+    add(
+      .invisibleCharacter, range, isSpace ? " " : "",
+      "corosync reads \(Self.name(of: character)) here as an ordinary character; \(advice)")
+  }
+
+  /// The start of the file, or the end of the byte order marks that have just been read there.
+  private var startOfText: Int {
+    guard let last = found.last, last.kind == .byteOrderMark else { return 0 }
+    return last.range.upperBound
+  }
+
+  private mutating func readFirstEqualsSign(at range: Range<Int>) {
+    isBehindEqualsSign = true
+    guard standsForColon(at: range.lowerBound) else { return }
+    add(
+      .characterLookAlike, range, ":",
+      "corosync does not accept \"=\" between a key and its value; use \":\"")
   }
 
   private static let equalsSign = UInt8(ascii: "=")
@@ -177,7 +195,8 @@ extension LookalikeCharacterFinder {
     let code = document[place..<line.contentEnd]
     guard code.starts(with: [0x1B, UInt8(ascii: "[")]) else { return nil }
     let rest = code.dropFirst(2).drop { $0.isDigit || $0 == .semicolon }
-    return rest.first.flatMap { "mK~".utf8.contains($0) ? rest.startIndex + 1 : nil }
+    guard let finalByte = rest.first, "mK~".utf8.contains(finalByte) else { return nil }
+    return rest.startIndex + 1
   }
 
   private mutating func add(
@@ -229,13 +248,17 @@ extension LookalikeCharacterFinder {
     let isInValue = place >= valueStart
     if isInValue, hasFreeValue { return nil }
     // Full-width quotation marks around values are corrected by another step.
-    if (0xFF01...0xFF5E).contains(character.value), ![0xFF02, 0xFF07].contains(character.value) {
-      return Unicode.Scalar(character.value - 0xFEE0).map { String($0) }
+    let isFullWidth = (0xFF01...0xFF5E).contains(character.value)
+    let isQuotationMark = character == "\u{FF02}" || character == "\u{FF07}"
+    if isFullWidth, !isQuotationMark {
+      let distanceFromASCII: UInt32 = 0xFEE0
+      return Unicode.Scalar(character.value - distanceFromASCII).map { String($0) }
     }
     if character.properties.generalCategory == .dashPunctuation || character == "\u{2212}" {
       return "-"
     }
-    return Self.typeset[character] ?? (isInValue ? nil : Self.lookAlikes[character])
+    if let text = Self.typeset[character] { return text }
+    return isInValue ? nil : Self.lookAlikes[character]
   }
 
   /// The ligatures of PDF documents, and the full stop of Chinese and Japanese keyboards.
@@ -281,7 +304,7 @@ extension LookalikeCharacterFinder {
 
 extension LookalikeCharacterFinder {
   /// Reads a character reference or a tag that begins at a place, if there is one.
-  private mutating func readCode(at place: Int) {
+  private mutating func readHTML(at place: Int) {
     let limit = min(place + 80, line.contentEnd)
     let isTag = document.bytes[place] == UInt8(ascii: "<")
     let sign = isTag ? UInt8(ascii: ">") : .semicolon
@@ -305,8 +328,10 @@ extension LookalikeCharacterFinder {
     guard code.first == "#" else { return nil }
     let digits = code.dropFirst()
     let number = digits.first == "x" ? UInt32(digits.dropFirst(), radix: 16) : UInt32(digits)
-    guard let number, (0x20..<0x7F).contains(number) || number == 0xA0 else { return nil }
-    return number == 0xA0 ? " " : Unicode.Scalar(number).map { String($0) }
+    guard let number, let character = Unicode.Scalar(number) else { return nil }
+    if character == "\u{A0}" { return " " }
+    let isPrintableASCII = (0x20..<0x7F).contains(number)
+    return isPrintableASCII ? String(character) : nil
   }
 
   private static let references = [

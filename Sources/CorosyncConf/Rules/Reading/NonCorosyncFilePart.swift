@@ -25,45 +25,69 @@ struct NonCorosyncFilePart {
   /// Finds the foreign content of a file; nil if it has none.
   init?(_ document: Document) {
     // Nearly all files end here, without the search for corrections.
-    if document.isWellFormed, document.hasMainSection,
-      document.lines.allSatisfy({ $0.section > 0 || $0.kind != .pair }),
-      Self.otherLines(in: document, isReadable: true).isEmpty
-    {
-      return nil
-    }
+    if Self.isPlainConfiguration(document) { return nil }
     let decoded = TextFormatFaultFinder.decoding(document)
     if let remaining = decoded.remaining {
-      kind = .otherFormat
-      reason = remaining.message
+      self.init(.otherFormat, remaining.message)
       return
     }
     var meant = decoded.text
-    let marks = TextAroundFileFinder.faults(in: meant)
-    let mark = marks.first.map { meant.position(of: $0.range.lowerBound).line }
-    let isReadable = meant.isWellFormed
-    let isScript = meant.bytes.starts(with: "#!".utf8)
     for step in [CorrectedLayout.PassKind.surroundings, .characters, .statements] {
       meant = CorrectedLayout(meant, step)?.document ?? meant
     }
-    let others = Self.otherLines(in: meant, isReadable: isReadable)
-    if let lack = Self.lack(of: meant) {
-      kind = .otherProgram
-      reason = Self.otherProgram(lack)
-    } else if !meant.hasMainSection, meant.misopenedSection == nil, Self.hasOtherKeys(meant) {
-      kind = .otherKeys
-      reason = Self.otherProgram("it has other keys, and no \"totem {\"")
-    } else if others.isEmpty, mark == nil {
-      return nil
-    } else if isScript || meant.lines.contains(where: { Self.opensTextOfYAML($0, in: meant) }) {
-      let host = isScript ? "a script" : "YAML"
-      kind = .otherProgram
-      reason = Self.otherProgram("it is \(host) with a configuration in it")
+    guard
+      let part = Self.foreignSections(of: meant)
+        ?? Self.foreignLines(of: document, decoded: decoded.text, meant: meant)
+    else { return nil }
+    self = part
+  }
+
+  private init(_ kind: Kind, _ reason: String) {
+    self.kind = kind
+    self.reason = reason
+  }
+
+  /// True if corosync can read a text, which has its main sections and nothing around them.
+  private static func isPlainConfiguration(_ document: Document) -> Bool {
+    guard document.isWellFormed, document.hasMainSection else { return false }
+    let hasTopLevelKey = document.lines.contains { $0.section == 0 && $0.kind == .pair }
+    return !hasTopLevelKey && otherLines(in: document, isReadable: true).isEmpty
+  }
+
+  /// Finds sections and keys that show that a corrected text belongs to another program.
+  private static func foreignSections(of meant: Document) -> Self? {
+    if meant.hasMainSection || meant.misopenedSection != nil { return nil }
+    if let lack = lack(of: meant) { return Self(.otherProgram, otherProgram(lack)) }
+    guard hasOtherKeys(meant) else { return nil }
+    return Self(.otherKeys, otherProgram("it has other keys, and no \"totem {\""))
+  }
+
+  /// Finds text around a configuration.
+  ///
+  /// `decoded` is the file with its encoding and line ends repaired, and `meant` is that text with
+  /// its layout corrected too.
+  private static func foreignLines(of file: Document, decoded: Document, meant: Document) -> Self? {
+    let copiedLine = TextAroundFileFinder.faults(in: decoded).first
+    let others = otherLines(in: meant, isReadable: decoded.isWellFormed)
+    let lineNumber: Int
+    if let copiedLine {
+      lineNumber = decoded.position(of: copiedLine.range.lowerBound).line
+    } else if let first = others.first {
+      lineNumber = number(of: first, in: meant, as: file)
     } else {
-      let line = mark ?? others.first.map { Self.number(of: $0, in: meant, as: document) }
-      let place = line.map { ", as in line \($0)" } ?? ""
-      kind = mark == nil && others.count == 1 ? .strayLine : .otherLines
-      reason = "the file has other text around its sections\(place)"
+      return nil
     }
+
+    if decoded.bytes.starts(with: "#!".utf8) {
+      return Self(.otherProgram, otherProgram("it is a script with a configuration in it"))
+    }
+    if meant.lines.contains(where: { opensTextOfYAML($0, in: meant) }) {
+      return Self(.otherProgram, otherProgram("it is YAML with a configuration in it"))
+    }
+    let mayBeTypo = copiedLine == nil && others.count == 1
+    return Self(
+      mayBeTypo ? .strayLine : .otherLines,
+      "the file has other text around its sections, as in line \(lineNumber)")
   }
 
   static let noSections = "it has no corosync section, such as \"totem {\""
@@ -77,11 +101,10 @@ struct NonCorosyncFilePart {
     original.lines.first { original[$0.content] == meant[line.content] }?.number ?? line.number
   }
 
-  /// The reason why the sections of a text are not those of corosync; nil if they are.
+  /// The reason why a text without a main section is not for corosync; nil if it may be.
   ///
   /// Other programs have sections such as `logging`, `net` and `device` too.
   private static func lack(of document: Document) -> String? {
-    if document.hasMainSection || document.misopenedSection != nil { return nil }
     if document.hasOnlyOtherLines { return noSections }
     let names = Set(document.sections.lazy.filter { $0.depth == 1 }.map { document[$0.name] })
     let areAllKnown = names.allSatisfy { Document.isNameOfSection($0) }
@@ -117,8 +140,8 @@ struct NonCorosyncFilePart {
         return !name.allSatisfy(LineStatementSplitter.isLetter)
       case .pair where line.section == 0:
         if LineStatementSplitter.isKey(document.text(line.name)) { return false }
-        return !isReadable || line.value.isEmpty || !name.allSatisfy(LineStatementSplitter.isLetter)
-          || opensTextOfYAML(line, in: document)
+        let looksLikeKey = !line.value.isEmpty && name.allSatisfy(LineStatementSplitter.isLetter)
+        return !isReadable || !looksLikeKey || opensTextOfYAML(line, in: document)
       case .invalid where line.section == 0: return !isBrokenBrace(document[line.content])
       default: return false
       }
@@ -131,7 +154,8 @@ struct NonCorosyncFilePart {
     let name = text.prefix(while: LineStatementSplitter.isLetter)
     let rest = text[name.endIndex...].drop(while: \.isBlank)
     if name.isEmpty { return rest.allSatisfy { $0.isBlank || "{}[]();".utf8.contains($0) } }
-    return Document.isNameOfSection(name) && rest.first.map("{[(#".utf8.contains) ?? true
+    if let next = rest.first, !"{[(#".utf8.contains(next) { return false }
+    return Document.isNameOfSection(name)
   }
 
   /// True for a line such as `content: |`, below which YAML has the text of a file.
@@ -158,7 +182,12 @@ extension Document {
   /// The reason why this text must not be written in some way; nil if it may be.
   package func objection(to writing: WritingCommandKind) -> EditError? {
     // A cluster may be running with any file that corosync can read, and has to stay changeable.
-    let isStrict = writing == .rewrite || (writing == .edit && !isWellFormed)
+    let isStrict =
+      switch writing {
+      case .install: false
+      case .edit: !isWellFormed
+      case .rewrite: true
+      }
     if let content = NonCorosyncFilePart(self) {
       switch content.kind {
       case .otherProgram, .otherFormat: return .refused(content.reason)
@@ -168,11 +197,9 @@ extension Document {
       case .otherKeys, .otherLines, .strayLine: break
       }
     }
-    guard isStrict,
-      TemplateOrMergeMarker(TextFormatFaultFinder.decoding(self).text)?.kind == .template
-    else {
-      return nil
-    }
+    guard isStrict else { return nil }
+    let marker = TemplateOrMergeMarker(TextFormatFaultFinder.decoding(self).text)
+    guard marker?.kind == .template else { return nil }
     return .refused("this is a template", instead: "edit it manually")
   }
 }

@@ -65,17 +65,7 @@ struct ProxmoxMisreadLineFinder {
   private func fault(ofKey line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
     let name = document[line.name]
     let value = document[line.value]
-    guard words.first == name + [.colon] else {
-      let between = document[line.name.upperBound..<line.value.lowerBound]
-      if let fault = Self.fault(ofName: name) { return fault }
-      if between.first?.isBlank == true {
-        return .unreadable("a space before the colon", instead: "remove it")
-      }
-      if between.count == 1 && !value.isEmpty {
-        return .unreadable("a colon without a space after it", instead: "add one")
-      }
-      return Self.hiddenCharacter
-    }
+    guard words.first == name + [.colon] else { return fault(beforeValueOf: line) }
     switch words.count {
     case 1: return .unreadable("a key without a value", instead: "add one, or remove the key")
     case 2 where words[1] == value: return nil
@@ -91,6 +81,19 @@ struct ProxmoxMisreadLineFinder {
         }
       return .unreadable("a value of several words", instead: advice)
     }
+  }
+
+  /// Returns the reason why the first word of a key's line is not its name with a colon.
+  private func fault(beforeValueOf line: Line) -> Fault {
+    if let fault = Self.fault(ofName: document[line.name]) { return fault }
+    let between = document[line.name.upperBound..<line.value.lowerBound]
+    if between.first?.isBlank == true {
+      return .unreadable("a space before the colon", instead: "remove it")
+    }
+    if between.count == 1, !line.value.isEmpty {
+      return .unreadable("a colon without a space after it", instead: "add one")
+    }
+    return Self.hiddenCharacter
   }
 
   private func fault(ofSection line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
@@ -118,9 +121,13 @@ struct ProxmoxMisreadLineFinder {
 
   /// Records the name of a line, and returns the fault if that name is taken in its section.
   private mutating func clash(at line: Line) -> Fault? {
-    guard line.kind == .pair || line.kind == .open,
-      let section = line.kind == .pair ? line.section : document.sections[line.section].parent
-    else { return nil }
+    let enclosingSection: Int? =
+      switch line.kind {
+      case .pair: line.section
+      case .open: document.sections[line.section].parent
+      default: nil
+      }
+    guard let section = enclosingSection else { return nil }
     let name = document.text(line.name)
     let parent = configuration.projection.sections[section].path
     let path = parent.isEmpty ? name : "\(parent).\(name)"

@@ -40,7 +40,8 @@ struct TemplateOrMergeMarker {
     }
     let label = line.dropFirst(7)
     if sign == UInt8(ascii: "=") { return label.isEmpty }
-    return "<>|".utf8.contains(sign) && (label.isEmpty || label.first == .space)
+    guard "<>|".utf8.contains(sign) else { return false }
+    return label.isEmpty || label.first == .space
   }
 
   /// The opening and closing marks of template tags, as in ERB, Jinja, Terraform and Ruby.

@@ -3,28 +3,34 @@
 enum TextAroundFileFinder {
   /// Returns a fault for each such line outside of all sections.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
-    let lines = document.lines
-    // If corosync can read the file, only its first lines and its last one can be such lines.
-    var ends = [
-      lines.firstIndex { $0.kind != .blank }, lines.lastIndex { $0.kind != .blank },
-    ].compactMap(\.self)
-    ends += lines.prefix { $0.kind == .pair }.indices
-    let outer = document.isWellFormed ? Set(ends).sorted() : Array(lines.indices)
-    var words: Set<[UInt8]> = []
-    return outer.compactMap { index in
-      let line = lines[index]
+    var hereDocumentEnds: Set<[UInt8]> = []
+    return candidateLines(in: document).compactMap { index in
+      let line = document.lines[index]
       if line.kind == .comment { return nil }
       let text = document[line.content].drop(while: \.isBlank)
       if let fault = forumMark(in: text, of: line) { return fault }
       guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
-      if let word = endOfHereDocument(text) { words.insert(word) }
-      guard let name = words.contains(Array(text)) ? "the end of a command" : name(ofMark: text)
-      else { return nil }
+      if let word = endOfHereDocument(text) { hereDocumentEnds.insert(word) }
+      let endsHereDocument = hereDocumentEnds.contains(Array(text))
+      let name = endsHereDocument ? "the end of a command" : Self.name(ofMark: text)
+      guard let name else { return nil }
       return CorrectedLayout.Fault(
         kind: .textAroundFile, range: text.indices,
         message: "this line is \(name) and not part of the file; remove it",
         edits: [.remove(line.range)])
     }
+  }
+
+  /// Returns the indices of the lines that may have been copied with the file, in order.
+  private static func candidateLines(in document: Document) -> [Int] {
+    let lines = document.lines
+    guard document.isWellFormed else { return Array(lines.indices) }
+    // If corosync can read the file, only its first lines and its last one can be such lines.
+    let first = lines.firstIndex { $0.kind != .blank }
+    let last = lines.lastIndex { $0.kind != .blank }
+    var candidates = [first, last].compactMap(\.self)
+    candidates += lines.prefix { $0.kind == .pair }.indices
+    return Set(candidates).sorted()
   }
 
   /// Finds a mark that forums and ticket systems put around code; it may be on one line with text
@@ -87,8 +93,8 @@ enum TextAroundFileFinder {
   /// `PS C:\> `.
   private static func isPrompt(_ line: ArraySlice<UInt8>) -> Bool {
     let sign = line.indices.first { index in
-      "#$%>".utf8.contains(line[index])
-        && (index + 1 == line.endIndex || line[index + 1].isBlank)
+      guard "#$%>".utf8.contains(line[index]) else { return false }
+      return index + 1 == line.endIndex || line[index + 1].isBlank
     }
     guard let sign else { return false }
     let before = line[..<sign]

@@ -1,0 +1,101 @@
+/// The parts of a cluster's file that are compared with the files of other clusters and with
+/// copies.
+///
+/// A small object, so that thousands of files can be compared.
+public final class ClusterTraits: Sendable {
+  let name: String
+  let nameRange: Range<Int>
+  let version: Sourced<UInt64>?
+
+  /// The addresses by node and link, without those that every machine has, such as loopback
+  /// addresses.
+  let addresses: [NodeAddress]
+  private let ports: [LinkNumber: Int]
+
+  /// All addresses, to tell whether two files with one cluster name are copies.
+  var identities: Set<IPOrHostName> {
+    madeIdentities { AddressSet(all: Set(allAddresses.map(\.meaning))) }.all
+  }
+  private let allAddresses: [NodeAddress]
+  private let madeIdentities = LazyValue<AddressSet>()
+
+  /// Wraps the set so that Swift need not search all conformances at each start, as
+  /// ``ValueSinceRelease`` explains.
+  private struct AddressSet { let all: Set<IPOrHostName> }
+
+  /// The multicast group of the cluster; nil unless the transport is udp.
+  let group: MulticastGroup?
+
+  /// A hash of all keys and values, which is only comparable within one run of a program; 0 for a
+  /// file without a version, whose copies are not compared.
+  let contents: UInt64
+
+  /// Creates the traits of a configuration.
+  public init(_ configuration: Configuration) {
+    let name = configuration.totem.clusterName
+    self.name = name?.value ?? ""
+    nameRange = name?.range ?? configuration.place(ofSection: "totem")
+    version = configuration.totem.configVersion
+    allAddresses = configuration.addresses
+    ports = Dictionary(
+      uniqueKeysWithValues: configuration.links.map { ($0, configuration.port(of: $0)) })
+    addresses = allAddresses.filter { address in
+      switch address.meaning {
+      case .address(let own): own.specialKind == nil
+      case .name: true
+      case .invalid: false
+      }
+    }
+    group = configuration.totem.transport == .udp ? MulticastGroup(configuration) : nil
+    let isVersioned = (version?.value ?? 0) > 0
+    let entries = isVersioned ? configuration.projection.entries : []
+    contents = entries.indices.reduce(0) { code, index in
+      code.mixed(with: entries[index].key.description.code()).mixed(with: entries[index].value.code)
+    }
+  }
+
+  func port(of address: NodeAddress) -> Int { ports[address.linkNumber] ?? 0 }
+}
+
+extension CmapValue {
+  /// A hash of the value, which is only comparable within one run of a program.
+  fileprivate var code: UInt64 {
+    if case .string(let bytes) = self { return bytes.span.code() }
+    return UInt64(type.rawValue).mixed(with: unsigned ?? UInt64(truncatingIfNeeded: hashValue))
+  }
+}
+
+extension ClusterTraits {
+  struct MulticastGroup: Hashable, Sendable {
+    let address: IPOrHostName
+    var port: Int
+
+    init?(_ configuration: Configuration) {
+      let written = configuration.interfaces[.lowest]?.multicastAddress?.value
+      guard
+        let address = written ?? configuration.totem.clusterName.map({ Self.made(of: $0.value) })
+      else { return nil }
+      self.address = IPOrHostName(address)
+      port = configuration.port(of: .lowest)
+    }
+
+    func moved(by distance: Int) -> MulticastGroup {
+      var group = self
+      group.port += distance
+      return group
+    }
+
+    /// Returns the multicast address that the daemon makes from a cluster's name.
+    ///
+    /// Source: totemconfig.c generate_cluster_id, get_cluster_mcast_addr.
+    private static func made(of name: String) -> String {
+      var id: UInt16 = 0
+      for byte in name.utf8 {
+        // The daemon adds each byte as a signed `char`.
+        let signExtended = UInt16(bitPattern: Int16(Int8(bitPattern: byte)))
+        id = (id &<< 1) &+ signExtended
+      }
+      return "239.192.\(id >> 8).\(id % 255)"
+    }
+  }
+}
