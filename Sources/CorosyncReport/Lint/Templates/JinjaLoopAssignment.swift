@@ -12,9 +12,11 @@ struct JinjaLoopAssignment {
   /// Reads a tag; nil for other tags, such as an assignment to an attribute of a `namespace()`.
   init?(_ token: TemplateToken) {
     let lexemes = token.code.lexemes
-    guard token.kind == .silent, lexemes.count > 3, lexemes[0] == "set", lexemes[2] == "=",
-      let inputs = TemplateCode(lexemes: Array(lexemes[3...])).inputs
-    else { return nil }
+    guard token.kind == .silent, lexemes.count > 3 else { return nil }
+    let setsPlainVariable = lexemes[0] == "set" && lexemes[2] == "="
+    guard setsPlainVariable else { return nil }
+    let value = TemplateCode(lexemes: Array(lexemes[3...]))
+    guard let inputs = value.inputs else { return nil }
     tag = token.range
     variable = lexemes[1]
     self.inputs = inputs

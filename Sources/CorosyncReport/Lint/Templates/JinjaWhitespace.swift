@@ -11,9 +11,8 @@ enum JinjaWhitespace {
     }
     let ansibleVariables = ["ansible_", "hostvars", "groups[", "inventory_hostname", "play_hosts"]
     if ansibleVariables.contains(where: text.includes) { return true }
-    if ["salt[", "salt.", "pillar", "grains", "map.jinja"].contains(where: text.includes) {
-      return false
-    }
+    let saltVariables = ["salt[", "salt.", "pillar", "grains", "map.jinja"]
+    if saltVariables.contains(where: text.includes) { return false }
     // `{%-` at the start of a line is the usual style where the option is off.
     return path.hasSuffix(".j2")
       && !text.split(separator: .lineFeed).contains { $0.trimmed.has("{%-") }

@@ -24,7 +24,7 @@ struct RubyTemplateBlocks {
     while let byte = rest.first {
       if byte.isOfWord {
         readWord()
-      } else if byte.isQuote || (byte == UInt8(ascii: "/") && expectsValue) {
+      } else if opensLiteral(byte) {
         rest = rest[rest.endOfString...]
         expectsValue = false
       } else if byte == .numberSign {
@@ -36,6 +36,14 @@ struct RubyTemplateBlocks {
     }
   }
 
+  /// Returns true for the first byte of a string or a regular expression.
+  private func opensLiteral(_ byte: UInt8) -> Bool {
+    if byte.isQuote { return true }
+    // Behind a value, a slash is a division.
+    return byte == UInt8(ascii: "/") && expectsValue
+  }
+
+  /// True if the innermost open block began within this code.
   private var isInOwnBlock: Bool {
     if case .open = kinds.last { return true }
     return false
@@ -75,7 +83,7 @@ struct RubyTemplateBlocks {
     case "}":
       // Puppet continues a condition with `} else {`.
       let next = rest.drop(while: \.isSpace).firstWord
-      let continuesCondition = isPuppet && (next == "elsif" || next == "else")
+      let continuesCondition = isPuppet && ["elsif", "else"].contains(next)
       if !continuesCondition { close() }
     case ".", ":", "@", "$":
       // Keywords are plain names behind these signs.
@@ -85,7 +93,9 @@ struct RubyTemplateBlocks {
       return
     default: break
     }
-    expectsValue = !")]}?".utf8.contains(sign) || (isPuppet && sign == .closeBrace)
+    let endsPuppetBlock = isPuppet && sign == .closeBrace
+    let endsValue = ")]}?".utf8.contains(sign) && !endsPuppetBlock
+    expectsValue = !endsValue
   }
 
   private mutating func open(_ block: TemplateToken.BlockKind, hasHead: Bool = false) {

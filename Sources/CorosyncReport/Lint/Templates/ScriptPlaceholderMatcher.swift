@@ -31,8 +31,9 @@ struct ScriptPlaceholderMatcher {
     case "@": return endBetweenSigns(text)
     case "%" where rest.has("("): return behind(")").map { min($0 + 1, text.endIndex) }
     case "%":
-      return endBetweenSigns(text)
-        ?? (["s", "d"].contains(rest.firstWord) ? rest.startIndex + 1 : nil)
+      if let end = endBetweenSigns(text) { return end }
+      let isPrintfConversion = ["s", "d"].contains(rest.firstWord)
+      return isPrintfConversion ? rest.startIndex + 1 : nil
     case "_" where rest.has("_"):
       let name = text.prefix(while: \.isOfWord)
       return name.count > 4 && name.suffix(2).has("__") ? name.endIndex : nil

@@ -17,9 +17,10 @@ package struct TemplateCheck {
   /// Returns the name or path of a template without its extension; nil for those of other files.
   static func withoutExtension(_ name: String) -> Substring? {
     guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")),
-      extensions.contains(String(decoding: name.utf8[dot...].dropFirst(), as: UTF8.self)),
-      name.utf8[..<dot].last ?? UInt8(ascii: "/") != UInt8(ascii: "/")
+      extensions.contains(String(decoding: name.utf8[dot...].dropFirst(), as: UTF8.self))
     else { return nil }
+    // A name such as `.j2` is that of a hidden file without an extension.
+    guard let beforeDot = name.utf8[..<dot].last, beforeDot != UInt8(ascii: "/") else { return nil }
     return name[..<dot]
   }
 
@@ -81,12 +82,14 @@ package struct TemplateCheck {
       .filter { !wrongValues.contains($0.range) }
     if changes.isEmpty { return [] }
     // No cluster runs a file with such an error, and its correction would look like a change.
-    let hasUnclearNodes = (faults + result(for: before, old).findings).contains {
-      $0.severity == .error
-        && ($0.rule == "node-id-missing"
-          || ChangeFromLintBase.rulesAboutNodes.ids.contains($0.rule))
-    }
-    return hasUnclearNodes ? [] : changes
+    let faultsOfBoth = faults + result(for: before, old).findings
+    return faultsOfBoth.contains(where: Self.makesNodesUnclear) ? [] : changes
+  }
+
+  private static func makesNodesUnclear(_ finding: Diagnostic) -> Bool {
+    guard finding.severity == .error else { return false }
+    return finding.rule == "node-id-missing"
+      || ChangeFromLintBase.rulesAboutNodes.ids.contains(finding.rule)
   }
 
   /// A finding in the template, which is certain if its inputs are known.
@@ -112,7 +115,9 @@ package struct TemplateCheck {
     var unknowns = KeysDependingOnVariables()
     var candidates: [PossibleFinding] = []
     var hasBalancedBraces = true
-    for mode in template.modes where mode != .twoIterations || hasBalancedBraces {
+    for mode in template.modes {
+      // A second iteration would only repeat a mistake in the braces, and confuse the sections.
+      if mode == .twoIterations, !hasBalancedBraces { continue }
       for number in 0..<template.root.variantCount {
         for variant in template.variants(number, mode: mode) {
           let configuration = Configuration(Document(variant.bytes, release: options.release))
@@ -132,6 +137,14 @@ package struct TemplateCheck {
         }
       }
     }
+    return result(keepingCertain: candidates, unknowns, of: template, file)
+  }
+
+  /// Returns the findings whose inputs depend on no variable, each once and in order.
+  private func result(
+    keepingCertain candidates: [PossibleFinding], _ unknowns: KeysDependingOnVariables,
+    of template: Template, _ file: Configuration
+  ) -> Result {
     let known = Set(candidates.map(\.inputs)).filter(unknowns.areKnown)
     var certain = candidates.filter { known.contains($0.inputs) }.uniqued(on: \.key).map(\.finding)
     if !unknowns.areKnown(RuleReach.nodeCount) {

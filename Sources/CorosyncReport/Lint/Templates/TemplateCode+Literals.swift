@@ -69,9 +69,10 @@ extension TemplateCode {
   /// The text of a number, or of a string without escapes and interpolation; nil for anything else.
   private static func text(of operand: ArraySlice<String>) -> String? {
     if let number = Int(operand.joined()) { return "\(number)" }
-    guard operand.count == 1, let string = operand.first?.utf8, string.count > 2,
-      string.first?.isQuote == true, !string.contains(where: "\\{}$\n".utf8.contains)
-    else { return nil }
+    guard operand.count == 1, let string = operand.first?.utf8 else { return nil }
+    let isQuoted = string.first?.isQuote == true
+    let hasContent = string.count > 2
+    guard isQuoted, hasContent, !string.contains(where: "\\{}$\n".utf8.contains) else { return nil }
     return String(decoding: string.dropFirst().dropLast(), as: UTF8.self)
   }
 }

@@ -34,13 +34,10 @@ struct TemplateCode {
 
   /// The variables that determine the value; nil if anything else may affect it.
   var inputs: Set<String>? {
-    let hasInterpolation = lexemes.contains { lexeme in
-      lexeme.contains("#{") || (lexeme.hasPrefix("\"") && lexeme.contains("$"))
-    }
     // In Go a leading dot is the current element.
-    guard lexemes.first != ".", !hasSideEffect, !callsFunction, assignedVariables.isEmpty,
-      !hasInterpolation
-    else { return nil }
+    let readsCurrentElement = lexemes.first == "."
+    if readsCurrentElement || hasInterpolation || callsFunction { return nil }
+    if hasSideEffect || !assignedVariables.isEmpty { return nil }
     if lexemes == ["loop", ".", "length"] { return [] }
     return lexemes.isEmpty ? nil : Self.variables(in: lexemes[...])
   }
@@ -60,16 +57,26 @@ struct TemplateCode {
 
   /// Returns the variable names among some lexemes, without attributes and methods.
   static func variables(in lexemes: ArraySlice<String>) -> Set<String> {
-    let indices = lexemes.indices.filter { index in
-      // Two dots are a range.
+    var variables: Set<String> = []
+    for index in lexemes.indices where isName(lexemes[index]) {
       let before = lexemes[..<index].suffix(2)
-      return isName(lexemes[index]) && (before.last != "." || before == [".", "."])
+      // Two dots are a range.
+      let isMember = before.last == "." && before != [".", "."]
+      if !isMember { variables.insert(lexemes[index]) }
     }
-    return Set(indices.map { lexemes[$0] })
+    return variables
   }
 
   static func isName(_ lexeme: String) -> Bool {
     lexeme.first.map { $0.isLetter || $0 == "_" || $0 == "@" } ?? false
+  }
+
+  /// True if a string has code in it, as in Ruby's `"#{name}"` or Puppet's `"$name"`.
+  private var hasInterpolation: Bool {
+    lexemes.contains { lexeme in
+      if lexeme.contains("#{") { return true }
+      return lexeme.hasPrefix("\"") && lexeme.contains("$")
+    }
   }
 
   private var hasSideEffect: Bool {
@@ -92,6 +99,7 @@ struct TemplateCode {
     }
   }
 
+  /// Returns true for a `=` that is no part of an operator such as `!=`, `=~` or `=>`.
   private func isAssignment(at index: Int) -> Bool {
     lexemes[index] == "=" && !["=", "!", "<", ">"].contains(lexemes[..<index].last)
       && !["=", "~", ">"].contains(lexemes.dropFirst(index + 1).first)

@@ -1,6 +1,9 @@
 import CorosyncConf
 
 /// Walks one path through a template, and collects the lines that it writes.
+///
+/// No expression is evaluated. A logical clock dates each assignment instead: an expression that is
+/// written twice has the same value both times if none of its variables was assigned in between.
 struct TemplateExpansion {
   enum Mode: Equatable {
     /// Each loop body is written once, and every placeholder is unknown.
@@ -69,34 +72,47 @@ struct TemplateExpansion {
       case .assignment(let variables): assign(variables)
       case .loopAssignment(let assignment): run(assignment, in: scope)
       case .trimmedNewline(let tag): output.noteTrimmedNewline(by: tag)
-      case .block(let branches):
-        var number = variant % branches.reduce(0) { $0 + $1.variantCount }
-        for inner in branches {
-          if (0..<inner.variantCount).contains(number) {
-            enter(inner, variant: number, from: scope)
-          }
-          number -= inner.variantCount
-        }
+      case .block(let branches): write(oneOf: branches, variant: variant, in: scope)
       }
+    }
+  }
+
+  /// Writes the branch that has a variant; the variants are numbered through all branches.
+  private mutating func write(oneOf branches: [Template.Branch], variant: Int, in scope: Scope) {
+    let variantCount = branches.reduce(0) { $0 + $1.variantCount }
+    var number = variant % variantCount
+    for branch in branches {
+      if number < branch.variantCount { return enter(branch, variant: number, from: scope) }
+      number -= branch.variantCount
     }
   }
 
   private mutating func enter(_ branch: Template.Branch, variant: Int, from outer: Scope) {
     var scope = outer
     scope.branch = branch.id
-    scope.iterationVariables = branch.loop == nil ? [] : branch.iterationVariables
-    guard let loop = branch.loop else {
-      let lastChange = lastChange(of: branch.inputs)
-      // The condition may exclude the first iteration.
-      if lastChange >= scope.iterationStart { scope.counters = [:] }
-      return writeConditionally(branch, variant: variant, in: scope, lastChange: lastChange)
+    if let loop = branch.loop {
+      return write(loop, body: branch, variant: variant, in: scope)
     }
+    scope.iterationVariables = []
+    let lastChange = lastChange(of: branch.inputs)
+    // A condition that differs between iterations may exclude the first one, so the counters'
+    // values are not known within it.
+    if lastChange >= scope.iterationStart { scope.counters = [:] }
+    writeConditionally(branch, variant: variant, in: scope, lastChange: lastChange)
+  }
+
+  private mutating func write(
+    _ loop: TemplateLoop, body branch: Template.Branch, variant: Int, in outer: Scope
+  ) {
+    var scope = outer
+    scope.iterationVariables = branch.iterationVariables
     scope.loopDepth += 1
     let repeats =
       mode == .twoIterations && scope.loopDepth <= Self.repeatedDepth && !output.awaitsValue
     let timesBefore = scope.iterationVariables.map { ($0, assignmentTimes[$0]) }
     for iteration in 0..<(repeats ? 2 : 1) {
       if iteration > 0 { output.noteTrimmedNewline(by: branch.endTag) }
+      // Jinja forgets the assignments of the previous iteration.
       for (variable, time) in timesBefore { assignmentTimes[variable] = time }
       assign(loop.variables)
       scope.iterationStart = time
@@ -155,8 +171,11 @@ struct TemplateExpansion {
   /// Records an assignment; nil stands for all variables.
   private mutating func assign(_ variables: Set<String>?) {
     time += 1
-    if variables == nil { lastImplicitAssignment = time }
-    for variable in variables ?? [] { assignmentTimes[variable] = time }
+    guard let variables else {
+      lastImplicitAssignment = time
+      return
+    }
+    for variable in variables { assignmentTimes[variable] = time }
   }
 
   /// Returns the time of the last assignment to one of the variables; a new time for nil.

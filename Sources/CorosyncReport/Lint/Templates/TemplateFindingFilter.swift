@@ -36,12 +36,11 @@ struct TemplateFindingFilter {
   }
 
   /// Returns the inputs that must be known for a finding to hold; nil if it is uncertain anyway.
-  func inputs(of finding: Diagnostic, _ reach: RuleReach) -> [KeysDependingOnVariables
-    .PathReadByRule]?
-  {
+  func inputs(
+    of finding: Diagnostic, _ reach: RuleReach
+  ) -> [KeysDependingOnVariables.PathReadByRule]? {
     guard let line = line(at: finding.range) else { return nil }
     guard isRevealedByMode(finding, reach) else { return nil }
-    let facts = variant.facts(of: line)
     if case .layout = reach { return [] }
     guard hasTrueSections else { return nil }
     if case .braces = reach { return [] }
@@ -52,7 +51,15 @@ struct TemplateFindingFilter {
     if touchesUnknown(finding.range), !isAboutKey {
       return hasInvalidLiteralPart(finding) ? [] : nil
     }
-    switch narrowed(reach, of: finding, at: line) {
+    return inputs(of: finding, at: line, within: narrowed(reach, of: finding, at: line))
+  }
+
+  /// Like ``inputs(of:_:)``, for a finding that no placeholder in its own line makes uncertain.
+  private func inputs(
+    of finding: Diagnostic, at line: Line, within reach: RuleReach
+  ) -> [KeysDependingOnVariables.PathReadByRule]? {
+    let facts = variant.facts(of: line)
+    switch reach {
     case .layout, .braces: return []
     case .line:
       // A valid address is wrong only for a cluster with the other family.
@@ -60,13 +67,16 @@ struct TemplateFindingFilter {
         finding.rule.rawValue.hasSuffix("address-invalid")
         && IPAddress(document.text(line.value)) != nil
       return isAboutFamily ? RuleReach.families : []
-    case .release: return facts.branch == 0 && facts.unknown == .nothing ? [] : nil
+    case .release:
+      // A condition around the line, or a placeholder in it, may depend on the release.
+      let isAlwaysWritten = facts.branch == 0 && facts.unknown == .nothing
+      return isAlwaysWritten ? [] : nil
     case .notedLines:
-      let areTogether = finding.notes.allSatisfy { note in
-        self.line(at: note.range).map { variant.facts(of: $0).branch } == facts.branch
-          && !touchesUnknown(note.range)
+      let areWrittenTogether = finding.notes.allSatisfy { note in
+        guard let notedLine = self.line(at: note.range) else { return false }
+        return variant.facts(of: notedLine).branch == facts.branch && !touchesUnknown(note.range)
       }
-      return areTogether && !finding.notes.isEmpty ? [] : nil
+      return areWrittenTogether && !finding.notes.isEmpty ? [] : nil
     case .inputs(let inputs): return inputs
     case .timing(let inputs): return nodeCount <= 2 ? inputs : inputs + RuleReach.timers
     }
@@ -109,7 +119,8 @@ struct TemplateFindingFilter {
     case "setting-unused": return .inputs(RuleReach.inputs(ofUnusedKey: key))
     case "timer-too-low" where !key.hasPrefix("token"): return .line
     case "timer-too-low" where key == "token", "ping-timeout-low" where key == "token":
-      return Int(value).map { $0 < Self.lowestUsualToken } == true ? .timing([]) : reach
+      guard let token = Int(value), token < Self.lowestUsualToken else { return reach }
+      return .timing([])
     // The device's votes default to one less than there are nodes.
     case "device-votes-and-algorithm" where !key.hasSuffix("votes"): return .inputs(RuleReach.votes)
     default: return reach
@@ -121,15 +132,18 @@ struct TemplateFindingFilter {
 
   /// True if the text around a placeholder makes any value invalid, as in `{{ address }}/24`.
   private func hasInvalidLiteralPart(_ finding: Diagnostic) -> Bool {
-    guard line(at: finding.range)?.value.contains(finding.range.lowerBound) == true else {
+    guard let line = line(at: finding.range), line.value.contains(finding.range.lowerBound) else {
       return false
     }
-    let literal = finding.range.filter { !variant.isSample(at: $0) }.map { document.bytes[$0] }
-      .filter { !$0.isSpace }[...]
+    var literal: ArraySlice<UInt8> = []
+    for place in finding.range where !variant.isSample(at: place) {
+      if !document.bytes[place].isSpace { literal.append(document.bytes[place]) }
+    }
     switch finding.rule {
     case "address-invalid", "interface-address-invalid":
-      return literal.equals(":5405")
-        || literal.contains { !$0.isOfWord && !".:-%".utf8.contains($0) }
+      let isPort = literal.equals(":5405")
+      let fitsIntoAddress = literal.allSatisfy { $0.isOfWord || ".:-%".utf8.contains($0) }
+      return isPort || !fitsIntoAddress
     case "value-out-of-range": return literal.contains { !"+-0123456789".utf8.contains($0) }
     default: return false
     }
@@ -192,7 +206,9 @@ struct TemplateFindingFilter {
     guard !file.secrets.isEmpty, let index = file.document.lineIndex(at: start),
       let secret = file.secrets.start(inLine: file.document.lines[index].range), secret <= start
     else { return false }
-    return line(at: finding.range).map { !Secrets.hides(document.text($0.name)) } ?? true
+    guard let line = line(at: finding.range) else { return true }
+    // If the variant has the name of a secret key too, the rule has hidden the value itself.
+    return !Secrets.hides(document.text(line.name))
   }
 }
 

@@ -2,216 +2,235 @@ import CorosyncConf
 
 /// Splits a template into text and tags, in one pass.
 ///
-/// The marks of the template languages differ, so the scanner knows all of them at once.
+/// The delimiters of the template languages differ, so the scanner knows all of them at once.
 struct TemplateScanner {
+  /// What the current line of the rendered file is so far.
+  private enum LineState {
+    /// Nothing but blanks.
+    case indentation
+    /// A comment of corosync, which begins with `#`.
+    case comment
+    /// A key, a section or a placeholder.
+    case statement
+  }
+
   private(set) var tokens: [TemplateToken] = []
 
   /// True if a tag affects more than a comment of the file.
   private(set) var hasEffectiveTag = false
 
   private let bytes: [UInt8]
-  private let bare: ScriptPlaceholderMatcher
-  private let isMako: Bool
-  private let isPuppet: Bool
-  private let trimsBlocks: Bool
-
-  /// True if `{{` and `}}` stand for braces, as in the format strings of Python.
-  private let doublesBraces: Bool
+  private let dialect: TemplateDialect
 
   private var position = 0
-  private var textStart = 0
-  private var isAtLineStart = true
-  private var isInComment = false
+  private var line = LineState.indentation
 
-  /// The first mark of each kind that is never closed; later ones are not followed again.
-  private var unclosed: [String: Range<Int>] = [:]
+  /// The start of the text before `position` that is in no token yet.
+  private var textStart = 0
+
+  /// The first place of each opening delimiter that is never closed.
+  ///
+  /// Later ones count as unclosed too, so that the rest of the file isn't searched for each.
+  private var unclosedDelimiters: [String: Range<Int>] = [:]
+
+  private var rest: ArraySlice<UInt8> { bytes[position...] }
+
+  private var lastTag: TemplateToken? { tokens.last { $0.kind != .trimmedNewline } }
 
   /// Scans a template; `<name>` is a placeholder only if the path has a template's extension.
   init(_ bytes: [UInt8], path: String) throws(TemplateError) {
     self.bytes = bytes
-    trimsBlocks = JinjaWhitespace.trimsBlocks(in: bytes, path: path)
-    let takesAngles = TemplateCheck.withoutExtension(path) != nil
-    let lines = bytes.split(separator: .lineFeed).map(\.trimmed)
-    doublesBraces = lines.contains { $0.has("totem {{") } && lines.contains { $0.equals("}}") }
-    let hasBraceTags = !doublesBraces && (bytes[...].includes("{{") || bytes[...].includes("{%"))
-    bare = ScriptPlaceholderMatcher(takesAngles: takesAngles, takesBraces: !hasBraceTags)
-    let hasRubyEnd = lines.contains { line in
-      ["<% end", "<%- end", "<%end", "<%-end", "; end "].contains { line.includes($0) }
-        || line.has("end -%>") || line.has("end %>")
+    dialect = try TemplateDialect(of: bytes, path: path)
+    while position < bytes.count {
+      let foundTag = try readTag()
+      if !foundTag { readByte() }
     }
-    isMako = !hasRubyEnd && bytes[...].includes("${") && !bytes[...].includes("<%=")
-    isPuppet =
-      !hasRubyEnd && ["<%= $", "<%=$", "if $", "if !$"].contains { bytes[...].includes($0) }
-    if let first = lines.first, first.has("#jinja2:"), first.includes("_string") {
-      throw TemplateError(
-        range: first.indices,
-        message:
-          "the template uses custom tag delimiters; lint the rendered file"
-      )
-    }
-    while position < bytes.count { if try !readTag() { readByte() } }
     endText(at: bytes.count)
   }
-
-  private var rest: ArraySlice<UInt8> { bytes[position...] }
 
   private mutating func readByte() {
     let byte = bytes[position]
     position += 1
     if byte == .lineFeed {
-      isAtLineStart = true
-      isInComment = false
-    } else if isAtLineStart, !byte.isBlank {
-      isAtLineStart = false
-      isInComment = byte == .numberSign
+      line = .indentation
+    } else if line == .indentation, !byte.isBlank {
+      line = byte == .numberSign ? .comment : .statement
     }
   }
+
+  // MARK: Reading tags
 
   /// Reads the tag at the position; returns false if there is none.
   private mutating func readTag() throws(TemplateError) -> Bool {
     guard !bytes[position].isAlphanumeric, !bytes[position].isBlank else { return false }
-    if doublesBraces, rest.has("{{") || rest.has("}}") {
-      position += 1
-      add([.silent], upTo: position + 1)
-      return true
-    }
-    if rest.has("{%") { return try readStatement() }
-    if rest.has("{#") { return try read("{#", "#}", isCode: false) { _ in [.silent] } }
+    if dialect.doublesBraces, readDoubledBrace() { return true }
+    if let syntax = syntaxAtPosition() { return try readDelimitedTag(syntax) }
+    if line == .comment { return false }
+    return readScriptPlaceholder() || readMakoControlLine()
+  }
+
+  /// Returns the form of the tag whose opening delimiter is at the position; nil if there is none.
+  private func syntaxAtPosition() -> TemplateTagSyntax? {
+    if rest.has("{%") { return .jinjaStatement }
+    if rest.has("{#") { return .jinjaComment }
     if rest.has("{{") {
-      let isComment = ["{{/*", "{{- /*", "{{!"].contains { rest.has($0) }
-      return try read("{{", "}}", isCode: !isComment) { [isComment ? .silent : .ofBraces($0)] }
+      let isComment = ["{{/*", "{{- /*", "{{!"].contains(where: rest.has)
+      return isComment ? .doubleBracesComment : .doubleBraces
     }
     if rest.has("<%") {
-      if isMako || rest.has("<%#") { return try read("<%", "%>", isCode: false) { _ in [.silent] } }
-      return try read("<%", "%>", isCode: false) { [isPuppet] in
-        TemplateToken.Kind.ofEmbeddedCode($0, isPuppet: isPuppet)
-      }
+      let isSilent = dialect.embeddedLanguage == .mako || rest.has("<%#")
+      return isSilent ? .silentEmbeddedCode : .embeddedCode
     }
-    if rest.has("%{") { return try read("%{", "}") { [.ofStatement($0) ?? .placeholder] } }
-    return isInComment ? false : try readTagOutsideOfComments()
+    if rest.has("%{") { return .terraformDirective }
+
+    // The remaining forms only write a value, which has no effect in a comment.
+    if line == .comment { return nil }
+    if rest.has("${") { return .dollarInterpolation }
+    // At the start of a line, or before a tag of Jinja, the `#` begins a comment.
+    if rest.has("#{"), line == .statement {
+      let precedesJinjaTag = ["#{{", "#{%", "#{#"].contains(where: rest.has)
+      return precedesJinjaTag ? nil : .rubyInterpolation
+    }
+    return nil
   }
 
-  private mutating func readTagOutsideOfComments() throws(TemplateError) -> Bool {
-    if rest.has("${") { return try read("${", "}") { _ in [.placeholder] } }
-    if rest.has("#{"), !isAtLineStart, !["#{{", "#{%", "#{#"].contains(where: rest.has) {
-      return try read("#{", "}") { _ in [.placeholder] }
-    }
-    if let length = bare.length(at: rest) {
-      add([.placeholder], upTo: position + length)
-      return true
-    }
-    // Mako has its conditions and loops on lines that begin with a percent sign.
-    guard isAtLineStart, rest.has("%"), !rest.has("%%") else { return false }
-    let line = rest.prefix { $0 != .lineFeed }
-    let code = line.dropFirst().trimmed
+  /// Reads `{{` or `}}` as one brace of text, and a tag that writes nothing.
+  private mutating func readDoubledBrace() -> Bool {
+    guard rest.has("{{") || rest.has("}}") else { return false }
+    position += 1
+    addTag([.silent], upTo: position + 1)
+    return true
+  }
+
+  private mutating func readScriptPlaceholder() -> Bool {
+    guard let length = dialect.scriptPlaceholders.length(at: rest) else { return false }
+    addTag([.placeholder], upTo: position + length)
+    return true
+  }
+
+  /// Reads a line such as `% for node in nodes:`, on which Mako has its conditions and loops.
+  private mutating func readMakoControlLine() -> Bool {
+    guard line == .indentation, rest.has("%"), !rest.has("%%") else { return false }
+    let controlLine = rest.prefix { $0 != .lineFeed }
+    let code = controlLine.dropFirst().trimmed
     guard let kind = TemplateToken.Kind.ofStatement(code) else { return false }
-    add([kind], upTo: line.endIndex, code: code)
+    addTag([kind], upTo: controlLine.endIndex, code: code)
     return true
   }
 
-  /// Reads a statement of Jinja.
-  private mutating func readStatement() throws(TemplateError) -> Bool {
-    guard try read("{%", "%}", { [.ofStatement($0) ?? .silent] }) else { return false }
-    guard tokens.last(where: { $0.kind != .trimmedNewline })?.name == "raw" else { return true }
-    let end = rest.firstRange(of: "endraw".utf8)?.lowerBound ?? bytes.count
-    position = bytes[position..<end].lastIndex(of: .openBrace) ?? end
-    return true
-  }
-
-  /// Reads a tag between two marks; strings and braces in it are skipped if `isCode` is true.
-  private mutating func read(
-    _ open: String, _ close: String, isCode: Bool = true,
-    _ kinds: (ArraySlice<UInt8>) -> [TemplateToken.Kind]
-  ) throws(TemplateError) -> Bool {
-    let start = position + 2
-    guard unclosed[open] == nil, let end = place(of: close, from: start, isCode: isCode) else {
-      let mark = unclosed[open] ?? position..<start
-      unclosed[open] = mark
-      // A comment can have the marks of another language, and `{#` can be a brace and a comment.
-      if isInComment || open == "{#" { return false }
-      throw TemplateError(range: mark, message: "\"\(open)\" is never closed; add \"\(close)\"")
-    }
-    let content = bytes[start..<end]
+  /// Reads the tag that opens at the position; returns false if the delimiter is only text.
+  private mutating func readDelimitedTag(_ syntax: TemplateTagSyntax) throws(TemplateError) -> Bool
+  {
+    guard let content = try contentOfTag(syntax) else { return false }
+    let tag = position..<content.endIndex + syntax.closing.utf8.count
     let code = content.trimming { $0.isSpace || "-+~".utf8.contains($0) }
-    let found = kinds(code)
-    let tag = position..<end + close.utf8.count
-    let isComment = found == [.silent] && (open == "{#" || content.has("#"))
+    let kinds = syntax.meaning(of: code, in: dialect)
+
     // A placeholder may begin with a newline of its own, so the one before it is kept.
-    let trimsBefore = open.hasPrefix("{") && content.has("-") && found != [.placeholder]
-    let expression = code.dropFirst(code.has("=") ? 1 : 0)
-    add(found, upTo: tag.upperBound, code: isComment ? [] : expression, trimsBefore: trimsBefore)
-    skip(trimmedText(afterTag: open, lastByte: content.suffix(1)), trimmedBy: tag)
+    if syntax.hasWhitespaceControl, content.has("-"), kinds != [.placeholder] {
+      trimWhitespace(before: tag)
+    }
+    let hasCommentSign = syntax == .jinjaComment || content.has("#")
+    if hasCommentSign, kinds == [.silent] {
+      addTag(kinds, upTo: tag.upperBound)
+    } else {
+      // The sign in `<%= name %>` is no part of the expression.
+      addTag(kinds, upTo: tag.upperBound, code: code.has("=") ? code.dropFirst() : code)
+    }
+    skip(whitespaceTrimmed(after: syntax, content: content), trimmedBy: tag)
+
+    if syntax == .jinjaStatement, lastTag?.name == "raw" { skipToEndOfRawBlock() }
     return true
+  }
+
+  /// Returns the bytes between the delimiters of the tag at the position.
+  ///
+  /// If the tag is never closed, returns nil where its delimiter can be text, and throws elsewhere.
+  private mutating func contentOfTag(
+    _ syntax: TemplateTagSyntax
+  ) throws(TemplateError) -> ArraySlice<UInt8>? {
+    let opening = position..<position + syntax.opening.utf8.count
+    if unclosedDelimiters[syntax.opening] == nil {
+      if let content = syntax.content(atStartOf: bytes[opening.upperBound...]) { return content }
+      unclosedDelimiters[syntax.opening] = opening
+    }
+    // A comment can have the delimiters of another language, and `{#` can be a brace and a comment.
+    if line == .comment || syntax == .jinjaComment { return nil }
+    throw TemplateError(
+      range: unclosedDelimiters[syntax.opening, default: opening],
+      message: "\"\(syntax.opening)\" is never closed; add \"\(syntax.closing)\"")
+  }
+
+  /// Moves on to `{% endraw %}`, so that everything before it is text.
+  private mutating func skipToEndOfRawBlock() {
+    let keyword = rest.firstRange(of: "endraw".utf8)?.lowerBound ?? bytes.count
+    position = bytes[position..<keyword].lastIndex(of: .openBrace) ?? keyword
+  }
+
+  // MARK: White space control
+
+  /// Ends the text before a tag such as `{%-`, and leaves out the white space at its end.
+  private mutating func trimWhitespace(before tag: Range<Int>) {
+    var textEnd = tag.lowerBound
+    while textEnd > textStart, bytes[textEnd - 1].isSpace { textEnd -= 1 }
+    endText(at: textEnd)
+    drop(bytes[textEnd..<tag.lowerBound], trimmedBy: tag)
   }
 
   /// Returns the white space at the position that the tag before it removes.
-  private func trimmedText(afterTag open: String, lastByte: ArraySlice<UInt8>) -> ArraySlice<UInt8>
-  {
-    if open.hasPrefix("{"), lastByte.has("-") { return rest.prefix(while: \.isSpace) }
+  private func whitespaceTrimmed(
+    after syntax: TemplateTagSyntax, content: ArraySlice<UInt8>
+  ) -> ArraySlice<UInt8> {
+    let endsWithMinus = content.last == UInt8(ascii: "-")
+    let endsWithPlus = content.last == UInt8(ascii: "+")
+    if syntax.hasWhitespaceControl, endsWithMinus { return rest.prefix(while: \.isSpace) }
     let trimsNewline =
-      switch open {
-      case "<%": lastByte.has("-")
-      case "{%", "{#": trimsBlocks && !lastByte.has("+")
+      switch syntax {
+      case .embeddedCode, .silentEmbeddedCode: endsWithMinus
+      case .jinjaStatement, .jinjaComment: dialect.trimsBlocks && !endsWithPlus
       default: false
       }
     guard trimsNewline, let newline = ["\n", "\r\n"].first(where: rest.has) else { return [] }
     return rest.prefix(newline.utf8.count)
   }
 
-  private mutating func skip(_ space: ArraySlice<UInt8>, trimmedBy tag: Range<Int>) {
-    for _ in space { readByte() }
+  private mutating func skip(_ whitespace: ArraySlice<UInt8>, trimmedBy tag: Range<Int>) {
+    for _ in whitespace { readByte() }
+    drop(whitespace, trimmedBy: tag)
+  }
+
+  /// Keeps the white space just before the position out of the text, and records a lost newline.
+  private mutating func drop(_ whitespace: ArraySlice<UInt8>, trimmedBy tag: Range<Int>) {
     textStart = position
-    if space.contains(.lineFeed) { tokens.append(TemplateToken(kind: .trimmedNewline, range: tag)) }
-  }
-
-  private func place(of close: String, from start: Int, isCode: Bool) -> Int? {
-    var index = start
-    var depth = 0
-    while index < bytes.count {
-      if depth == 0, bytes[index...].has(close) { return index }
-      // The end of a later tag is not the end of this one.
-      if close == "%>", bytes[start] != .numberSign, bytes[index...].has("<%"),
-        !bytes[index...].has("<%%")
-      {
-        return nil
-      }
-      if isCode {
-        if bytes[index].isQuote {
-          index = bytes[index...].endOfString - 1
-        } else if bytes[index] == .openBrace {
-          depth += 1
-        } else if bytes[index] == .closeBrace {
-          depth -= 1
-        }
-        if depth < 0 { return nil }
-      }
-      index += 1
+    if whitespace.contains(.lineFeed) {
+      tokens.append(TemplateToken(kind: .trimmedNewline, range: tag))
     }
-    return nil
   }
 
-  private mutating func add(
-    _ kinds: [TemplateToken.Kind], upTo end: Int, code: ArraySlice<UInt8> = [],
-    trimsBefore: Bool = false
+  // MARK: Making tokens
+
+  /// Adds a token for each effect of the tag at the position, and moves behind the tag.
+  private mutating func addTag(
+    _ kinds: [TemplateToken.Kind], upTo end: Int, code: ArraySlice<UInt8> = []
   ) {
-    let range = position..<end
-    let lastVisible = trimsBefore ? bytes[textStart..<position].lastIndex { !$0.isSpace } : nil
-    let textEnd = trimsBefore ? lastVisible.map { $0 + 1 } ?? textStart : position
-    endText(at: textEnd)
-    if bytes[textEnd..<position].contains(.lineFeed) {
-      tokens.append(TemplateToken(kind: .trimmedNewline, range: range))
-    }
+    endText(at: position)
+    let tag = position..<end
     let name = code.firstWord
-    let owner = kinds.lastIndex(of: .open(.loop)) ?? 0
+    // Only one of the tokens gets the code, and a loop needs it for its variables.
+    let indexWithCode = kinds.lastIndex(of: .open(.loop)) ?? 0
     for (index, kind) in kinds.enumerated() {
-      let ownCode = TemplateCode(index == owner ? code : [])
-      tokens.append(TemplateToken(kind: kind, range: range, name: name, code: ownCode))
+      let ownCode = TemplateCode(index == indexWithCode ? code : [])
+      tokens.append(TemplateToken(kind: kind, range: tag, name: name, code: ownCode))
     }
-    let hasBlock = kinds.contains { $0 != .placeholder && $0 != .silent }
-    if !isInComment || hasBlock || bytes[range].contains(.lineFeed) { hasEffectiveTag = true }
-    if kinds.contains(.placeholder) { isAtLineStart = false }
+    if !affectsOnlyComment(kinds, at: tag) { hasEffectiveTag = true }
+    if line == .indentation, kinds.contains(.placeholder) { line = .statement }
     position = end
-    textStart = position
+    textStart = end
+  }
+
+  private func affectsOnlyComment(_ kinds: [TemplateToken.Kind], at tag: Range<Int>) -> Bool {
+    let isPartOfBlock = kinds.contains { $0 != .placeholder && $0 != .silent }
+    return line == .comment && !isPartOfBlock && !bytes[tag].contains(.lineFeed)
   }
 
   private mutating func endText(at end: Int) {

@@ -33,7 +33,9 @@ extension TemplateToken.Kind {
       return behindName.has(":=") || behindName.has("=") ? .silent : .placeholder
     }
     // In Jinja most of these words can be variables.
-    guard rest.first?.isSpace == true, !rest.trimmed.has("|") else { return .placeholder }
+    guard let next = rest.first, next.isSpace else { return .placeholder }
+    let isFiltered = rest.trimmed.has("|")
+    if isFiltered { return .placeholder }
     switch word {
     case "range": return .open(.loop)
     case "if", "with", "block": return .open(.optional)

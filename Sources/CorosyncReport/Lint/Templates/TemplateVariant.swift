@@ -64,7 +64,8 @@ struct TemplateVariant {
   func origin(of range: Range<Int>) -> Range<Int> {
     let start =
       range.lowerBound < origins.count ? origins[range.lowerBound].lowerBound : source.count
-    return start..<(range.isEmpty ? start : max(start, origins[range.upperBound - 1].upperBound))
+    if range.isEmpty { return start..<start }
+    return start..<max(start, origins[range.upperBound - 1].upperBound)
   }
 
   /// True if a byte stands for a placeholder, and not for itself.
@@ -80,7 +81,11 @@ struct TemplateVariant {
     for cell in cells where unknown != .everything || cell.isSpace {
       if cell.byte == .colon || cell.byte == .openBrace { isBehindName = true }
       let text =
-        cell.byte.map { [$0] } ?? Array(sample(unknown, key: key, isBehindName: isBehindName).utf8)
+        if let byte = cell.byte {
+          [byte]
+        } else {
+          Array(sample(unknown, key: key, isBehindName: isBehindName).utf8)
+        }
       bytes += text
       origins += repeatElement(cell.origin, count: text.count)
     }
@@ -101,30 +106,40 @@ struct TemplateVariant {
     LineFacts.UnknownPart, key: String
   ) {
     guard let first = visible.first, first.byte != .numberSign else { return (.nothing, "") }
-    let isFixed = { (cells: ArraySlice<TemplateCell>) in
-      cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
-    }
     let name = visible.prefix { $0.byte != .colon && $0.byte != .openBrace }
-    let key = String(decoding: name.map { $0.byte ?? UInt8(ascii: "0") }, as: UTF8.self)
-    if name.count == visible.count {
+    guard let separator = visible.dropFirst(name.count).first else {
       return (unknown(inLineWithoutName: cells, visible: visible), "")
     }
-    if visible[name.count].byte == .openBrace {
-      return (isFixed(name) ? .nothing : .sectionName, "")
+    if separator.byte == .openBrace { return (isFixed(name) ? .nothing : .sectionName, "") }
+
+    // In the name of a key, a placeholder is written as the link number 0.
+    let key = String(decoding: name.map { $0.byte ?? UInt8(ascii: "0") }, as: UTF8.self)
+    if isFixed(name) {
+      let value = visible.dropFirst(name.count + 1)
+      return (isFixed(value) ? .nothing : .value, key)
     }
-    if isFixed(name) { return (isFixed(visible[(name.count + 1)...]) ? .nothing : .value, key) }
-    // `ring{{ n }}_addr`, even with a typo on one side of the number.
-    let number = name.firstIndex { $0.byte == nil } ?? 0
-    let hasOneInnerPlaceholder =
-      number > 0 && number + 1 < name.count && isFixed(name[(number + 1)...])
-    let isAddress = hasOneInnerPlaceholder && (key.hasPrefix("ring0") || key.hasSuffix("0_addr"))
-    return (isAddress ? .linkNumber : .everything, key)
+    return (isAddressOfAnyLink(name, key: key) ? .linkNumber : .everything, key)
   }
 
+  /// Returns true for text without placeholders that one branch writes as a whole.
+  private func isFixed(_ cells: ArraySlice<TemplateCell>) -> Bool {
+    cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
+  }
+
+  /// Returns true for `ring{{ n }}_addr`, even with a typo on one side of the number.
+  private func isAddressOfAnyLink(_ name: ArraySlice<TemplateCell>, key: String) -> Bool {
+    guard let placeholder = name.firstIndex(where: { $0.byte == nil }) else { return false }
+    let before = name[..<placeholder]
+    let after = name[(placeholder + 1)...]
+    guard !before.isEmpty, !after.isEmpty, isFixed(after) else { return false }
+    return key.hasPrefix("ring0") || key.hasSuffix("0_addr")
+  }
+
+  /// Finds what is not known of a line that has neither a colon nor an opening brace.
   private func unknown(inLineWithoutName cells: [TemplateCell], visible: [TemplateCell])
     -> LineFacts.UnknownPart
   {
-    guard let place = cells.lastIndex(where: { $0.byte == nil }),
+    guard let lastPlaceholder = cells.lastIndex(where: { $0.byte == nil }),
       !visible.contains(where: { $0.byte == .closeBrace })
     else { return .nothing }
     // Ansible writes its header with this filter.
@@ -134,9 +149,9 @@ struct TemplateVariant {
       return .nothing
     }
     // A word and a placeholder are a key and its value without the colon.
-    let lacksColon =
-      visible[0].byte?.isOfWord == true
-      && (cells[place - 1].isSpace || cells[place - 1].byte == UInt8(ascii: "="))
+    guard let firstByte = visible[0].byte, firstByte.isOfWord else { return .everything }
+    let separator = cells[lastPlaceholder - 1]
+    let lacksColon = separator.isSpace || separator.byte == UInt8(ascii: "=")
     return lacksColon ? .value : .everything
   }
 
