@@ -49,12 +49,14 @@ package struct FileComparison {
     let subject = subject ?? HazardSubject(from: old.configuration, to: new.configuration)
     plan = Plan(subject, in: compared)
     let isSame = old.configuration.document.bytes == new.configuration.document.bytes
-    let means = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
-    if !isSame && (means || new.isUnreadable) {
+    let changesKeys = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
+    if isSame {
+      difference = .same
+    } else if changesKeys || new.isUnreadable {
       difference = .meaning
     } else {
       // The map of the running daemon has no layout that could differ.
-      difference = isSame || compared != nil ? .same : .layout
+      difference = compared == nil ? .layout : .same
     }
   }
 }

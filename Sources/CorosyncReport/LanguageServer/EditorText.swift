@@ -57,15 +57,19 @@ struct EditorText: Sendable {
     let end = max(start, offset(of: range.end))
     // Start one line earlier: if that line ends with `\r`, a `\n` at the start of the change forms
     // one line end with it.
-    let first = max(line(at: start) - 1, 0)
-    let last = line(at: end)
-    let behind = last + 1 < starts.count ? starts[last + 1] : bytes.count
-    let before = bytes.count
+    let firstLine = max(line(at: start) - 1, 0)
+    let lineAfter = line(at: end) + 1
+    let oldEnd = lineAfter < starts.count ? starts[lineAfter] : bytes.count
+
+    let growth = text.utf8.count - (end - start)
     bytes.replaceSubrange(start..<end, with: text.utf8)
-    let growth = bytes.count - before
-    let new = Self.starts(in: bytes, starts[first]..<behind + growth)
-    starts.replaceSubrange(first + 1..<min(last + 2, starts.count), with: new)
-    for index in starts.indices.dropFirst(first + 1 + new.count) { starts[index] += growth }
+
+    // The line ends in the changed lines decide where the lines up to `lineAfter` start.
+    let newStarts = Self.starts(in: bytes, starts[firstLine]..<oldEnd + growth)
+    starts.replaceSubrange(firstLine + 1..<min(lineAfter + 1, starts.count), with: newStarts)
+    for later in starts.indices.dropFirst(firstLine + 1 + newStarts.count) {
+      starts[later] += growth
+    }
   }
 
   // MARK: Places
@@ -95,7 +99,8 @@ struct EditorText: Sendable {
     var left = max(position.character, 0)
     while offset < line.upperBound {
       let length = Self.length(ofCharacter: bytes[offset])
-      left -= encoding == .utf8 ? length : length / 4 + 1
+      let utf16Length = length == 4 ? 2 : 1
+      left -= encoding == .utf8 ? length : utf16Length
       if left < 0 { return offset }
       offset += length
     }
@@ -116,95 +121,15 @@ struct EditorText: Sendable {
     let line = line(at: offset)
     let before = bytes[starts[line]..<offset]
     if encoding == .utf8 { return LSPPosition(line: line, character: before.count) }
-    // All bytes of a character but the first start with the bits 10; a character of four bytes is
-    // two UTF-16 units.
     var count = 0
-    for byte in before where byte & 0xC0 != 0x80 {
-      count += byte >= 0xF0 ? 2 : 1
+    for byte in before where !UTF8.isContinuation(byte) {
+      // A character of four bytes is two UTF-16 units.
+      count += Self.length(ofCharacter: byte) == 4 ? 2 : 1
     }
     return LSPPosition(line: line, character: count)
   }
 
   func range(_ range: Range<Int>) -> LSPRange {
     LSPRange(start: position(of: range.lowerBound), end: position(of: range.upperBound))
-  }
-}
-
-/// Splits the data from an editor into messages, each of which follows a header with its length.
-struct LSPMessageBuffer {
-  /// The highest number of bytes in a message, far above the largest configuration that corosync
-  /// accepts.
-  static let limit = 4 << 20
-  private static let lineLimit = 1024
-
-  private var bytes: ArraySlice<UInt8> = []
-
-  /// The `Content-Length` of the current message; nil until that header is read.
-  private var length: Int?
-
-  /// True if the header is complete and the message follows.
-  private var isInMessage = false
-
-  /// The number of bytes to skip in a message that is too long.
-  private var skipped = 0
-
-  /// True if no part of an incomplete message is waiting.
-  var isEmpty: Bool { bytes.isEmpty && length == nil && skipped == 0 }
-
-  mutating func append(_ more: some Collection<UInt8>) {
-    let rest = more.dropFirst(skipped)
-    skipped -= more.count - rest.count
-    bytes += rest
-  }
-
-  /// Returns the next message, or its fault; nil if it is still incomplete.
-  mutating func next() -> Result<ArraySlice<UInt8>, LanguageServerError>? {
-    while !isInMessage {
-      guard let end = bytes.firstIndex(of: .lineFeed) else {
-        if bytes.count <= Self.lineLimit { return nil }
-        bytes = []
-        return .failure(Self.noHeader)
-      }
-      let line = String(decoding: bytes[..<end], as: UTF8.self)
-      bytes = bytes[(end + 1)...]
-      if let error = read(line.filter { !$0.isWhitespace }.lowercased()) { return .failure(error) }
-    }
-    guard let length, bytes.count >= length else { return nil }
-    let message = bytes.prefix(length)
-    bytes = bytes.dropFirst(length)
-    self.length = nil
-    isInMessage = false
-    return .success(message)
-  }
-
-  private static let noHeader = LanguageServerError(
-    .parseError, "expected the header \"Content-Length: BYTES\" before a message")
-
-  /// Reads a line of a header, given without blanks; returns its fault or nil.
-  private mutating func read(_ line: String) -> LanguageServerError? {
-    let parts = line.split(separator: ":", omittingEmptySubsequences: false)
-    // If a message was longer than its header said, its end is on the same line as the next header.
-    if parts.count > 1, parts[parts.count - 2].hasSuffix("content-length") {
-      guard let number = Int(parts[parts.count - 1]), number >= 0 else { return Self.noHeader }
-      length = number
-    } else if line.isEmpty {
-      guard let length else { return nil }
-      if length > Self.limit { return skip(length) }
-      isInMessage = true
-    } else if parts[0] != "content-type" {
-      length = nil
-      return Self.noHeader
-    }
-    return nil
-  }
-
-  private mutating func skip(_ count: Int) -> LanguageServerError {
-    skipped = max(count - bytes.count, 0)
-    bytes = bytes.dropFirst(count)
-    length = nil
-    return LanguageServerError(
-      .invalidRequest,
-      "the message has \(counted(count, "byte")), but the limit is \(Self.limit)",
-      isChangeLost: true)
   }
 }

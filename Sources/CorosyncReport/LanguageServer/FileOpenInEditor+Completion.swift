@@ -32,7 +32,8 @@ extension FileOpenInEditor {
   private func section(before offset: Int) -> Int {
     guard offset > 0, let index = document.lineIndex(at: offset - 1) else { return 0 }
     let line = document.lines[index]
-    return line.kind == .close ? document.sections[line.section].parent ?? 0 : line.section
+    guard line.kind == .close else { return line.section }
+    return document.sections[line.section].parent ?? 0
   }
 
   /// Returns the names of a section and those around it, joined by dots.
@@ -62,12 +63,7 @@ extension FileOpenInEditor {
     in section: Int, besides line: Range<Int>, at range: LSPRange, isNamed: Bool
   ) -> [LSPCompletionItem] {
     let path = path(ofSection: section)
-    let isMerged = Catalogue.section(path)?.repetition == .merged
-    let index = configuration.index
-    let homes = isMerged && !path.isEmpty ? index.sections(path) : [section]
-    let present = Set(
-      homes.flatMap { index.pairs[$0] }.lazy.map { self.document.lines[$0] }
-        .filter { !line.contains($0.name.lowerBound) }.map { self.document.text($0.name) })
+    let present = namesOfKeys(in: section, besides: line)
     return Catalogue.keys.filter { $0.section == path && isOffered($0) }.flatMap { key in
       // Numbered keys such as `ringX_addr` are offered for one more link than the file has.
       let names = Catalogue.spellings(of: key.name).prefix(configuration.links.count + 1)
@@ -83,25 +79,44 @@ extension FileOpenInEditor {
     }
   }
 
+  /// Returns the keys that a section has, including those of the sections that corosync merges with
+  /// it, but not the key in the line that is being edited.
+  private func namesOfKeys(in section: Int, besides editedLine: Range<Int>) -> Set<String> {
+    let path = path(ofSection: section)
+    let isMerged = !path.isEmpty && Catalogue.section(path)?.repetition == .merged
+    let sections = isMerged ? configuration.index.sections(path) : [section]
+    var names: Set<String> = []
+    for index in sections.flatMap({ configuration.index.pairs[$0] }) {
+      let name = document.lines[index].name
+      if !editedLine.contains(name.lowerBound) { names.insert(document.text(name)) }
+    }
+    return names
+  }
+
   /// Returns true if a key is documented and works with the file's corosync release and transport.
   private func isOffered(_ key: CatalogueKey) -> Bool {
     key.isForFiles && !key.manPages.isEmpty && key.isKnown(in: document.release)
       && (configuration.totem.transport.map(key.isUsed(by:)) ?? true)
   }
 
+  private func hasOfferedKey(within path: String) -> Bool {
+    Catalogue.keys.contains { key in
+      let isWithin = "\(key.section).".hasPrefix("\(path).")
+      return isWithin && isOffered(key)
+    }
+  }
+
   private func sections(
     in section: Int, at range: LSPRange, isNamed: Bool, hasCursor: Bool
   ) -> [LSPCompletionItem] {
     let path = path(ofSection: section)
-    return Catalogue.sections.filter { inner in
+    let offered = Catalogue.sections.filter { inner in
       guard inner.parent == path else { return false }
       let canBeAdded =
         inner.repetition != .merged || configuration.index.sections(inner.name).isEmpty
-      guard canBeAdded else { return false }
-      return Catalogue.keys.contains {
-        "\($0.section).".hasPrefix("\(inner.name).") && isOffered($0)
-      }
-    }.map { inner in
+      return canBeAdded && hasOfferedKey(within: inner.name)
+    }
+    return offered.map { inner in
       let name = String(inner.name.split(separator: ".").last ?? "")
       let opening = hasCursor ? " {\n\t$0\n}" : " {"
       let end = isNamed ? "" : opening

@@ -122,7 +122,9 @@ final class FileOpenInEditor {
     }
     if texts.isEmpty { return " (may not be what was intended)" }
     let verb = fix.edits.allSatisfy(\.replacement.isEmpty) ? "removes" : "instead of"
-    return " (\(verb) \(texts.prefix(3).joined(separator: ", "))\(texts.count > 3 ? ", …" : ""))"
+    let excerpts = texts.prefix(3).joined(separator: ", ")
+    let ellipsis = texts.count > 3 ? ", …" : ""
+    return " (\(verb) \(excerpts)\(ellipsis))"
   }
 }
 
@@ -177,10 +179,10 @@ extension FileOpenInEditor {
       else { continue }
       let start = document.lines[open].content.lowerBound
       let end = section.closeLine.map { document.lines[$0].contentEnd } ?? text.bytes.count
+      let ownName = section.name.isEmpty ? "{" : secrets.redacted(document[section.name])
       inner[parent].append(
         LSPDocumentSymbol(
-          name: names[index]
-            ?? (section.name.isEmpty ? "{" : secrets.redacted(document[section.name])),
+          name: names[index] ?? ownName,
           kind: names[index] == nil ? .section : .thing, range: text.range(start..<end),
           selectionRange: text.range(section.name), children: inner[index].reversed()))
     }

@@ -91,9 +91,8 @@ package struct LanguageServer {
     } catch {
       let lost = error.isChangeLost ? forget() : []
       // A notification gets no answer.
-      return lost
-        + (message.id.map { Self.framed(LSPServerMessageBuilder.response(to: $0, error: error)) }
-          ?? [])
+      guard let id = message.id else { return lost }
+      return lost + Self.framed(LSPServerMessageBuilder.response(to: id, error: error))
     }
   }
 
@@ -191,46 +190,4 @@ package struct LanguageServer {
     guard let url = URL(string: uri), url.isFileURL else { return nil }
     return url.path
   }
-}
-
-/// The checks for the text of a file while it is edited.
-package enum EditorCheckMode: Sendable {
-  /// The checks of `lint`.
-  case lint(Linter)
-
-  /// The checks of `edit`, whose result replaces a live file; `isRunning` is true if a running
-  /// corosync uses the live file.
-  case replacement(of: Configuration, RuleOptions, isRunning: Bool)
-
-  var release: Release {
-    switch self {
-    case .lint(let linter): linter.options.release
-    case .replacement(let live, _, _): live.document.release
-    }
-  }
-
-  func findings(in configuration: Configuration, named name: String) -> [Diagnostic] {
-    switch self {
-    case .lint(let linter):
-      let source = LintSource(name: name, bytes: configuration.document.bytes)
-      return linter.check(configuration, source).findings.map(\.diagnostic)
-    case .replacement(let live, let options, let isRunning):
-      let findings = Self.rules.check(configuration, replacing: live, options: options)
-      // An unreadable file has no meaning that could be compared.
-      guard isRunning, configuration.document.isWellFormed else { return findings }
-      let subject = HazardSubject(from: live, to: configuration, options: options)
-      let hazards = HazardRuleSet.standard.hazards(of: subject).filter {
-        // `edit` makes these changes on all nodes at once, where they are no hazard.
-        $0.kind != .notice
-          && (options.profile == .proxmox || $0.remedy != .simultaneousReload)
-      }.map {
-        Diagnostic($0.id, .error, at: $0.range ?? 0..<0, "\($0.message); hint: \($0.advice)")
-      }
-      return (findings + hazards).sortedByPosition()
-    }
-  }
-
-  /// All rules except those about `config_version`, which is raised when the file is installed.
-  private static let rules = RuleSet.standard.without(
-    ["config-version-missing", "config-version-not-raised"])
 }

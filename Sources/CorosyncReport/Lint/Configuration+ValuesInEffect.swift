@@ -25,9 +25,8 @@ extension Configuration {
       }
     }
     let isRepeated = RepeatableSection(names: key.section) != nil
-    return (isRepeated ? sections.map { [$0] } : [sections]).map {
-      valueInEffect(of: key, named: name, in: $0, link: nil)
-    }
+    guard isRepeated else { return [valueInEffect(of: key, named: name, in: sections, link: nil)] }
+    return sections.map { valueInEffect(of: key, named: name, in: [$0], link: nil) }
   }
 
   private func valueInEffect(
@@ -35,20 +34,29 @@ extension Configuration {
   ) -> ValueInEffect {
     let line = sections.reversed().lazy.compactMap { self.index.pair(name, inSection: $0) }.first
     let written = line.map { document.text($0.value) }
-    var value = computedValue(of: key, link: link) ?? written
-    // The defaults of a quorum device hold only if there is one.
-    if case .literal(let standard) = key.defaultValue(in: document.release),
-      !key.section.hasPrefix("quorum.device") || quorum.device != nil
-    {
-      value = value ?? standard
-    }
+    let explicit = computedValue(of: key, link: link) ?? written
+    let value = explicit ?? literalDefault(of: key)
+
     let section = sections.first.map { document.sections[$0].name }
     let outermost = String(key.section.prefix { $0 != "." })
-    let subject = "\(key.section).\(name)" + (link.map { " of link \($0)" } ?? "")
-    let state = value.map { "is \(redacted($0))\($0 == written ? "" : " in effect")" }
-    return ValueInEffect(
-      value: value, range: line?.value ?? section ?? place(ofSection: outermost),
-      description: "\(subject) \(state ?? "is not set")")
+    let range = line?.value ?? section ?? place(ofSection: outermost)
+
+    var description = "\(key.section).\(name)"
+    if let link { description += " of link \(link)" }
+    if let value {
+      description += " is \(redacted(value))"
+      if value != written { description += " in effect" }
+    } else {
+      description += " is not set"
+    }
+    return ValueInEffect(value: value, range: range, description: description)
+  }
+
+  private func literalDefault(of key: CatalogueKey) -> String? {
+    // The defaults of a quorum device hold only if there is one.
+    if key.section.hasPrefix("quorum.device"), quorum.device == nil { return nil }
+    guard case .literal(let value) = key.defaultValue(in: document.release) else { return nil }
+    return value
   }
 
   /// Returns the value that corosync computes for a key; nil if it only reads the key.

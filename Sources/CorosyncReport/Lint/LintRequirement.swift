@@ -59,17 +59,30 @@ struct LintRequirement: Sendable, Hashable {
 
   private func isMet(by value: String?) -> Bool {
     guard let value else { return comparison == .unequal }
-    let number = Int128(value)
-    let isListed = values.contains { $0 == value || (number != nil && Int128($0) == number) }
     guard let comparison else { return true }
-    guard comparison.needsNumbers else { return isListed == (comparison != .unequal) }
-    guard let number, let limit = values.first.flatMap({ Int128($0) }) else { return false }
-    return switch comparison {
-    case .atLeast: number >= limit
-    case .atMost: number <= limit
-    case .above: number > limit
-    default: number < limit
+    switch comparison {
+    case .equal, .among: return isListed(value)
+    case .unequal: return !isListed(value)
+    case .atLeast: return compare(value, by: >=)
+    case .atMost: return compare(value, by: <=)
+    case .above: return compare(value, by: >)
+    case .below: return compare(value, by: <)
     }
+  }
+
+  /// Returns true if one of `values` is the same text, or the same number.
+  private func isListed(_ value: String) -> Bool {
+    if values.contains(value) { return true }
+    guard let number = Int128(value) else { return false }
+    return values.contains { Int128($0) == number }
+  }
+
+  /// Compares a value with the required one; false if either is no number.
+  private func compare(_ value: String, by holds: (Int128, Int128) -> Bool) -> Bool {
+    guard let number = Int128(value), let limit = values.first.flatMap({ Int128($0) }) else {
+      return false
+    }
+    return holds(number, limit)
   }
 
   private func actualValues(in configuration: Configuration) -> [Configuration.ValueInEffect] {
@@ -94,29 +107,46 @@ extension LintRequirement {
     let parts = Array(text.utf8).split(
       separator: .numberSign, maxSplits: 1, omittingEmptySubsequences: false)
     reason = parts.dropFirst().map { String(decoding: $0.trimmed, as: UTF8.self) }.joined()
-    let path = parts[0].prefix { $0.isOfWord || $0 == UInt8(ascii: ".") }
+    let condition = parts[0]
+    let path = condition.prefix { $0.isOfWord || $0 == UInt8(ascii: ".") }
     subject = try Self.subject(String(decoding: path, as: UTF8.self))
-    var rest = parts[0][path.endIndex...].trimmed
-    comparison =
-      Comparison.allCases.first { rest.has($0.rawValue) } ?? (rest.has("=") ? .equal : nil)
-    rest = comparison == .among ? rest.dropFirst(2) : rest.drop { "=!<>".utf8.contains($0) }
-    let words = LintSettingsText.words(String(decoding: rest, as: UTF8.self))
+
+    let afterPath = condition[path.endIndex...].trimmed
+    comparison = Self.comparison(atStartOf: afterPath)
+    let operands =
+      if comparison == .among {
+        afterPath.dropFirst("in".utf8.count)
+      } else {
+        afterPath.drop { "=!<>".utf8.contains($0) }
+      }
+    let words = LintSettingsText.words(String(decoding: operands, as: UTF8.self))
     if case .key(let key, _) = subject {
       values = words.map { key.number(ofDuration: $0) ?? $0 }
     } else {
       values = words
     }
-    let isComplete =
-      switch comparison {
-      case nil: values.isEmpty && subject != .nodeCount && subject != .linkCount
-      case .among: !values.isEmpty
-      default: values.count == 1
-      }
-    guard isComplete, !parts[0].includes("=>"), !parts[0].includes("=<"), !parts[0].includes("<>")
-    else {
-      throw InputError("\"\(redacted(parts[0].trimmed))\" is not a valid requirement; \(Self.form)")
+
+    let hasUnknownOperator = ["=>", "=<", "<>"].contains(where: condition.includes)
+    guard hasRightNumberOfValues, !hasUnknownOperator else {
+      throw InputError(
+        "\"\(redacted(condition.trimmed))\" is not a valid requirement; \(Self.form)")
     }
     for value in values { try check(value) }
+  }
+
+  /// Returns the operator with which a text begins; a single `=` means `==`.
+  private static func comparison(atStartOf text: ArraySlice<UInt8>) -> Comparison? {
+    if let exact = Comparison.allCases.first(where: { text.has($0.rawValue) }) { return exact }
+    return text.has("=") ? .equal : nil
+  }
+
+  private var hasRightNumberOfValues: Bool {
+    switch comparison {
+    // Only a key can be required without a comparison.
+    case nil: values.isEmpty && subject != .nodeCount && subject != .linkCount
+    case .among: !values.isEmpty
+    default: values.count == 1
+    }
   }
 
   private static func subject(_ path: String) throws(InputError) -> KeyOrCount {

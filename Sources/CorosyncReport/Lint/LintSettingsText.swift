@@ -47,7 +47,8 @@ enum LintSettingsText {
       while let character = rest.popFirst(), !separators.contains(character) {
         // Within a name, a single quote is an apostrophe.
         let startsName = path.isEmpty || path.last == "/"
-        if character == "\"" || (character == "'" && startsName) {
+        let quotes = startsName ? "\"'" : "\""
+        if quotes.contains(character) {
           guard let end = rest.firstIndex(of: character) else {
             throw InputError("the closing \(character) is missing")
           }

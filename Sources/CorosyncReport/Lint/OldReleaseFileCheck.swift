@@ -33,13 +33,7 @@ enum OldReleaseFileCheck {
     guard let first = own.first else { return findings }
     // Half a conversion would only take away what `convert` needs.
     let fixIts = repair(own.compactMap(\.fixIts.first)).filter { fixIt in
-      let document = configuration.document
-      guard let bytes = try? fixIt.edits.apply(to: document.bytes) else { return false }
-      let repaired = Configuration(Document(bytes, release: document.release))
-      let remaining = check(repaired)
-      return replaced(among: remaining, in: repaired).isEmpty
-        && errors(among: remaining).isDisjoint(with: followers)
-        && errors(among: remaining).isSubset(of: errors(among: findings))
+      convertsCompletely(fixIt, configuration.document, with: findings, check: check)
     }
     let isRefused = own.contains { $0.severity == .error }
     let effect = isRefused ? "does not start with it" : "ignores parts of it"
@@ -49,6 +43,20 @@ enum OldReleaseFileCheck {
         + advice(for: configuration, replacing: own),
       fixIts: fixIts)
     return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
+  }
+
+  /// Returns true if the file is not an old one after a repair, and has no new kind of error.
+  private static func convertsCompletely(
+    _ fixIt: Diagnostic.FixIt, _ document: Document, with findings: [Diagnostic],
+    check: (Configuration) -> [Diagnostic]
+  ) -> Bool {
+    guard let bytes = try? fixIt.edits.apply(to: document.bytes) else { return false }
+    let repaired = Configuration(Document(bytes, release: document.release))
+    let remaining = check(repaired)
+    guard replaced(among: remaining, in: repaired).isEmpty else { return false }
+    let remainingErrors = errors(among: remaining)
+    return remainingErrors.isDisjoint(with: followers)
+      && remainingErrors.isSubset(of: errors(among: findings))
   }
 
   /// Returns the command to run; `convert` must be given the nodes that the file does not list.

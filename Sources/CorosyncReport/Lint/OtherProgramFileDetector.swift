@@ -15,8 +15,8 @@ struct OtherProgramFileDetector {
     let lines = document.lines.filter { $0.kind != .blank && $0.kind != .comment }
     let text = OtherProgramFileDetector(
       document: document, lines: lines.map { document[$0.content].trimmed })
-    if text.hasSections { return text.configMap ?? text.script ?? text.page ?? text.nodesOfYAML }
-    return text.cmapctl ?? text.status ?? text.log ?? text.nodesOfYAML
+    let known = text.hasSections ? text.textAroundConfiguration : text.outputOfCommand
+    return known ?? text.nodesOfYAML
   }
 
   /// True if corosync can read a text, and no line is outside of the sections or like one of YAML.
@@ -51,6 +51,8 @@ struct OtherProgramFileDetector {
 
   private static let useFile = "lint the file /etc/corosync/corosync.conf of that node"
 
+  private var outputOfCommand: Diagnostic? { cmapctl ?? status ?? log }
+
   private var cmapctl: Diagnostic? {
     let line = firstOfMost { line in
       let words = line.split(maxSplits: 3, whereSeparator: \.isBlank)
@@ -69,10 +71,12 @@ struct OtherProgramFileDetector {
   ]
 
   private var status: Diagnostic? {
-    Self.headings.lazy.compactMap { heading, command in
-      finding(
-        at: lines.first { $0.has(heading) }, "this is the output of \(command); \(Self.useFile)")
-    }.first
+    for (heading, command) in Self.headings {
+      if let line = lines.first(where: { $0.has(heading) }) {
+        return finding(at: line, "this is the output of \(command); \(Self.useFile)")
+      }
+    }
+    return nil
   }
 
   private var log: Diagnostic? {
@@ -86,6 +90,8 @@ struct OtherProgramFileDetector {
 
   private static let useOwnFile = "put the configuration into a file of its own, and lint that"
 
+  private var textAroundConfiguration: Diagnostic? { configMap ?? script ?? page }
+
   private var configMap: Diagnostic? {
     finding(
       at: lines.first { $0.equals("kind: ConfigMap") },
@@ -93,31 +99,42 @@ struct OtherProgramFileDetector {
   }
 
   private var script: Diagnostic? {
-    let start = lines.first { $0.includes("<<") && ($0.includes("cat ") || $0.includes("tee ")) }
-    return finding(at: start, "this is a script with a configuration in it; \(Self.useOwnFile)")
+    let hereDocument = lines.first { line in
+      line.includes("<<") && ["cat ", "tee "].contains(where: line.includes)
+    }
+    return finding(
+      at: hereDocument, "this is a script with a configuration in it; \(Self.useOwnFile)")
   }
 
   private var page: Diagnostic? {
-    let outside = document.lines.filter { $0.section == 0 }
-    let sentences = outside.filter { line in
-      let text = document[line.kind == .pair ? line.name : line.content]
-      return (line.kind == .pair || line.kind == .invalid)
-        && text.split(whereSeparator: \.isBlank).count { $0.first?.isAlphanumeric == true } > 2
-    }
+    let sentences = document.lines.filter { $0.section == 0 && isSentence($0) }
+    let hasCodeFence = lines.contains { $0.has("```") }
     // One or two sentences may be comments that have lost their sign.
-    guard sentences.count > (lines.contains { $0.has("```") } ? 0 : 2) else { return nil }
+    guard hasCodeFence || sentences.count > 2 else { return nil }
     return finding(
       at: sentences.first.map { document[$0.content].trimmed },
       "this is a page of text with a configuration in it; \(Self.useOwnFile)")
   }
 
+  /// Returns true if a line has three or more words where a key has one.
+  private func isSentence(_ line: Line) -> Bool {
+    guard line.kind == .pair || line.kind == .invalid else { return false }
+    let text = document[line.kind == .pair ? line.name : line.content]
+    let wordCount = text.split(whereSeparator: \.isBlank).count { $0.first?.isAlphanumeric == true }
+    return wordCount > 2
+  }
+
+  // MARK: YAML
+
   private var nodesOfYAML: Diagnostic? {
-    guard let list = lines.firstIndex(where: { ["nodelist", "nodes"].contains($0.firstWord) }),
-      let item = lines[list...].dropFirst().prefix(2).first(where: { $0.has("- ") }),
-      lines.contains(where: { $0.includes("ring0_addr") || $0.includes("nodeid") }),
-      // A configuration that was copied from a list has the sign before each line.
-      !lines[list...].contains(where: { $0.equals("- }") })
+    guard let list = lines.firstIndex(where: { ["nodelist", "nodes"].contains($0.firstWord) })
     else { return nil }
+    let nextLines = lines[list...].dropFirst().prefix(2)
+    guard let item = nextLines.first(where: { $0.has("- ") }) else { return nil }
+    let hasKeysOfNodes = lines.contains { $0.includes("ring0_addr") || $0.includes("nodeid") }
+    // A configuration that was copied from a bulleted list has the sign before each line.
+    let isBulleted = lines[list...].contains { $0.equals("- }") }
+    guard hasKeysOfNodes, !isBulleted else { return nil }
     return finding(
       at: item,
       "the nodes are written as a YAML list; corosync needs \"node {\" and \"}\" around the keys "

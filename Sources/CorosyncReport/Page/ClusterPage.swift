@@ -130,28 +130,35 @@ public struct ClusterPage: Sendable {
 
   /// The most important answers, each with a link to its section.
   private func summary(_ failures: FailuresPageSection) -> HTML {
-    let settings = failures.settings
-    let isRefused = failures.isRefused
-    let quorum =
-      if isRefused {
+    var facts: [HTML] = []
+    if let change { facts.append(fact(about: change.plan)) }
+    facts.append(factAboutQuorum(failures))
+    facts.append(factAboutFindings)
+    return "<ul class=\"facts\">\n\(facts)\n</ul>"
+  }
+
+  private func factAboutQuorum(_ failures: FailuresPageSection) -> HTML {
+    let text =
+      if drawing.isLive, let running = drawing.quorumText {
+        running
+      } else if failures.isRefused {
         "corosync refuses the file"
       } else {
-        QuorumEffect(from: settings, to: settings).after.description
+        QuorumEffect(from: failures.settings, to: failures.settings).after.description
       }
+    let hasLostQuorum = drawing.quorum?.isQuorate == false
+    return fact("survives", "Quorum", text, hasLostQuorum || failures.isRefused ? "bad" : "")
+  }
+
+  private var factAboutFindings: HTML {
     let worst = outages.isEmpty ? report.findings.map(\.severity).min() : .error
-    let running = drawing.isLive ? drawing.quorumText : nil
-    let lacksQuorum = drawing.quorum?.isQuorate == false || isRefused
-    let lookOfFindings =
+    let look =
       switch worst {
       case nil: "good"
       case .error: "bad"
       default: "doubtful"
       }
-    var facts: [HTML] = []
-    if let change { facts.append(fact(about: change.plan)) }
-    facts.append(fact("survives", "Quorum", running ?? quorum, lacksQuorum ? "bad" : ""))
-    facts.append(fact("findings", "Findings", counts, lookOfFindings))
-    return "<ul class=\"facts\">\n\(facts)\n</ul>"
+    return fact("findings", "Findings", counts, look)
   }
 
   private func fact(about plan: Plan) -> HTML {
@@ -179,53 +186,5 @@ public struct ClusterPage: Sendable {
 
   private func fact(_ id: String, _ title: String, _ text: String, _ look: String) -> HTML {
     "<li><a href=\"#\(id)\">\(title)</a> <span class=\"\(look)\">\(text)</span></li>"
-  }
-}
-
-func section(_ id: String, _ title: String, _ content: HTML, look: String = "") -> HTML {
-  """
-  <section aria-labelledby="\(id)" class="\(look)">
-  <h2 id="\(id)">\(title)</h2>
-  \(content)
-  </section>
-  """
-}
-
-/// Returns a space and the text in a `<small>` element; empty if the text is empty.
-func remark(_ text: String) -> HTML { text.isEmpty ? "" : " <small>\(text)</small>" }
-
-/// A piece of a page: literals are markup, and every text that is interpolated is escaped.
-struct HTML: ExpressibleByStringInterpolation {
-  let markup: String
-
-  /// Creates a piece from markup, without escaping it.
-  init(markup: String) { self.markup = markup }
-
-  init(stringLiteral markup: String) { self.markup = markup }
-
-  init(stringInterpolation pieces: Interpolation) { markup = pieces.markup }
-
-  struct Interpolation: StringInterpolationProtocol {
-    fileprivate var markup = ""
-
-    init(literalCapacity: Int, interpolationCount: Int) {
-      markup.reserveCapacity(2 * literalCapacity)
-    }
-
-    mutating func appendLiteral(_ literal: String) { markup += literal }
-
-    /// Appends text and escapes it; escapes for terminals stay as they are.
-    mutating func appendInterpolation(_ text: String) {
-      markup += XMLText.escape(printable(text, asOneLine: true))
-    }
-
-    mutating func appendInterpolation(_ number: Int) { markup += String(number) }
-
-    mutating func appendInterpolation(_ html: HTML) { markup += html.markup }
-
-    /// Appends pieces, each on a line of its own.
-    mutating func appendInterpolation(_ pieces: [HTML]) {
-      markup += pieces.map(\.markup).joined(separator: "\n")
-    }
   }
 }

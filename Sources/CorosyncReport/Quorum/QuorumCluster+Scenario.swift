@@ -9,7 +9,12 @@ extension QuorumCluster {
     _ failures: [Set<NodeID>], splitInto groups: [Set<NodeID>]?, device reach: Set<NodeID>?,
     coldStart: Bool, _ settings: QuorumSettings, from live: LiveQuorum? = nil
   ) -> QuorumCluster {
-    var cluster = coldStart ? QuorumCluster(settings) : live?.cluster ?? .running(settings)
+    var cluster: QuorumCluster =
+      if coldStart {
+        QuorumCluster(settings)
+      } else {
+        live?.cluster ?? .running(settings)
+      }
     var left = live?.state.joinedIDs ?? settings.ids
     for failure in failures {
       left.subtract(failure)

@@ -21,7 +21,9 @@ package struct QuorumOptionsText {
   /// The number of nodes and their votes, in several lines if needed.
   private var nodes: [String] {
     let lines = "\(settings.members.count), \(votesOfNodes)".wrapped(68)
-    return lines.enumerated().map { $0 == 0 ? "nodes:   \($1)" : "       \($1)" }
+    return lines.enumerated().map { index, line in
+      index == 0 ? "nodes:   \(line)" : "       \(line)"
+    }
   }
 
   /// The line about the device.

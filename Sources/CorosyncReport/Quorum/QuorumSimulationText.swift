@@ -43,17 +43,17 @@ package enum QuorumSimulationText {
   private static func comparison(_ before: QuorumSurvey, _ after: QuorumSurvey) -> [String] {
     let old = results(SurvivedFailuresTable(before))
     let new = results(SurvivedFailuresTable(after))
-    let keys = new.map(\.key) + old.map(\.key).filter { key in !new.contains { $0.key == key } }
+    let newKeys = new.map(\.key)
+    let keys = newKeys + old.map(\.key).filter { !newKeys.contains($0) }
     let width = min(max(keys.map(\.count).max() ?? 0, 12), 36)
     func line(_ key: String, _ was: String, _ isNow: String) -> String {
       "  \(LineWrapping.padded(key, to: width))  \(LineWrapping.padded(was, to: 18))  \(isNow)"
     }
-    return [line("", "before", "after")]
-      + keys.map { key in
-        line(
-          key, old.first { $0.key == key }?.result ?? "-",
-          new.first { $0.key == key }?.result ?? "-")
-      }
+    func result(of key: String, in results: [(key: String, result: String)]) -> String {
+      results.first { $0.key == key }?.result ?? "-"
+    }
+    let rows = keys.map { key in line(key, result(of: key, in: old), result(of: key, in: new)) }
+    return [line("", "before", "after")] + rows
   }
 
   /// Returns one result for each number of failed nodes, and for each split.
@@ -68,39 +68,5 @@ package enum QuorumSimulationText {
       }
     }
     return results
-  }
-}
-
-/// The names of nodes, and of groups of nodes with the same role.
-package struct NodeAndRoleLabels {
-  private let labels: [NodeID: String]
-  private let roles: [QuorumRole]
-
-  /// `roles` are those of the running nodes; nil if all nodes run.
-  package init(_ settings: QuorumSettings, roles: [QuorumRole]? = nil) {
-    labels = Dictionary(keepingFirst: settings.members.map { ($0.id, escaped($0.label)) })
-    self.roles = roles ?? settings.roles
-  }
-
-  package func name(_ id: NodeID) -> String { labels[id] ?? "nodeid \(id)" }
-
-  package func list(_ ids: some Sequence<NodeID>) -> String {
-    ids.map { name($0) }.joined(separator: ", ")
-  }
-
-  /// Describes a group of nodes, given by their number for each role: `uno and 2 of the others`.
-  func kind(_ counts: [Int]) -> String {
-    let parts = zip(roles, counts).filter { $1 > 0 }.map { part($0, $1) }
-    return CorosyncConf.list(parts)
-  }
-
-  func any(_ count: Int) -> String { "any \(counted(count, "node"))" }
-
-  private func part(_ role: QuorumRole, _ count: Int) -> String {
-    if count == role.nodes.count && count <= 2 { return list(role.nodes.map(\.id)) }
-    if roles.count == 1 { return any(count) }
-    let plain = roles.filter { !$0.breaksTies }
-    if plain.count == 1 { return "\(count) of the others" }
-    return "\(count) of those with \(counted(role.votes, "vote"))"
   }
 }

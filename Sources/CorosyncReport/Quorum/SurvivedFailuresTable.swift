@@ -50,6 +50,13 @@ struct SurvivedFailuresTable {
     /// The event in general words, by which rows of two configurations are matched; nil for
     /// the row about all larger failures.
     let key: String?
+
+    /// True if the row stands for all cases of its size, not only for those of certain nodes.
+    private var coversItsSize: Bool { what == key }
+
+    fileprivate func canBeMerged(with other: Row) -> Bool {
+      coversItsSize && other.coversItsSize && result.kind == other.result.kind
+    }
   }
 
   private static let linesOfOneKind = 6
@@ -75,12 +82,13 @@ struct SurvivedFailuresTable {
 
   private func rows(losingDevice: Bool) -> [Row] {
     let failures = survey.failures.filter { $0.isDeviceLost == losingDevice }
-    let bySize = Dictionary(grouping: failures) { $0.counts.reduce(0, +) }
+    let bySize = Dictionary(grouping: failures, by: \.size)
     var rows: [Row] = []
     for (size, kinds) in bySize.sorted(by: { $0.key < $1.key }) {
       rows += self.rows(kinds, size: size, losingDevice: losingDevice)
-      let rest = failures.filter { $0.counts.reduce(0, +) > size }
-      if !kinds.contains(where: \.isSurvived), rest.count > 1, !rest.contains(where: \.isSurvived) {
+      let larger = failures.filter { $0.size > size }
+      let isHopeless = !(kinds + larger).contains(where: \.isSurvived)
+      if isHopeless, larger.count > 1 {
         let more = what("any \(size + 1) or more nodes", losingDevice: losingDevice)
         return rows + [Row(what: more, result: .notQuorate, key: nil)]
       }
@@ -95,13 +103,14 @@ struct SurvivedFailuresTable {
       let shown = haveSameVotes ? votes(example.verdict) : ""
       return [Row(what: key, votes: shown, result: result(example.verdict), key: key)]
     }
-    return Self.shortened(
-      kinds.map {
-        Row(
-          what: what(names.kind($0.counts), losingDevice: losingDevice), votes: votes($0.verdict),
-          result: result($0.verdict), key: key)
-      }
-    ) { rest in "\(rest.count { $0.result == .quorate }) of them quorate" }
+    let rows = kinds.map { failure in
+      Row(
+        what: what(names.kind(failure.counts), losingDevice: losingDevice),
+        votes: votes(failure.verdict), result: result(failure.verdict), key: key)
+    }
+    return Self.shortened(rows) { rest in
+      "\(rest.count { $0.result == .quorate }) of them quorate"
+    }
   }
 
   private func what(_ nodes: String?, losingDevice: Bool) -> String {
@@ -132,8 +141,9 @@ struct SurvivedFailuresTable {
   /// The smallest failure that loses quorum, as a sentence.
   var smallestLoss: String {
     if survey.live?.state.quorum?.isQuorate == false { return "quorum is lost already" }
-    let losses = Dictionary(grouping: survey.smallestLosses, by: \.isDeviceLost)
-    let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
+    let withDevice = survey.smallestLosses.filter(\.isDeviceLost)
+    let ofNodesOnly = survey.smallestLosses.filter { !$0.isDeviceLost }
+    let texts = [ofNodesOnly, withDevice].compactMap(text(ofLosses:))
     let start = "quorum is lost on failure of"
     if !texts.isEmpty { return "\(start) \(texts.joined(separator: "; or "))" }
     if survey.lookedAt + 1 < onlineCount {
@@ -144,18 +154,22 @@ struct SurvivedFailuresTable {
     return isLastNode ? "\(start) the last node" : "quorum is lost only if all nodes fail"
   }
 
-  /// Describes failures of the same number of nodes; the device fails in all of them or in none.
-  private func text(ofLosses losses: [QuorumSurvey.Failure]) -> String {
-    guard let first = losses.first else { return "" }
-    let size = first.counts.reduce(0, +)
-    if size == 0 { return "the device alone" }
-    let all = survey.failures.count {
-      $0.isDeviceLost == first.isDeviceLost && $0.counts.reduce(0, +) == size
+  /// Describes failures of the same number of nodes; nil if there are none.
+  ///
+  /// The device fails in all of them or in none.
+  private func text(ofLosses losses: [QuorumSurvey.Failure]) -> String? {
+    guard let first = losses.first else { return nil }
+    if first.size == 0 { return "the device alone" }
+    let alike = survey.failures.filter { other in
+      other.isDeviceLost == first.isDeviceLost && other.size == first.size
     }
-    let kinds =
-      losses.count == all ? [names.any(size)] : losses.prefix(3).map { names.kind($0.counts) }
-    let nodes =
-      kinds.joined(separator: ", or ") + (kinds.count > 1 && losses.count > 3 ? ", …" : "")
+    var nodes: String
+    if losses.count == alike.count {
+      nodes = names.any(first.size)
+    } else {
+      nodes = losses.prefix(3).map { names.kind($0.counts) }.joined(separator: ", or ")
+      if losses.count > 3 { nodes += ", …" }
+    }
     return first.isDeviceLost ? "the device and \(nodes)" : nodes
   }
 
@@ -171,9 +185,7 @@ struct SurvivedFailuresTable {
     guard rows.count > 8 else { return rows }
     var merged: [[Row]] = []
     for row in rows {
-      if let last = merged.last?.last, last.result.kind == row.result.kind, last.what == last.key,
-        row.what == row.key
-      {
+      if let previous = merged.last?.last, row.canBeMerged(with: previous) {
         merged[merged.count - 1].append(row)
       } else {
         merged.append([row])
@@ -192,11 +204,10 @@ struct SurvivedFailuresTable {
     let key = "\(first.groups[0].count) + \(first.groups[1].count)"
     let results = splits.map(result)
     if Set(results).count == 1 { return [Row(what: key, result: results[0], key: key)] }
-    return Self.shortened(
-      zip(splits, results).map {
-        Row(what: "\(key): \(names.kind($0.counts)) apart", result: $1, key: key)
-      }
-    ) { rest in
+    let rows = zip(splits, results).map { split, result in
+      Row(what: "\(key): \(names.kind(split.counts)) apart", result: result, key: key)
+    }
+    return Self.shortened(rows) { rest in
       let acting = rest.count { $0.result != .neitherPart }
       let both = rest.count { $0.result == .splitBrain }
       var text = "a partition is quorate in \(acting)"
@@ -220,11 +231,11 @@ struct SurvivedFailuresTable {
   /// Returns words that identify one half: the kinds of nodes that it has more of than the other
   /// half, or else its first node.
   private func mark(of half: Int, in split: QuorumSurvey.Split) -> String {
-    let counts = zip(survey.roles, split.counts).map { role, count in
-      half == 1 ? count : role.nodes.count - count
-    }
-    let more = zip(survey.roles, counts).map { role, count in
-      2 * count > role.nodes.count ? count : 0
+    // `split.counts` has the number of nodes of each role in the second half.
+    let more = zip(survey.roles, split.counts).map { role, inSecond in
+      let inFirst = role.nodes.count - inSecond
+      let (own, other) = half == 1 ? (inSecond, inFirst) : (inFirst, inSecond)
+      return own > other ? own : 0
     }
     return more.allSatisfy { $0 == 0 } ? names.name(split.groups[half][0]) : names.kind(more)
   }
@@ -271,8 +282,14 @@ extension SurvivedFailuresTable {
   /// Returns rows as lines; the first column is as wide as needed.
   static func lines(_ rows: [Row]) -> [String] {
     let width = min(max(rows.map(\.what.count).max() ?? 0, 20), 44)
-    return rows.map {
-      "  \(LineWrapping.padded($0.what, to: width))  \(LineWrapping.padded($0.votes, to: 8))  \($0.result)"
+    return rows.map { row in
+      let what = LineWrapping.padded(row.what, to: width)
+      return "  \(what)  \(LineWrapping.padded(row.votes, to: 8))  \(row.result)"
     }
   }
+}
+
+extension QuorumSurvey.Failure {
+  /// The number of nodes that fail.
+  fileprivate var size: Int { counts.reduce(0, +) }
 }

@@ -22,10 +22,12 @@ struct ChangeFromLintBase {
     name = source.name
     subject = HazardSubject(from: old, to: new, options: options)
     // git merges two changes that raise the version to the same number without a conflict.
-    let target = source.target.map(read)
-    let targetVersion = target?.totem.configVersion?.value ?? 0
-    let isRaised = targetVersion > (old.totem.configVersion?.value ?? 0)
-    versionBase = isRaised ? target ?? old : old
+    let version = { (file: Configuration) in file.totem.configVersion?.value ?? 0 }
+    if let target = source.target.map(read), version(target) > version(old) {
+      versionBase = target
+    } else {
+      versionBase = old
+    }
   }
 
   /// Returns the findings of the rules in ``LintHazardDescription/all``, without the suppressed

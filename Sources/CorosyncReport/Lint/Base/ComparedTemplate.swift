@@ -38,12 +38,17 @@ struct ComparedTemplate {
       let own = forms(of: self)
       let others = forms(of: other)
       let changed = Set(own.keys).union(others.keys).filter { own[$0] != others[$0] }
+      return changed.union(pathsUnderOtherConditions(than: other))
+    }
+
+    /// Returns the paths of the keys that have both left a branch and entered another one.
+    private func pathsUnderOtherConditions(than other: Settings) -> [String] {
       let theirBranches = other.branchesByPath
-      let moved = branchesByPath.filter { path, branches in
+      return branchesByPath.compactMap { path, ours in
         let theirs = theirBranches[path] ?? []
-        return !branches.isSubset(of: theirs) && !theirs.isSubset(of: branches)
+        let hasMoved = !ours.isSubset(of: theirs) && !theirs.isSubset(of: ours)
+        return hasMoved ? path : nil
       }
-      return changed.union(moved.keys)
     }
 
     private var branchesByPath: [String: Set<Int>] {
@@ -105,20 +110,26 @@ struct ComparedTemplate {
   private func settings(of text: TemplateVariant, _ document: Document) -> Settings {
     let prefixes = document.sectionPrefixes
     var laterKeys: [Int: Set<String>] = [:]
-    let reversed = document.lines.reversed().filter { $0.kind == .pair }.map { line in
+    var lastFirst: [Setting] = []
+    // Going backwards shows which lines a later one of the same section overrides.
+    for line in document.lines.reversed() where line.kind == .pair {
       let facts = text.facts(of: line)
       let key = document.text(line.name)
       let isLast = laterKeys[line.section, default: []].insert(key).inserted
       let origin = text.origin(of: line.value)
       let source = template.bytes[text.origin(of: line.name)] + template.bytes[origin]
-      let form = Setting.Form(
-        branch: hashes[facts.branch] ?? 0,
-        text: source.filter { !$0.isSpace }.map { $0.isQuote ? UInt8(ascii: "'") : $0 })
-      return Setting(
-        path: prefixes[line.section] + key, form: form,
-        isCertain: isLast && facts.unknown == .nothing, line: line, origin: origin)
+      let form = Setting.Form(branch: hashes[facts.branch] ?? 0, text: Self.normalized(source))
+      lastFirst.append(
+        Setting(
+          path: prefixes[line.section] + key, form: form,
+          isCertain: isLast && facts.unknown == .nothing, line: line, origin: origin))
     }
     return Settings(
-      all: reversed.reversed(), branches: Set(text.lines.compactMap { hashes[$0.branch] }))
+      all: lastFirst.reversed(), branches: Set(text.lines.compactMap { hashes[$0.branch] }))
+  }
+
+  /// Returns a part of the template without white space, and with one kind of quotes.
+  private static func normalized(_ source: ArraySlice<UInt8>) -> [UInt8] {
+    source.filter { !$0.isSpace }.map { $0.isQuote ? UInt8(ascii: "'") : $0 }
   }
 }

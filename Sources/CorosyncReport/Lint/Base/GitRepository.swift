@@ -54,6 +54,7 @@ struct GitRepository: Sendable, Hashable {
         let id = entry[..<tab].split(separator: .space).last?.firstWord
       else { continue }
       let path = String(decoding: entry[(tab + 1)...], as: UTF8.self)
+      // The modes are 100644 and 100755 for regular files, and 120000 for symbolic links.
       if entry.has("100") { tree.files[path] = id }
       if entry.has("120") { tree.links[path] = id }
     }

@@ -65,15 +65,27 @@ final class GitRevision: Sendable {
   func contents(
     of path: FilePath, named name: FilePath, now bytes: [UInt8]
   ) throws(InputError) -> (base: [UInt8], target: [UInt8]?)? {
-    var former = try formerFile(at: name)
-    if former == nil { former = try formerFile(at: path) }
-    let removed = former == nil ? try removedFiles() : nil
-    if let removed { former = removed.formerPath(of: bytes) }
-    guard let former, let id = files[former] else { return nil }
-    let base =
-      if let moved = removed?.contents[former] { moved } else { try content(id, of: former) }
-    guard base != bytes, let other = targetFiles[former], other != id else { return (base, nil) }
-    return (base, try content(other, of: former))
+    guard let former = try formerVersion(of: path, named: name, now: bytes) else { return nil }
+    let isChangedHere = former.content != bytes
+    guard isChangedHere, let idInTarget = targetFiles[former.path], idInTarget != former.id else {
+      return (former.content, nil)
+    }
+    return (former.content, try content(idInTarget, of: former.path))
+  }
+
+  /// Finds a file in the commit by its name, by its path, or else as a file that has been moved.
+  private func formerVersion(
+    of path: FilePath, named name: FilePath, now bytes: [UInt8]
+  ) throws(InputError) -> (path: String, id: String, content: [UInt8])? {
+    for place in [name, path] {
+      if let former = try formerFile(at: place), let id = files[former] {
+        return (former, id, try content(id, of: former))
+      }
+    }
+    let removed = try removedFiles()
+    guard let former = removed.formerPath(of: bytes), let id = files[former] else { return nil }
+    if let known = removed.contents[former] { return (former, id, known) }
+    return (former, id, try content(id, of: former))
   }
 
   /// Returns the path in the commit of the file at an absolute path; nil if the commit has none.
@@ -106,10 +118,10 @@ final class GitRevision: Sendable {
   }
 
   private func readRemovedFiles() throws(InputError) -> RemovedFiles {
-    let candidates = files.filter { path, _ in
-      (path.contains("corosync") || FilePath(path).lastComponent?.string.contains(".conf") == true)
-        && !Self.isRegularFile("\(repository.top)/\(path)")
-    }.sorted { $0.key < $1.key }
+    let missing = files.filter { path, _ in
+      Self.mayBeConfiguration(path) && !Self.isRegularFile("\(repository.top)/\(path)")
+    }
+    let candidates = missing.sorted { $0.key < $1.key }
     let reader = GitBlobReader(repository)
     var removed = RemovedFiles()
     for start in stride(from: 0, to: candidates.count, by: LintRun.batch) {
@@ -118,6 +130,12 @@ final class GitRevision: Sendable {
       for (path, id) in batch { removed.add(path, try reader.content(id)) }
     }
     return removed
+  }
+
+  private static func mayBeConfiguration(_ path: String) -> Bool {
+    if path.contains("corosync") { return true }
+    guard let name = FilePath(path).lastComponent else { return false }
+    return name.string.contains(".conf")
   }
 
   private static func isRegularFile(_ path: String) -> Bool {

@@ -15,13 +15,9 @@ struct HazardFindings {
   /// `faults` are the findings about the new file; a wrong value gets no second one.
   func findings(besides faults: [Diagnostic]) -> [Diagnostic] {
     let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
-    var hazards = HazardRuleSet.standard.hazards(of: subject)
-    hazards += renamedAndRenumbered(besides: hazards)
-    hazards += renamed(besides: hazards)
-    hazards += needingFullStop(besides: hazards)
-    if !hazards.contains(where: { $0.id == .neverQuorate }) { hazards += lossOfQuorum }
-    hazards = hazards.filter {
-      LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
+    let hazards = allHazards.filter { hazard in
+      if let range = hazard.range, wrongValues.contains(range) { return false }
+      return LintHazardDescription[hazard.id] != nil
     }
     let advice = SafeChangeCommands(file: file, subject, hazards)
     let links = linksByAddress
@@ -35,6 +31,16 @@ struct HazardFindings {
       }
     }
     return findings + moves.values.flatMap { finding(about: $0, advice) }
+  }
+
+  /// The hazards of the standard rules, and those that only `lint` reports.
+  private var allHazards: [Hazard] {
+    var hazards = HazardRuleSet.standard.hazards(of: subject)
+    hazards += renamedAndRenumbered(besides: hazards)
+    hazards += renamed(besides: hazards)
+    hazards += needingFullStop(besides: hazards)
+    if !hazards.contains(where: { $0.id == .neverQuorate }) { hazards += lossOfQuorum }
+    return hazards
   }
 
   /// Returns one finding about the first hazard, with notes about the others, so that one comment
@@ -64,9 +70,10 @@ struct HazardFindings {
     let places = Set(known.map(\.range))
     let before = Dictionary(keepingFirst: old.nodes.map { ($0.id?.value, $0) })
     return new.nodes.compactMap { node -> Hazard? in
-      guard let id = node.id, let name = node.name, let former = before[id.value]?.name,
-        name.value != former.value, places.isDisjoint(with: [name.range, id.range])
-      else { return nil }
+      guard let id = node.id, let name = node.name else { return nil }
+      guard let former = before[id.value]?.name, former.value != name.value else { return nil }
+      let hasHazardAlready = places.contains(name.range) || places.contains(id.range)
+      if hasHazardAlready { return nil }
       return Hazard(
         .nodeRenamed, .accepted,
         "node '\(redacted(former.value))' is renamed to '\(redacted(name.value))', but Pacemaker "
@@ -115,11 +122,12 @@ struct HazardFindings {
 
   /// The hazard that the old nodes have too few votes after the reload; empty if they have enough.
   private var lossOfQuorum: [Hazard] {
-    guard QuorumCluster(loading: old, over: old, seen: nil).hasQuorum,
-      // A node that only gets another nodeid has a finding of its own.
-      new.nodes.count != old.nodes.count
-        || Set(new.nodes.map(\.label)) != Set(old.nodes.map(\.label))
-    else { return [] }
+    guard QuorumCluster(loading: old, over: old, seen: nil).hasQuorum else { return [] }
+    // A node that only gets another nodeid has a finding of its own.
+    let hasSameNodes =
+      new.nodes.count == old.nodes.count
+      && Set(new.nodes.map(\.label)) == Set(old.nodes.map(\.label))
+    if hasSameNodes { return [] }
     guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
       let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
       return [

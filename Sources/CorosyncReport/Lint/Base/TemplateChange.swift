@@ -73,16 +73,25 @@ struct TemplateChange {
     let before = old.settings.forms(at: path)
     let after = new.settings.forms(at: path)
     let addsLink = path.hasSuffix("_addr") && before.isEmpty
-    let addsNode =
-      Self.identityPaths.contains(path) && after.dropLast() == before[...]
-      && new.template.nodeSectionCount == old.template.nodeSectionCount + 1
-      && after.last.map { old.settings.branches.contains($0.branch) } == true
-    if addsLink || addsNode || after == before { return nil }
+    if addsLink || after == before || onlyAddsNode(at: path) { return nil }
     let known = Set(before)
     let settings = new.settings.all.filter { $0.path == path }
     let changed = settings.first { !known.contains($0.form) } ?? settings.last
     return Self.notJudged(
       "\(path) changes in a way that depends on variables", at: changed?.origin ?? 0..<0)
+  }
+
+  /// Returns true if a key of the nodes only differs by one more `node` section at the end, in a
+  /// branch that the old template has too.
+  private func onlyAddsNode(at path: String) -> Bool {
+    guard Self.identityPaths.contains(path),
+      new.template.nodeSectionCount == old.template.nodeSectionCount + 1
+    else { return false }
+    let after = new.settings.forms(at: path)
+    guard let added = after.last, after.dropLast() == old.settings.forms(at: path)[...] else {
+      return false
+    }
+    return old.settings.branches.contains(added.branch)
   }
 
   // MARK: Literals
@@ -116,15 +125,22 @@ struct TemplateChange {
     }
     let sampled = Set(variant.settings.all.filter { !$0.isCertain }.map(\.path)).union(uncertain)
     return found.map { finding in
-      let line = after.document.lineIndex(at: finding.range.lowerBound).map {
-        variant.document.lines[$0]
-      }
-      let place = line.map { variant.text.origin(of: $0.kind == .pair ? $0.value : $0.name) }
+      let place = Self.place(of: finding, in: after.document, madeFrom: variant)
       if let path = Self.inputs(of: finding.rule).first(where: sampled.contains) {
-        return Self.notJudged("the effect depends on the value of \(path)", at: place ?? 0..<0)
+        return Self.notJudged("the effect depends on the value of \(path)", at: place)
       }
-      return Diagnostic(finding.rule, finding.severity, at: place ?? 0..<0, finding.message)
+      return Diagnostic(finding.rule, finding.severity, at: place, finding.message)
     }
+  }
+
+  /// Returns the place in the template of a finding about a sample file, which has the same lines
+  /// as its variant.
+  private static func place(
+    of finding: Diagnostic, in sample: Document, madeFrom variant: ComparedTemplate.Variant
+  ) -> Range<Int> {
+    guard let index = sample.lineIndex(at: finding.range.lowerBound) else { return 0..<0 }
+    let line = variant.document.lines[index]
+    return variant.text.origin(of: line.kind == .pair ? line.value : line.name)
   }
 
   /// Returns the keys whose samples would decide a hazard, or appear in its message.

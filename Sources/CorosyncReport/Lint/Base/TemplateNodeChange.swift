@@ -44,18 +44,30 @@ struct TemplateNodeChange {
   }
 
   var findings: [Diagnostic] {
-    let slots = new.keys.sorted { ($0.occurrence, $0.node) < ($1.occurrence, $1.node) }
+    let slots = new.keys.sorted { first, second in
+      (first.occurrence, first.node) < (second.occurrence, second.node)
+    }
     let formerValues = Set(old.values.joined().map(\.text))
-    return slots.compactMap { slot -> Diagnostic? in
-      // A value that is only added belongs to a new branch, and may be for another cluster.
-      guard let before = old[slot], let after = new[slot],
-        let removed = before.first(where: { after.allSatisfy($0.certainlyDiffers) }),
-        let added = after.first(where: { before.allSatisfy($0.certainlyDiffers) })
-      else { return nil }
+    var findings: [Diagnostic] = []
+    for slot in slots {
+      guard let (removed, added) = replacement(in: slot) else { continue }
       // A node that takes over the nodeid of another one brings its addresses along.
-      if slot.node.hasPrefix("nodeid"), formerValues.contains(added.text) { return nil }
-      return Self.finding(about: slot.key, from: removed, to: added)
-    }.uniqued(on: \.range)
+      if slot.node.hasPrefix("nodeid"), formerValues.contains(added.text) { continue }
+      findings.append(Self.finding(about: slot.key, from: removed, to: added))
+    }
+    return findings.uniqued(on: \.range)
+  }
+
+  /// Returns a value that only the old template has in a slot, and one that only the new one has.
+  ///
+  /// A value that is only added does not count: it belongs to a new branch, and may be for another
+  /// cluster.
+  private func replacement(in slot: Slot) -> (removed: Value, added: Value)? {
+    guard let before = old[slot], let after = new[slot],
+      let removed = before.first(where: { after.allSatisfy($0.certainlyDiffers) }),
+      let added = after.first(where: { before.allSatisfy($0.certainlyDiffers) })
+    else { return nil }
+    return (removed, added)
   }
 
   private static func finding(about key: String, from old: Value, to new: Value) -> Diagnostic {
@@ -99,7 +111,7 @@ struct TemplateNodeChange {
     for line in document.lines where line.kind == .pair {
       let facts = variant.facts(of: line)
       let prefix = facts.value.prefix { $0.byte != nil }
-      // Such a value was put together from several branches.
+      // A value that is unknown without a placeholder was put together from several branches.
       let isMixed = facts.unknown == .value && prefix.count == facts.value.count
       guard document[document.sections[line.section].name].equals("node"),
         facts.unknown != .linkNumber, !isMixed

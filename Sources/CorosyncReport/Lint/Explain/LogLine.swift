@@ -22,30 +22,39 @@ struct LogLine {
     let bytes = line.first?.isBlank == true ? Array(line.drop(while: \.isBlank)) : line
     let length = Self.timeLength(bytes)
     time = length > 0 ? bytes[..<length] : nil
-    var rest = bytes[length...].drop(while: \.isBlank)
-    if length > 0, let own = Self.inDeviceFormat(rest) ?? Self.inPacemakerFormat(rest) {
-      (programs, message) = own
-      return
-    }
-    // A host name may follow the time.
-    if length > 0, rest.first != UInt8(ascii: "["), Self.programName(rest, needsNumber: true) == nil
-    {
-      let behindHost = rest.drop { !$0.isBlank }.drop(while: \.isBlank)
-      if Self.programName(behindHost, needsNumber: false) != nil { rest = behindHost }
-    }
-    if let name = Self.programName(rest, needsNumber: length == 0) {
-      programs = [String(decoding: name, as: UTF8.self)]
-      message = rest.drop { !$0.isBlank }.drop(while: \.isBlank)
-    } else if let (name, tag) = Self.taggedProgram(rest) {
-      programs = [name]
-      message = rest[tag...]
-    } else {
-      programs = []
-      message = rest
-    }
+    let rest = bytes[length...].drop(while: \.isBlank)
+    (programs, message) =
+      length > 0 ? Self.split(afterTime: rest) : Self.split(atProgram: rest, needsNumber: true)
   }
 
   private typealias Split = (programs: [String], message: ArraySlice<UInt8>)
+
+  /// Splits the rest of a line that begins with a time.
+  private static func split(afterTime bytes: ArraySlice<UInt8>) -> Split {
+    if let own = inDeviceFormat(bytes) ?? inPacemakerFormat(bytes) { return own }
+    return split(atProgram: withoutHostName(bytes), needsNumber: false)
+  }
+
+  /// Drops `uno` from `uno corosync[12]: MESSAGE`; returns other text as it is.
+  private static func withoutHostName(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    let startsWithTag = bytes.first == UInt8(ascii: "[")
+    if startsWithTag || programName(bytes, needsNumber: true) != nil { return bytes }
+    let behindHost = withoutFirstWord(bytes)
+    return programName(behindHost, needsNumber: false) == nil ? bytes : behindHost
+  }
+
+  /// Splits `corosync[12]: MESSAGE`, or else a message whose tag shows its program.
+  private static func split(atProgram bytes: ArraySlice<UInt8>, needsNumber: Bool) -> Split {
+    if let name = programName(bytes, needsNumber: needsNumber) {
+      return ([String(decoding: name, as: UTF8.self)], withoutFirstWord(bytes))
+    }
+    if let (name, tag) = taggedProgram(bytes) { return ([name], bytes[tag...]) }
+    return ([], bytes)
+  }
+
+  private static func withoutFirstWord(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    bytes.drop { !$0.isBlank }.drop(while: \.isBlank)
+  }
 
   private static let paddedLevels = ["crit    ", "error   ", "warning ", "notice  ", "info    "]
 
@@ -91,12 +100,15 @@ struct LogLine {
         && bytes[place + 5] == .colon
     }
     guard let first = bytes.first else { return 0 }
+    // The time of day follows `Nov 21 ` or `2026-11-21T`.
     let start = first.isLetter ? 7 : 11
     guard first.isAlphanumeric, hasTime(at: start) else { return 0 }
     return bytes[start...].firstIndex(where: \.isBlank) ?? bytes.count
   }
 
   /// Returns the name in `corosync[12]:` or `kernel:`; nil for other words.
+  ///
+  /// With `needsNumber`, only a name with a process id counts.
   private static func programName(
     _ bytes: ArraySlice<UInt8>, needsNumber: Bool
   ) -> ArraySlice<UInt8>? {
@@ -104,7 +116,8 @@ struct LogLine {
     guard word.last == .colon else { return nil }
     let name = word.dropLast().prefix { $0 != UInt8(ascii: "[") }
     let hasNumber = name.endIndex < word.endIndex - 1
-    return name.isEmpty || (needsNumber && !hasNumber) ? nil : name
+    if needsNumber, !hasNumber { return nil }
+    return name.isEmpty ? nil : name
   }
 
   /// The tags of corosync that are known without the blanks that fill them up.
@@ -122,9 +135,9 @@ struct LogLine {
     guard let opening else { return nil }
     let rest = bytes[(opening + 1)...].drop(while: \.isLetter)
     let name = bytes[(opening + 1)..<rest.startIndex]
-    if rest.drop(while: \.isBlank).first == UInt8(ascii: "]"),
-      rest.first?.isBlank == true || corosyncTags.contains(where: name.equals)
-    {
+    let isClosed = rest.drop(while: \.isBlank).first == UInt8(ascii: "]")
+    let isPadded = rest.first?.isBlank == true
+    if isClosed, isPadded || corosyncTags.contains(where: name.equals) {
       return ("corosync", opening)
     }
     return rest.has("] crit:") || rest.has("] notice:") ? ("pmxcfs", opening) : nil

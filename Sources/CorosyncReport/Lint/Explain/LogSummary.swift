@@ -33,8 +33,10 @@ public struct LogSummary: Sendable {
   /// The entries, by the number of their cause.
   private var found: [Int: Entry] = [:]
 
-  /// The usual messages of starts that have succeeded, and of a start that has not yet.
+  /// The usual messages of the starts that have reached quorum.
   private var ofStarts: [Int: Entry] = [:]
+
+  /// The usual messages of a start that has not reached quorum yet; nil if none is in progress.
   private var ofThisStart: [Int: Entry]?
 
   /// The start of a line whose end has not arrived yet.
@@ -90,13 +92,23 @@ public struct LogSummary: Sendable {
     let text = String(decoding: line.message, as: UTF8.self)
     let entry = Entry(
       message: message, text: text, line: lineCount, count: 1, first: time, last: time)
-    if Self.beginningsOfStart.contains(message.pattern), ofThisStart == nil { ofThisStart = [:] }
-    if ofThisStart != nil, Self.usualAtStart.contains(where: message.pattern.hasPrefix) {
+    record(entry)
+  }
+
+  /// Counts a line, either as a usual message of the start in progress or as a finding.
+  private mutating func record(_ entry: Entry) {
+    let pattern = entry.message.pattern
+    if Self.beginningsOfStart.contains(pattern), ofThisStart == nil { ofThisStart = [:] }
+    let isStarting = ofThisStart != nil
+    if isStarting, Self.usualAtStart.contains(where: pattern.hasPrefix) {
       ofThisStart?.add(entry)
       return
     }
     found.add(entry)
-    guard Self.endsOfStart.contains(where: message.pattern.hasPrefix) else { return }
+    if Self.endsOfStart.contains(where: pattern.hasPrefix) { endSuccessfulStart() }
+  }
+
+  private mutating func endSuccessfulStart() {
     for var usual in (ofThisStart ?? [:]).values {
       usual.isOfStart = true
       ofStarts.add(usual)

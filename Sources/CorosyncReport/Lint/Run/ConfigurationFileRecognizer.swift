@@ -35,8 +35,10 @@ enum ConfigurationFileRecognizer {
     guard sections.contains("totem") || sections.isSuperset(of: ["nodelist", "quorum"]) else {
       return false
     }
+    if isNamedConf { return true }
     // A script or playbook that embeds a configuration begins with something else.
-    return isNamedConf || lines.first { !$0.has("compatibility") }.map(opensSection) == true
+    guard let first = lines.first(where: { !$0.has("compatibility") }) else { return false }
+    return opensSection(first)
   }
 
   /// The lines without tags, comments and blank lines.
@@ -46,13 +48,16 @@ enum ConfigurationFileRecognizer {
     var visible = [UInt8](repeating: .space, count: bytes.count)
     for index in texts.joined() where bytes[index] < 0x80 { visible[index] = bytes[index] }
     for index in bytes.indices where bytes[index] == .lineFeed { visible[index] = .lineFeed }
+    let lines = visible.split { $0 == .lineFeed || $0 == .carriageReturn }.map(\.trimmed)
     // A template with a broken tag still has its tags here.
-    return visible.split { $0 == .lineFeed || $0 == .carriageReturn }.map(\.trimmed)
-      .filter { !$0.isEmpty && !["#", "{%", "{{", "{#", "<%"].contains(where: $0.has) }
+    let startsOfCommentsAndTags = ["#", "{%", "{{", "{#", "<%"]
+    return lines.filter { line in
+      !line.isEmpty && !startsOfCommentsAndTags.contains(where: line.has)
+    }
   }
 
   private static func opensSection(_ line: ArraySlice<UInt8>) -> Bool {
-    let rest = line.drop(while: \.isOfWord).trimmed
-    return line.first?.isOfWord == true && rest.has("{")
+    let name = line.prefix(while: \.isOfWord)
+    return !name.isEmpty && line[name.endIndex...].trimmed.has("{")
   }
 }

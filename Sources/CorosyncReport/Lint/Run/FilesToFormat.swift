@@ -19,8 +19,14 @@ package struct FilesToFormat {
     var named: [String] = []
     var searched: [String] = []
     for path in paths {
-      let isSearched = Self.isDirectory(path) || (discovers && path != "-")
-      if isSearched { searched.append(path) } else { named.append(path) }
+      let isStandardInput = path == "-"
+      if isStandardInput {
+        named.append(path)
+      } else if Self.isDirectory(path) || discovers {
+        searched.append(path)
+      } else {
+        named.append(path)
+      }
     }
     let search = ConfigurationFileSearch(
       searched, settings: settings.finder, scope: discovers ? .discovered : .named)
@@ -46,7 +52,7 @@ package struct FilesToFormat {
   }
 
   private static func isDirectory(_ path: String) -> Bool {
-    path != "-" && (try? BoundedFileSystem().status(at: realPath(path)))?.kind == .directory
+    (try? BoundedFileSystem().status(at: realPath(path)))?.kind == .directory
   }
 
   private static func isTemplate(_ path: String) -> Bool {

@@ -33,6 +33,7 @@ final class LintSettingsFinder: Sendable {
 
   init(_ ruleNames: KnownRuleNames) { self.ruleNames = ruleNames }
 
+  /// Returns the nearest settings, and caches them for every directory on the way up to them.
   func entry(for folder: String) -> FolderSettings {
     if let entry = known.withLock({ $0[folder] }) { return entry }
     var passed = [folder]
@@ -88,7 +89,7 @@ final class LintSettingsFinder: Sendable {
       return FolderSettings(home: FilePath(folder), failure: failure)
     }
     // A folder that can't be listed may still have the file.
-    if names?.contains(LintSettings.fileName) == false { return nil }
+    if let names, !names.contains(LintSettings.fileName) { return nil }
     do {
       guard let bytes = try InputReader.readIfPresent(path) else { return nil }
       return FolderSettings(
@@ -103,20 +104,19 @@ final class LintSettingsFinder: Sendable {
 
   /// The path of a file that was meant as a settings file, but has another name; nil if none has.
   private func misnamedFile(in folder: String, among names: [String]) -> String? {
-    names.filter(Self.isNearName).map { FilePath(folder).appending($0).string }
-      .sorted().first { path in
-        (try? InputReader.readIfPresent(path)).map { !$0.starts(with: Baseline.header.utf8) }
-          ?? false
-      }
+    let paths = names.filter(Self.isNearName).map { FilePath(folder).appending($0).string }
+    return paths.sorted().first { path in
+      guard let bytes = try? InputReader.readIfPresent(path) else { return false }
+      let isBaseline = bytes.starts(with: Baseline.header.utf8)
+      return !isBaseline
+    }
   }
 
   private static func isNearName(_ name: String) -> Bool {
     guard name.hasPrefix("."), name != LintSettings.fileName else { return false }
     let letters = name.lowercased().filter { !"._-".contains($0) }
-    return ["", "yml", "yaml", "toml", "json", "ini", "cfg", "conf", "config", "rc", "txt"].contains
-    {
-      letters == "corosyncedit\($0)"
-    }
+    let endings = ["", "yml", "yaml", "toml", "json", "ini", "cfg", "conf", "config", "rc", "txt"]
+    return endings.contains { letters == "corosyncedit\($0)" }
   }
 
   private func isRepositoryTop(_ folder: String) -> Bool {
