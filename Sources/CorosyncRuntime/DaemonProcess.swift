@@ -42,8 +42,11 @@ public struct DaemonProcess: Hashable, Sendable {
   /// processes takes thousands of calls on a busy machine.
   static func running(in table: ProcessTable, noted: Int32? = nil) -> DaemonProcess? {
     guard let own = table.networkNamespace(of: "self") else { return nil }
-    return noted.flatMap { daemon($0, in: table, own) }
-      ?? table.processIDs().lazy.compactMap { daemon($0, in: table, own) }.first { _ in true }
+    if let noted, let found = daemon(noted, in: table, own) { return found }
+    for id in table.processIDs() {
+      if let found = daemon(id, in: table, own) { return found }
+    }
+    return nil
   }
 
   /// The process, if it is a daemon in this namespace.

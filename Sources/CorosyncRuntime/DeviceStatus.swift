@@ -96,10 +96,17 @@ public struct DeviceStatus: Hashable, Sendable {
     let preference = algorithm == "ffsplit" ? lines["KAP Tie-breaker"] : nil
     keepsActivePartition = preference.flatMap { Self.preferences[$0] }
     connectTimeout = lines.milliseconds("Connect timeout")
-    let ofConnection = output.firstRange(of: "QNetd host:").map { output[$0.lowerBound...] }
-    heartbeatInterval = QdeviceToolOutput(String(ofConnection ?? "")).milliseconds("HB interval")
+    heartbeatInterval = Self.partAboutConnection(in: output).milliseconds("HB interval")
     // Verbose output always has the timeout, but the version only if one is forced.
-    forcedIPVersion = connectTimeout == nil ? nil : lines["Force IP version"] ?? "0"
+    let isVerbose = connectTimeout != nil
+    let version = lines["Force IP version"] ?? "0"
+    forcedIPVersion = isVerbose ? version : nil
+  }
+
+  /// Returns the lines about the connection, which repeat some names of those about the device.
+  private static func partAboutConnection(in output: String) -> QdeviceToolOutput {
+    let start = output.firstRange(of: "QNetd host:")?.lowerBound ?? output.endIndex
+    return QdeviceToolOutput(String(output[start...]))
   }
 
   private static let preferences = [

@@ -38,7 +38,9 @@ final class DaemonCallDispatcher: Sendable {
     let progress = policy.ticket.abandon()
     // A thread that is still connecting is kept, because the next operation would wait for the same
     // connection. So a daemon that hangs costs one thread, not one for each operation.
-    if progress.wasSent, progress.site?.call.opensConnection == false { try replace(worker) }
+    if progress.wasSent, let site = progress.site, !site.call.opensConnection {
+      try replace(worker)
+    }
     throw .deadlinePassed(site: progress.site, wasSent: progress.wasSent)
   }
 
@@ -60,114 +62,6 @@ final class DaemonCallDispatcher: Sendable {
       return hanging.close()
     }
     for job in stranded where !job.ticket.isAbandoned { _ = try submit(job) }
-  }
-}
-
-/// A thread with its own connections, which runs one job after another.
-final class DaemonCallWorker: Sendable {
-  /// One operation, with the ticket that it shares with its caller.
-  struct QueuedCall: Sendable {
-    let ticket: DaemonCallProgress
-    let body: @Sendable (inout ThreadConnections) -> Void
-  }
-
-  private struct Inbox {
-    var jobs: [QueuedCall] = []
-    var isClosed = false
-  }
-
-  private let inbox = Mutex(Inbox())
-  private let hasMail: ThreadWakeup
-
-  init() throws(Errno) {
-    hasMail = try ThreadWakeup()
-    try DetachedThread.start { [self] in work() }
-  }
-
-  /// Adds a job; returns false if the worker is closed.
-  func submit(_ job: QueuedCall) -> Bool {
-    let isTaken = inbox.withLock { inbox in
-      guard !inbox.isClosed else { return false }
-      inbox.jobs.append(job)
-      return true
-    }
-    if isTaken { hasMail.raise() }
-    return isTaken
-  }
-
-  /// Ends the thread after its current job, and returns the jobs that were not started.
-  ///
-  /// The thread closes its connections when the current job returns, however late that is.
-  @discardableResult
-  func close() -> [QueuedCall] {
-    let unbegun = inbox.withLock { inbox in
-      let jobs = inbox.jobs
-      inbox = Inbox(isClosed: true)
-      return jobs
-    }
-    hasMail.raise()
-    return unbegun
-  }
-
-  private func work() {
-    var session = ThreadConnections()
-    while let job = nextJob() {
-      if !job.ticket.isAbandoned { job.body(&session) }
-    }
-  }
-
-  /// Waits for the next job; returns nil when the worker is closed.
-  private func nextJob() -> QueuedCall? {
-    while true {
-      hasMail.wait()
-      let (job, isClosed): (QueuedCall?, Bool) = inbox.withLock { inbox in
-        let first = inbox.jobs.isEmpty ? nil : inbox.jobs.removeFirst()
-        return (first, inbox.isClosed)
-      }
-      if let job { return job }
-      if isClosed { return nil }
-    }
-  }
-}
-
-/// The state that the caller of an operation shares with the thread that runs it.
-///
-/// No call is started after the caller has given up, and the caller can find out which call was
-/// under way.
-final class DaemonCallProgress: Sendable {
-  /// The progress of an operation.
-  struct CallSiteAndFlags {
-    var site: CallSite?
-    /// True if this call is under way or was answered with anything but "try again".
-    var wasSent = false
-    fileprivate var isAbandoned = false
-  }
-
-  private let progress = Mutex(CallSiteAndFlags())
-
-  var isAbandoned: Bool { progress.withLock { $0.isAbandoned } }
-
-  /// Records that `site` is about to be called; returns false if the caller has given up.
-  func begin(_ site: CallSite) -> Bool {
-    progress.withLock { progress in
-      guard !progress.isAbandoned else { return false }
-      progress.site = site
-      progress.wasSent = true
-      return true
-    }
-  }
-
-  /// Records that the daemon refused the last call because it was busy.
-  func wasTurnedAway() {
-    progress.withLock { $0.wasSent = false }
-  }
-
-  /// Gives up: no call is started from now on.
-  func abandon() -> CallSiteAndFlags {
-    progress.withLock { progress in
-      progress.isAbandoned = true
-      return progress
-    }
   }
 }
 

@@ -24,7 +24,8 @@ extension Pmxcfs {
     waiting limit: Duration, isPatient: Bool = true, whenLocked: (ProcessFacts?) -> Void
   ) throws(StoreError) {
     let start = clock.uptime()
-    var isTold = false
+    let limitForHolder = max(limit, isPatient ? Self.lockLifetime : .zero)
+    var hasReportedWait = false
     while true {
       do throws(FileSystemError) {
         try makeLock(in: fileSystem)
@@ -35,7 +36,7 @@ extension Pmxcfs {
         switch error.errno {
         case .fileExists:
           let holder = holder(in: fileSystem)
-          guard waited < max(limit, isPatient ? Self.lockLifetime : .zero) else {
+          guard waited < limitForHolder else {
             throw .clusterLocked(lockDirectory, waited: waited, by: holder)
           }
           if let holder, isLeftBehind(holder, by: process, in: fileSystem) {
@@ -43,9 +44,9 @@ extension Pmxcfs {
           } else {
             // This asks pmxcfs to check if the lock has expired. A failure does not matter.
             try? fileSystem.resetTimes(of: lockDirectory)
-            if !isTold, waited >= .seconds(1) {
+            if !hasReportedWait, waited >= .seconds(1) {
               whenLocked(holder)
-              isTold = true
+              hasReportedWait = true
             }
           }
         case .resourceBusy where waited < limit: break
@@ -107,15 +108,17 @@ extension Pmxcfs {
 
   /// True if a program has the lock now.
   func hasLock(_ process: ProcessFacts, in fileSystem: any FileSystem) -> Bool {
-    holder(in: fileSystem).map { $0.id == process.id && $0.node == process.node } ?? false
+    guard let holder = holder(in: fileSystem) else { return false }
+    return holder.id == process.id && holder.node == process.node
   }
 
   /// The program that has the lock; nil if it is unknown or a program of Proxmox.
   private func holder(in fileSystem: any FileSystem) -> ProcessFacts? {
     guard let bytes = try? fileSystem.content(of: holderFile, limit: 1 << 16),
-      let text = KeyValueText(bytes), let time = try? lockTime(in: fileSystem),
-      text.text("taken") == String(time)
+      let text = KeyValueText(bytes), let time = try? lockTime(in: fileSystem)
     else { return nil }
+    // The file outlasts the lock, so it may be about an earlier holder.
+    guard text.text("taken") == String(time) else { return nil }
     return try? ProcessFacts(text)
   }
 

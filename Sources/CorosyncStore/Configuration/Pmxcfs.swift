@@ -1,46 +1,5 @@
 public import SystemPackage
 
-/// The kind of file system that a configuration file is on.
-public enum ConfigurationBackend: Sendable {
-  /// An ordinary directory of one machine, such as `/etc/corosync`.
-  case directory
-  /// The cluster file system of Proxmox VE.
-  case pmxcfs(Pmxcfs)
-
-  /// Finds the kind of file system that contains `path`.
-  ///
-  /// - Parameters:
-  ///   - path: The file, without symbolic links.
-  ///   - fileSystem: The file system with the mount table; without a table in `/proc` the path
-  ///     counts as one in an ordinary directory.
-  /// - Throws: ``StoreError/call(_:)`` if the mount table can't be read.
-  public init(holding path: FilePath, in fileSystem: any FileSystem) throws(StoreError) {
-    let table: FilePath = "/proc/self/mountinfo"
-    self = .directory
-    guard
-      let bytes = try calling(
-        tolerating(.noSuchFileOrDirectory, fileSystem.content(of: table, limit: 64 << 20)))
-    else { return }
-    guard let bytes else { throw .tooLarge(table, limit: 64 << 20) }
-    // Other FUSE file systems have a subtype, as in `fuse.sshfs`.
-    guard let mount = MountTable(bytes).mount(holding: path),
-      mount.type == "fuse" || mount.type == "fuse.pmxcfs"
-    else { return }
-    self = .pmxcfs(Pmxcfs(root: mount.point))
-  }
-
-  /// True if the file system itself copies new content to all nodes and makes them load it.
-  public var distributes: Bool { pmxcfs != nil }
-
-  /// The cluster file system; nil for an ordinary directory.
-  public var pmxcfs: Pmxcfs? { if case .pmxcfs(let pmxcfs) = self { pmxcfs } else { nil } }
-}
-
-extension ConfigurationStore {
-  /// True if Proxmox VE manages the file: the shared one, or a node's copy for the next start.
-  package var isOfProxmox: Bool { backend.distributes || sharedFile != nil }
-}
-
 /// The cluster file system of Proxmox VE, usually at `/etc/pve`.
 ///
 /// pmxcfs copies each change to every node, and makes the daemons load a new `corosync.conf`. The
@@ -102,25 +61,27 @@ public struct Pmxcfs: Sendable {
     case .notPermitted, .permissionDenied:
       // These errors come from missing quorum or missing permissions; `.members` shows which.
       let bytes = try? fileSystem.content(of: members, limit: Self.sizeLimit)
-      let isQuorate = bytes.flatMap { ProxmoxMembers($0)?.isQuorate }
-      return isQuorate == true ? nil : .notQuorate(members: members, isSeen: isQuorate != nil)
+      guard let bytes, let isQuorate = ProxmoxMembers(bytes)?.isQuorate else {
+        return .notQuorate(members: members, isSeen: false)
+      }
+      return isQuorate ? nil : .notQuorate(members: members, isSeen: true)
     default: return nil
     }
   }
 
   /// Returns the reason why a file must not be changed; nil if it can be.
   ///
-  /// On Proxmox VE a file can be the node's copy of one that all nodes share.
-  ///
-  /// A machine with Proxmox VE has the database of pmxcfs, even if nothing is mounted.
+  /// On Proxmox VE, the local copy must not be changed while the shared file exists, and neither of
+  /// them while pmxcfs is stopped.
   static func objection(
     to path: FilePath, in fileSystem: any FileSystem
   ) throws(StoreError) -> StoreError? {
     let usual = Pmxcfs()
     let shared = usual.sharedFile
-    guard path == usual.nodeCopy || path == shared,
-      (try? fileSystem.status(at: database)) != nil
-    else { return nil }
+    guard path == usual.nodeCopy || path == shared else { return nil }
+    // A machine with Proxmox VE has the database of pmxcfs, even if nothing is mounted.
+    let isProxmox = (try? fileSystem.status(at: database)) != nil
+    guard isProxmox else { return nil }
     let backend = try ConfigurationBackend(holding: shared, in: fileSystem)
     guard backend.distributes else { return .pveClusterStopped(path) }
     do {

@@ -47,8 +47,9 @@ package enum PmxcfsProbe {
     at path: FilePath, isWrite: Bool = false, within limit: Duration = limit
   ) -> Bool {
     guard let path = path.absolute(ifBelow: root) else { return false }
-    if isWrite, !hasWritten.exchange(true, ordering: .acquiringAndReleasing) {
-      verdicts.withLock { $0 = $0.filter(\.value.hangs) }
+    let isFirstWrite = isWrite && !hasWritten.exchange(true, ordering: .acquiringAndReleasing)
+    if isFirstWrite {
+      verdicts.withLock { verdicts in verdicts = verdicts.filter(\.value.hangs) }
     }
     let isAtTop = path == root || path.removingLastComponent() == root
     return hangs(in: isAtTop ? .top : .all, within: limit)
@@ -61,12 +62,9 @@ package enum PmxcfsProbe {
     let device = root.withPlatformString { mounted_device($0) }
     guard device != 0 else { return false }
     let earlier = verdicts.withLock { $0 }
-    let current = earlier.filter { $0.value.expiry > .now }
-    if let verdict = current[scope] { return verdict.hangs }
-    if current[.top]?.hangs == true { return true }
-    if current[.all]?.hangs == false { return false }
+    if let known = reusableVerdict(for: scope, among: earlier) { return known.hangs }
 
-    let files = ProbeFiles(device: device)
+    let files = PmxcfsProbeFiles(device: device)
     // A write waits for a new membership, and so has a longer limit that no other process shortens.
     let hasHungForOthers = usualLimit <= Self.limit && files.showRecentHang
     let wasHanging = hasHungForOthers || earlier.values.contains(where: \.hangs)
@@ -79,6 +77,16 @@ package enum PmxcfsProbe {
     if hangs, !wasHanging { files.noteHang() }
     if !hangs, scope == .all, wasHanging { files.forgetHang() }
     return hangs
+  }
+
+  /// Returns a verdict that has not expired and answers for a scope; nil if a child has to look.
+  private static func reusableVerdict(for scope: Scope, among all: [Scope: Verdict]) -> Verdict? {
+    let current = all.filter { $0.value.expiry > .now }
+    if let own = current[scope] { return own }
+    // The top is one of all directories: its hang is theirs, and their answer is also its own.
+    if let top = current[.top], top.hangs { return top }
+    if let everywhere = current[.all], !everywhere.hangs { return everywhere }
+    return nil
   }
 
   /// Starts a child that is killed soon after the limit; the reply arrives when it has ended.
@@ -99,43 +107,5 @@ package enum PmxcfsProbe {
       end.deliver(true)
     }
     return end
-  }
-}
-
-/// The files in `/run` that the probes of all processes share; only root can use them.
-private struct ProbeFiles {
-  /// The device of the mount, so that a new pmxcfs is not blamed for the hang of the old one.
-  let device: UInt64
-
-  /// The seconds for which a hang counts as recent.
-  private static let memory: Int64 = 30
-
-  private let files = LocalFileSystem()
-
-  private func path(_ name: String) -> FilePath {
-    FilePath("/run/corosync-edit-probe.\(device).\(name)")
-  }
-
-  /// Returns the file that lets one child at a time into a scope; nil if it can't be created.
-  ///
-  /// A child that can't be killed keeps the lock. Those of later commands wait for the lock, where
-  /// they can be killed, so they don't pile up.
-  func lock(for scope: String) -> FilePath? {
-    guard let file = try? files.open(path(scope), for: .locking) else { return nil }
-    files.close(file)
-    return file.path
-  }
-
-  func noteHang() {
-    // Without the note, the next process only waits longer.
-    if let file = try? files.open(path("hung"), for: .rewriting) { files.close(file) }
-  }
-
-  func forgetHang() { try? files.removeFile(path("hung")) }
-
-  var showRecentHang: Bool {
-    guard let note = try? files.status(at: path("hung")) else { return false }
-    let age = SystemClock().now().secondsSince1970 - note.modified.components.seconds
-    return (0...Self.memory).contains(age)
   }
 }

@@ -11,28 +11,41 @@ package struct Checksum: Hashable {
         Self.mix(bytes[block..<block + 64], &state)
       }
     }
-    // One bit marks the end. Zeros fill the last block up to the length in bits.
-    var end = Array(bytes[whole...]) + [0x80]
-    end += [UInt8](repeating: 0, count: (120 - end.count) % 64)
-    let bits = UInt64(bytes.count) * 8
-    end += (0..<8).map { UInt8(truncatingIfNeeded: bits >> (56 - 8 * $0)) }
+    let end = Self.padded(bytes[whole...], ofLength: bytes.count)
     end.withUnsafeBufferPointer { end in
       for block in stride(from: 0, to: end.count, by: 64) {
         Self.mix(end[block..<block + 64], &state)
       }
     }
-    text = String(unsafeUninitializedCapacity: 64) { text in
+    text = Self.digits(of: state)
+  }
+
+  private typealias State = InlineArray<8, UInt32>
+
+  /// Pads the bytes after the last whole block to one or two blocks (section 5.1.1).
+  private static func padded(_ rest: ArraySlice<UInt8>, ofLength length: Int) -> [UInt8] {
+    // One bit marks the end. Zeros fill the block up to byte 56, where the length in bits begins.
+    var end = Array(rest) + [0x80]
+    end += [UInt8](repeating: 0, count: (64 + 56 - end.count) % 64)
+    withUnsafeBytes(of: (UInt64(length) * 8).bigEndian) { end += $0 }
+    return end
+  }
+
+  private static func digits(of state: State) -> String {
+    String(unsafeUninitializedCapacity: 64) { text in
       for place in 0..<64 {
-        let digit = UInt8(state[place / 8] >> (28 - 4 * (place % 8)) & 15)
-        text[place] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
+        let word = state[place / 8]
+        let shift = 28 - 4 * (place % 8)
+        let digit = UInt8((word >> shift) & 0xF)
+        text[place] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
       }
       return 64
     }
   }
 
-  private typealias State = InlineArray<8, UInt32>
-
+  /// Adds a block of 64 bytes to the hash (section 6.2.2, which also names the variables).
   private static func mix(_ block: Slice<UnsafeBufferPointer<UInt8>>, _ state: inout State) {
+    // The exclusive or of two rotations of a word to the right.
     func turned(_ word: UInt32, _ first: UInt32, _ second: UInt32) -> UInt32 {
       (word >> first | word << (32 - first)) ^ (word >> second | word << (32 - second))
     }
@@ -58,10 +71,11 @@ package struct Checksum: Hashable {
     var g = state[6]
     var h = state[7]
     for index in 0..<64 {
-      let sixth = turned(e, 6, 11) ^ (e >> 25 | e << 7)
-      let second = turned(a, 2, 13) ^ (a >> 22 | a << 10)
-      let sum = h &+ sixth &+ (e & f ^ ~e & g) &+ constants[index] &+ words[index]
-      let majority = a & b ^ a & c ^ b & c
+      let sigma1 = turned(e, 6, 11) ^ (e >> 25 | e << 7)
+      let sigma0 = turned(a, 2, 13) ^ (a >> 22 | a << 10)
+      let choice = (e & f) ^ (~e & g)
+      let majority = (a & b) ^ (a & c) ^ (b & c)
+      let sum = h &+ sigma1 &+ choice &+ constants[index] &+ words[index]
       h = g
       g = f
       f = e
@@ -69,7 +83,7 @@ package struct Checksum: Hashable {
       d = c
       c = b
       b = a
-      a = sum &+ second &+ majority
+      a = sum &+ sigma0 &+ majority
     }
     let mixed: State = [a, b, c, d, e, f, g, h]
     for index in 0..<8 { state[index] &+= mixed[index] }

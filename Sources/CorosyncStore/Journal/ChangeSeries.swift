@@ -1,4 +1,3 @@
-import Synchronization
 public import SystemPackage
 
 /// Several changes of a file that belong together, on record until the last one is made.
@@ -75,7 +74,8 @@ extension ChangeSeries {
     text.append("user", String(plan.user).utf8)
     text.append("login", plan.login?.utf8)
     if !plan.needsOwnCopies { text.append("own-copies", "no".utf8) }
-    for (number, login) in plan.logins.map({ "\($0.key)=\($0.value)" }).sorted().enumerated() {
+    let logins = plan.logins.map { node, target in "\(node)=\(target)" }.sorted()
+    for (number, login) in logins.enumerated() {
       text.append("ssh-\(number + 1)", login.utf8)
     }
     process.append(to: &text)
@@ -99,9 +99,8 @@ extension ChangeSeries {
     do throws(EntryDamage) {
       guard let text = KeyValueText(bytes) else { throw .brokenLine }
       let version = try text.required("corosync-edit-series") { $0 }
-      guard version == String(contents == nil ? Self.formatVersion : 1) else {
-        throw .unknownFormat(version)
-      }
+      let expectedVersion = contents == nil ? Self.formatVersion : 1
+      guard version == String(expectedVersion) else { throw .unknownFormat(version) }
       id = try text.required("id") { EntryID($0) }
       guard path.lastComponent?.string == id.description else { throw .wrongID(id) }
       file = try text.requiredPath("file")
@@ -119,13 +118,12 @@ extension ChangeSeries.Plan {
     guard (1...ChangeSeries.limit).contains(count) else { throw .badValue(key: "changes") }
     var titles: [String] = []
     for number in 1...count { titles.append(try text.required("change-\(number)") { $0 }) }
-    var contents = files ?? []
-    if files != nil, contents.count != count + 1 { throw .missing(file: "\(contents.count).conf") }
-    for number in 0...count where files == nil {
-      guard let content = text.values["content-\(number)"],
-        Checksum(content).text == text.text("sha256-\(number)")
-      else { throw .badValue(key: "content-\(number)") }
-      contents.append(content)
+    let contents: [[UInt8]]
+    if let files {
+      guard files.count == count + 1 else { throw .missing(file: "\(files.count).conf") }
+      contents = files
+    } else {
+      contents = try Self.contents(in: text, ofChanges: count)
     }
     self.init(
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
@@ -136,203 +134,18 @@ extension ChangeSeries.Plan {
       logins[String(login[..<sign])] = String(login[sign...].dropFirst())
     }
   }
-}
 
-/// A series of changes that this program is working on.
-///
-/// Other programs can see that the series is held until ``release()`` is called, the last reference
-/// to the series is gone, or the process ends, even by a crash.
-public final class HeldSeries: Sendable {
-  /// The series as it was last recorded.
-  public let series: ChangeSeries
-
-  private let hold: Mutex<OpenFile?>
-  private let fileSystem: any FileSystem
-
-  /// Makes a held series that will close `hold`, the open file of the record.
-  init(_ series: ChangeSeries, hold: OpenFile, fileSystem: any FileSystem) {
-    self.series = series
-    self.hold = Mutex(hold)
-    self.fileSystem = fileSystem
-  }
-
-  deinit { release() }
-
-  /// Lets other programs take over the series; does nothing if this was done before.
-  public func release() {
-    guard let hold = hold.withLock({ $0.take() }) else { return }
-    fileSystem.close(hold)
-  }
-}
-
-extension Journal {
-  /// The most bytes in a record: enough for the contents of a long series.
-  private static let seriesLimit = 1 << 28
-
-  /// The folder with one file for each series.
-  ///
-  /// On pmxcfs all nodes see these files. Records are not directories there, because pmxcfs can't
-  /// rename a directory that is not empty.
-  private var seriesFolder: RecordFolder {
-    seriesFolder(at: pmxcfs?.sharedRecords ?? directory.series)
-  }
-
-  private func seriesFolder(at path: FilePath) -> RecordFolder {
-    RecordFolder(
-      path: path, fileSystem: pmxcfs?.retrying(fileSystem, clock: clock) ?? fileSystem,
-      clock: clock, holding: .reading)
-  }
-
-  /// The folder that contains a series.
-  ///
-  /// This can be the state directory even if nodes share their series, because earlier releases of
-  /// this program kept all series there.
-  private func seriesFolder(of id: EntryID) -> RecordFolder {
-    let own = seriesFolder(at: directory.series)
-    return pmxcfs == nil || own.isGone(id) ? seriesFolder : own
-  }
-
-  /// Records a series before its first change; everything is on disk when this returns.
-  ///
-  /// - Parameters:
-  ///   - plan: The planned changes.
-  ///   - file: The live file, without symbolic links.
-  ///   - lock: The write lock, which protects the numbers of records.
-  /// - Returns: The series, held by this program.
-  /// - Throws: ``StoreError/call(_:)``, with nothing recorded, or ``StoreError/lockReleased``.
-  public func begin(
-    _ plan: ChangeSeries.Plan, of file: FilePath, under lock: WriteLock
-  ) throws(StoreError) -> HeldSeries {
-    guard lock.isHeld else { throw .lockReleased }
-    let series = ChangeSeries(
-      id: try seriesFolder.nextID(), file: file, plan: plan, process: process)
-    let hold = try calling(seriesFolder.make(series.id, series.text))
-    return HeldSeries(series, hold: hold, fileSystem: fileSystem)
-  }
-
-  /// Records a series that another node has started; does nothing if it is on record.
-  ///
-  /// Removes earlier series of other nodes, because a cluster has only one at a time.
-  ///
-  /// - Parameters:
-  ///   - text: The text of the record on that node.
-  ///   - id: The name of the record on that node.
-  ///   - file: The live file of this node, without symbolic links.
-  ///   - lock: The write lock.
-  /// - Throws: ``StoreError``, with nothing recorded.
-  package func keep(
-    _ text: [UInt8], as id: EntryID, of file: FilePath, under lock: WriteLock
-  ) throws(StoreError) {
-    guard lock.isHeld else { throw .lockReleased }
-    let folder = seriesFolder
-    let ids = try folder.ids()
-    if ids.complete.contains(id) { return }
-    // After a power cut, a half-written copy of this very record may be in the way.
-    folder.removePartial(ids.partial)
-    let series = try ChangeSeries(text: text, at: folder.path(of: id))
-    for former in try openSeries(of: file) where former.process.node != process.node {
-      if let held = try hold(former) { try end(held, under: lock) }
+  /// Reads the content before the first change and after each one, and verifies their checksums.
+  private static func contents(
+    in text: KeyValueText, ofChanges count: Int
+  ) throws(EntryDamage) -> [[UInt8]] {
+    var contents: [[UInt8]] = []
+    for number in 0...count {
+      guard let content = text.values["content-\(number)"],
+        Checksum(content).text == text.text("sha256-\(number)")
+      else { throw .badValue(key: "content-\(number)") }
+      contents.append(content)
     }
-    let copy = ChangeSeries(id: id, file: file, plan: series.plan, process: series.process)
-    fileSystem.close(try calling(folder.make(id, copy.text)))
-  }
-
-  /// The unfinished series of a file, oldest first, without damaged ones.
-  public func openSeries(of file: FilePath) throws(StoreError) -> [ChangeSeries] {
-    try readSeries().open.filter { $0.file == file }
-  }
-
-  /// The series that can't be read, for all configuration files.
-  public func damagedSeries() throws(StoreError) -> [DamagedEntry] {
-    try readSeries().damaged
-  }
-
-  /// Moves a series that can't be read out of the way, so that it does not block later changes.
-  ///
-  /// The configuration file is valid and usable after each step of a series, so only the plan for
-  /// the remaining steps is lost. The damaged record is kept.
-  ///
-  /// - Returns: The path where it is kept; nil if a running process is working on it.
-  public func setAside(
-    _ series: DamagedEntry, under lock: WriteLock
-  ) throws(StoreError) -> FilePath? {
-    guard lock.isHeld else { throw .lockReleased }
-    return try seriesFolder(of: series.id).setAside(series.id)
-  }
-
-  private func readSeries() throws(StoreError) -> (open: [ChangeSeries], damaged: [DamagedEntry]) {
-    var open: [ChangeSeries] = []
-    var damaged: [DamagedEntry] = []
-    var ids = try seriesFolder.ids().complete
-    if pmxcfs != nil { ids += try seriesFolder(at: directory.series).ids().complete }
-    for id in ids.sorted() {
-      let folder = seriesFolder(of: id)
-      do {
-        open.append(try series(id, in: folder))
-      } catch {
-        guard case .entryDamaged(_, let damage) = error else { throw error }
-        // The series may have ended in the meantime.
-        if case .missing = damage, folder.isGone(id) { continue }
-        damaged.append(DamagedEntry(id: id, error: error))
-      }
-    }
-    return (open, damaged)
-  }
-
-  private func series(
-    _ id: EntryID, in folder: RecordFolder
-  ) throws(StoreError) -> ChangeSeries {
-    let path = folder.path(of: id)
-    do {
-      return try ChangeSeries(
-        text: try folder.content(of: id, limit: Self.seriesLimit), at: path)
-    } catch {
-      // A record of format 1 is a folder with a file for each content.
-      guard case .entryDamaged(_, .unreadable) = error,
-        let text = try? folder.content("series", of: id, limit: 1 << 20)
-      else { throw error }
-      var contents: [[UInt8]] = []
-      while contents.count <= ChangeSeries.limit,
-        let content = try? folder.content(
-          "\(contents.count).conf", of: id, limit: ConfigurationFile.sizeLimit)
-      {
-        contents.append(content)
-      }
-      return try ChangeSeries(text: text, at: path, contents: contents)
-    }
-  }
-
-  /// Takes over a series; returns nil if a running process is working on it, or has ended it.
-  public func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
-    let folder = seriesFolder(of: series.id)
-    do {
-      let hold = try folder.hold(series.id, waiting: .zero)
-      return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
-    } catch {
-      // On pmxcfs, any node may end a series that this one has just read.
-      guard folder.isGone(series.id) else { throw error }
-      return nil
-    }
-  }
-
-  /// True if a running process, including this one, is working on the series.
-  public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
-    let folder = seriesFolder(of: series.id)
-    do {
-      return try !folder.waitUntilReleased(series.id, within: .zero)
-    } catch {
-      guard folder.isGone(series.id) else { throw error }
-      return false
-    }
-  }
-
-  /// Removes the record of a series that has ended or will not be continued.
-  public func end(_ held: HeldSeries, under lock: WriteLock) throws(StoreError) {
-    guard lock.isHeld else { throw .lockReleased }
-    let folder = seriesFolder(of: held.series.id)
-    try calling(folder.remove(held.series.id))
-    // Otherwise a series that was undone would be unfinished again after a power failure.
-    try? folder.fileSystem.synchronizeDirectory(folder.path)
-    held.release()
+    return contents
   }
 }

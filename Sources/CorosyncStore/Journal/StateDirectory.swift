@@ -1,5 +1,4 @@
 import Glibc
-import Synchronization
 public import SystemPackage
 
 /// The directory with the lock and the journal.
@@ -78,7 +77,8 @@ public struct StateDirectory: Sendable {
       return try calling(makeMissingDirectories())
     }
     let isOwn = status.user == user || status.user == 0
-    guard status.kind == .directory, isOwn, status.permissions & 0o022 == 0 else {
+    let isWritableByOthers = status.permissions & 0o022 != 0
+    guard status.kind == .directory, isOwn, !isWritableByOthers else {
       throw .unsafeStateDirectory(path, status)
     }
   }
@@ -91,6 +91,7 @@ public struct StateDirectory: Sendable {
 
   /// Makes the directory and its missing parents, each on disk before the next.
   private func makeMissingDirectories() throws(FileSystemError) {
+    // Go up until a directory can be made, and then make those below it on the way down.
     var missing = [path]
     while let directory = missing.last, try !makeDirectory(directory) {
       missing.append(directory.removingLastComponent())
@@ -131,20 +132,13 @@ public struct StateDirectory: Sendable {
   ) throws(StoreError) -> OpenFile {
     try prepare()
     let start = clock.uptime()
-    var isTold = false
     let file = try calling(fileSystem.open(lock, for: .locking))
-    var isTaken: Bool?
-    defer { if isTaken == nil { fileSystem.close(file) } }
-    isTaken = try clock.poll(every: .milliseconds(20), within: limit) {
-      () throws(StoreError) -> Bool? in
-      if try calling(fileSystem.tryLock(file, shared: false)) { return true }
-      if !isTold, clock.uptime() - start >= .seconds(1) {
-        isTold = true
-        whenLocked(holder())
-      }
-      return nil
+    do {
+      try acquire(file, since: start, waiting: limit, clock: clock, whenLocked: whenLocked)
+    } catch {
+      fileSystem.close(file)
+      throw error
     }
-    guard isTaken != nil else { throw .locked(lock, waited: limit, by: holder()) }
     var text = KeyValueText()
     process.append(to: &text)
     // This is one write that ends with an empty line, so readers ignore what is left of a longer,
@@ -154,90 +148,30 @@ public struct StateDirectory: Sendable {
     return file
   }
 
+  /// Polls until the open lock file is locked; throws if the time is up.
+  private func acquire(
+    _ file: OpenFile, since start: Duration, waiting limit: Duration, clock: any StoreClock,
+    whenLocked: (ProcessFacts?) -> Void
+  ) throws(StoreError) {
+    var hasReportedWait = false
+    let isTaken = try clock.poll(every: .milliseconds(20), within: limit) {
+      () throws(StoreError) -> Bool? in
+      if try calling(fileSystem.tryLock(file, shared: false)) { return true }
+      if !hasReportedWait, clock.uptime() - start >= .seconds(1) {
+        hasReportedWait = true
+        whenLocked(holder())
+      }
+      return nil
+    }
+    guard isTaken != nil else { throw .locked(lock, waited: limit, by: holder()) }
+  }
+
+  /// Reads who holds the lock: the lines of the lock file up to the first empty one.
   private func holder() -> ProcessFacts? {
-    guard let bytes = try? fileSystem.content(of: lock, limit: 1 << 20) else { return nil }
-    let ends = zip(bytes, bytes.dropFirst()).enumerated()
-    guard let end = ends.first(where: { $0.element == (0x0A, 0x0A) })?.offset,
-      let text = KeyValueText(Array(bytes[...end]))
+    guard let bytes = try? fileSystem.content(of: lock, limit: 1 << 20),
+      let emptyLine = bytes.firstRange(of: "\n\n".utf8),
+      let text = KeyValueText(Array(bytes[...emptyLine.lowerBound]))
     else { return nil }
     return try? ProcessFacts(text)
-  }
-}
-
-/// An exclusive lock on a configuration file, for one write.
-///
-/// The lock ends with ``release()``, or when the last reference to it is gone. The kernel drops the
-/// lock of this machine when the process ends, even by a crash.
-public final class WriteLock: Sendable {
-  private struct FileAndClusterLock {
-    var file: OpenFile
-    var clusterLock: FilePath?
-  }
-
-  private let held: Mutex<FileAndClusterLock?>
-  private let fileSystem: any FileSystem
-
-  init(file: OpenFile, clusterLock: FilePath?, fileSystem: any FileSystem) {
-    self.held = Mutex(FileAndClusterLock(file: file, clusterLock: clusterLock))
-    self.fileSystem = fileSystem
-  }
-
-  deinit { release() }
-
-  /// True until the lock is released.
-  public var isHeld: Bool { held.withLock { $0 != nil } }
-
-  /// Releases the lock; does nothing if this was done before.
-  ///
-  /// - Returns: The reason why the lock of the whole cluster could not be removed; nil if it was
-  ///   removed. A lock that is left blocks other programs until it is 120 s old.
-  @discardableResult
-  public func release() -> StoreError? {
-    guard let held = held.withLock({ $0.take() }) else { return nil }
-    defer { fileSystem.close(held.file) }
-    guard let directory = held.clusterLock else { return nil }
-    do {
-      try fileSystem.removeDirectory(directory)
-      return nil
-    } catch {
-      return error.errno == .noSuchFileOrDirectory ? nil : .call(error)
-    }
-  }
-}
-
-/// The process that holds a lock or makes a change: its id, command and machine.
-public struct ProcessFacts: Hashable, Sendable {
-  /// The id of the process.
-  public var id: Int32
-
-  /// The command line, for messages.
-  public var command: String
-
-  /// The host name of its machine; nil if only one machine is concerned.
-  public var node: String?
-
-  /// Creates a value for a program.
-  public init(id: Int32, command: String, node: String? = nil) {
-    self.id = id
-    self.command = command
-    self.node = node
-  }
-
-  /// The program in words, for messages.
-  public var inWords: String {
-    "process \(id)\(node.map { " on \(quoted($0))" } ?? ""), \(quoted(command)),"
-  }
-
-  /// Adds the lines that describe the program to a record.
-  func append(to text: inout KeyValueText) {
-    text.append("pid", String(id).utf8)
-    text.append("program", command.utf8)
-    text.append("node", node?.utf8)
-  }
-
-  init(_ text: KeyValueText) throws(EntryDamage) {
-    self.init(
-      id: try text.required("pid") { Int32($0) },
-      command: try text.required("program") { $0 }, node: text.text("node"))
   }
 }

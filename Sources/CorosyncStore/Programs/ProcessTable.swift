@@ -51,8 +51,13 @@ package struct ProcessTable {
   /// The inodes of a process's open sockets; empty if they can't be read.
   package func sockets(of id: Int32) -> [UInt64] {
     // The link of a socket has the form `socket:[4711]`.
-    names(in: "\(directory)/\(id)/fd").compactMap { link("\(id)/fd/\($0)") }
-      .filter { $0.hasPrefix("socket:[") }.compactMap { UInt64($0.dropFirst(8).dropLast()) }
+    let prefix = "socket:["
+    return names(in: "\(directory)/\(id)/fd").compactMap { descriptor in
+      guard let target = link("\(id)/fd/\(descriptor)"), target.hasPrefix(prefix) else {
+        return nil
+      }
+      return UInt64(target.dropFirst(prefix.count).dropLast())
+    }
   }
 
   private func names(in folder: String) -> [String] {
