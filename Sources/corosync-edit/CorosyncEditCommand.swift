@@ -61,12 +61,7 @@ struct CorosyncEditCommand: ParsableCommand {
       if let command = command as? any CommandWithConsole {
         console = command.console
         // These notes are only for a terminal; they would clutter a log or a mail from cron.
-        if console.showsProgress {
-          LongWaitNotice.show { [console] names in
-            names.isEmpty ? ProgressLine.end() : console.progress(Console.waitText(for: names))
-          }
-          if (command as? any ReadOnlyCommand)?.isReadOnly == true { ProgressLine.showIfSilent() }
-        }
+        if console.showsProgress { showWaits(of: command, on: console) }
         console.complain(command.argumentWarnings)
       }
       do {
@@ -79,28 +74,45 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       return ExitStatus.done.rawValue
     } catch {
-      if let failure = CommandError(error) {
-        console.complain(failure)
-        if let error = error as? SafeEditError { console.complain(error.advice) }
-        return code(failure.status.rawValue, "\(failure)", for: arguments, console)
-      }
-      // For ArgumentParser the help and the version are errors too.
-      let code = exitCode(for: error)
-      if code.isSuccess {
-        let help = Help.arranged(fullMessage(for: error), for: arguments)
-        console.output(bytes: Array("\(help)\n".utf8))
-        return code.rawValue
-      }
-      // An exit code has no message, because its command has printed one.
-      let message = message(for: error)
-      guard code == .validationFailure else {
-        if !message.isEmpty { console.complain(error: message) }
-        return code.rawValue
-      }
-      let usage = UsageError(message, in: arguments)
-      console.complain(error: usage.message, hints: usage.hints)
-      return self.code(code.rawValue, message, for: arguments, console)
+      return report(error, for: arguments, on: console)
     }
+  }
+
+  /// Makes long waits of a command appear on the progress line.
+  private static func showWaits(of command: any CommandWithConsole, on console: Console) {
+    LongWaitNotice.show { names in
+      names.isEmpty ? ProgressLine.end() : console.progress(Console.waitText(for: names))
+    }
+    if let command = command as? any ReadOnlyCommand, command.isReadOnly {
+      ProgressLine.showIfSilent()
+    }
+  }
+
+  /// Prints an error of parsing or running a command, and returns the exit code.
+  private static func report(_ error: any Error, for arguments: [String], on console: Console)
+    -> Int32
+  {
+    if let failure = CommandError(error) {
+      console.complain(failure)
+      if let error = error as? SafeEditError { console.complain(error.advice) }
+      return self.code(failure.status.rawValue, "\(failure)", for: arguments, console)
+    }
+    // For ArgumentParser the help and the version are errors too.
+    let code = exitCode(for: error)
+    if code.isSuccess {
+      let help = Help.arranged(fullMessage(for: error), for: arguments)
+      console.output(bytes: Array("\(help)\n".utf8))
+      return code.rawValue
+    }
+    // An exit code has no message, because its command has printed one.
+    let message = message(for: error)
+    guard code == .validationFailure else {
+      if !message.isEmpty { console.complain(error: message) }
+      return code.rawValue
+    }
+    let usage = UsageError(message, in: arguments)
+    console.complain(error: usage.message, hints: usage.hints)
+    return self.code(code.rawValue, message, for: arguments, console)
   }
 
   /// The command that the arguments stand for; no error repeats a secret among them.

@@ -107,12 +107,10 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       console.note(
         "waiting for process \(entry.process.id) to finish change \(entry.id)")
     case .waitingForLock(let holder):
-      let end =
-        holder?.node == hostName() ? "" : "; if it has died, its lock expires within 2 minutes"
-      console.note(
-        "waiting for \(holder?.inWords ?? "another process in the cluster,") which holds the lock "
-          + "on the "
-          + "file\(end)")
+      let owner = holder?.inWords ?? "another process in the cluster,"
+      let isOnThisNode = holder?.node == hostName()
+      let expiry = isOnThisNode ? "" : "; if it has died, its lock expires within 2 minutes"
+      console.note("waiting for \(owner) which holds the lock on the file\(expiry)")
     case .nodeCopyKept(let version, let path):
       let content = version == 0 ? "file" : "file, config_version \(version),"
       console.complain("the replaced \(content) is saved as \(escaped(path))")
@@ -154,7 +152,10 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     progress.beginRollback()
   }
 
-  var showsWaits: Bool { console.showsProgress || (console.isVerbose && !console.isQuiet) }
+  var showsWaits: Bool {
+    let wantsDetails = console.isVerbose && !console.isQuiet
+    return console.showsProgress || wantsDetails
+  }
 
   func isWaiting(for state: AwaitedState) { progress.stage(state.description) }
 

@@ -8,7 +8,8 @@ struct ChangeRunner {
   let target: TargetFile
   let options: ChangeOptions
 
-  /// The way to the other nodes; whoever asks them through it saves the change its ssh logins.
+  /// The connections to the other nodes; a command that asks the nodes first can share these, so
+  /// that the change needs no second ssh login.
   let reach: NodeReach?
 
   /// The parts of the plan that only the command knows.
@@ -87,30 +88,48 @@ struct ChangeRunner {
     try refuseImpossibleOptions()
     var request = EditRequest(content)
     request.versionRole = versionRole
-    var methods: ChangeMethods = []
-    if inSteps || options.inSteps { methods.insert(.steps) }
-    if options.restart { methods.insert(.restart) }
+    let methods = allowedMethods(inSteps: inSteps)
 
-    let kept = source.map { ["the new content is in \($0)"] } ?? []
-    let signals = signals ?? StopSignals(target, finalLines: ["nothing was written"] + kept)
+    let signals = signals ?? stopSignals(forContentIn: source)
     let planner = planner(for: content, from: source)
-    let source = source ?? target.path
     let printer = ChangeOutcomePrinter(
       target: target, options: options, editor: editor, planner: planner,
       network: request.move?.addresses.network)
-    var reporter = ChangeReporter(
-      planner, on: target.screen, isConfirmed: options.yes || options.dryRun, signals: signals)
-    reporter.asksAtEachStep = options.oneStepAtATime
-    reporter.showsPlans = options.output == nil
-    reporter.showFileOutcome = printer.showBeforeRestart
+    let reporter = reporter(planner, printer, signals)
     let editor = previewingForOutput(target.editor(editOptions, observer: reporter))
-    let outcome = try explainingErrors(of: apply(request, methods, with: editor), source)
+    let outcome = try explainingErrors(
+      of: apply(request, methods, with: editor), source ?? target.path)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
     guard changesFile, let file = outcome.file else { return }
     console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: file))
     // A change that can still be rolled back may need its copy again.
     if options.confirmWithin == nil { UnfinishedEditCopy.removeApplied(in: target) }
+  }
+
+  private func allowedMethods(inSteps: Bool) -> ChangeMethods {
+    var methods: ChangeMethods = []
+    if inSteps || options.inSteps { methods.insert(.steps) }
+    if options.restart { methods.insert(.restart) }
+    return methods
+  }
+
+  /// Starts to handle signals; an early one tells the user where the new content still is.
+  private func stopSignals(forContentIn source: String?) -> StopSignals {
+    var finalLines = ["nothing was written"]
+    if let source { finalLines.append("the new content is in \(source)") }
+    return StopSignals(target, finalLines: finalLines)
+  }
+
+  private func reporter(
+    _ planner: EditPlanner, _ printer: ChangeOutcomePrinter, _ signals: StopSignals
+  ) -> ChangeReporter {
+    var reporter = ChangeReporter(
+      planner, on: target.screen, isConfirmed: options.yes || options.dryRun, signals: signals)
+    reporter.asksAtEachStep = options.oneStepAtATime
+    reporter.showsPlans = options.output == nil
+    reporter.showFileOutcome = printer.showBeforeRestart
+    return reporter
   }
 
   /// False for a dry run, and if the new content goes to another file.
@@ -136,8 +155,7 @@ struct ChangeRunner {
     do {
       return try editor.apply(request, allowing: methods)
     } catch {
-      guard offersMethods, console.isInteractive, !options.yes, case .refused(let edit) = error,
-        let method = edit.missingMethod
+      guard mayOfferMethods, case .refused(let edit) = error, let method = edit.missingMethod
       else { throw error }
       // The user is shown the steps or the restart, and is asked, before anything is written.
       console.note(
@@ -145,6 +163,9 @@ struct ChangeRunner {
       return try editor.apply(request, allowing: methods.union(method))
     }
   }
+
+  /// True if the user will see the plan and be asked, so that more than a reload can be offered.
+  private var mayOfferMethods: Bool { offersMethods && console.isInteractive && !options.yes }
 
   private func refuseImpossibleOptions() throws {
     if options.output == "-", console.format == .json {
@@ -231,7 +252,8 @@ struct ChangeRunner {
       ]
     default:
       let losesQuorum = edit.objections.hazards.contains { $0.id == .quorumLost }
-      return text.objections + (losesQuorum ? [adviceWithoutQuorum].compactMap(\.self) : [])
+      guard losesQuorum, let adviceWithoutQuorum else { return text.objections }
+      return text.objections + [adviceWithoutQuorum]
     }
   }
 

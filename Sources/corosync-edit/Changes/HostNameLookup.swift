@@ -5,7 +5,8 @@ import CorosyncSafeEdit
 enum HostNameLookup {
   /// The addresses of a host; empty for an unknown name, and if this program can't look names up.
   static func addresses(of host: String) -> [IPAddress] {
-    Resolver.canLookUp(host) ? Invocation.machine.resolver?.addresses(of: host) ?? [] : []
+    guard Resolver.canLookUp(host), let resolver = Invocation.machine.resolver else { return [] }
+    return resolver.addresses(of: host)
   }
 
   /// The address of a host name; any other text is returned unchanged.

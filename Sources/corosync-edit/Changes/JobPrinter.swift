@@ -74,7 +74,12 @@ struct JobPrinter {
   private static func steps(of outcome: JobOutcome) -> [String] {
     guard outcome.result == .uncertain || outcome.result == .closed else { return [] }
     return outcome.steps.enumerated().map { index, step in
-      let state = step.isDone.map { $0 ? "done" : "not done" } ?? "unknown"
+      let state =
+        switch step.isDone {
+        case true?: "done"
+        case false?: "not done"
+        case nil: "unknown"
+        }
       return "step \(index + 1) of \(outcome.steps.count): \(step.title) (\(state))"
     }
   }

@@ -80,7 +80,8 @@ struct OutcomeText {
     if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }
     // The other commands need this node's corosync.
     let hasLostDaemon = outcome.edit.state != nil && outcome.state == nil
-    return switch hasLostDaemon ? .doctor : account?.nextStep {
+    let step = hasLostDaemon ? .doctor : account?.nextStep
+    return switch step {
     case .doctor: ["to find the cause: \(here: "corosync-edit doctor")"]
     case .recover, .continueMove: ["to try again: \(here: "corosync-edit recover")"]
     case .verify: ["to check the result: \(here: "corosync-edit verify")"]
@@ -91,9 +92,9 @@ struct OutcomeText {
   /// The command that examines the nodes that are offline or cut off; nil if the change lost none.
   private var doctorForLostNodes: ShellCommand? {
     guard let state = outcome.state else { return nil }
-    let hasLostLinks = state.deadLinkCount > outcome.edit.state?.deadLinkCount ?? 0
-    return outcome.hasLostMembers || hasLostLinks
-      ? outcome.edit.live.doctorCommand(for: state) : nil
+    let deadLinksBefore = outcome.edit.state?.deadLinkCount ?? 0
+    guard outcome.hasLostMembers || state.deadLinkCount > deadLinksBefore else { return nil }
+    return outcome.edit.live.doctorCommand(for: state)
   }
 
   var pendingRestart: PendingRestartText {
@@ -147,15 +148,8 @@ struct OutcomeText {
   ///
   /// Without `evenIfHealthy`, nothing is listed if all nodes run the change.
   func memberLines(evenIfHealthy: Bool) -> [String] {
-    guard let state = outcome.state else { return [] }
-    switch outcome.result {
-    case .unchanged, .dryRun, .written: return []
-    // The summary names the nodes.
-    case .verified where !outcome.nodes.isEmpty, .unconfirmed: return []
-    case .verified where !evenIfHealthy && outcome.edit.candidate.nodes(awayFrom: state).isEmpty:
+    guard let state = outcome.state, listsMembers(of: state, evenIfHealthy: evenIfHealthy) else {
       return []
-    case .verified: break
-    case .rolledBack, .uncertain: if isRestoredEverywhere, !evenIfHealthy { return [] }
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
@@ -165,6 +159,16 @@ struct OutcomeText {
       let label = name ?? "nodeid \(member.id)"
       let membership = member.isJoined ? "online" : "offline"
       return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
+    }
+  }
+
+  private func listsMembers(of state: ClusterState, evenIfHealthy: Bool) -> Bool {
+    switch outcome.result {
+    case .unchanged, .dryRun, .written: false
+    // The summary names the nodes.
+    case .verified where !outcome.nodes.isEmpty, .unconfirmed: false
+    case .verified: evenIfHealthy || !outcome.edit.candidate.nodes(awayFrom: state).isEmpty
+    case .rolledBack, .uncertain: evenIfHealthy || !isRestoredEverywhere
     }
   }
 

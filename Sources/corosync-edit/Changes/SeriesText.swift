@@ -13,7 +13,7 @@ struct SeriesText {
   }
 
   static func numbered(_ titles: [String]) -> [String] {
-    titles.enumerated().map { "  \($0 + 1). \($1)" }
+    titles.enumerated().map { index, title in "  \(index + 1). \(title)" }
   }
 
   let outcome: SeriesOutcome
@@ -46,20 +46,26 @@ struct SeriesText {
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
-    case .failed(let step) where step.result.exitStatus == .rolledBack && outcome.position == 0:
-      "rolled back: \(restoredQuorum)\(Self.unchanged(in: outcome.series.contents))\(extent)"
-    case .failed where outcome.wasInterrupted: "stopped: \(restoredQuorum)\(positionText)\(extent)"
-    case .failed(let step) where step.result.exitStatus == .rolledBack:
-      "the step was rolled back: \(restoredQuorum)\(positionText)\(extent)"
-    case .failed(let step) where step.quorumChange == .lostAfterwards:
-      "quorum is lost: \(stepsText), config_version \(versionText(outcome.version))"
-    case .failed:
-      "the outcome is uncertain: \(restoredQuorum)\(outcome.position) of \(count) steps verified; "
-        + "\(path) has config_version \(versionText(outcome.version))"
+    case .failed(let step): summary(afterFailureOf: step)
     case .overtaken:
       "someone else changed \(path) meanwhile; their content, config_version "
         + "\(versionText(outcome.version)), is kept, and the remaining steps are cancelled"
     }
+  }
+
+  private func summary(afterFailureOf step: EditOutcome) -> String {
+    let isRolledBack = step.result.exitStatus == .rolledBack
+    if isRolledBack, outcome.position == 0 {
+      return "rolled back: \(restoredQuorum)\(Self.unchanged(in: outcome.series.contents))\(extent)"
+    }
+    if outcome.wasInterrupted { return "stopped: \(restoredQuorum)\(positionText)\(extent)" }
+    if isRolledBack { return "the step was rolled back: \(restoredQuorum)\(positionText)\(extent)" }
+    let version = versionText(outcome.version)
+    if step.quorumChange == .lostAfterwards {
+      return "quorum is lost: \(stepsText), config_version \(version)"
+    }
+    return "the outcome is uncertain: \(restoredQuorum)\(outcome.position) of \(count) steps "
+      + "verified; \(path) has config_version \(version)"
   }
 
   /// The reasons for a failure, except those that were printed when a rollback began.
@@ -165,10 +171,10 @@ struct SeriesText {
 
   /// Returns the line about the cluster after a series that has stopped halfway.
   func clusterLines(isQuorate: Bool?) -> [String] {
-    // The summary has said already that quorum is back.
-    let isKnown = isQuorate == true && !restoredQuorum.isEmpty
+    let summarySaysQuorumIsBack = !restoredQuorum.isEmpty
+    let wouldRepeatSummary = summarySaysQuorumIsBack && (isQuorate ?? false)
     return Self.clusterLines(
-      isQuorate: isKnown ? nil : isQuorate,
+      isQuorate: wouldRepeatSummary ? nil : isQuorate,
       temporaryLinks: outcome.series.temporaryLinks(at: outcome.position))
   }
 
@@ -193,14 +199,10 @@ struct SeriesText {
   }
 
   var advice: [String] {
-    // Steps can go on or back only if the last one has ended, and has lost no member.
-    if case .failed(let step) = outcome.ending,
-      outcome.wasDiscarded || step.failureAccount != nil || step.hasLostMembers
-    {
-      let isOpen = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
-      let rest = Self.advice(
-        overriding: forced, continuing: "afterwards, to make the remaining steps")
-      return OutcomeText(outcome: step, path: path).nextStep + (isOpen ? rest.prefix(1) : [])
+    if case .failed(let step) = outcome.ending {
+      // Steps can go on or back only if the last one has ended, and has lost no member.
+      let needsAttentionFirst = step.failureAccount != nil || step.hasLostMembers
+      if outcome.wasDiscarded || needsAttentionFirst { return advice(startingWith: step) }
     }
     if outcome.wasDiscarded { return [] }
     return switch outcome.ending {
@@ -213,6 +215,16 @@ struct SeriesText {
       Self.advice(overriding: forced, continuing: "to continue when all links are connected")
     case .paused, .failed: Self.advice(overriding: forced)
     }
+  }
+
+  /// Returns the advice about a failed step, and then how to continue if steps are left.
+  private func advice(startingWith step: EditOutcome) -> [String] {
+    let first = OutcomeText(outcome: step, path: path).nextStep
+    let hasStepsLeft = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
+    guard hasStepsLeft else { return first }
+    let ways = Self.advice(
+      overriding: forced, continuing: "afterwards, to make the remaining steps")
+    return first + ways.prefix(1)
   }
 
   static let advice = advice(overriding: [])

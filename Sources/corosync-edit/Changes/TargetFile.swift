@@ -48,20 +48,7 @@ final class TargetFile: Sendable {
       live = try Invocation.machine.live(
         path: files.file, state: state, command: CurrentUser.command)
     } catch {
-      if case .call(let failure)? = error as any Error as? StoreError, failure.isOfDeadFileSystem {
-        let advice = change == nil ? nil : SafeEditor.adviceWhilePmxcfsHangs()
-        throw CommandError(.files, failure.description, hints: [advice].compactMap(\.self))
-      }
-      guard files.file == nil else { throw error }
-      if let separation = FinishedSeparation.here(state: state) {
-        throw CommandError(.files, separation.message)
-      }
-      guard case .call(let failure)? = error as any Error as? StoreError,
-        failure.errno == .noSuchFileOrDirectory
-      else { throw error }
-      let repair = ShellCommandPrefix.here.line("corosync-edit doctor --fix --from NODE")
-      throw CommandError(
-        .files, failure.description, hints: ["if this machine belongs to a cluster: \(repair)"])
+      throw Self.explained(error, of: files, state: state, isForChange: change != nil)
     }
     release = files.target.corosync ?? live.release()
     if let change, let file = files.file, !live.isLiveFile {
@@ -71,6 +58,28 @@ final class TargetFile: Sendable {
       if change?.profile != nil { console.complain("warning: --for is ignored for the live file") }
     }
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
+  }
+
+  /// Returns the error to show if the file can't be opened, with advice for the known causes.
+  private static func explained(
+    _ error: any Error, of files: TargetFileOptions, state: FilePath?, isForChange: Bool
+  ) -> any Error {
+    var failedCall: FileSystemError?
+    if case StoreError.call(let failure) = error { failedCall = failure }
+
+    if let failedCall, failedCall.isOfDeadFileSystem {
+      let advice = isForChange ? SafeEditor.adviceWhilePmxcfsHangs() : nil
+      return CommandError(.files, failedCall.description, hints: [advice].compactMap(\.self))
+    }
+    let isDefaultFile = files.file == nil
+    guard isDefaultFile else { return error }
+    if let separation = FinishedSeparation.here(state: state) {
+      return CommandError(.files, separation.message)
+    }
+    guard let failedCall, failedCall.errno == .noSuchFileOrDirectory else { return error }
+    let repair = ShellCommandPrefix.here.line("corosync-edit doctor --fix --from NODE")
+    return CommandError(
+      .files, failedCall.description, hints: ["if this machine belongs to a cluster: \(repair)"])
   }
 
   func configuration() throws -> Configuration {

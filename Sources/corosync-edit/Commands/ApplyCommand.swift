@@ -111,22 +111,30 @@ struct ApplyCommand: ChangingCommand {
         .refused, "--merge needs the file that the candidate is based on",
         hints: ["add --base FILE"])
     }
-    let sides = mine.map { ($0, MergeChanges.Side.mine) } + theirs.map { ($0, .theirs) }
+    var choices: [ConfigurationPath: MergeChanges.Side] = [:]
+    for path in mine { choices[path] = .mine }
+    for path in theirs { choices[path] = .theirs }
     return MergeChanges(
       from: Document(base, release: target.release),
-      to: Document(bytes, release: target.release),
-      choices: Dictionary(sides, uniquingKeysWith: { $1 }))
+      to: Document(bytes, release: target.release), choices: choices)
   }
 
+  /// Returns the content that the candidate is based on; nil if it is not known.
   private func baseBytes(_ target: TargetFile) throws -> [UInt8]? {
-    guard let base else {
-      let path = "\(candidate).base"
-      if candidate == "-" { return nil }
-      let file = try tolerating(.noSuchFileOrDirectory, try target.disk.resolve(FilePath(path)))
-      return file == nil ? nil : try InputReader.read(path)
+    guard let base else { return try baseBesideCandidate(target) }
+    // A file wins over a change whose id is its name.
+    if let id = EntryID(base), access(base, F_OK) != 0 {
+      return try target.store.journal.oldBytes(of: id)
     }
-    guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
-    return try target.store.journal.oldBytes(of: id)
+    return try InputReader.read(base)
+  }
+
+  /// Reads the file `CANDIDATE.base`, which `edit` leaves beside a copy; nil if there is none.
+  private func baseBesideCandidate(_ target: TargetFile) throws -> [UInt8]? {
+    if candidate == "-" { return nil }
+    let path = "\(candidate).base"
+    let file = try tolerating(.noSuchFileOrDirectory, try target.disk.resolve(FilePath(path)))
+    return file == nil ? nil : try InputReader.read(path)
   }
 
   /// Advice for a candidate that was made from other content than the file has now.

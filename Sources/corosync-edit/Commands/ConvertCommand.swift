@@ -62,17 +62,12 @@ struct ConvertCommand: CommandWithOutputOptions {
     let old = DocumentIndex(document)
     let runsKnet = try ClusterStateReader.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
-    let conversion: Conversion
-    let new: Document
-    do throws(EditError) {
-      conversion = try operation.conversion(of: old)
-      new = try converted(old, operation, conversion)
-    } catch {
-      try refuse(error, old.document, InputReader.name(of: path))
-      throw ExitStatus.refused.code
-    }
+    let (conversion, new) = try convert(old, by: operation, path: path)
+
+    let hasChanges = !conversion.changes.isEmpty
     let isForKnet = Configuration(old.document).totem.transportName?.value == "knet"
-    if !isForKnet, !runsKnet, !conversion.changes.isEmpty { try refuseReload(target) }
+    let changesTransport = hasChanges && !isForKnet && !runsKnet
+    if changesTransport { try refuseReload(target) }
     let report = ConversionReport(
       conversion: conversion, new: new, file: path, wasForKnet: isForKnet,
       isDryRun: change.dryRun)
@@ -85,7 +80,21 @@ struct ConvertCommand: CommandWithOutputOptions {
       Configuration(new), options: RuleOptions(profile: document.profile))
     try refuseErrors(findings, new, InputReader.name(of: path))
     try write(new, report)
-    if !conversion.changes.isEmpty, console.format == .text { tell(findings, new) }
+    if hasChanges, console.format == .text { showWarnings(among: findings, new) }
+  }
+
+  /// Returns the changes and the new file; if there is none, shows why and throws the exit code.
+  private func convert(
+    _ old: DocumentIndex, by operation: ConvertToKnet, path: String
+  ) throws -> (conversion: Conversion, new: Document) {
+    do throws(EditError) {
+      let conversion = try operation.conversion(of: old)
+      if conversion.edits.isEmpty { return (conversion, old.document) }
+      return (conversion, try operation.applyRaisingVersion(to: old.document))
+    } catch {
+      try refuse(error, old.document, InputReader.name(of: path))
+      throw ExitStatus.refused.code
+    }
   }
 
   /// The tool or platform that the result is for; without a target, the result is a new file.
@@ -94,11 +103,13 @@ struct ConvertCommand: CommandWithOutputOptions {
     return change.profile(of: input.files.file, console)
   }
 
-  /// Shows the warnings about the new file.
-  private func tell(_ findings: [Diagnostic], _ new: Document) {
-    let path = change.dryRun ? nil : change.output
-    let text = FindingText(
-      path: path.flatMap { $0 == "-" ? nil : $0 } ?? "<converted>", document: new)
+  /// The file that gets the result; nil for the standard output, and in a dry run.
+  private var outputFile: String? {
+    change.dryRun || change.output == "-" ? nil : change.output
+  }
+
+  private func showWarnings(among findings: [Diagnostic], _ new: Document) {
+    let text = FindingText(path: outputFile ?? "<converted>", document: new)
     console.note(findings.filter { $0.severity == .warning }.flatMap(text.lines))
   }
 
@@ -117,9 +128,8 @@ struct ConvertCommand: CommandWithOutputOptions {
   }
 
   private func refuseReload(_ target: TargetFile?) throws {
-    guard target?.cluster != nil, !change.noReload, !change.dryRun, !change.restart else {
-      return
-    }
+    let wouldReload = !change.noReload && !change.dryRun && !change.restart
+    guard target?.cluster != nil, wouldReload else { return }
     throw CommandError(
       .refused,
       "a reload can't change the transport of the running corosync",
@@ -128,14 +138,6 @@ struct ConvertCommand: CommandWithOutputOptions {
         "to write only this node's file, add --no-reload",
         "to write a copy, use --output in place of --in-place",
       ])
-  }
-
-  /// The file with its edits and a higher `config_version`; unchanged if there are no edits.
-  private func converted(
-    _ old: DocumentIndex, _ operation: ConvertToKnet, _ conversion: Conversion
-  ) throws(EditError) -> Document {
-    if conversion.edits.isEmpty { return old.document }
-    return try operation.applyRaisingVersion(to: old.document)
   }
 
   /// Shows why the file can't be converted, with one line for each thing that is missing.
@@ -162,91 +164,14 @@ struct ConvertCommand: CommandWithOutputOptions {
   }
 
   private func write(_ new: Document, _ report: ConversionReport) throws {
-    if let path = change.output, path != "-", !change.dryRun {
-      try NewFileWriter.write(new.bytes, to: path, console)
-    }
+    if let outputFile { try NewFileWriter.write(new.bytes, to: outputFile, console) }
     if console.format == .json { return try console.output(json: report.json) }
-    let isPrinted = (change.output ?? "-") == "-" && !change.dryRun
-    if isPrinted { console.output(bytes: new.bytes) }
-    for line in report.lines { isPrinted ? console.note(line) : console.output(line) }
-  }
-}
-
-/// The changes of a conversion and the next steps, as text and as JSON.
-private struct ConversionReport {
-  let conversion: Conversion
-  let new: Document
-  let file: String
-
-  /// True if the cluster already runs with knet, so that it need not stop for the transport.
-  let wasForKnet: Bool
-
-  /// True if the new file is only shown and not written; its secrets are then hidden.
-  let isDryRun: Bool
-
-  var json: JSONObject {
-    let changes = conversion.changes.map { change -> JSONObject in
-      ["line": change.line, "change": change.change, "reason": change.reason]
+    let printsContent = outputFile == nil && !change.dryRun
+    if printsContent {
+      console.output(bytes: new.bytes)
+      for line in report.lines { console.note(line) }
+    } else {
+      for line in report.lines { console.output(line) }
     }
-    let content = isDryRun ? Secrets(in: new).hidden(inAll: new.bytes) : new.bytes
-    return [
-      "file": file, "changes": changes, "needsKey": conversion.needsKey,
-      "reason": conversion.reasonForNone, "steps": steps,
-      "content": String(decoding: content, as: UTF8.self),
-    ]
-  }
-
-  /// The next steps in their order; empty if nothing changed.
-  private var steps: [String] {
-    if conversion.changes.isEmpty { return [] }
-    return wasForKnet ? Self.stepsWithKnet : stepsWithStop
-  }
-
-  private static let stepsWithKnet = [
-    "see its effect on the running cluster: corosync-edit diff OLD NEW",
-    "put it in place: corosync-edit apply NEW",
-  ]
-
-  private var stepsWithStop: [String] {
-    let configuration = Configuration(new)
-    let ports = configuration.links.map { String(configuration.port(of: $0)) }
-    let key = configuration.totem.crypto.keyFile?.value ?? Configuration.usualKeyPath
-    let noun = ports.count == 1 ? "port" : "ports"
-    var preparations = [
-      "install corosync 3 on every node, and open UDP \(noun) "
-        + "\(ports.joined(separator: ", ")) between all nodes"
-    ]
-    if conversion.needsKey, configuration.totem.crypto.key == nil {
-      preparations.append(
-        "install the same key, of 128 bytes or more, as \(redacted(key)) on every node "
-          + "(corosync-keygen generates one)")
-    }
-    return preparations + [
-      "stop the resources and Pacemaker, and any other corosync clients, on all nodes",
-      "stop corosync on all nodes: nodes with the old transport and the new one don't see each other",
-      "put the new file in place on every node, and check it with \"corosync -t\"",
-      "start corosync on all nodes, and check \"corosync-edit status\" and \"verify\"",
-      "start Pacemaker and the other corosync clients again",
-    ]
-  }
-
-  var changeLines: [String] {
-    if conversion.changes.isEmpty {
-      return ["\(file): nothing to convert" + (conversion.reasonForNone.map { ": \($0)" } ?? "")]
-    }
-    return conversion.changes.map {
-      ($0.line.map { "line \($0): " } ?? "") + "\($0.change) (\($0.reason))"
-    }
-  }
-
-  var lines: [String] {
-    if conversion.changes.isEmpty { return changeLines }
-    let head =
-      if wasForKnet {
-        "the file already used knet, so the cluster need not be stopped; next steps:"
-      } else {
-        "the cluster has to be stopped for this, in this order:"
-      }
-    return changeLines + [head] + SeriesText.numbered(steps)
   }
 }

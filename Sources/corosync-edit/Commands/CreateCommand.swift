@@ -119,7 +119,10 @@ struct CreateCommand: CommandWithConsole {
       return value
     } catch {
       // An unfinished job may still make a cluster that needs them.
-      for path in made where error as? ExitCode != ExitStatus.uncertain.code { unlink(path) }
+      let isJobUnfinished = (error as? ExitCode) == ExitStatus.uncertain.code
+      if !isJobUnfinished {
+        for path in made { unlink(path) }
+      }
       throw error
     }
   }

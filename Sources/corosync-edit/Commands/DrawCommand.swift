@@ -66,14 +66,20 @@ struct DrawCommand: ReadOnlyCommand {
     try loaded.report(to: console)
   }
 
+  /// Returns the text picture; only on a terminal is it shortened to fit.
+  private func lines(of drawing: Drawing) -> [String] {
+    let style: TextStyle = ascii ? .ascii : .boxes
+    guard output == nil, let columns = console.columns else {
+      return drawing.lines(width: width ?? 80, style: style)
+    }
+    return console.fitted { limit in
+      drawing.lines(width: width ?? columns, style: style, limit: limit)
+    }
+  }
+
   private func content(_ drawing: Drawing) throws -> [UInt8] {
     switch format {
-    case .text:
-      let columns = output == nil ? console.columns : nil
-      let lines = { (limit: Int?) in
-        drawing.lines(width: width ?? columns ?? 80, style: ascii ? .ascii : .boxes, limit: limit)
-      }
-      return (columns == nil ? lines(nil) : console.fitted(lines)).flatMap { Array("\($0)\n".utf8) }
+    case .text: return lines(of: drawing).flatMap { Array("\($0)\n".utf8) }
     case .svg: return Array(drawing.svg.utf8)
     case .json: return try JSONWriter.bytes(of: drawing.json)
     }

@@ -67,17 +67,7 @@ struct FmtCommand: CommandWithConsole {
     let snapshot = try file?.read()
     let old =
       try snapshot.map { try InputReader.withinLimit($0.bytes, of: path) } ?? InputReader.read(path)
-    let document = Document(old, release: release)
-    let new: [UInt8]
-    do {
-      if TemplateCheck.extensions.contains(FilePath(path).extension ?? "") {
-        throw EditError.refused("this is a template", instead: "change it by hand")
-      }
-      if let objection = document.objection(to: .rewrite) { throw objection }
-      new = try FormatDocument(layout).apply(to: document).bytes
-    } catch {
-      console.complain(FindingText(path: name, document: document).syntaxErrors)
-      console.complain("error: \(escaped(name)): \(error)")
+    guard let new = formatted(Document(old, release: release), at: path, as: layout) else {
       return .refused
     }
     if !check, !diff, path == "-" {
@@ -99,6 +89,22 @@ struct FmtCommand: CommandWithConsole {
     console.complain(try file.replace(with: new, over: snapshot).map { "warning: \($0)" })
     console.note("formatted \(escaped(path))")
     return .done
+  }
+
+  /// Returns the new content; nil, after showing the reason, if the file can't be formatted.
+  private func formatted(_ document: Document, at path: String, as layout: Layout) -> [UInt8]? {
+    do {
+      if TemplateCheck.extensions.contains(FilePath(path).extension ?? "") {
+        throw EditError.refused("this is a template", instead: "change it by hand")
+      }
+      if let objection = document.objection(to: .rewrite) { throw objection }
+      return try FormatDocument(layout).apply(to: document).bytes
+    } catch {
+      let name = InputReader.name(of: path)
+      console.complain(FindingText(path: name, document: document).syntaxErrors)
+      console.complain("error: \(escaped(name)): \(error)")
+      return nil
+    }
   }
 
   /// The reason why the file may not be written directly; nil if it may.

@@ -37,7 +37,8 @@ struct HistoryText {
     guard let width, line.count > width, width > 3 else { return line }
     // Half an address or number would look like a whole one.
     let start = line.prefix(width - 3)
-    return (start.lastIndex(of: " ").map { start[...$0] } ?? start) + "..."
+    guard let lastSpace = start.lastIndex(of: " ") else { return "\(start)..." }
+    return "\(start[...lastSpace])..."
   }
 
   /// The command without the name of this program, and without options that don't affect the change.
@@ -95,8 +96,8 @@ extension ChangesOfOneCommand {
   fileprivate var versions: String {
     let end = entries.last ?? first
     let rollback = end.stage == .rolledBack ? end.change.wayBackVersion : nil
-    return [first.change.oldVersion, rollback ?? end.change.newVersion]
-      .map { versionText($0.flatMap { UInt64($0) }) }.joined(separator: " -> ")
+    func text(_ version: String?) -> String { versionText(version.flatMap { UInt64($0) }) }
+    return "\(text(first.change.oldVersion)) -> \(text(rollback ?? end.change.newVersion))"
   }
 
   fileprivate var stageName: String { stage?.rawValue ?? "partial" }

@@ -51,15 +51,16 @@ struct ReloadCommand: CommandWithOutputOptions {
       "members": members ?? [],
     ]
     try target.screen.printIfJSON(json, warnings: outcome.warnings)
-    if reasons.isEmpty, console.format == .text {
+    guard reasons.isEmpty else {
+      console.complain(reasons.map { "error: \($0)" })
+      console.complain("to find the cause: \(here: "corosync-edit doctor")")
+      throw ExitStatus.uncertain.code
+    }
+    if console.format == .text {
       let members = counted(outcome.state?.joined.count ?? 0, "member runs", "members run")
       console.output("\(pending.state): \(members) config_version \(version ?? 0)")
       console.note(pending.advice)
     }
-    if reasons.isEmpty { return }
-    console.complain(reasons.map { "error: \($0)" })
-    console.complain("to find the cause: \(here: "corosync-edit doctor")")
-    throw ExitStatus.uncertain.code
   }
 
   private func showPreview(_ edit: PreparedEdit, _ target: TargetFile) throws {
@@ -89,27 +90,33 @@ struct ReloadCommand: CommandWithOutputOptions {
       }
       if let value = try work(editor) { return value }
     } catch {
-      switch error {
-      case .refused(let edit):
-        try console.printIfJSON(JSONObject("refused", edit))
-        console.complain(objections(to: edit, editor, target))
-        throw CommandError(.refused, "nothing was loaded")
-      case .differentFiles:
-        let edits = unloadedEdits(editor)
-        console.complain(
-          edits.isEmpty ? error.details : edits.flatMap(\.errorLines))
-        throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
-      case .edit where target.store.backend.distributes:
-        // On Proxmox VE, an edit of a local copy is refused before any file is checked.
-        let edits = unloadedEdits(editor).flatMap(\.causeLines)
-        console.complain(error.details + edits)
-        throw error
-      default:
-        console.complain(error.details)
-        throw error
-      }
+      try refuse(for: error, editor, target)
     }
     throw CommandError(.daemon, "nothing to reload: \(target.reasonForNoCluster ?? "no cluster")")
+  }
+
+  /// Prints why nothing was loaded, and ends the command.
+  private func refuse(for error: SafeEditError, _ editor: SafeEditor, _ target: TargetFile) throws
+    -> Never
+  {
+    switch error {
+    case .refused(let edit):
+      try console.printIfJSON(JSONObject("refused", edit))
+      console.complain(objections(to: edit, editor, target))
+      throw CommandError(.refused, "nothing was loaded")
+    case .differentFiles:
+      let edits = unloadedEdits(editor)
+      console.complain(edits.isEmpty ? error.details : edits.flatMap(\.errorLines))
+      throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
+    case .edit where target.store.backend.distributes:
+      // On Proxmox VE, an edit of a local copy is refused before any file is checked.
+      let edits = unloadedEdits(editor).flatMap(\.causeLines)
+      console.complain(error.details + edits)
+      throw error
+    default:
+      console.complain(error.details)
+      throw error
+    }
   }
 
   /// Returns the lines for a refused reload, with the command that can bring the file into effect.

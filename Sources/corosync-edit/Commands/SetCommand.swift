@@ -54,9 +54,12 @@ struct SetCommand: ChangingCommand {
   /// Returns a corrected command if the typed one would write a key that no program reads.
   private func correctedCommand(for operations: [SetKey], _ target: TargetFile) -> ShellCommand? {
     if operations.allSatisfy({ Self.namesKey($0.path.description) }) { return nil }
-    guard let live = try? target.configuration(),
-      let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
-    else { return nil }
+    guard let live = try? target.configuration() else { return nil }
+    var document = live.document
+    for operation in operations {
+      guard let changed = try? operation.apply(to: document) else { return nil }
+      document = changed
+    }
     let unread = MisnamedKey.added(to: Configuration(document), since: live)
     var words = Invocation.current.arguments
     for key in unread {
@@ -78,24 +81,7 @@ struct SetCommand: ChangingCommand {
 
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
-      try StrayFileArgumentCheck.refuseConfiguration(among: arguments)
-      guard arguments.count > 1 else {
-        throw CommandError(
-          .usage, "the new value is missing", hints: ["put it after \"\(redacted(first))\""])
-      }
-      if let other = arguments.dropFirst(Self.namesKey(first) ? 2 : 1).first(where: Self.namesKey) {
-        throw CommandError(
-          .usage, "\"\(redacted(other))\" would become part of the value of \"\(redacted(first))\"",
-          hints: ["to set several keys, write each as PATH=VALUE", Self.hintToQuote])
-      }
-      // The word is not shown, because it may be a part of a secret.
-      if arguments.dropFirst(2).contains(where: StrayFileArgumentCheck.mayBeFile) {
-        throw CommandError(
-          .usage, "an argument after the value looks like a file",
-          hints: [StrayFileArgumentCheck.hint, Self.hintToQuote])
-      }
-      let value = arguments.dropFirst().joined(separator: " ")
-      return [SetKey(try ConfigurationPath(parsing: first), to: value)]
+      return [try assignment(toPath: first)]
     }
     return try arguments.map { argument in
       guard let (path, value) = Self.split(argument) else {
@@ -103,6 +89,30 @@ struct SetCommand: ChangingCommand {
       }
       return SetKey(try ConfigurationPath(parsing: path), to: value)
     }
+  }
+
+  /// Reads the form `PATH VALUE`, in which all words after the path are the value.
+  private func assignment(toPath path: String) throws -> SetKey {
+    try StrayFileArgumentCheck.refuseConfiguration(among: arguments)
+    let words = arguments.dropFirst()
+    if words.isEmpty {
+      throw CommandError(
+        .usage, "the new value is missing", hints: ["put it after \"\(redacted(path))\""])
+    }
+    // After a known key, the first word is its value even if it looks like another key.
+    let doubtfulWords = Self.namesKey(path) ? words.dropFirst() : words
+    if let other = doubtfulWords.first(where: Self.namesKey) {
+      throw CommandError(
+        .usage, "\"\(redacted(other))\" would become part of the value of \"\(redacted(path))\"",
+        hints: ["to set several keys, write each as PATH=VALUE", Self.hintToQuote])
+    }
+    // The word is not shown, because it may be a part of a secret.
+    if words.dropFirst().contains(where: StrayFileArgumentCheck.mayBeFile) {
+      throw CommandError(
+        .usage, "an argument after the value looks like a file",
+        hints: [StrayFileArgumentCheck.hint, Self.hintToQuote])
+    }
+    return SetKey(try ConfigurationPath(parsing: path), to: words.joined(separator: " "))
   }
 
   /// True if a word is the path of a key that corosync has, with or without a value.
@@ -119,46 +129,6 @@ struct SetCommand: ChangingCommand {
       return nil
     }
     return (String(argument[..<sign]), String(argument[sign...].dropFirst()))
-  }
-}
-
-struct UnsetCommand: ChangingCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "unset", abstract: "Remove keys, or sections with their content.",
-    discussion: """
-      If a path does not exist, a note says so; the others are removed.
-      """)
-
-  @Argument(
-    help: "The paths to remove, such as totem.token or 'totem.interface[linknumber=1]'.",
-    transform: { try ConfigurationPath(parsing: $0) })
-  var paths: [ConfigurationPath]
-
-  @OptionGroup var options: AllChangeOptions
-
-  func run() throws {
-    let target = try TargetFile(files, console, for: change)
-    let index = try target.configuration().index
-    let missing = paths.filter { !index.has($0) }
-    if missing.count < paths.count { try refuseFiles(among: missing) }
-    for path in missing {
-      console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
-    }
-    let removals = paths.map(LazyEditOperation.removeIfPresent)
-    try ChangeRunner(target, change).run(.operations(removals))
-  }
-
-  /// Throws if a path that the file does not have was probably meant as a file.
-  private func refuseFiles(among paths: [ConfigurationPath]) throws {
-    try StrayFileArgumentCheck.refuseConfiguration(among: paths.map(\.description))
-    for path in paths
-    where Catalogue.section(path.components[0].name) == nil
-      && StrayFileArgumentCheck.mayBeFile("\(path)")
-    {
-      throw CommandError(
-        .usage, "\"\(escaped(path.label))\" looks like a file, not a corosync key",
-        hints: [StrayFileArgumentCheck.hint])
-    }
   }
 }
 
@@ -181,6 +151,7 @@ extension ConfigurationPath {
   fileprivate func replaced(by meant: String, in configuration: Configuration) -> String? {
     if !meant.contains(".") { return (parent.map { "\($0)." } ?? "") + meant }
     guard let path = try? ConfigurationPath(parsing: meant) else { return nil }
-    return (try? SetKey(path, to: "1").edits(in: configuration.index)).map { _ in meant }
+    let canBeSet = (try? SetKey(path, to: "1").edits(in: configuration.index)) != nil
+    return canBeSet ? meant : nil
   }
 }

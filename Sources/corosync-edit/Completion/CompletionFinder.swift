@@ -1,72 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 
-/// Answers a shell that asks for completions after the Tab key.
-///
-/// An error would appear in the middle of the command line. So if something can't be read, there
-/// are just no completions.
-enum CompletionResponder {
-  /// The first argument of such a question: `---complete LINE [PART]`.
-  ///
-  /// LINE ends at the cursor. PART is the part of the last word that the shell replaces; a shell
-  /// that sends PART gets the completions without explanations.
-  static let word = "---complete"
-
-  /// Prints the completions; returns false if the arguments are not such a question.
-  static func answer(_ arguments: [String]) -> Bool {
-    guard arguments.first == word, (2...3).contains(arguments.count) else { return false }
-    var words = words(of: arguments[1])
-    let typed = words.removeLast()
-    let part = arguments.count == 3 ? Self.words(of: arguments[2]).last : nil
-    let kept = part.map { max(0, typed.count - $0.count) } ?? 0
-    let lines: [String]
-    switch CompletionFinder(words: words.dropFirst(), typed: typed).answer {
-    case .files: lines = ["\tfiles"]
-    case .folders: lines = ["\tfolders"]
-    case .choices(let choices):
-      // Choices with control characters are left out, because nobody can type them.
-      let matches = choices.filter { $0.text.hasPrefix(typed) && escaped($0.text) == $0.text }
-      lines = matches.map { choice in
-        if part != nil { return String(choice.text.dropFirst(kept)) }
-        return choice.summary.isEmpty ? choice.text : "\(choice.text)\t\(escaped(choice.summary))"
-      }
-    }
-    StandardOutput.write(lines.flatMap { Array("\($0)\n".utf8) })
-    return true
-  }
-
-  /// The words of a command line, split as a shell does; at least one.
-  ///
-  /// The last word is empty after a blank.
-  private static func words(of line: String) -> [String] {
-    var words = [""]
-    var quote: Character?
-    var isEscaped = false
-    for character in line {
-      if isEscaped {
-        isEscaped = false
-      } else if character == "\\", quote != "'" {
-        isEscaped = true
-        continue
-      } else if character == quote {
-        quote = nil
-        continue
-      } else if quote == nil {
-        if character == "'" || character == "\"" {
-          quote = character
-          continue
-        }
-        if character == " " || character == "\t" {
-          if words.last != "" { words.append("") }
-          continue
-        }
-      }
-      words[words.count - 1].append(character)
-    }
-    return words
-  }
-}
-
 /// The possible completions at one place of a command line.
 enum CompletionAnswer {
   /// Names of files or folders, which the shell completes by itself.
@@ -92,67 +26,102 @@ struct CompletionFinder {
     let relayed = CommandRelayToMember.taken(from: Array(words))
     var rest = relayed?.rest[...] ?? words
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
-    while case let commands = command.configuration.subcommands, !commands.isEmpty {
-      let names = commands.map { $0.configuration }
-      guard let name = rest.popFirst() else {
-        return .choices(
-          names.filter(\.shouldDisplay).map {
-            CompletionChoice(text: $0.commandName ?? "", summary: $0.abstract)
-          } + ["--help", "--version"].map { CompletionChoice(text: $0) })
-      }
+    while !command.configuration.subcommands.isEmpty {
+      let subcommands = command.configuration.subcommands
+      guard let name = rest.popFirst() else { return .choices(Self.choices(of: subcommands)) }
       if name == "help" { continue }
-      guard let index = names.firstIndex(where: { $0.commandName == name }) else {
+      guard let named = subcommands.first(where: { $0.configuration.commandName == name }) else {
         return .choices([])
       }
-      command = commands[index]
+      command = named
     }
     return answer(of: CommandArgument.all(of: command), rest, isElsewhere: relayed != nil)
   }
 
+  private static func choices(of subcommands: [any ParsableCommand.Type]) -> [CompletionChoice] {
+    let visible = subcommands.map { $0.configuration }.filter(\.shouldDisplay)
+    return visible.map { CompletionChoice(text: $0.commandName ?? "", summary: $0.abstract) }
+      + [CompletionChoice(text: "--help"), CompletionChoice(text: "--version")]
+  }
+
+  /// Completes an argument of a command that has no subcommands.
   private func answer(
     of arguments: [CommandArgument], _ words: ArraySlice<String>, isElsewhere: Bool
   ) -> CompletionAnswer {
-    func option(_ word: some StringProtocol) -> CommandArgument? {
-      let name = word.drop { $0 == "-" }
-      return arguments.first { $0.names?.contains { $0.name == name } ?? false }
-    }
-    var given: [String: String] = [:]
-    var positions: [String] = []
-    var open: CommandArgument?
-    var hasOptions = true
-    for word in words {
-      if let option = open {
-        given[option.name] = word
-        open = nil
-      } else if hasOptions, word.hasPrefix("-"), word != "-" {
-        let parts = word.split(separator: "=", maxSplits: 1)
-        guard let option = option(parts[0]) else {
-          hasOptions = word != "--"
-          continue
-        }
-        given[option.name] = parts.count > 1 ? String(parts[1]) : ""
-        if option.kind == .option, parts.count == 1 { open = option }
-      } else {
-        positions.append(word)
-      }
-    }
+    let given = GivenArguments(words, of: arguments)
     let values = CompletionValues(
-      before: positions, file: given["file"], state: given["state-dir"], isElsewhere: isElsewhere)
-    if let open { return values.answer(for: open, typed) }
-    guard hasOptions, typed.hasPrefix("-") else {
-      let places = arguments.filter { $0.kind == .positional }
-      let place = places.dropFirst(positions.count).first ?? places.last { $0.isRepeating }
-      return place.map { values.answer(for: $0, typed) } ?? .choices([])
+      before: given.positionals, file: given.options["file"], state: given.options["state-dir"],
+      isElsewhere: isElsewhere)
+    if let option = given.optionAwaitingValue { return values.answer(for: option, typed) }
+
+    let isOption = given.acceptsOptions && typed.hasPrefix("-")
+    guard isOption else {
+      let positionals = arguments.filter { $0.kind == .positional }
+      let next = positionals.dropFirst(given.positionals.count).first
+      guard let argument = next ?? positionals.last(where: \.isRepeating) else {
+        return .choices([])
+      }
+      return values.answer(for: argument, typed)
     }
-    if let sign = typed.firstIndex(of: "="), let option = option(typed[..<sign]) {
+
+    // The value in `--option=value`.
+    if let sign = typed.firstIndex(of: "="), let option = arguments.option(typed[..<sign]) {
       let answer = values.answer(for: option, String(typed[typed.index(after: sign)...]))
       guard case .choices(let choices) = answer else { return answer }
       return .choices(
         choices.map { CompletionChoice(text: typed[...sign] + $0.text, summary: $0.summary) })
     }
+
     let options = arguments.filter { $0.shouldDisplay && $0.names != nil }
+    let stillPossible = options.filter { $0.isRepeating || given.options[$0.name] == nil }
     return .choices(
-      options.filter { $0.isRepeating || given[$0.name] == nil }
-        .map { CompletionChoice(text: "--\($0.name)", summary: $0.abstract ?? "") })
+      stillPossible.map { CompletionChoice(text: "--\($0.name)", summary: $0.abstract ?? "") })
+  }
+}
+
+/// The complete words of a command line after the command's name.
+private struct GivenArguments {
+  /// The values by the names of their options; empty for a flag.
+  private(set) var options: [String: String] = [:]
+  private(set) var positionals: [String] = []
+
+  /// The option in the last word, if its value is still missing.
+  private(set) var optionAwaitingValue: CommandArgument?
+
+  /// False after `--`.
+  private(set) var acceptsOptions = true
+
+  init(_ words: ArraySlice<String>, of arguments: [CommandArgument]) {
+    for word in words {
+      if let option = optionAwaitingValue {
+        options[option.name] = word
+        optionAwaitingValue = nil
+      } else if acceptsOptions, word.hasPrefix("-"), word != "-" {
+        readOption(word, of: arguments)
+      } else {
+        positionals.append(word)
+      }
+    }
+  }
+
+  private mutating func readOption(_ word: String, of arguments: [CommandArgument]) {
+    let parts = word.split(separator: "=", maxSplits: 1)
+    guard let option = arguments.option(parts[0]) else {
+      if word == "--" { acceptsOptions = false }
+      return
+    }
+    let value = parts.dropFirst().first
+    options[option.name] = String(value ?? "")
+    if option.kind == .option, value == nil { optionAwaitingValue = option }
+  }
+}
+
+extension [CommandArgument] {
+  /// Returns the option that a word such as `--file` or `-f` names.
+  fileprivate func option(_ word: Substring) -> CommandArgument? {
+    let name = word.drop { $0 == "-" }
+    return first { argument in
+      (argument.names ?? []).contains { $0.name == name }
+    }
   }
 }

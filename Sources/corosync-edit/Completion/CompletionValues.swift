@@ -127,18 +127,19 @@ extension CompletionValues {
 
   /// The paths that continue the typed text, up to the next section.
   private func steps(_ paths: [String], _ typed: String) -> [CompletionChoice] {
-    paths.filter { $0.hasPrefix(typed) }.map { Self.step(of: $0, behind: typed.count) }
-      .uniqued().map { step in
-        let isSection = step.last == "."
-        let path = try? ConfigurationPath(parsing: String(isSection ? step.dropLast() : step))
-        let summary =
-          if isSection {
-            path.flatMap { Catalogue.section($0.names)?.summary }
-          } else {
-            path.flatMap(Catalogue.key(at:))?.summary
-          }
-        return CompletionChoice(text: String(step), summary: summary ?? "")
-      }
+    let continuing = paths.filter { $0.hasPrefix(typed) }
+    let steps = continuing.map { Self.step(of: $0, behind: typed.count) }
+    return steps.uniqued().map { step in
+      CompletionChoice(text: String(step), summary: Self.summary(of: step) ?? "")
+    }
+  }
+
+  /// Returns the description of a key, or of a section if the path ends with a dot.
+  private static func summary(of step: Substring) -> String? {
+    let isSection = step.last == "."
+    let text = String(isSection ? step.dropLast() : step)
+    guard let path = try? ConfigurationPath(parsing: text) else { return nil }
+    return isSection ? Catalogue.section(path.names)?.summary : Catalogue.key(at: path)?.summary
   }
 
   /// The path up to its first separating dot with at least `count` characters before it.

@@ -51,7 +51,8 @@ struct Console {
     guard let size = Self.size(of: STDOUT_FILENO) else { return all }
     // The last row is for the prompt.
     func fits(_ lines: [Line]) -> Bool {
-      lines.reduce(0) { $0 + wrapped(text($1)).count } < size.rows
+      let rowCount = lines.reduce(0) { sum, line in sum + wrapped(text(line)).count }
+      return rowCount < size.rows
     }
     if fits(all) { return all }
     var limit = size.rows
@@ -139,9 +140,11 @@ struct Console {
   /// The bytes of a line for a terminal, without characters that control it.
   private func bytes(of line: ColoredLine, for file: Int32) -> [UInt8] {
     let text = printable(line.text)
-    let code = color.colors(file) ? line.color?.rawValue : nil
-    return (line.isVerbatim ? [text] : wrapped(text, for: file)).flatMap { line in
-      Array((code.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
+    let shownColor = color.colors(file) ? line.color : nil
+    let rows = line.isVerbatim ? [text] : wrapped(text, for: file)
+    return rows.flatMap { row -> [UInt8] in
+      guard let shownColor else { return Array("\(row)\n".utf8) }
+      return Array("\u{1B}[\(shownColor.rawValue)m\(row)\u{1B}[0m\n".utf8)
     }
   }
 }

@@ -30,8 +30,11 @@ enum CurrentUser {
 
   /// The command as it was typed, without the values of secret keys.
   static var command: String {
-    (["corosync-edit"] + Secrets.hidden(inCommand: Invocation.current.arguments))
-      .map { $0.contains(" ") || $0.contains("'") ? ShellCommand(words: [$0]).description : $0 }
-      .joined(separator: " ")
+    let words = ["corosync-edit"] + Secrets.hidden(inCommand: Invocation.current.arguments)
+    let quoted = words.map { word in
+      let needsQuotes = word.contains(" ") || word.contains("'")
+      return needsQuotes ? ShellCommand(words: [word]).description : word
+    }
+    return quoted.joined(separator: " ")
   }
 }

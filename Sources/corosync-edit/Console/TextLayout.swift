@@ -65,7 +65,8 @@ struct TextTable {
   private var widths: [Int] {
     let count = rows.map(\.count).max() ?? 0
     return (0..<max(0, count - 1)).map { column in
-      rows.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
+      let cells = rows.compactMap { row in row.dropFirst(column).first }
+      return cells.map(\.count).max() ?? 0
     }
   }
 

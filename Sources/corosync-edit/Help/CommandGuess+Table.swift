@@ -144,8 +144,8 @@ extension CommandGuess {
         "to move the traffic away, give another link the highest priority: corosync-edit link set OTHER --priority PRIORITY"
       ]
     },
-    CommandGuess("\(link) \(change)") {
-      $0.hasAddresses ? [moveOfLink($0)] : [priorityOfLink($0), moveOfLink($0)]
+    CommandGuess("\(link) \(change)") { given in
+      given.hasAddresses ? [moveOfLink(given)] : [priorityOfLink(given), moveOfLink(given)]
     },
   ]
 

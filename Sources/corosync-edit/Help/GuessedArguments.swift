@@ -30,11 +30,7 @@ struct GuessedArguments {
     typed = arguments
     let words = arguments.map { Self.longOptions[$0] ?? $0 }
     for (previous, word) in zip([""] + words, words) {
-      let option = String(word.prefix { $0 != "=" })
-      if Self.keptOptionsWithValue.contains(previous) || Self.keptOptionsWithValue.contains(option)
-      {
-        keptOptions.append(word)
-      } else if Self.keptFlags.contains(word) {
+      if Self.isKept(word, after: previous) {
         keptOptions.append(word)
       } else {
         read(word, after: previous)
@@ -42,12 +38,21 @@ struct GuessedArguments {
     }
   }
 
+  /// Returns true for a kept option or its value, in the forms `--file PATH` and `--file=PATH`.
+  private static func isKept(_ word: String, after previous: String) -> Bool {
+    if keptFlags.contains(word) || keptOptionsWithValue.contains(previous) { return true }
+    return keptOptionsWithValue.contains(String(word.prefix { $0 != "=" }))
+  }
+
   private mutating func read(_ word: String, after previous: String) {
-    if let match = word.wholeMatch(of: /-*(?:ring|link)([0-7])(?:_addr)?(?:=(.*))?/) {
-      namedLinks.append(String(match.1))
-      if let address = match.2 { read(String(address), after: "--addr") }
-    } else if let match = word.wholeMatch(of: /-*(addr|host|network|[a-z_]*priority)=(.+)/) {
-      read(String(match.2), after: match.1 == "host" ? "" : "--\(match.1)")
+    let linkAndAddress = /-*(?:ring|link)(?<link>[0-7])(?:_addr)?(?:=(?<address>.*))?/
+    let nameAndValue = /-*(?<name>addr|host|network|[a-z_]*priority)=(?<value>.+)/
+    if let match = word.wholeMatch(of: linkAndAddress) {
+      namedLinks.append(String(match.link))
+      if let address = match.address { read(String(address), after: "--addr") }
+    } else if let match = word.wholeMatch(of: nameAndValue) {
+      // A host is read like a positional argument, the other values like those of options.
+      read(String(match.value), after: match.name == "host" ? "" : "--\(match.name)")
     } else if IPAddress(word) != nil {
       addresses.append(word)
     } else if IPNetwork(word) != nil {
@@ -56,7 +61,9 @@ struct GuessedArguments {
       nodeAddresses.append(word)
     } else if previous.hasSuffix("priority"), UInt8(word) != nil {
       priorities.append(word)
-    } else if previous == "--link" || (previous == "link" && UInt8(word) != nil) {
+    } else if previous == "--link" {
+      namedLinks.append(word)
+    } else if previous == "link", UInt8(word) != nil {
       namedLinks.append(word)
     } else if previous == "--node" || !previous.hasPrefix("-") {
       readPositional(word)
@@ -93,7 +100,10 @@ struct GuessedArguments {
   var hasAddresses: Bool { !(addresses + networks + nodeAddresses).isEmpty }
 
   /// The link in a command about a node, where a bare number could be a nodeid.
-  var linkOfNode: String { namedLinks.isEmpty ? "0" : only(namedLinks) ?? "LINK" }
+  var linkOfNode: String {
+    if namedLinks.isEmpty { return "0" }
+    return only(namedLinks) ?? "LINK"
+  }
 
   /// The options of `node add` for the addresses.
   var addressesOfNewNode: [String] {
@@ -118,8 +128,10 @@ struct GuessedArguments {
 
   /// The options of `qdevice` for the settings that pcs takes as `KEY=VALUE`.
   var deviceOptions: [String] {
-    typed.compactMap { $0.wholeMatch(of: /(algorithm|port|tie_breaker|tls)=(\w+)/) }
-      .flatMap { ["--\($0.1.replacing("_", with: "-"))", String($0.2)] }
+    let setting = /(?<key>algorithm|port|tie_breaker|tls)=(?<value>\w+)/
+    return typed.compactMap { $0.wholeMatch(of: setting) }.flatMap { match in
+      ["--\(match.key.replacing("_", with: "-"))", String(match.value)]
+    }
   }
 
   /// Returns an option that starts or stops services, unless the command is only about a file.

@@ -15,13 +15,14 @@ struct UsageError {
   init(_ parserMessage: String, in arguments: [String]) {
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
     var path = ""
-    let hasSecret = Self.hasSecret(arguments)
+    // A guess repeats arguments, so none is made if one of them is a secret.
+    let mayGuess = !Self.hasSecret(arguments)
     for word in arguments.prefix(while: { !$0.hasPrefix("-") && $0 != "help" }) {
       let commands = command.configuration.subcommands
       if commands.isEmpty { break }
       guard let next = commands.first(where: { $0._commandName == word }) else {
         message = "unknown command \"\(path)\(redacted(word))\""
-        let guessed = hasSecret ? nil : CommandGuess.hints(for: arguments)
+        let guessed = mayGuess ? CommandGuess.hints(for: arguments) : nil
         hints = guessed ?? Self.hints(for: word, command, path)
         return
       }
@@ -30,6 +31,7 @@ struct UsageError {
     }
     message = Self.clause(parserMessage)
     hints = ["for usage: corosync-edit \(path)--help"]
+
     let own = arguments.prefix { $0 != "--" }
     if let option = own.first(where: ["--json", "--check"].contains),
       let better = Self.hints(forOption: option, of: command)
@@ -39,18 +41,33 @@ struct UsageError {
     } else if let later = own.first(where: Self.names(in: command).contains) {
       message = "an option precedes the command"
       hints = ["put options after the command: corosync-edit \(path)\(later) OPTIONS"]
-    } else if !hasSecret, let hint = OptionGuess(for: command).hint(forAddressesIn: arguments) {
+    } else if mayGuess {
+      guessIntention(of: arguments, for: command, at: path)
+    }
+  }
+
+  /// Replaces the general hint if the arguments show what the user has meant.
+  ///
+  /// `path` has the words that name the command, each followed by a space.
+  private mutating func guessIntention(
+    of arguments: [String], for command: any ParsableCommand.Type, at path: String
+  ) {
+    if let hint = OptionGuess(for: command).hint(forAddressesIn: arguments) {
       hints = [hint]
-    } else if !hasSecret, let option = Self.unknownOption(among: own, of: command) {
-      // ArgumentParser reports it last, after it has taken its value for another argument.
-      message = "unknown option '\(escaped(option))'"
-      if let better = CommandGuess.hints(for: option, of: path, in: arguments) {
-        hints = better
-      } else if let meant = OptionGuess(for: command).option(meantBy: option) {
-        hints = ["did you mean \(meant)?"]
-      }
-    } else if !hasSecret, let better = CommandGuess.hints(for: message, of: path, in: arguments) {
+      return
+    }
+    let own = arguments.prefix { $0 != "--" }
+    guard let option = Self.unknownOption(among: own, of: command) else {
+      if let better = CommandGuess.hints(for: message, of: path, in: arguments) { hints = better }
+      return
+    }
+    // ArgumentParser takes the value of an unknown option for another argument, and complains about
+    // that first.
+    message = "unknown option '\(escaped(option))'"
+    if let better = CommandGuess.hints(for: option, of: path, in: arguments) {
       hints = better
+    } else if let meant = OptionGuess(for: command).option(meantBy: option) {
+      hints = ["did you mean \(meant)?"]
     }
   }
 
@@ -70,7 +87,9 @@ struct UsageError {
         kinds[name.count == 1 ? "-\(name)" : "--\(name)"] = argument.kind
       }
     }
-    for (previous, word) in zip(words, words.dropFirst()) where kinds[previous] != .option {
+    for (previous, word) in zip(words, words.dropFirst()) {
+      let isValueOfOption = kinds[previous] == .option
+      if isValueOfOption { continue }
       let name = String(word.prefix { $0 != "=" })
       let isOption = name.hasPrefix("-") && name.first { $0 != "-" }?.isLetter == true
       let joinsShortOptions = name.dropFirst().allSatisfy { kinds["-\($0)"] != nil }

@@ -13,9 +13,9 @@ extension ConfigurationPath {
   /// The corrected path if this one has a node's name in place of `node[name=...]`; nil otherwise.
   private var pathOfNode: String? {
     let names = components.map(\.name)
-    guard names.count > 1, names[0] == "nodelist", !["node", "nodes"].contains(names[1]),
-      Int(names[1]) == nil
-    else { return nil }
+    guard names.count > 1, names[0] == "nodelist" else { return nil }
+    let isNameOfNode = !["node", "nodes"].contains(names[1]) && Int(names[1]) == nil
+    guard isNameOfNode else { return nil }
     return (["nodelist.node[name=\(escaped(names[1]))]"] + names[2...]).joined(separator: ".")
   }
 

@@ -42,7 +42,8 @@ struct ConsoleOptions: ParsableArguments {
   }
 
   var console: Console {
-    Console(isQuiet: quiet, color: noColor ? .never : color ?? .auto, isVerbose: verbose)
+    let chosen: ColorChoice? = noColor ? .never : color
+    return Console(isQuiet: quiet, color: chosen ?? .auto, isVerbose: verbose)
   }
 }
 

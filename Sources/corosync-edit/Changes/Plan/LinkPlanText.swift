@@ -33,16 +33,21 @@ struct LinkPlanText {
   /// The paths of the keys that ``moves`` shows.
   var paths: Set<String> { Set(plan.movedLinks.flatMap(\.nodes).map(\.path)) }
 
-  private func table(_ verb: String, _ link: LinkNumber, _ rows: [(node: String, address: String)])
-    -> [String]
-  {
+  private typealias Row = (node: String, address: String)
+
+  /// Sorts rows like the nodes of the new file; the rows of other nodes come last.
+  private func inOrderOfNodelist(_ rows: [Row]) -> [Row] {
+    let labels = edit.candidate.labels(of: edit.candidate.nodeIDs)
+    var sorted: [Row] = []
+    for label in labels { sorted += rows.filter { $0.node == label } }
+    return sorted + rows.filter { !labels.contains($0.node) }
+  }
+
+  private func table(_ verb: String, _ link: LinkNumber, _ rows: [Row]) -> [String] {
     let file = edit.candidate
-    let heading =
-      "\(verb) link \(link) (\(file.usesSCTP(on: link) ? "SCTP" : "UDP") port \(file.port(of: link)))"
-    let order = file.labels(of: file.nodeIDs)
-    let rows =
-      order.flatMap { label in rows.filter { $0.node == label } }
-      + rows.filter { !order.contains($0.node) }
+    let protocolName = file.usesSCTP(on: link) ? "SCTP" : "UDP"
+    let heading = "\(verb) link \(link) (\(protocolName) port \(file.port(of: link)))"
+    let rows = inOrderOfNodelist(rows)
     guard let report = edit.newLinks.first(where: { $0.number == link && !$0.isTemporary }) else {
       return [heading]
         + TextTable(rows: rows.map { ["", escaped($0.node), $0.address] }).unwrappedLines
@@ -70,7 +75,8 @@ struct LinkPlanText {
       let place = plan.movedLinks.isEmpty ? "" : " on \(addresses)"
       return ShownPlan.Effect("ports", "UDP \(link.port) for temporary link \(link.number)\(place)")
     }
-    return [traffic].compactMap { $0.map { ShownPlan.Effect("traffic", $0) } } + ports
+    guard let traffic else { return ports }
+    return [ShownPlan.Effect("traffic", traffic)] + ports
   }
 
   private var traffic: String? {

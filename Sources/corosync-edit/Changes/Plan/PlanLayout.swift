@@ -1,7 +1,9 @@
 import CorosyncConf
 import CorosyncSafeEdit
 
-/// A plan as blocks of lines. Empty parts are left out, and warnings come last, where they are read.
+/// A plan as blocks of lines.
+///
+/// Empty parts are left out, and warnings come last, where they are read.
 struct PlanLayout {
   let plan: ShownPlan
 
@@ -69,7 +71,9 @@ extension ShownPlan {
     let actions = daemons.filter { $0.daemon == name }
     // Where the daemon comes or goes on some nodes, it reloads only on the others.
     let namesReloaders = actions.contains { $0.action == .start || $0.action == .stop }
-    let clauses = actions.map { $0.action == .reload && !namesReloaders ? "reloads" : $0.clause }
+    let clauses = actions.map { effect in
+      effect.action == .reload && !namesReloaders ? "reloads" : effect.clause
+    }
     let text = clauses.joined(separator: "; ")
     if let pending = pendingRestarts[name] {
       return clauses.isEmpty ? pending : "\(text), but \(pending)"

@@ -50,16 +50,17 @@ final class PlanScreen: Sendable {
   }
 
   private func remember(_ plan: ShownPlan) {
-    shown.withLock { $0 = $0?.adding(plan) ?? plan }
+    shown.withLock { earlier in earlier = earlier?.adding(plan) ?? plan }
     progress.expect(plan.steps)
   }
 
   /// Forgets the plans so far, because the change is planned anew.
   func startOver() { shown.withLock { $0 = nil } }
 
-  /// True if the user was told of exactly these effects on daemons.
+  /// True if the user was told of all these effects on daemons.
   func hasAnnounced(_ daemons: [DaemonEffect]) -> Bool {
-    shown.withLock { $0.map { daemons.allSatisfy($0.daemons.contains) } ?? false }
+    guard let plan = shown.withLock({ $0 }) else { return false }
+    return daemons.allSatisfy(plan.daemons.contains)
   }
 
   private var shownWarnings: [String] { shown.withLock { $0?.warnings.map(\.message) ?? [] } }

@@ -106,9 +106,9 @@ struct DeviceSetCommand: ChangingCommand {
     let warnings = try check(settings, isNew: false, target)
     var runner = ChangeRunner(target, change)
     runner.additions.warn(warnings)
-    // corosync-qdevice does not tell these two, so no restart is known to be pending for them.
-    let isSeen = settings.connectTimeout == nil && settings.keepsActivePartition == nil
-    let canRestart = isSeen && change.reachesCluster(of: target) && runner.reach != nil
+    // For these two settings, the status of corosync-qdevice may not show that a restart is pending.
+    let showsInStatus = settings.connectTimeout == nil && settings.keepsActivePartition == nil
+    let canRestart = showsInStatus && change.reachesCluster(of: target) && runner.reach != nil
     if !canRestart {
       runner.additions.afterwards = ManualDeviceSteps(target).afterChanging(settings)
     }
@@ -135,128 +135,6 @@ extension ChangingCommand {
     try console.printIfJSON(JSONObject(failed: target.path, objections.map(\.message)))
     console.complain(objections.lines)
     throw CommandError(.refused, "the change is refused; nothing was written")
-  }
-}
-
-struct DeviceRemoveCommand: ChangingCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Remove the quorum device.",
-    discussion: """
-      With --with-service, the command then stops and disables corosync-qdevice on every node, and \
-      removes its certificates. Without this option you have to do that yourself. The cluster \
-      continues with the votes of its nodes. The change is refused if these are too few for \
-      quorum. With two nodes, two_node is enabled so that either can stay quorate alone, except on \
-      Proxmox VE.
-
-        corosync-edit qdevice remove --with-service
-      """)
-
-  @Flag(help: "Write two_node: 1 even where the command would leave it off.")
-  var twoNode = false
-
-  @Flag(help: "Also stop corosync-qdevice on every node, and remove its certificates.")
-  var withService = false
-
-  @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: AllChangeOptions
-
-  func validate() throws {
-    guard withService else { return }
-    let command = "qdevice remove --with-service"
-    try change.refuseForJob(command)
-    if change.inSteps || change.oneStepAtATime {
-      throw ValidationError("\(command) can't be combined with --in-steps or --one-step-at-a-time")
-    }
-  }
-
-  func run() throws {
-    let target = try TargetFile(files, console, for: change)
-    let operation = RemoveDevice(restoringTwoNode: twoNode)
-    if ifNeeded.isGiven, !withService, operation.isMade(in: try target.configuration().index) {
-      return try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
-    }
-    if !withService, try isOnlyRegistered(target) { return try unregister(target) }
-    let live = try target.configuration()
-    let services = withService && !change.dryRun ? try reachServices(target) : nil
-    // An interrupted run may have removed the device from the file, but not stopped the services.
-    let removal = withService && live.quorum.device == nil ? [] : [operation]
-    var runner = ChangeRunner(target, change)
-    if withService {
-      runner.additions.changes = ["disable corosync-qdevice, and delete its certificates"]
-      runner.additions.daemons = SystemService.device.effects(
-        .stop, on: live.labels(of: live.nodeIDs))
-    } else {
-      runner.additions.afterwards = ManualDeviceSteps(target).afterRemoving(by: operation)
-    }
-    try runner.run(.operations(removal))
-    runner.note(leftToDo: runner.additions.afterwards)
-    if let services { try stop(services) }
-  }
-
-  /// True if the file has no device, but the cluster may still have a registered one.
-  private func isOnlyRegistered(_ target: TargetFile) throws -> Bool {
-    guard change.reachesCluster(of: target), change.nodes.reach(for: console) != nil else {
-      return false
-    }
-    return try target.configuration().quorum.device == nil && target.editor().mayHaveLeftoverDevice
-  }
-
-  private func unregister(_ target: TargetFile) throws {
-    var plan = ShownPlan()
-    plan.changes = ["unregister the device where corosync-qdevice has died"]
-    target.screen.show(plan)
-    if change.dryRun { return try ChangeRunner(target, change).run(.operations([])) }
-    if try unregister(with: reachServices(target), after: []) {
-      // JSON has the result for the file, which stays as it is.
-      if console.format == .text {
-        return console.output("done: the leftover device is cleared; the file is unchanged")
-      }
-    } else {
-      console.complain([
-        "warning: corosync-qdevice may still be running, although the file has no device",
-        hintLine("to stop it: \(here: LeftoverDevice.removal)"),
-      ])
-    }
-    try ChangeRunner(target, change).run(.operations([]))
-  }
-
-  private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
-    guard target.cluster != nil, let reach = change.nodes.reach(for: console) else {
-      throw CommandError(
-        .daemon,
-        target.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
-    }
-    return try DeviceServiceStopper(target.editor(), by: reach)
-  }
-
-  /// Throws an exit code if a service was not stopped.
-  private func stop(_ services: DeviceServiceStopper) throws {
-    let (stopped, failures) = services.stop()
-    if !stopped.isEmpty {
-      console.note(
-        "corosync-qdevice stopped, and its certificates removed: "
-          + list(stopped.map { escaped($0) }))
-    }
-    try unregister(with: services, after: failures)
-  }
-
-  /// Returns true if a device was unregistered.
-  ///
-  /// Throws an exit code if this step or an earlier one has failed on a node.
-  @discardableResult
-  private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws
-    -> Bool
-  {
-    let (cleared, later) = services.unregister()
-    if !cleared.isEmpty {
-      console.note("leftover device unregistered: \(list(cleared.map { escaped($0) }))")
-    }
-    let failures = (earlier + later).uniqued()
-    if failures.isEmpty, services.unreachable.isEmpty { return !cleared.isEmpty }
-    console.complain(failures.map { "error: \($0)" })
-    console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)
-    console.complain("to retry on these nodes, run the command again")
-    throw ExitStatus.refused.code
   }
 }
 

@@ -13,7 +13,7 @@ struct DeviceReport {
   /// Nil if no running daemon uses the file, or if the daemon counts no votes; `reason` then says
   /// why.
   private let running: QuorumStatus?
-  private let reason: String?
+  private var reason: String?
 
   /// The status of corosync-qdevice on this node.
   ///
@@ -26,7 +26,7 @@ struct DeviceReport {
     let configuration = try target.configurationToShow().withoutSecrets
     device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
     running = try target.cluster?.runningQuorum()
-    reason = running == nil ? target.reasonForNoCluster ?? "corosync counts no votes" : nil
+    if running == nil { reason = target.reasonForNoCluster ?? "corosync counts no votes" }
     guard target.cluster != nil else { return }
     do {
       tool = try QdeviceStatusReader.status()
@@ -98,9 +98,18 @@ extension DeviceReport {
         "quorum:     \(running.summary)", "to add a device: corosync-edit qdevice setup HOST",
       ]
     }
-    return settings + (running.map(lines) ?? ["running:    unknown: \(reason ?? "no cluster")"])
-      + (tool.map(lines) ?? toolReason.map { ["qnetd:      unknown: \($0)"] } ?? [])
-      + adviceOnLeftover
+    return settings + linesAboutCorosync + linesAboutQdevice + adviceOnLeftover
+  }
+
+  private var linesAboutCorosync: [String] {
+    guard let running else { return ["running:    unknown: \(reason ?? "no cluster")"] }
+    return lines(running)
+  }
+
+  private var linesAboutQdevice: [String] {
+    if let tool { return lines(tool) }
+    if let toolReason { return ["qnetd:      unknown: \(toolReason)"] }
+    return []
   }
 
   private var adviceOnLeftover: [String] {
@@ -129,27 +138,33 @@ extension DeviceReport {
   }
 
   private func lines(_ status: DeviceStatus) -> [String] {
-    let address =
-      "\(redacted(status.host ?? "an unknown host")):\(status.port.map { "\($0)" } ?? "?")"
-    var server: String
-    if status.connection == .connected {
-      server = "connected to \(address)"
-      if let since = status.connectedSince { server += " since \(redacted(since))" }
-      if let isEncrypted = status.isEncrypted {
-        server += isEncrypted ? ", encrypted" : ", not encrypted"
-      }
-    } else {
-      server = "NOT connected to \(address) (\(status.connection?.rawValue ?? "unknown"))"
+    let poll = status.lastPoll.map { time in
+      "\(redacted(time)), \(status.castsVote ? "with" : "without") its votes"
     }
-    let poll = status.lastPoll.map {
-      "\(redacted($0)), \(status.castsVote ? "with" : "without") its votes"
-    }
-    return [
-      "qnetd:      \(server), algorithm \(redacted(status.algorithm ?? "unknown"))",
+    var lines = [
+      "qnetd:      \(connection(status)), algorithm \(redacted(status.algorithm ?? "unknown"))",
       "last poll:  \(poll ?? "never")",
-    ] + (status.heuristicsResult.map { ["checks:     \(redacted($0))"] } ?? [])
-      + (device?.differences(from: status) ?? []).map {
-        "differs:    \($0.key) \(redacted($0.running)), in the file \(redacted($0.file))"
-      }
+    ]
+    if let result = status.heuristicsResult { lines.append("checks:     \(redacted(result))") }
+    for difference in device?.differences(from: status) ?? [] {
+      lines.append(
+        "differs:    \(difference.key) \(redacted(difference.running)), "
+          + "in the file \(redacted(difference.file))")
+    }
+    return lines
+  }
+
+  private func connection(_ status: DeviceStatus) -> String {
+    let port = status.port.map { "\($0)" } ?? "?"
+    let address = "\(redacted(status.host ?? "an unknown host")):\(port)"
+    guard status.connection == .connected else {
+      return "NOT connected to \(address) (\(status.connection?.rawValue ?? "unknown"))"
+    }
+    var text = "connected to \(address)"
+    if let since = status.connectedSince { text += " since \(redacted(since))" }
+    if let isEncrypted = status.isEncrypted {
+      text += isEncrypted ? ", encrypted" : ", not encrypted"
+    }
+    return text
   }
 }

@@ -38,29 +38,38 @@ struct EditCommand: ChangingCommand {
     var copy = try WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
     runner.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
-      var start = Start.inEditor(line: nil)
-      while let bytes = try edited(&copy, from: start, runner, editor) {
-        guard bytes != draft else {
-          copy.remove()
-          throw CommandError(.refused, "nothing was added, so nothing was written")
-        }
-        do {
-          try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
-          if change.dryRun { copy.keep() } else { copy.remove() }
-          return
-        } catch SafeEditError.staleCandidate {
-          // Somebody changed the file while the user was asked.
-          start = .saved
-        } catch let error as SafeEditError {
-          try show(error, of: bytes, in: &copy, runner)
-          start = .inEditor(line: firstLine(with: error, in: copy))
-        }
-      }
-      copy.close()
+      try editUntilApplied(&copy, draft: draft, runner, editor)
     } catch {
       copy.close()
       throw error
     }
+  }
+
+  /// Opens the editor until the copy is accepted or unchanged; throws if the user gives up.
+  ///
+  /// `draft` is the incomplete content that the user has to add to, if there is one.
+  private func editUntilApplied(
+    _ copy: inout WorkingCopy, draft: [UInt8]?, _ runner: ChangeRunner, _ editor: any TextEditor
+  ) throws {
+    var start = Start.inEditor(line: nil)
+    while let bytes = try edited(&copy, from: start, runner, editor) {
+      guard bytes != draft else {
+        copy.remove()
+        throw CommandError(.refused, "nothing was added, so nothing was written")
+      }
+      do {
+        try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
+        if change.dryRun { copy.keep() } else { copy.remove() }
+        return
+      } catch SafeEditError.staleCandidate {
+        // Somebody changed the file while the user was asked.
+        start = .saved
+      } catch let error as SafeEditError {
+        try show(error, of: bytes, in: &copy, runner)
+        start = .inEditor(line: firstLine(with: error, in: copy))
+      }
+    }
+    copy.close()
   }
 
   /// Returns the line of the copy that has the first objection; nil if none names a line.
@@ -100,7 +109,12 @@ struct EditCommand: ChangingCommand {
   private func mentionKeptCopies(_ copies: [UnfinishedEditCopy]) throws {
     console.complain(copies.flatMap(\.lines))
     guard !copies.isEmpty, console.isInteractive else { return }
-    if console.ask("Edit a new copy? [Y/n]")?.hasPrefix("n") ?? true {
+    try requireYes(to: "Edit a new copy?")
+  }
+
+  /// Asks a question whose default is yes; throws for no, and at the end of the input.
+  private func requireYes(to question: String) throws {
+    guard let answer = console.ask("\(question) [Y/n]"), !answer.hasPrefix("n") else {
       throw CommandError(.refused, "nothing was edited")
     }
   }
@@ -115,9 +129,7 @@ struct EditCommand: ChangingCommand {
       "note: the editor opens the file as far as it could be rebuilt; add what is missing",
     ])
     // Without the question the user's editor would cover the warning at once.
-    if console.isInteractive, !change.yes, console.ask("Edit it? [Y/n]")?.hasPrefix("n") ?? true {
-      throw CommandError(.refused, "nothing was edited")
-    }
+    if console.isInteractive, !change.yes { try requireYes(to: "Edit it?") }
     return bytes
   }
 
@@ -134,18 +146,16 @@ struct EditCommand: ChangingCommand {
       let stamp = copy.stamp
       if case .inEditor(let line) = start { try editor.open(copy.path, at: line) }
       let bytes = try copy.read()
-      if bytes == copy.original, !(try choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner))
-      {
+      let hasWork =
+        try bytes != copy.original || choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner)
+      guard hasWork else {
         try refuseDuringMove(runner)
         console.output("nothing was changed")
         return nil
       }
       let live = try runner.target.store.read().bytes
-      if live != copy.original, !change.overridden.force.contains("base") {
-        start = try bringUp(&copy, to: live, runner.target) ? .saved : .inEditor(line: nil)
-        continue
-      }
-      return bytes
+      if live == copy.original || change.overridden.force.contains("base") { return bytes }
+      start = try rebase(&copy, onto: live, runner.target)
     }
   }
 
@@ -201,11 +211,11 @@ struct EditCommand: ChangingCommand {
 extension EditCommand {
   /// Replaces the copy with one that is based on the current content of the file.
   ///
-  /// Returns true if the new copy has the user's changes, and false if they have to be typed again.
-  /// Throws to stop and keep the old copy.
-  private func bringUp(
-    _ copy: inout WorkingCopy, to live: [UInt8], _ target: TargetFile
-  ) throws -> Bool {
+  /// Returns how the next round begins: in the editor, unless the user's changes were merged into
+  /// the new copy. Throws to stop and keep the old copy.
+  private func rebase(
+    _ copy: inout WorkingCopy, onto live: [UInt8], _ target: TargetFile
+  ) throws -> Start {
     console.showChanges(from: copy.original, to: live)
     console.complain("error: the file was changed by someone else while you edited it")
     while console.isInteractive {
@@ -217,12 +227,12 @@ extension EditCommand {
         let former = copy
         copy = try WorkingCopy(of: live, with: bytes, in: target)
         former.remove()
-        return true
+        return .saved
       case "e":
         let former = copy
         copy = try WorkingCopy(of: live, in: target)
         former.keep()
-        return false
+        return .inEditor(line: nil)
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")
       default: continue
       }

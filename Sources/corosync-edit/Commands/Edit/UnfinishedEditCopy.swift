@@ -94,17 +94,11 @@ extension UnfinishedEditCopy {
   init(_ copy: FilePath, in target: TargetFile) {
     let files = target.files
     let folder = copy.removingLastComponent()
-    let name = copy.lastComponent?.string ?? ""
-    let own = [name, "\(name).base", Self.originName, Self.refusalName]
     let names = (try? target.disk.names(in: folder)) ?? []
     path = copy.string
     isOpen = Self.isLocked(folder, on: target.disk)
-    // A name with a tilde is a backup of what was there before the last save.
-    unsaved = names.map(\.string).filter { !own.contains($0) && !$0.hasSuffix("~") }.sorted().map {
-      folder.appending($0).string
-    }
-    let refused = try? InputReader.read(folder.appending(Self.refusalName).string)
-    isRefused = refused != nil && refused == (try? InputReader.read(copy.string)).map(Self.mark)
+    unsaved = Self.filesOfEditor(among: names.map(\.string), beside: copy)
+    isRefused = Self.hasRefusedContent(copy)
     var words = ["apply", "--merge"]
     if let file = files.file { words += ["--file", file] }
     if let directory = files.stateDir { words += ["--state-dir", directory] }
@@ -112,12 +106,31 @@ extension UnfinishedEditCopy {
     remove = "rm -r \(folder)"
   }
 
+  /// Returns the paths of the files in a copy's folder in which an editor may keep unsaved text.
+  private static func filesOfEditor(among names: [String], beside copy: FilePath) -> [String] {
+    let name = copy.lastComponent?.string ?? ""
+    let own = [name, "\(name).base", originName, refusalName]
+    // A name with a tilde is a backup of what was there before the last save.
+    let others = names.filter { !own.contains($0) && !$0.hasSuffix("~") }
+    return others.sorted().map { copy.removingLastComponent().appending($0).string }
+  }
+
+  private static func hasRefusedContent(_ copy: FilePath) -> Bool {
+    let refusal = copy.removingLastComponent().appending(refusalName)
+    guard let refusedMark = try? InputReader.read(refusal.string),
+      let content = try? InputReader.read(copy.string)
+    else { return false }
+    return mark(of: content) == refusedMark
+  }
+
   /// Returns the text by which a refused content is recognized.
   static func mark(of content: [UInt8]) -> [UInt8] { Array(Checksum(content).text.utf8) }
 
   /// True if the live file has all that was typed in the copy, comments included.
   private func isApplied(in target: TargetFile) -> Bool {
-    guard !isOpen, unsaved.isEmpty, let bytes = try? InputReader.read(path),
+    let mayGetMoreText = isOpen || !unsaved.isEmpty
+    if mayGetMoreText { return false }
+    guard let bytes = try? InputReader.read(path),
       let base = try? InputReader.read("\(path).base"), let live = try? target.store.read().bytes
     else { return false }
     let file = Document(live, release: target.release)

@@ -67,15 +67,20 @@ struct AddressOptions: ParsableArguments {
     let cause =
       choice.unknownOffline.isEmpty
       ? runner.causeOfObjections : printer.error(forOffline: choice.unknownOffline)
-    if let cause {
-      let live = try target.configuration()
-      do throws(EditError) {
-        _ = try choice.source.addresses(in: live)
-      } catch {
-        runner.clearerErrors[error] = cause
-      }
-    }
+    if let cause { try replaceError(of: choice.source, by: cause, in: &runner) }
     return choice.source
+  }
+
+  /// If the addresses will turn out to be incomplete, makes the runner show the real cause.
+  private func replaceError(
+    of source: LinkAddresses, by cause: CommandError, in runner: inout ChangeRunner
+  ) throws {
+    let live = try runner.target.configuration()
+    do throws(EditError) {
+      _ = try source.addresses(in: live)
+    } catch {
+      runner.clearerErrors[error] = cause
+    }
   }
 
   private static func network(of text: String) throws -> IPNetwork {

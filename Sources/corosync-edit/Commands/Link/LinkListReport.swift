@@ -14,15 +14,35 @@ struct LinkListReport {
     /// True for this node; nil without a running cluster.
     let isLocal: Bool?
 
-    /// True if this node reaches the other one over the link; nil if the peer is this node, or if
-    /// the state is not known.
-    let isConnected: Bool?
-
-    /// True if this node currently uses the link to send to the other one; nil if that is unknown.
-    let isActive: Bool?
+    let connection: Connection
 
     /// True if the node is a member; knet can reach one that is not.
     let isOnline: Bool
+  }
+
+  /// The state of a link between this node and a peer.
+  private enum Connection {
+    /// The peer is this node, has no nodeid, or no cluster is running.
+    case unknown
+    case down
+    /// `isActive` is true if this node sends over the link; nil if that is not known.
+    case up(isActive: Bool?)
+
+    var isConnected: Bool? {
+      switch self {
+      case .unknown: nil
+      case .down: false
+      case .up: true
+      }
+    }
+
+    var isActive: Bool? {
+      switch self {
+      case .unknown: nil
+      case .down: false
+      case .up(let isActive): isActive
+      }
+    }
   }
 
   private let view: FileWithClusterState
@@ -53,23 +73,25 @@ struct LinkListReport {
     return view.configuration(of: link).nodes.compactMap { node in
       guard let address = node.addresses[link]?.value else { return nil }
       let id = node.id?.value
-      let isLocal = view.state.map { $0.localNode == id }
-      let ends = id.flatMap { running[$0] } ?? []
-      let connected = Set(ends.filter(\.isConnected).map(\.number))
-      let isConnected = connected.contains(link)
-      let isRemote = id != nil && isLocal == false
       return Peer(
         node: node, address: address,
         runningAddress: view.state?.address(of: id, on: link, besides: address).map { "\($0)" },
-        isLocal: isLocal,
-        isConnected: isRemote ? isConnected : nil,
-        isActive: isConnected ? id.flatMap { active[$0] }?.contains(link) : false,
+        isLocal: view.state.map { $0.localNode == id }, connection: connection(to: id, on: link),
         isOnline: id.map(members.contains) ?? false)
     }
   }
 
+  private func connection(to id: NodeID?, on link: LinkNumber) -> Connection {
+    guard let id, let state = view.state, id != state.localNode else { return .unknown }
+    let isConnected = running[id, default: []].contains { $0.number == link && $0.isConnected }
+    return isConnected ? .up(isActive: active[id]?.contains(link)) : .down
+  }
+
+  private var isKnet: Bool { mode != nil }
+
   private func transport(of link: LinkNumber) -> String {
-    (mode == nil ? nil : view.configuration(of: link).interfaces[link]?.transport?.value) ?? "udp"
+    guard isKnet else { return "udp" }
+    return view.configuration(of: link).interfaces[link]?.transport?.value ?? "udp"
   }
 
   private var transportName: String { view.configuration.totem.transportName?.value ?? "knet" }
@@ -83,7 +105,7 @@ struct LinkListReport {
         return [
           "nodeid": peer.node.id?.value.rawValue, "name": peer.node.name?.value,
           "address": peer.address, "runningAddress": peer.runningAddress, "local": peer.isLocal,
-          "connected": peer.isConnected, "active": peer.isConnected.flatMap { _ in peer.isActive },
+          "connected": peer.connection.isConnected, "active": peer.connection.isActive,
           "latencyMicroseconds": counters?.latency, "mtu": counters?.mtu,
           "pings": counters?.pingsSent, "pingsLost": counters?.pingsLost,
           "timesDown": counters?.timesDown,
@@ -105,10 +127,13 @@ struct LinkListReport {
   /// The report as text; `limit` shortens the list of each link: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?) -> [String] {
     let withoutAddress = view.linksWithoutAddress
-    return [head]
-      + links.flatMap { lines(of: $0, hasAddress: !withoutAddress.contains($0), limit) }
-      + counterLines(limit) + (view.reason.map { ["states: unknown: \($0)"] } ?? [])
-      + view.linkDifferences.map { "warning: \($0)" }
+    var report = [head]
+    for link in links {
+      report += lines(of: link, hasAddress: !withoutAddress.contains(link), limit)
+    }
+    report += counterLines(limit)
+    if let reason = view.reason { report.append("states: unknown: \(reason)") }
+    return report + view.linkDifferences.map { "warning: \($0)" }
   }
 
   private func counterLines(_ limit: Int?) -> [String] {
@@ -141,29 +166,33 @@ struct LinkListReport {
   }
 
   private func lines(of link: LinkNumber, hasAddress: Bool, _ limit: Int?) -> [String] {
-    let value = view.selection.isKnown ? "\(view.priority(of: link))" : "unknown"
-    let priority = mode == nil ? "" : "priority \(value), "
-    let knet = mode == nil ? "" : ", \(redacted(transport(of: link)))"
     let rows = peers(on: link).map { peer in
       ["", redacted(peer.node.label), redacted(peer.address), Self.state(of: peer, hasAddress)]
     }
     let list = ShortenedList(rows, limit: limit) { $0[3] }
-    return ["link \(link): \(priority)port \(view.configuration(of: link).port(of: link))\(knet)"]
-      + TextTable(rows: list.shown).lines + list.rest.map { "  \($0)" }
+    return [heading(of: link)] + TextTable(rows: list.shown).lines + list.rest.map { "  \($0)" }
+  }
+
+  private func heading(of link: LinkNumber) -> String {
+    let port = view.configuration(of: link).port(of: link)
+    guard isKnet else { return "link \(link): port \(port)" }
+    let priority = view.selection.isKnown ? "\(view.priority(of: link))" : "unknown"
+    return "link \(link): priority \(priority), port \(port), \(redacted(transport(of: link)))"
   }
 
   /// The state in words; `hasAddress` is true if an interface here has this node's address.
   private static func state(of peer: Peer, _ hasAddress: Bool) -> String {
-    let state =
-      switch peer.isConnected {
-      case nil: peer.isLocal == true ? "this node" : ""
-      case false?: "NOT connected"
-      case true? where !peer.isOnline: "connected, but the node is offline"
-      case true?: peer.isActive == true ? "connected, carries the traffic" : "connected"
+    let isThisNode = peer.isLocal ?? false
+    var text =
+      switch peer.connection {
+      case .unknown: isThisNode ? "this node" : ""
+      case .down: "NOT connected"
+      case .up where !peer.isOnline: "connected, but the node is offline"
+      case .up(isActive: true?): "connected, carries the traffic"
+      case .up: "connected"
       }
-    var text = state
     if let running = peer.runningAddress { text += "; corosync runs with \(running)" }
-    if peer.isLocal == true, !hasAddress { text += "; no interface has the address" }
+    if isThisNode, !hasAddress { text += "; no interface has the address" }
     return text
   }
 }

@@ -97,17 +97,20 @@ struct LintCommand: CommandWithConsole {
     }
     if selection.target.corosync == nil {
       result.releases.min()?.warnIfTooOld(console)
-      // Only a settings file has asked for a version; the installed one is nobody's choice.
+      // Warn only about a version that a settings file has asked for, not about the installed one.
       result.releases.subtracting([options.release, .next]).max()?.warnIfTooNew(console)
     }
     try reporter.print(result, baseline: baseline, isFix: fix, isDiff: diff)
     if paths.count == 1, base == nil, format == .text { hintAtDryRun(ofCopy: paths[0]) }
+    try exitStatus(of: result).throwUnlessDone()
+  }
+
+  private func exitStatus(of result: LintResult) -> ExitStatus {
     let refusals = result.repairs.compactMap(\.refusal)
-    if !result.failures.isEmpty || refusals.contains(where: \.isFailure) {
-      throw ExitStatus.files.code
-    }
+    if !result.failures.isEmpty || refusals.contains(where: \.isFailure) { return .files }
     let hasDifference = diff && result.repairs.contains { !$0.applied.isEmpty }
-    if !result.hasPassed || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
+    if !result.hasPassed || !refusals.isEmpty || hasDifference { return .refused }
+    return .done
   }
 
   /// A copy beside the live file is about to replace it, and a valid file can still be a harmful change.
@@ -167,7 +170,8 @@ struct LintCommand: CommandWithConsole {
       throw ValidationError(
         "--base takes a revision, a directory or a file, not \"\(escaped(base))\"")
     }
-    guard input.all.contains("-"), fix, !diff else { return }
+    let fixesStandardInput = input.all.contains("-") && fix && !diff
+    guard fixesStandardInput else { return }
     if input.all.count > 1 { throw ValidationError("--fix with - takes no other path") }
     if format != .text {
       throw ValidationError("--fix with - prints the repaired text, and takes no --format")

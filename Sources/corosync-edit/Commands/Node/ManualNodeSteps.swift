@@ -53,20 +53,37 @@ struct ManualNodeSteps {
       return [Tasks([installation, firewall, joinWithPvecm(node)], " on \(escaped(node.name))")]
     }
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
+    steps += stepsToCopyFiles(to: machine, configuration, hasFile: hasFile, getsKey: getsKey)
+    steps += stepsForPacemaker(hasFile: hasFile)
+    steps.append("start it: \(startCommand)")
+    return [
+      Tasks(steps, " on \(escaped(node.name))"),
+      Tasks(tasksInOtherTools(afterAdding: node.name), " for \(escaped(node.name))"),
+    ]
+  }
+
+  /// Returns the steps that bring the file and the key to a machine; empty if it has both.
+  private func stepsToCopyFiles(
+    to machine: MachineState?, _ configuration: Configuration, hasFile: Bool, getsKey: Bool
+  ) -> [String] {
     var missing = hasFile ? [] : [escaped(target.path)]
     if !getsKey, let key = configuration.keyPath, !hasKey(machine, at: key) {
       missing.append("\(redacted(key)) (mode 0400)")
     }
-    if !missing.isEmpty {
-      steps.append("copy \(list(missing)) from this node")
-      if target.cluster != nil {
-        let peer = configuration.nodes.first?.addressInAdvice ?? "NODE"
-        let sync: ShellCommand = "corosync-edit sync --from \(peer) --with-key"
-        steps.append(
-          machine.map { "  or there, with ssh: \($0.line(sync))" }
-            ?? "  or install corosync-edit there, and with ssh: \(sync)")
-      }
+    if missing.isEmpty { return [] }
+    let byHand = "copy \(list(missing)) from this node"
+    guard target.cluster != nil else { return [byHand] }
+    let peer = configuration.nodes.first?.addressInAdvice ?? "NODE"
+    let sync: ShellCommand = "corosync-edit sync --from \(peer) --with-key"
+    guard let machine else {
+      return [byHand, "  or install corosync-edit there, and with ssh: \(sync)"]
     }
+    return [byHand, "  or there, with ssh: \(machine.line(sync))"]
+  }
+
+  /// Returns the steps that Pacemaker and SBD need on a new node; empty if neither is in use.
+  private func stepsForPacemaker(hasFile: Bool) -> [String] {
+    var steps: [String] = []
     if !hasFile, PacemakerFacts.here() != nil {
       steps.append(
         "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
@@ -76,10 +93,7 @@ struct ManualNodeSteps {
     if target.cluster != nil, Invocation.machine.workloads().hasSBD {
       steps.append(Workloads.sbdSetup)
     }
-    return [
-      Tasks(steps + ["start it: \(startCommand)"], " on \(escaped(node.name))"),
-      Tasks(tasksInOtherTools(afterAdding: node.name), " for \(escaped(node.name))"),
-    ]
+    return steps
   }
 
   private var startCommand: ShellCommand {
@@ -117,12 +131,13 @@ struct ManualNodeSteps {
 
   /// The ports of links by their protocol: `UDP 5405, 5406 and SCTP 5500`.
   private static func ports(of links: [LinkNumber], _ configuration: Configuration) -> String {
-    ["UDP", "SCTP"].compactMap { protocolName in
-      let ports = links.filter { configuration.usesSCTP(on: $0) == (protocolName == "SCTP") }
-        .map { "\(configuration.port(of: $0))" }
+    func clause(_ protocolName: String, _ links: [LinkNumber]) -> String? {
+      let ports = links.map { "\(configuration.port(of: $0))" }
       return ports.isEmpty ? nil : "\(protocolName) \(ports.joined(separator: ", "))"
     }
-    .joined(separator: " and ")
+    let udp = clause("UDP", links.filter { !configuration.usesSCTP(on: $0) })
+    let sctp = clause("SCTP", links.filter { configuration.usesSCTP(on: $0) })
+    return [udp, sctp].compactMap(\.self).joined(separator: " and ")
   }
 
   /// Returns the steps in other programs after a node has joined.
@@ -136,7 +151,9 @@ struct ManualNodeSteps {
 
   private func tasksInOtherTools(afterAdding name: String) -> [String] {
     let pcs = "authenticate it to pcsd, on this node: \(here: PcsCommand.authenticate(name))"
-    return (isManagedByPcs ? [pcs] : []) + (hostLists?.afterAdding(name) ?? [])
+    var tasks = isManagedByPcs ? [pcs] : []
+    if let hostLists { tasks += hostLists.afterAdding(name) }
+    return tasks
   }
 
   // MARK: Removing
@@ -245,39 +262,4 @@ struct ManualNodeSteps {
 extension Node {
   /// The address by which a command in advice reaches the node from another machine.
   var addressInAdvice: String { addresses[.lowest]?.withoutSecret ?? label }
-}
-
-/// True if a host name is the name of a node, or if both are equal without their domains.
-private func isName(_ name: String, of hostName: String) -> Bool {
-  name.prefix { $0 != "." } == hostName.prefix { $0 != "." }
-}
-
-/// This machine, if it is a node of the running cluster.
-struct LocalNodeIdentity: Sendable {
-  let node: NodeID
-  let addresses: [IPAddress]
-  let hostName: String
-
-  /// Nil if the daemon that runs here does not use the file.
-  init?(_ target: TargetFile) throws {
-    guard let state = try target.clusterState() else { return nil }
-    node = state.localNode
-    addresses = NetworkInterface.addresses()
-    hostName = CorosyncStore.hostName()
-  }
-
-  /// Refuses a new name for this node if the local daemon could then no longer find its node in the
-  /// nodelist.
-  ///
-  /// The daemon searches the nodelist for the machine's host name, and for one of the machine's
-  /// addresses on link 0; it does not resolve names for this. Source: totemconfig.c
-  /// find_local_node.
-  func requireFound(_ id: NodeID, as name: String, _ address: String?) throws(EditError) {
-    guard id == node, !isName(name, of: hostName), address != hostName else { return }
-    if let address, let found = IPAddress(address), addresses.contains(found) { return }
-    throw .refused(
-      "corosync on this node would not find its nodelist entry: the host name is \(hostName), and "
-        + "ring0_addr is \(address.map { "\($0), which this machine does not have" } ?? "missing")",
-      instead: "change the machine's host name first")
-  }
 }

@@ -58,16 +58,7 @@ struct NodeAddCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    var addresses: [LinkNumber: String] = [:]
-    for (link, address) in try Self.pairs(self.addresses) {
-      addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
-    }
-    // The running cluster also remembers nodes that the file no longer has.
-    let seen = try target.clusterState()?.members.map(\.id) ?? []
-    let addition = AddNode(
-      name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
-      formerIDs: Set(seen), allowsHostNames: keepNames
-    ).knowing(NetworkInterface.networks())
+    let addition = try addition(to: target)
     if ifNeeded.isGiven, try isDone(addition, in: target) {
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(addition)]))
     }
@@ -75,14 +66,38 @@ struct NodeAddCommand: ChangingCommand {
       try target.requireWorkingPmxcfs(by: change.nodes.reach(for: console), change.overridden)
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = ManualNodeSteps(target)
     if start {
-      var reporter = try JobReporter(change, target)
-      reporter.additions.afterwards = steps.afterJoining(name)
-      try reporter.perform(.addNode(addition), asking: "Add \(redacted(name))?")
-      if !change.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
-      return
+      try addAndStart(addition, in: target)
+    } else {
+      try addWithoutStarting(addition, in: target)
     }
+  }
+
+  /// Returns the operation that the arguments describe.
+  private func addition(to target: TargetFile) throws -> AddNode {
+    var addresses: [LinkNumber: String] = [:]
+    for (link, address) in try Self.pairs(self.addresses) {
+      addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
+    }
+    // The running cluster also remembers nodes that the file no longer has.
+    let seen = try target.clusterState()?.members.map(\.id) ?? []
+    return AddNode(
+      name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
+      formerIDs: Set(seen), allowsHostNames: keepNames
+    ).knowing(NetworkInterface.networks())
+  }
+
+  private func addAndStart(_ addition: AddNode, in target: TargetFile) throws {
+    let steps = ManualNodeSteps(target)
+    var reporter = try JobReporter(change, target)
+    reporter.additions.afterwards = steps.afterJoining(name)
+    try reporter.perform(.addNode(addition), asking: "Add \(redacted(name))?")
+    if !change.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
+  }
+
+  /// Changes the file, and sends it to the new machine if that can be reached.
+  private func addWithoutStarting(_ addition: AddNode, in target: TargetFile) throws {
+    let steps = ManualNodeSteps(target)
     if target.cluster != nil { try refuseKnown(addition, in: target.configuration()) }
     var runner = ChangeRunner(target, change)
     let sender = try fileSender(for: addition, runner)
@@ -98,11 +113,17 @@ struct NodeAddCommand: ChangingCommand {
     runner.additions.afterwards = steps.afterAdding(
       addition, report, hasFile: sender != nil, getsKey: withKey)
     try runner.run(.operations([addition]))
-    let isGiven = change.dryRun ? nil : sender.map(sendFiles)
+    if change.dryRun { return }
+
+    guard let sender else {
+      runner.note(leftToDo: steps.afterAdding(addition, report, hasFile: false, getsKey: withKey))
+      return
+    }
+    let wereSent = sendFiles(with: sender)
     runner.note(
-      leftToDo: steps.afterAdding(
-        addition, report, hasFile: isGiven ?? false, getsKey: withKey && isGiven != false))
-    if isGiven == false { throw ExitStatus.refused.code }
+      leftToDo: steps.afterAdding(addition, report, hasFile: wereSent, getsKey: withKey && wereSent)
+    )
+    if !wereSent { throw ExitStatus.refused.code }
   }
 
   /// Returns nil if the new machine gets no files, because all nodes share one or it can't be reached.
@@ -133,7 +154,9 @@ struct NodeAddCommand: ChangingCommand {
   private func isDone(_ node: AddNode, in target: TargetFile) throws -> Bool {
     let live = try target.configuration()
     guard node.isMade(in: live.index) else { return false }
-    return try !start || target.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
+    guard start else { return true }
+    guard let state = try target.clusterState() else { return false }
+    return state.joinedIDs.contains(try live.nodeID(of: name))
   }
 
   /// Refuses the name or the address of another node, whose machine would be mistaken for the new
@@ -156,14 +179,10 @@ struct NodeAddCommand: ChangingCommand {
   static func pairs(_ addresses: [String]) throws -> [(LinkNumber, String)] {
     var links: Set<LinkNumber> = []
     return try addresses.map { text in
-      let sign = text.firstIndex(of: "=")
-      guard let link = sign.map({ LinkNumber(argument: String(text[..<$0])) }) ?? .lowest else {
-        throw ValidationError("--addr takes LINK=ADDRESS, not \"\(text)\"")
-      }
+      let (link, address) = try linkAndAddress(in: text)
       guard links.insert(link).inserted else {
         throw ValidationError("--addr gives two addresses for link \(link)")
       }
-      let address = sign.map { String(text[text.index(after: $0)...]) } ?? text
       guard !address.contains(",") else {
         throw ValidationError(
           "--addr takes one address, not \"\(address)\"; give it again for each link, as in --addr "
@@ -171,5 +190,14 @@ struct NodeAddCommand: ChangingCommand {
       }
       return (link, address)
     }
+  }
+
+  /// Splits `LINK=ADDRESS`; an address alone is for link 0.
+  private static func linkAndAddress(in text: String) throws -> (LinkNumber, String) {
+    guard let sign = text.firstIndex(of: "=") else { return (.lowest, text) }
+    guard let link = LinkNumber(argument: String(text[..<sign])) else {
+      throw ValidationError("--addr takes LINK=ADDRESS, not \"\(text)\"")
+    }
+    return (link, String(text[text.index(after: sign)...]))
   }
 }

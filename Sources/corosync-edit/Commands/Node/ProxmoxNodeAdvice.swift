@@ -19,7 +19,8 @@ struct ProxmoxNodeAdvice {
     // If the members are not known, every node counts as one.
     let joined = (try? target.clusterState())?.joinedIDs
     peers = configuration.nodes.filter { node in
-      node.id.map { joined?.contains($0.value) ?? true } ?? true
+      guard let joined, let id = node.id?.value else { return true }
+      return joined.contains(id)
     }
   }
 

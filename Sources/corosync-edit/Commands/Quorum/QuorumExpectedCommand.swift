@@ -49,44 +49,68 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }
-    let risks = change.check.risks
-    func json(
+    let json = ResultJSON(change: change, file: target.path)
+    if change.isDone {
+      return try console.print(
+        json.object("unchanged"), ["unchanged: \(counted(change.votes, "vote")) expected already"])
+    }
+    try refuseForObjections(to: change, json)
+    try confirm(change, on: target.screen, json)
+    if dryRun {
+      return try end(json.object("dry-run"), "dry run: nothing was changed", on: target.screen)
+    }
+    try show(carryOut(change), of: change, on: target.screen, json)
+  }
+
+  /// The JSON of a result, with the fields that all results share.
+  private struct ResultJSON {
+    let change: ExpectedVotesSetter
+    let file: String
+
+    func object(
       _ result: String, _ reasons: [String] = [], forcible: [String] = [],
       after: QuorumStatus? = nil
     ) -> JSONObject {
       [
-        "result": result, "file": target.path, "reasons": reasons, "forcible": forcible,
-        "risks": risks, "before": change.before.json, "after": after?.json,
+        "result": result, "file": file, "reasons": reasons, "forcible": forcible,
+        "risks": change.check.risks, "before": change.before.json, "after": after?.json,
       ]
     }
-    if change.isDone {
-      return try console.print(
-        json("unchanged"), ["unchanged: \(counted(change.votes, "vote")) expected already"])
-    }
+  }
+
+  /// Ends the command if a check has failed that `--force` does not override.
+  private func refuseForObjections(to change: ExpectedVotesSetter, _ json: ResultJSON) throws {
     let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
-    if !objections.isEmpty {
-      let names = objections.filter(\.isForcible).map(\.id)
-      try console.printIfJSON(json("refused", objections.map(\.message), forcible: names))
-      console.complain(
-        objections.map { "error: \($0.headline)" })
-      if names.count == objections.count {
-        let forces = names.map { "--force \($0)" }.joined(separator: " ")
-        console.complain("if you are sure that they are powered off: \(forces)")
-      }
-      console.complain(change.check.advice)
-      throw CommandError(.refused, "nothing was changed")
+    if objections.isEmpty { return }
+    let names = objections.filter(\.isForcible).map(\.id)
+    try console.printIfJSON(json.object("refused", objections.map(\.message), forcible: names))
+    console.complain(objections.map { "error: \($0.headline)" })
+    if objections.allSatisfy(\.isForcible) {
+      let forces = names.map { "--force \($0)" }.joined(separator: " ")
+      console.complain("if you are sure that they are powered off: \(forces)")
     }
-    let screen = target.screen
+    console.complain(change.check.advice)
+    throw CommandError(.refused, "nothing was changed")
+  }
+
+  /// Shows the plan, and ends the command unless the user agrees or need not be asked.
+  private func confirm(_ change: ExpectedVotesSetter, on screen: PlanScreen, _ json: ResultJSON)
+    throws
+  {
     let question = yes || dryRun ? nil : "Expect \(counted(change.votes, "vote"))?"
-    guard screen.confirm(change.check.plan, asking: question) else {
-      try screen.printIfJSON(json("declined"))
-      if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
-      throw CommandError.notConfirmed
-    }
-    if dryRun { return try end(json("dry-run"), "dry run: nothing was changed", on: screen) }
-    switch try carryOut(change) {
+    if screen.confirm(change.check.plan, asking: question) { return }
+    try screen.printIfJSON(json.object("declined"))
+    if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
+    throw CommandError.notConfirmed
+  }
+
+  private func show(
+    _ outcome: ExpectedVotesSetter.Outcome, of change: ExpectedVotesSetter, on screen: PlanScreen,
+    _ json: ResultJSON
+  ) throws {
+    switch outcome {
     case .done(let status):
-      try end(json("done", after: status), "done: \(status.summary)", on: screen)
+      try end(json.object("done", after: status), "done: \(status.summary)", on: screen)
     case .refused:
       throw CommandError(
         .refused,
@@ -96,7 +120,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       let symptom = after == nil ? "still expects another one" : "has no quorum"
       let reason = "corosync accepted the number, but after 10 seconds this node \(symptom)"
       if console.format == .text { throw CommandError(.uncertain, reason) }
-      try screen.printIfJSON(json("uncertain", [reason], after: after))
+      try screen.printIfJSON(json.object("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
   }

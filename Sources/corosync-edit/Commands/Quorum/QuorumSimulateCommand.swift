@@ -51,12 +51,14 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   @OptionGroup var output: OutputOptions
 
+  private var asksForOneCase: Bool { !fail.isEmpty || partition != nil }
+
   func validate() throws {
-    let isQuestion = !fail.isEmpty || partition != nil
-    if before != nil && isQuestion {
-      throw ValidationError("--before can't be combined with --fail or --partition")
-    }
-    if (device != nil || coldStart) && !isQuestion {
+    if asksForOneCase {
+      if before != nil {
+        throw ValidationError("--before can't be combined with --fail or --partition")
+      }
+    } else if device != nil || coldStart {
       throw ValidationError("--device and --cold-start need --fail or --partition")
     }
   }
@@ -66,10 +68,10 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let loaded = try load(input.files.path, for: release)
     if let before {
       try compare(try load(before, for: release), loaded)
-    } else if fail.isEmpty && partition == nil {
-      try show(loaded)
-    } else {
+    } else if asksForOneCase {
       try answer(QuorumSettings(loaded.configuration), loaded.path)
+    } else {
+      try show(loaded)
     }
   }
 
@@ -128,12 +130,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     // A node that only an unloaded edit has can be named too.
     let known = settings.ids
     settings.members += written.members.filter { !known.contains($0.id) }
-    let nodes = NodeListArgumentParser(members: QuorumMemberFinder(settings))
-    let verdicts = try QuorumCluster.after(
-      fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
-      device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings,
-      from: live
-    ).verdicts
+    let verdicts = try simulate(settings, from: live)
     let names = NodeAndRoleLabels(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
     var lines = verdicts.isEmpty ? ["no node is left"] : verdicts.map { Self.line($0, names) }
@@ -150,6 +147,18 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
         "note: nodes that --partition leaves out count as failed; write a split as A,B/C")
     }
     if quorateParts == 0 { throw ExitStatus.refused.code }
+  }
+
+  /// Returns the verdict on each partition in the case that the options describe.
+  private func simulate(_ settings: QuorumSettings, from live: LiveQuorum?) throws
+    -> [QuorumVerdict]
+  {
+    let nodes = NodeListArgumentParser(members: QuorumMemberFinder(settings))
+    return try QuorumCluster.after(
+      fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
+      device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings,
+      from: live
+    ).verdicts
   }
 
   private static func line(_ verdict: QuorumVerdict, _ names: NodeAndRoleLabels) -> String {

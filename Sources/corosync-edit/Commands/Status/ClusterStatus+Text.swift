@@ -136,16 +136,19 @@ extension FileWithClusterState {
     let lacksDevice = configuration.quorum.device != nil && quorum.device != .cast
     if lacksDevice { facts.append("no qdevice vote") }
     let isComplete = state.joined.count == all
-    if failures > 0 {
-      facts.append("tolerates \(counted(failures, "node failure"))")
-    } else if let nodes = liveQuorum?.dispensableNodes, !nodes.isEmpty {
-      let names = list(nodes.map { escaped($0.label) }, "or")
-      facts.append("only \(nodes.count > 3 ? "some nodes" : names) may fail")
-    } else {
-      facts.append(isComplete ? "no node may fail" : "no further node may fail")
-    }
+    facts.append(tolerance(of: failures, areAllOnline: isComplete))
     let isHealthy = isComplete && downLinks.isEmpty && !lacksDevice
     return ColoredLine(
       "\(name): quorate, \(facts.joined(separator: ", "))", isHealthy ? .green : .yellow)
+  }
+
+  /// The clause about the nodes that may fail; `failures` is the number for any choice of nodes.
+  private func tolerance(of failures: Int, areAllOnline: Bool) -> String {
+    if failures > 0 { return "tolerates \(counted(failures, "node failure"))" }
+    guard let nodes = liveQuorum?.dispensableNodes, !nodes.isEmpty else {
+      return areAllOnline ? "no node may fail" : "no further node may fail"
+    }
+    if nodes.count > 3 { return "only some nodes may fail" }
+    return "only \(list(nodes.map { escaped($0.label) }, "or")) may fail"
   }
 }

@@ -9,7 +9,14 @@ extension JoinFailureReasons {
 
   /// The commands that help, one line for each way; `node` is nil for this machine.
   func steps(on node: String?) -> [String] {
-    let place = isRepairable ? "to repair" : node.map { "run on \(escaped($0))" } ?? "here"
+    let place =
+      if isRepairable {
+        "to repair"
+      } else if let node {
+        "run on \(escaped(node))"
+      } else {
+        "here"
+      }
     var lines: [String] = []
     if !commands.isEmpty { lines.append("  \(place): \(ShellCommand(inOrder: commands))") }
     if node == nil { lines.append(Self.moreChecks()) }

@@ -83,9 +83,15 @@ struct StatusNodeTable {
     let summary = report?.summary ?? ""
     let hasDownLink = cells.contains { $0.state == Self.down }
 
-    var color: ColoredLine.Color?
-    if hasDownLink || report?.messages.isEmpty == false { color = .yellow }
-    if !member.joined { color = .red }
+    let hasMessages = report.map { !$0.messages.isEmpty } ?? false
+    let color: ColoredLine.Color? =
+      if !member.joined {
+        .red
+      } else if hasDownLink || hasMessages {
+        .yellow
+      } else {
+        nil
+      }
     var kind = [state, "version \(version)"]
     if hasDownLink { kind.append("link down") }
     if !summary.isEmpty { kind.append(summary) }

@@ -112,8 +112,9 @@ extension VerifyReport {
     }
     let hasOthers = running.state.joined.count > 1
     let isPartial = !isLocal && !linksNotChecked.isEmpty
-    return "\(isPartial ? "partly verified" : "verified"): \(members)\(uncheckedLinks)"
-      + (isLocal && hasOthers ? "; only the local file was checked" : "")
+    var line = "\(isPartial ? "partly verified" : "verified"): \(members)\(uncheckedLinks)"
+    if isLocal, hasOthers { line += "; only the local file was checked" }
+    return line
   }
 
   private var members: String {

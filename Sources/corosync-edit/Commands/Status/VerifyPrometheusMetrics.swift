@@ -3,6 +3,8 @@ import CorosyncSafeEdit
 
 /// The result of `verify` as metrics in the text format of Prometheus.
 struct VerifyPrometheusMetrics {
+  private typealias Sample = (labels: [String: String], value: UInt64)
+
   private(set) var lines: [String] = []
 
   init(failure: String) {
@@ -29,22 +31,7 @@ struct VerifyPrometheusMetrics {
       add(
         "device_votes", "Whether the quorum device votes for this node.", device == .cast ? 1 : 0)
     }
-    // corosync still reports a removed node until corosync is restarted; such nodes are left out.
-    let known = Set(result.running.configuration.nodes.compactMap(\.id?.value.rawValue))
-    let members = running.members.filter { $0.joined || known.contains($0.nodeid) }
-    add(
-      "node_joined", "Whether the node is a member.",
-      members.map { (["node": $0.name ?? "", "nodeid": "\($0.nodeid)"], $0.joined ? 1 : 0) })
-    add(
-      "node_config_version", "The config_version that the node runs, 0 for none.",
-      members.filter(\.joined).map {
-        (["node": $0.name ?? "", "nodeid": "\($0.nodeid)"], $0.configVersion ?? 0)
-      })
-    add(
-      "node_same_file", "Whether the node has the same file as this one.",
-      result.others.map {
-        (["node": $0.label, "nodeid": "\($0.id)"], $0.file == result.file ? 1 : 0)
-      })
+    addNodes(of: result, running)
     add(
       "link_connected", "Whether the link from this node is connected.",
       running.links.map { link in
@@ -54,8 +41,26 @@ struct VerifyPrometheusMetrics {
     add(result.linkCounters, of: result.running.configuration)
   }
 
+  private mutating func addNodes(of result: VerifyReport, _ running: ClusterStatus.RunningCluster) {
+    // corosync still reports a removed node until corosync is restarted; such nodes are left out.
+    let known = Set(result.running.configuration.nodes.compactMap(\.id?.value.rawValue))
+    var memberships: [Sample] = []
+    var versions: [Sample] = []
+    for member in running.members where member.joined || known.contains(member.nodeid) {
+      let labels = ["node": member.name ?? "", "nodeid": "\(member.nodeid)"]
+      memberships.append((labels, member.joined ? 1 : 0))
+      if member.joined { versions.append((labels, member.configVersion ?? 0)) }
+    }
+    let sameFiles = result.others.map { other -> Sample in
+      (["node": other.label, "nodeid": "\(other.id)"], other.file == result.file ? 1 : 0)
+    }
+    add("node_joined", "Whether the node is a member.", memberships)
+    add("node_config_version", "The config_version that the node runs, 0 for none.", versions)
+    add("node_same_file", "Whether the node has the same file as this one.", sameFiles)
+  }
+
   private mutating func add(_ counters: [LinkCounters], of configuration: Configuration) {
-    func samples(_ value: (LinkCounters) -> UInt64?) -> [([String: String], UInt64)] {
+    func samples(_ value: (LinkCounters) -> UInt64?) -> [Sample] {
       counters.compactMap { counters in
         let link = counters.link.number
         let peer = counters.link.peer
@@ -81,7 +86,7 @@ struct VerifyPrometheusMetrics {
 
   /// Adds a metric with its samples; nothing if there are none.
   private mutating func add(
-    _ name: String, _ help: String, _ samples: [(labels: [String: String], value: UInt64)],
+    _ name: String, _ help: String, _ samples: [Sample],
     text: (UInt64) -> String = { "\($0)" }
   ) {
     if samples.isEmpty { return }
@@ -89,7 +94,9 @@ struct VerifyPrometheusMetrics {
     let type = name.hasSuffix("_total") ? "counter" : "gauge"
     lines += ["# HELP \(name) \(help)", "# TYPE \(name) \(type)"]
     lines += samples.map { labels, value in
-      let pairs = labels.sorted { $0.key < $1.key }.map { "\($0)=\"\(Self.escape($1))\"" }
+      let pairs = labels.sorted { $0.key < $1.key }.map { label in
+        "\(label.key)=\"\(Self.escape(label.value))\""
+      }
       return name + (pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}") + " \(text(value))"
     }
   }
