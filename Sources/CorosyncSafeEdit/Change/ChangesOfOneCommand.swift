@@ -14,9 +14,29 @@ package struct ChangesOfOneCommand {
 
   /// Returns the changes of a store's file, the oldest first, without rollbacks.
   package static func all(in store: ConfigurationStore) throws(StoreError) -> [Self] {
+    let oldestFirst = try store.entries().reversed().filter { $0.change.undoes == nil }
+    return grouping(oldestFirst) { change, entry in
+      change.isContinued(by: entry, in: store.journal)
+    }
+  }
+
+  /// Returns the changes of entries as the history lists them, the newest first.
+  ///
+  /// A rollback is a change of its own, unless it is a part of a series or a job.
+  package static func history(of newestFirst: [JournalEntry], in journal: Journal) -> [Self] {
+    let changes = grouping(newestFirst.reversed()) { change, entry in
+      change.isListed(with: entry, in: journal)
+    }
+    return changes.reversed()
+  }
+
+  /// Adds each entry to the change before it if it belongs there, and otherwise begins a new change.
+  private static func grouping(
+    _ oldestFirst: [JournalEntry], where belongs: (Self, JournalEntry) -> Bool
+  ) -> [Self] {
     var changes: [ChangesOfOneCommand] = []
-    for entry in try store.entries().reversed() where entry.change.undoes == nil {
-      if changes.last?.isContinued(by: entry, in: store.journal) == true {
+    for entry in oldestFirst {
+      if let latest = changes.last, belongs(latest, entry) {
         changes[changes.count - 1].rest.append(entry)
       } else {
         changes.append(ChangesOfOneCommand(entry))
@@ -25,40 +45,27 @@ package struct ChangesOfOneCommand {
     return changes
   }
 
-  /// Returns the changes of entries as the history lists them, the newest first.
-  ///
-  /// A rollback is a change of its own, unless it is a part of a series or a job.
-  package static func history(of newestFirst: [JournalEntry], in journal: Journal) -> [Self] {
-    var changes: [ChangesOfOneCommand] = []
-    for entry in newestFirst.reversed() {
-      if changes.last?.isListed(with: entry, in: journal) == true {
-        changes[changes.count - 1].rest.append(entry)
-      } else {
-        changes.append(ChangesOfOneCommand(entry))
-      }
-    }
-    return changes.reversed()
-  }
-
   private func isListed(with entry: JournalEntry, in journal: Journal) -> Bool {
     guard let undone = entry.change.undoes else { return isContinued(by: entry, in: journal) }
-    return (isInSteps || first.change.job != nil) && entries.contains { $0.id == undone }
+    let isSeriesOrJob = isInSteps || first.change.job != nil
+    return isSeriesOrJob && entries.contains { $0.id == undone }
   }
 
   /// Creates a change that has one entry.
   package init(_ entry: JournalEntry) { first = entry }
 
   private func isContinued(by entry: JournalEntry, in journal: Journal) -> Bool {
-    if let job = entry.change.job ?? first.change.job {
-      return entry.change.job == job && first.change.job == job
+    if entry.change.job != nil || first.change.job != nil {
+      return entry.change.job == first.change.job
     }
+    var removesShortTimers: Bool { journal.ends(entry, rest.last ?? first) }
     if let next = entry.change.seriesStep {
       guard step?.purpose == next.purpose else { return false }
-      return !next.isFirst || journal.ends(entry, rest.last ?? first)
+      return !next.isFirst || removesShortTimers
     }
     guard entry.change.command == command else { return false }
-    // Earlier builds recorded no jobs.
-    return command.contains(" node replace ") || journal.ends(entry, rest.last ?? first)
+    // `node replace` is a job, but earlier builds did not record that in its entries.
+    return command.contains(" node replace ") || removesShortTimers
   }
 
   /// The entries, the oldest first.
@@ -77,18 +84,17 @@ package struct ChangesOfOneCommand {
   package var lacksFirstStep: Bool { step?.isFirst == false }
 
   /// The last entry whose content got into place and stayed; nil if there is none.
-  package var last: JournalEntry? {
-    entries.last { $0.stage == .verified || $0.stage == .completed }
-  }
+  package var last: JournalEntry? { entries.last(where: \.hasSucceeded) }
 
   /// The stage of the change as a whole; nil if it has stopped between two steps.
   package var stage: Stage? {
-    let own = entries.filter { $0.change.undoes == nil }
-    let end = own.last ?? first
-    guard !end.isOpen,
-      let reached = own.last(where: { $0.stage == .verified || $0.stage == .completed }),
+    let withoutRollbacks = entries.filter { $0.change.undoes == nil }
+    let latest = withoutRollbacks.last ?? first
+    if latest.isOpen { return latest.stage }
+    guard let reached = withoutRollbacks.last(where: \.hasSucceeded),
       let step = reached.change.seriesStep
-    else { return end.stage }
+    else { return latest.stage }
+    // A series ends with its last step, or when its first step has been undone.
     if step.isUndone { return step.number == 1 ? .rolledBack : nil }
     return step.number == step.count ? reached.stage : nil
   }
@@ -102,9 +108,15 @@ package struct ChangesOfOneCommand {
   /// True if something of the change was left in place when its command ended.
   package func stands(in journal: Journal) -> Bool {
     guard let last else { return false }
-    guard !rest.isEmpty, !renewsKey(in: journal), let old = try? journal.oldBytes(of: first.id),
+    if rest.isEmpty || renewsKey(in: journal) { return true }
+    // Later entries may have undone the earlier ones.
+    guard let old = try? journal.oldBytes(of: first.id),
       let new = try? journal.newBytes(of: last.id)
     else { return true }
     return Document(old).unversionedBytes != Document(new).unversionedBytes
   }
+}
+
+extension JournalEntry {
+  fileprivate var hasSucceeded: Bool { stage == .verified || stage == .completed }
 }

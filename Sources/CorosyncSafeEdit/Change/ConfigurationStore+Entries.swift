@@ -11,9 +11,16 @@ extension ConfigurationStore {
 
   /// Returns the highest `config_version` that a rollback may have written on any node; 0 if none.
   func highestRollbackVersion(among entries: [JournalEntry]) -> UInt64 {
-    entries.filter(isAbout)
-      .filter { $0.stage != .verified || journal.wasClosedWithoutOfflineNodes($0.id) }
-      .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }.max() ?? 0
+    var highest: UInt64 = 0
+    for entry in entries where isAbout(entry) {
+      // A node that was offline when a verified change was closed may still roll it back.
+      let mayHaveRollback =
+        entry.stage != .verified || journal.wasClosedWithoutOfflineNodes(entry.id)
+      guard mayHaveRollback, let text = entry.change.wayBackVersion, let version = UInt64(text)
+      else { continue }
+      highest = max(highest, version)
+    }
+    return highest
   }
 
   /// True if a job has changed the file before, other than by the entry `id`.

@@ -26,9 +26,9 @@ extension EditOutcome {
   ///
   /// A network can die after the verification, when it is too late for a rollback.
   func afterLossOfQuorum(in now: ClusterState?) -> EditOutcome? {
-    guard edit.state?.quorum?.isQuorate == true, now?.quorum?.isQuorate == false else {
-      return nil
-    }
+    let wasQuorate = edit.state?.quorum?.isQuorate == true
+    let lacksQuorumNow = now?.quorum?.isQuorate == false
+    guard wasQuorate, lacksQuorumNow else { return nil }
     let reason =
       "the nodes have loaded config_version \(versionText(version)), but this node has lost quorum "
       + "since; the change is final, and is not rolled back"

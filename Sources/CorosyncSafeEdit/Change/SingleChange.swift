@@ -39,7 +39,9 @@ struct SingleChange: UsesEditContext {
       options.nodeSetup.changesOwnCopies = false
       self.context = context.with(options: options)
     }
-    guard !localNode.setup.changesOwnCopies || role.isPreview else { return }
+    let writesLocalCopies = localNode.setup.changesOwnCopies && !role.isPreview
+    if writesLocalCopies { return }
+    // pmxcfs does not replace a local copy that has a higher `config_version` than the shared file.
     newer = try self.context.otherNodesPreflight.newerCopies()
     let highest = newer.copies.map(\.version).max() ?? 0
     self.context = self.context.adjusting { $0.highestCopyVersion = highest }
@@ -47,8 +49,10 @@ struct SingleChange: UsesEditContext {
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
   private func acceptSharedFile(because obstacle: Objection) throws(SafeEditError) {
-    // A job overrides checks because it changes all nodes at the same time.
-    guard perChange.confirmWithin == nil, role.job == nil, !perChange.needsOwnCopies else {
+    // A job overrides checks because it counts on changing all nodes at the same time.
+    let needsRollback =
+      perChange.confirmWithin != nil || role.job != nil || perChange.needsOwnCopies
+    if needsRollback {
       throw .impossible(
         "the nodes could not roll this change back automatically: \(obstacle)",
         instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
@@ -150,8 +154,9 @@ struct SingleChange: UsesEditContext {
     var outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
     outcome = outcome.withVersionOfFile(self)
     if change.writeFailures.isEmpty { outcome = outcome.warningOfCompression }
-    // A series takes this look after its last step.
-    if outcome.result == .verified, role.step == nil, !perChange.acceptsLossOfQuorum {
+    // For the steps of a series, the quorum is checked only after the last one.
+    let checksQuorum = role.step == nil && !perChange.acceptsLossOfQuorum
+    if outcome.result == .verified, checksQuorum {
       outcome = outcome.afterLossOfQuorum(in: outcome.state) ?? outcome
     }
     if store.backend.distributes { localNode.setup.clusterLog.add(outcome, of: request) }
@@ -160,10 +165,9 @@ struct SingleChange: UsesEditContext {
 
   /// Saves the copies that a change has replaced, and adds the warnings about its delivery.
   func finish(_ outcome: EditOutcome) -> EditOutcome {
-    // A copy that equals the shared file only came from another change.
-    let replaced = newer.copies.filter {
-      outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes
-    }
+    let wasWritten = outcome.entry != nil
+    // A copy that equals the former shared file came from another change, and needs no saving.
+    let replaced = wasWritten ? newer.copies.filter { $0.copy != outcome.edit.snapshot.bytes } : []
     let saved = replaced.compactMap(context.copies().keep)
     return outcome.adding(saved + warningsOfCopies + outcome.edit.delivery.warnings)
   }

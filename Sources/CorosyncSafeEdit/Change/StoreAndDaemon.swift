@@ -149,14 +149,16 @@ extension SafeEditor {
     // A shared file reaches all nodes without the program, but then they have no guards.
     options.nodeSetup.changesOwnCopies = !options.nodeSetup.lacksProgram
     let needsNoProgram = options.nodeSetup.lacksProgram && live.store.backend.distributes
-    if options.reach == nil, !options.leavesOthers, !NodeReach.isSwitchedOff, !needsNoProgram {
-      options.reach = NodeReach()
-    }
+    let changesOnlyThisFile = options.leavesOthers || NodeReach.isSwitchedOff || needsNoProgram
+    if options.reach == nil, !changesOnlyThisFile { options.reach = NodeReach() }
     return live.editor(options, observer: observer)
   }
 }
 
 extension NodeReach {
   /// True if the variable `COROSYNC_EDIT_HERE` says that the nodes share one file.
-  package static var isSwitchedOff: Bool { variable("COROSYNC_EDIT_HERE") ?? "" != "" }
+  package static var isSwitchedOff: Bool {
+    guard let value = variable("COROSYNC_EDIT_HERE") else { return false }
+    return !value.isEmpty
+  }
 }

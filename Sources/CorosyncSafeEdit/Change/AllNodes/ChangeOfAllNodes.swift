@@ -20,7 +20,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   private let group: [NodeConnection]
   private let edit: PreparedEdit
 
-  /// The `config_version` of the new content; that of the rollback content is one higher.
+  /// The `config_version` of the new content.
   private let version: UInt64
   private var warnings: [ReportedProblem] = []
 
@@ -36,6 +36,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// True once a node was asked to load the new content.
   private var mayBeLoaded = false
 
+  private var rollbackVersion: UInt64 { version + 1 }
   private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
   private var sharedFile: SharedFileWrite { SharedFileWrite(store: store, id: id) }
 
@@ -59,7 +60,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }
     mayBeLoaded = true
-    failures = loadAndVerify(version, isStoppable: true)
+    failures = load(.new)
     if let interruption { return [interruption] }
     guard failures.isEmpty else { return lines(for: failures, in: edit.candidate) }
     guard let failure = sharedFile.failure(ofWriting: .new) else { return [] }
@@ -71,15 +72,23 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     sharedFile.unlock()
     let losses = lossesSinceVerification()
     guard losses.isEmpty else { return rollBack(for: losses) }
-    if let seconds = perChange.confirmWithin {
-      let reasons = refusals(of: .awaitWord(seconds: seconds))
-      guard reasons.isEmpty else { return rollBack(for: reasons) }
-      var outcome = outcome(.unconfirmed(seconds: seconds), version)
-      outcome.isConfirmableOnAllNodes =
-        edit.candidate.nodeIDs.isSubset(of: group.map(\.node))
-        && Set(group.map(\.shell.program)).count == 1
-      return outcome
-    }
+    if let seconds = perChange.confirmWithin { return awaitConfirmation(within: seconds) }
+    return commit()
+  }
+
+  /// Leaves the change to the guards, which roll it back unless the user confirms it in time.
+  private mutating func awaitConfirmation(within seconds: Int) -> EditOutcome {
+    let reasons = refusals(of: .awaitWord(seconds: seconds))
+    guard reasons.isEmpty else { return rollBack(for: reasons) }
+    var outcome = outcome(.unconfirmed(seconds: seconds), version)
+    let includesAllNodes = edit.candidate.nodeIDs.isSubset(of: group.map(\.node))
+    let hasSameProgramPath = Set(group.map(\.shell.program)).count == 1
+    outcome.isConfirmableOnAllNodes = includesAllNodes && hasSameProgramPath
+    return outcome
+  }
+
+  /// Makes all nodes record the change as final, and closes it.
+  private mutating func commit() -> EditOutcome {
     let reasons = refusals(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
     guard reasons.isEmpty else {
@@ -115,7 +124,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   }
 
   private mutating func noteQuorum(_ isQuorate: Bool?) {
-    if isQuorate == false, edit.state?.quorum?.isQuorate == true { hasLostQuorum = true }
+    let wasQuorate = edit.state?.quorum?.isQuorate == true
+    if wasQuorate, isQuorate == false { hasLostQuorum = true }
   }
 
   /// Closes the change on all nodes; the guard of a node that does not answer closes it there.
@@ -151,73 +161,130 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     ).lines(for: reports)
   }
 
-  /// Makes all nodes load their files and check that the cluster runs them.
-  ///
-  /// The nodes load them twice if links still use the ping timers of the previous token timeout.
-  /// After an ``interruption`` the result is empty.
-  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [ReportedProblem] {
-    var load = loadOnce(version, as: .reloading, isStoppable: isStoppable)
-    if load.reasons.isEmpty, load.needsReload {
-      load = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
-    }
-    warnings += load.warnings
-    return load.reasons
+  /// The current file of each node, which an uncertain outcome reports.
+  private var files: FilesAfterFailure {
+    FilesAfterFailure(of: group, edit, as: id, localNode, reach: reach)
   }
 
+  /// Returns advice on how to end a process on another node, as a clause.
+  static func wayToEnd(_ process: Int32) -> String {
+    "run \"kill -9 \(process)\" there, or reboot the node if its disk hangs"
+  }
+
+  /// Returns the outcome, with the current state of the cluster.
+  ///
+  /// `version` is the one that the nodes were seen to run. `content` has the links that the warnings
+  /// name; it is the new content by default.
+  private func outcome(
+    _ result: EditOutcome.Result, _ version: UInt64?, of content: Configuration? = nil
+  ) -> EditOutcome {
+    EditOutcome(
+      result, edit, entry: id, version: version, nodes: group.map(\.label),
+      state: try? cluster?.state(within: .seconds(5)),
+      warnings: lines(for: warnings, in: content ?? edit.candidate))
+  }
+}
+
+// MARK: Loading and verifying
+
+extension ChangeOfAllNodes {
+  /// The content that the nodes have in their files, and are to load.
+  private enum Content {
+    case new
+
+    /// The old settings with a higher `config_version`; the user can't interrupt its load.
+    case rollback
+  }
+
+  /// The result of one reload and its verification.
   private struct Load {
     var reasons: [ReportedProblem] = []
     var warnings: [ReportedProblem] = []
     var needsReload = false
   }
 
-  private mutating func loadOnce(_ version: UInt64, as event: EditEvent, isStoppable: Bool) -> Load
-  {
-    let observer = observer
-    let clock = clock
-    var stop: String? { isStoppable ? observer.interruption : nil }
-    var result = Load()
-    interruption = stop
-    if interruption != nil { return result }
+  /// Makes all nodes load their files; returns the reasons why the cluster does not run them.
+  ///
+  /// The nodes load them twice if links still use the ping timers of the previous token timeout.
+  /// After an ``interruption`` the result is empty.
+  private mutating func load(_ content: Content) -> [ReportedProblem] {
+    var result = loadOnce(content, as: .reloading)
+    if result.reasons.isEmpty, result.needsReload {
+      result = loadOnce(content, as: .reloadingForPings)
+    }
+    warnings += result.warnings
+    return result.reasons
+  }
+
+  private mutating func loadOnce(_ content: Content, as event: EditEvent) -> Load {
+    interruption = nil
+    if isInterrupted(loading: content) { return Load() }
     observer.report(event)
-    // This node tells all others to load their files. In a rollback, the next node is asked if this
-    // one fails.
-    for connection in group.prefix(isStoppable ? 1 : group.count) {
+    let reasons = requestReload(of: content)
+    guard reasons.isEmpty else { return Load(reasons: reasons) }
+    if content == .rollback { reloadNodesThatAreCutOff() }
+    return verify(content)
+  }
+
+  /// Returns true if the user has stopped the load, and notes the reason in ``interruption``.
+  private mutating func isInterrupted(loading content: Content) -> Bool {
+    if content == .new, interruption == nil { interruption = observer.interruption }
+    return interruption != nil
+  }
+
+  /// Asks one node to start a reload of all members; returns the reasons if none has done so.
+  ///
+  /// This node is asked. In a rollback, the next node is asked if this one fails.
+  private mutating func requestReload(of content: Content) -> [ReportedProblem] {
+    let candidates = content == .new ? Array(group.prefix(1)) : group
+    // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
+    // that answers.
+    var allReasons: [ReportedProblem] = []
+    for connection in candidates {
       let reasons = refusals(in: [connection].ask(.reload, within: loadLimit))
-      // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
-      // that answers.
-      result.reasons = reasons.isEmpty ? [] : result.reasons + reasons
-      if reasons.isEmpty { break }
+      if reasons.isEmpty { return [] }
+      allReasons += reasons
     }
-    guard result.reasons.isEmpty else { return result }
-    if !isStoppable { reloadNodesThatAreCutOff() }
-    observer.report(.proving(version: version))
-    let start = clock.uptime()
-    var isTold = false
-    var watch = VerificationWatch(
-      of: isStoppable ? edit.candidate : edit.live, version: version, before: edit.state,
-      on: cluster, from: start, telling: observer)
-    let answers = group.ask(.prove, within: loadLimit) { node in
-      watch?.update(at: clock.uptime(), awaiting: node)
-      if !isTold, clock.uptime() - start > .seconds(3) {
-        isTold = true
-        observer.report(.waitingFor(node.label))
-      }
-      interruption = interruption ?? stop
-      return interruption != nil
-    }
-    interruption = interruption ?? stop
-    if interruption != nil { return result }
+    return allReasons
+  }
+
+  /// Makes all nodes check that the cluster runs a content.
+  private mutating func verify(_ content: Content) -> Load {
+    let answers = awaitVerification(of: content)
+    if isInterrupted(loading: content) { return Load() }
+    var result = Load()
     for (node, answer) in answers {
-      guard case .proof(let load) = answer else {
+      guard case .proof(let proof) = answer else {
         result.reasons += refusals(in: [(node, answer)])
         continue
       }
-      result.reasons += load.failures.map(node.reporting)
-      result.warnings += load.warnings.map(node.reporting)
-      result.needsReload = result.needsReload || load.needsReload
-      noteQuorum(load.isQuorate)
+      result.reasons += proof.failures.map(node.reporting)
+      result.warnings += proof.warnings.map(node.reporting)
+      if proof.needsReload { result.needsReload = true }
+      noteQuorum(proof.isQuorate)
     }
     return result
+  }
+
+  /// Returns the nodes' answers, and meanwhile tells the observer what they are waiting for.
+  private mutating func awaitVerification(of content: Content)
+    -> [(node: NodeConnection, answer: NodeAnswer)]
+  {
+    let expectedVersion = content == .new ? version : rollbackVersion
+    observer.report(.proving(version: expectedVersion))
+    let start = clock.uptime()
+    var hasReportedWait = false
+    var watch = VerificationWatch(
+      of: content == .new ? edit.candidate : edit.live, version: expectedVersion,
+      before: edit.state, on: cluster, from: start, telling: observer)
+    return group.ask(.prove, within: loadLimit) { node in
+      watch?.update(at: clock.uptime(), awaiting: node)
+      if !hasReportedWait, clock.uptime() - start > .seconds(3) {
+        hasReportedWait = true
+        observer.report(.waitingFor(node.label))
+      }
+      return isInterrupted(loading: content)
+    }
   }
 
   /// Makes the nodes load their files that this node's reload does not reach.
@@ -227,7 +294,11 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     guard let members = try? cluster?.state(within: .seconds(2)).joinedIDs else { return }
     _ = group.filter { !members.contains($0.node) }.ask(.reload, within: Self.stepLimit)
   }
+}
 
+// MARK: Rolling back
+
+extension ChangeOfAllNodes {
   /// Restores the old content on all nodes at the same time; on a lost node, that node's guard
   /// restores it.
   ///
@@ -242,73 +313,91 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
       close()
       return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
-    let version = version + 1
+
     let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
-    let lost = refusals(in: answers)
-    let broken = group.filter(\.isBroken).map(\.node)
-    let ready = answers.filter(\.answer.isDone).map(\.node)
-    if ready.isEmpty, broken.isEmpty, case let files = files, files.areAllReplaced {
+    let writeRefusals = refusals(in: answers)
+    let disconnected = group.filter(\.isBroken).map(\.node)
+    let restored = answers.filter(\.answer.isDone).map(\.node)
+    let haveAllRefused = restored.isEmpty && disconnected.isEmpty
+    if haveAllRefused {
+      let files = files
       // A reload would load somebody else's file.
-      return unfinishedRollback(for: reasons, state: files.lines)
+      if files.areAllReplaced { return unfinishedRollback(for: reasons, state: files.lines) }
     }
-    var unverified = loadAndVerifyRollback(version)
-    if !unverified.isEmpty, ready.count > 1 {
-      // The first node's reload reaches only members. So every other node is asked to reload too: a
-      // node that was cut off joins again once it has loaded its own file.
-      for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
-      warnings = []
-      unverified = loadAndVerifyRollback(version)
-    }
-    let living = unverified.filter { !broken.contains($0.node) }
+
+    let unverified = loadRollback(writtenBy: restored).filter { !disconnected.contains($0.node) }
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
-    guard living.isEmpty, !ready.isEmpty else {
+    guard unverified.isEmpty, !restored.isEmpty else {
       return unfinishedRollback(
-        for: reasons, failures: lines(for: living, in: edit.live), state: files.lines)
+        for: reasons, failures: lines(for: unverified, in: edit.live), state: files.lines)
     }
-    let named = Set(failures.compactMap(\.problem.path?.fault.link))
-    warnings.removeAll { $0.problem.path?.fault.link.map(named.contains) == true }
-    let guarded = nodesRolledBackByGuards(to: version)
-    let missing = lost.filter { !guarded.contains($0.node) }
-    warnings += missing
-    var outcome = endOfRollback(to: version, for: reasons)
-    outcome.lostNodes = missing.map(\.label)
-    if hasLostQuorum, outcome.state?.quorum?.isQuorate == true { outcome.quorumChange = .restored }
-    return outcome
+    return finishRollback(for: reasons, despite: writeRefusals)
   }
 
-  /// Loads the rollback content; returns the reasons why nodes may not run it.
-  private mutating func loadAndVerifyRollback(_ version: UInt64) -> [ReportedProblem] {
-    let reasons = loadAndVerify(version, isStoppable: false)
-    let guarded = nodesRolledBackByGuards(to: version)
+  /// Loads the rollback content, twice if necessary; returns the reasons why nodes may not run it.
+  private mutating func loadRollback(writtenBy nodes: [NodeConnection]) -> [ReportedProblem] {
+    let reasons = loadRollbackOnce()
+    guard !reasons.isEmpty, nodes.count > 1 else { return reasons }
+    // The first node's reload reaches only members. So every other node is asked to reload too: a
+    // node that was cut off joins again once it has loaded its own file.
+    for node in nodes.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
+    warnings = []
+    return loadRollbackOnce()
+  }
+
+  private mutating func loadRollbackOnce() -> [ReportedProblem] {
+    let reasons = load(.rollback)
+    let guarded = nodesRolledBackByGuards()
     return reasons.filter { !guarded.contains($0.node) }
+  }
+
+  /// Ends a verified rollback; `writeRefusals` are those of the nodes that did not write its content.
+  private mutating func finishRollback(
+    for reasons: [String], despite writeRefusals: [ReportedProblem]
+  ) -> EditOutcome {
+    // The reasons of the rollback already name these links.
+    let failedLinks = Set(failures.compactMap(\.problem.path?.fault.link))
+    warnings.removeAll { warning in
+      guard let link = warning.problem.path?.fault.link else { return false }
+      return failedLinks.contains(link)
+    }
+    let guarded = nodesRolledBackByGuards()
+    let lost = writeRefusals.filter { !guarded.contains($0.node) }
+    warnings += lost
+    var outcome = closeRollback(for: reasons)
+    outcome.lostNodes = lost.map(\.label)
+    let isQuorate = outcome.state?.quorum?.isQuorate == true
+    if hasLostQuorum, isQuorate { outcome.quorumChange = .restored }
+    return outcome
   }
 
   /// Returns the nodes whose agents are gone, and which are members that run the rollback content.
   ///
   /// In a split, an agent hands over to its guard a second after its node has lost this one.
-  private func nodesRolledBackByGuards(to version: UInt64) -> Set<NodeID> {
+  private func nodesRolledBackByGuards() -> Set<NodeID> {
     let gone = Set(group.filter(\.isBroken).map(\.node))
     guard !gone.isEmpty, let cluster else { return [] }
     var running: Set<NodeID> = []
     _ = try? cluster.wait(within: hasLostQuorum ? .seconds(5) : .zero) { state in
-      running = gone.intersection(state.joined.filter { $0.configVersion == version }.map(\.id))
+      let rolledBack = state.joined.filter { $0.configVersion == rollbackVersion }
+      running = gone.intersection(rolledBack.map(\.id))
       return running == gone
     }
     return running
   }
 
   /// Gives the shared file the rollback content, which the nodes run, and closes the change.
-  private mutating func endOfRollback(to version: UInt64, for reasons: [String]) -> EditOutcome {
+  private mutating func closeRollback(for reasons: [String]) -> EditOutcome {
     guard let failure = sharedFile.failureOfRollback() else {
       close()
-      return outcome(.rolledBack(reasons: reasons), version, of: edit.live)
+      return outcome(.rolledBack(reasons: reasons), rollbackVersion, of: edit.live)
     }
     // The change stays open, so the guards take over when the connections end.
     let future =
       if case .replaced = failure { "it is kept" } else { "the nodes write it as soon as they can" }
     let state =
-      "the nodes run the previous configuration again, as config_version \(version), but "
+      "the nodes run the previous configuration again, as config_version \(rollbackVersion), but "
       + "\(failure); \(future)"
     return unfinishedRollback(for: reasons, state: [state])
   }
@@ -328,36 +417,13 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     guard reasons.isEmpty, let state = try? cluster?.state(within: .seconds(5)) else {
       return false
     }
-    let runsOld = group.allSatisfy { node in
-      state.joined.contains {
-        $0.id == node.node && $0.configVersion == edit.live.configVersion ?? 0
-      }
+    let oldVersion = edit.live.configVersion ?? 0
+    let runningOld = state.joined.filter { $0.configVersion == oldVersion }.map(\.id)
+    guard Set(group.map(\.node)).isSubset(of: runningOld) else { return false }
+    return group.ask(.look(), within: Self.stepLimit).allSatisfy { _, answer in
+      guard let file = answer.view?.file else { return false }
+      return file.elementsEqual(edit.snapshot.bytes)
     }
-    return runsOld
-      && group.ask(.look(), within: Self.stepLimit).allSatisfy {
-        $0.answer.view?.file.elementsEqual(edit.snapshot.bytes) == true
-      }
-  }
-
-  /// The current file of each node, which an uncertain outcome reports.
-  private var files: FilesAfterFailure {
-    FilesAfterFailure(of: group, edit, as: id, localNode, reach: reach)
-  }
-
-  /// Returns advice on how to end a process on another node, as a clause.
-  static func wayToEnd(_ process: Int32) -> String {
-    "run \"kill -9 \(process)\" there, or reboot the node if its disk hangs"
-  }
-
-  /// `version` is the one that the nodes were seen to run, and `content` has the links that warnings
-  /// name; the new one by default.
-  private func outcome(
-    _ result: EditOutcome.Result, _ version: UInt64?, of content: Configuration? = nil
-  ) -> EditOutcome {
-    EditOutcome(
-      result, edit, entry: id, version: version, nodes: group.map(\.label),
-      state: try? cluster?.state(within: .seconds(5)),
-      warnings: lines(for: warnings, in: content ?? edit.candidate))
   }
 }
 

@@ -8,16 +8,32 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
 
   /// Returns the change that waits for the user's confirmation; nil if there is none.
   func waitingEntry() throws(SafeEditError) -> JournalEntry? {
-    try rethrowing(store.openEntries()).first { ($0.secondsToConfirm(at: clock.now()) ?? 0) > 0 }
+    try rethrowing(store.openEntries()).first { $0.awaitsConfirmation(at: clock.now()) }
   }
 
   /// Passes the user's decision to all nodes; returns the change, or nil if none waits.
   func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     guard let entry = try waitingEntry() else { return nil }
     let id = entry.id.description
-    let nodes = entry.change.members ?? []
+    let group = try connect(toNodesOf: entry, for: decision)
+    switch decision {
+    case .confirmed: try confirm(id, on: group)
+    case .back: try reject(id, on: group)
+    case .stands, .told, .wait:
+      if let refusal = group.refusals(of: decision, about: id).first {
+        throw .nodeRefused(refusal.node.label, reason: "\(refusal.reason); \(Self.stillWaits)")
+      }
+    }
+    return entry
+  }
+
+  /// Connects to the nodes of a change; throws unless enough of them answer for the decision.
+  private func connect(toNodesOf entry: JournalEntry, for decision: UserDecision)
+    throws(SafeEditError) -> [NodeConnection]
+  {
+    let nodes = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     let state = try clusterState()
-    var connections = try members.connect(in: state, among: Set(nodes.map { NodeID(rawValue: $0) }))
+    var connections = try members.connect(in: state, among: nodes)
     if connections == nil, decision == .back {
       connections = try members.connectEvenIfAlone(in: state)
     }
@@ -26,25 +42,33 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
         "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")
     }
     // To undo the change one node is enough, because all others follow it.
-    if decision != .back || group.isEmpty, let node = missing.first {
+    if decision == .back, !group.isEmpty { return group }
+    if let node = missing.first {
       throw .nodeRefused(node.label, reason: "\(node.reasonWithAdvice); \(Self.stillWaits)")
     }
+    return group
+  }
+
+  /// Makes a change final on all nodes; if one refuses, tries to roll it back, and throws.
+  private func confirm(_ id: String, on group: [NodeConnection]) throws(SafeEditError) {
     // All nodes must know each step before the next one, so that none considers the change final
     // too early.
-    for part in decision == .confirmed ? [.confirmed, .stands] : [decision] {
-      let refusals = group.refusals(of: part, about: id)
-      guard let first = refusals.first, decision != .back || refusals.count == group.count else {
-        continue
-      }
-      var fate = decision == .back ? Self.isSettled : Self.stillWaits
-      if decision == .confirmed {
-        let isUndone = group.refusals(of: .back, about: id).count < group.count
-        fate = isUndone ? Self.isUndone : Self.isSettled
-      }
-      throw .nodeRefused(first.node.label, reason: "\(first.reason); \(fate)")
+    for step in [UserDecision.confirmed, .stands] {
+      guard let refusal = group.refusals(of: step, about: id).first else { continue }
+      let haveAllRefusedRollback = group.refusals(of: .back, about: id).count == group.count
+      let fate = haveAllRefusedRollback ? Self.isSettled : Self.isUndone
+      throw .nodeRefused(refusal.node.label, reason: "\(refusal.reason); \(fate)")
     }
-    if decision == .confirmed { _ = group.refusals(of: .told, about: id) }
-    return entry
+    _ = group.refusals(of: .told, about: id)
+  }
+
+  /// Tells the nodes to roll a change back; throws if all of them refuse.
+  private func reject(_ id: String, on group: [NodeConnection]) throws(SafeEditError) {
+    let refusals = group.refusals(of: .back, about: id)
+    let haveAllRefused = refusals.count == group.count
+    if haveAllRefused, let first = refusals.first {
+      throw .nodeRefused(first.node.label, reason: "\(first.reason); \(Self.isSettled)")
+    }
   }
 
   /// Returns the reason why no change waits for a decision, with what became of the last one.
@@ -60,6 +84,8 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
       return Objection(message: nothing, advice: advice)
     }
     let change = "\(nothing): change \(entry.id)"
+    // The deadline is 0 until the user is asked.
+    let wasUserAsked = (entry.deadline?.secondsSince1970 ?? 0) > 0
     switch entry.stage {
     case .rolledBack:
       return Objection(message: "\(change) was not confirmed, and has been rolled back")
@@ -69,7 +95,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
         advice: "to check the result: \(here: "corosync-edit verify")")
     case .verified where decision != .back:
       return Objection(message: "\(change) is already confirmed")
-    case .abandoned where (entry.deadline?.secondsSince1970 ?? 0) > 0:
+    case .abandoned where wasUserAsked:
       let cause = entry.note.map { ": \(escaped($0))" } ?? ""
       return Objection(
         message: "\(nothing): the automatic rollback of change \(entry.id) was cancelled\(cause)",
@@ -92,7 +118,8 @@ extension [NodeConnection] {
     of decision: UserDecision, about entry: String
   ) -> [(node: NodeConnection, reason: String)] {
     ask(.word(decision, entry: entry), within: .seconds(20)).compactMap { node, answer in
-      answer.isDone ? nil : (node, answer.refusal ?? "it does not respond")
+      if answer.isDone { return nil }
+      return (node, answer.refusal ?? "it does not respond")
     }
   }
 }
@@ -104,5 +131,11 @@ extension JournalEntry {
     // A change that is being undone is at the stage `prepared` again.
     guard isOpen, stage != .prepared, let deadline else { return nil }
     return max(0, now.seconds(until: deadline))
+  }
+
+  /// Returns true if the change waits for the user's decision, and its deadline has not passed.
+  func awaitsConfirmation(at now: UTCTime) -> Bool {
+    guard let seconds = secondsToConfirm(at: now) else { return false }
+    return seconds > 0
   }
 }

@@ -15,10 +15,12 @@ struct OfflineNodesOfChange {
   /// Returns nil unless the members have the same file, and their guards wait only for offline nodes.
   init?(_ views: [NodeFileAndOpenChanges]) {
     let open = views.compactMap(\.open)
-    guard let first = open.first, let nodes = first.offlineNodes,
-      views.allSatisfy({ $0.file == views.first?.file }),
-      open.allSatisfy({ $0.entry == first.entry && $0.isGuarded && $0.offlineNodes == nodes })
-    else { return nil }
+    guard let first = open.first, let nodes = first.offlineNodes else { return nil }
+    let haveSameFile = views.allSatisfy { $0.file == views.first?.file }
+    let awaitSameNodes = open.allSatisfy { change in
+      change.entry == first.entry && change.isGuarded && change.offlineNodes == nodes
+    }
+    guard haveSameFile, awaitSameNodes else { return nil }
     entry = first.entry
     self.nodes = Set(nodes.map { NodeID(rawValue: $0) })
     isSharedFileDue = open.contains { $0.isSharedFileDue == true }

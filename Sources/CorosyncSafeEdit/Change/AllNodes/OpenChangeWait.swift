@@ -37,47 +37,82 @@ struct OpenChangeWait: ReadsLocalNode {
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
   func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     let deadline = clock.uptime() + limit
-    var isTold = false
+    var hasReportedWait = false
     var offlineSince: Duration?
     while true {
       let views = try look(at: group)
       guard let open = views.lazy.compactMap(\.open).first else { return views }
-      // A node that has missed a rollback still waits, until it sees the others.
-      let isUndone = views.contains { $0.open?.isNew == false }
-      if let seconds = open.secondsForWord, seconds > 0, !isUndone {
-        throw .awaitsWord(open.entry, secondsLeft: seconds)
-      }
+      try refuseIfAwaitingConfirmation(open, views)
+      let offline = OfflineNodesOfChange(views)
       if isDryRun {
-        if let offline = OfflineNodesOfChange(views) { try refuseUnlessForced(offline) }
+        if let offline { try refuseUnlessForced(offline) }
         return views
       }
-      if !isTold { observer.report(.settling(open.entry)) }
-      isTold = true
+
+      if !hasReportedWait { observer.report(.settling(open.entry)) }
+      hasReportedWait = true
       if let reason = observer.interruption { throw .interrupted(reason) }
-      let guarded = zip(group, views).filter { _, view in view.open != nil }.map(\.0)
-      let offline = OfflineNodesOfChange(views)
-      offlineSince = offline.map { _ in offlineSince ?? clock.uptime() }
-      if let offline, let offlineSince {
-        try closeIfForced(offline, on: guarded, after: clock.uptime() - offlineSince)
-      }
-      guard clock.uptime() < deadline else {
-        throw .notSettled(
-          zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
-      }
-      if isAtRest(views) {
-        // The guards have nothing left to do, and can end as soon as all nodes know this.
-        if !open.isNew || guarded.refusals(of: .stands, about: open.entry).isEmpty {
-          _ = guarded.refusals(of: .told, about: open.entry)
-        }
+
+      let nodes = NodesByProgress(group, views)
+      if let offline {
+        let since = offlineSince ?? clock.uptime()
+        offlineSince = since
+        try closeIfForced(offline, on: nodes.unfinished, after: clock.uptime() - since)
       } else {
-        if open.isGuarded, !open.isNew {
-          // A node has undone the change, so nodes that had already closed it must undo it too.
-          let closed = zip(group, views).compactMap { node, view in view.open == nil ? node : nil }
-          _ = closed.refusals(of: .back, about: open.entry)
-        }
+        offlineSince = nil
+      }
+      guard clock.uptime() < deadline else { throw .notSettled(nodes.openChanges) }
+
+      if isAtRest(views) {
+        dismissGuards(of: open, on: nodes.unfinished)
+      } else {
+        spreadRollback(of: open, to: nodes.finished)
         cluster?.rest(for: .milliseconds(200))
       }
     }
+  }
+
+  /// The nodes, divided into those that have an open change and those that have none.
+  private struct NodesByProgress {
+    var finished: [NodeConnection] = []
+    var unfinished: [NodeConnection] = []
+    var openChanges: [(node: String, change: NodeOpenChange)] = []
+
+    init(_ group: [NodeConnection], _ views: [NodeFileAndOpenChanges]) {
+      for (node, view) in zip(group, views) {
+        if let change = view.open {
+          unfinished.append(node)
+          openChanges.append((node.label, change))
+        } else {
+          finished.append(node)
+        }
+      }
+    }
+  }
+
+  /// Throws if an open change waits for the user's confirmation.
+  private func refuseIfAwaitingConfirmation(
+    _ open: NodeOpenChange, _ views: [NodeFileAndOpenChanges]
+  ) throws(SafeEditError) {
+    guard let seconds = open.secondsForWord, seconds > 0 else { return }
+    // A node that has missed a rollback goes on waiting until it sees the other nodes.
+    let isRolledBack = views.compactMap(\.open).contains { !$0.isNew }
+    if !isRolledBack { throw .awaitsWord(open.entry, secondsLeft: seconds) }
+  }
+
+  /// Tells guards with nothing left to do that all nodes know the result, so that they end.
+  private func dismissGuards(of open: NodeOpenChange, on nodes: [NodeConnection]) {
+    if open.isNew {
+      let isCommitted = nodes.refusals(of: .stands, about: open.entry).isEmpty
+      guard isCommitted else { return }
+    }
+    _ = nodes.refusals(of: .told, about: open.entry)
+  }
+
+  /// If a guard has rolled a change back, tells the nodes that had already closed it to do the same.
+  private func spreadRollback(of open: NodeOpenChange, to nodes: [NodeConnection]) {
+    guard open.isGuarded, !open.isNew else { return }
+    _ = nodes.refusals(of: .back, about: open.entry)
   }
 
   /// Throws unless a change can be closed without its offline nodes.
@@ -101,9 +136,9 @@ struct OpenChangeWait: ReadsLocalNode {
 
   /// True if all nodes have the same file and no program is working on a change.
   private func isAtRest(_ views: [NodeFileAndOpenChanges]) -> Bool {
-    views.allSatisfy { view in
-      view.file == views.first?.file && view.open.map { $0.isGuarded && $0.isAtRest } ?? true
-    }
+    let haveSameFile = views.allSatisfy { $0.file == views.first?.file }
+    let areGuardsIdle = views.compactMap(\.open).allSatisfy { $0.isGuarded && $0.isAtRest }
+    return haveSameFile && areGuardsIdle
   }
 
   /// Returns the files and records of the nodes; throws if their files or key files prevent a
@@ -117,19 +152,27 @@ struct OpenChangeWait: ReadsLocalNode {
       }
       views.append((node, view))
     }
-    guard let own = views.first?.view else { return [] }
-    // The nodes are still making their files equal.
-    if views.contains(where: { $0.view.open != nil }) { return views.map(\.view) }
-    let others = views.dropFirst().filter { $0.view.file != own.file }
-    if !others.isEmpty { try refuseStrangers(among: others) }
+    // During an open change, the nodes are still making their files equal.
+    let hasOpenChange = views.contains { $0.view.open != nil }
+    if !hasOpenChange { try refuseDifferences(among: views) }
+    return views.map(\.view)
+  }
+
+  /// Throws if a node has another file or key file than the first one, which is this node.
+  private func refuseDifferences(
+    among views: [(node: NodeConnection, view: NodeFileAndOpenChanges)]
+  ) throws(SafeEditError) {
+    guard let own = views.first?.view else { return }
+    let withOtherFile = views.dropFirst().filter { $0.view.file != own.file }
+    if !withOtherFile.isEmpty { try refuseStrangers(among: withOtherFile) }
     let different = acceptsDifferentFiles ? [] : differentFiles(in: views)
     guard different.isEmpty else { throw .differentFiles(different) }
     // Different configurations can name different key files; the key files of the new content are
     // compared later.
-    if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
+    guard withOtherFile.isEmpty else { return }
+    if let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
       throw .nodeRefused(other.node.label, reason: KeyFileComparer.otherKey)
     }
-    return views.map(\.view)
   }
 
   /// Returns the files that differ from that of the first node, unless an open change explains it.

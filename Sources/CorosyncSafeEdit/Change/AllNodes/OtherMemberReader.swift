@@ -1,34 +1,7 @@
-public import CorosyncConf
+import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
-
-/// The file, addresses and cluster state of another member, as it reports it.
-public struct OtherNode: Sendable {
-  /// The nodeid.
-  public let id: NodeID
-
-  /// The name of the node for messages.
-  public let label: String
-
-  /// The content of its file.
-  public let file: [UInt8]
-
-  /// The addresses of the machine's network interfaces.
-  public let addresses: [IPAddress]
-
-  /// The state of the cluster as the node sees it; nil if it was not asked or did not answer.
-  public let sight: NodeSight?
-
-  /// The node's unfinished series of changes; nil if it has none.
-  let series: ReportedOpenSeries?
-
-  /// True if a single change is in progress on the node.
-  let hasOpenChange: Bool
-
-  /// The details of the ``addresses``; nil if they are unknown.
-  let assignedAddresses: [AssignedAddress]?
-}
 
 /// Connects to the members that have their own files, and reads these.
 struct OtherMemberReader: ReadsLocalNode {
@@ -68,26 +41,35 @@ struct OtherMemberReader: ReadsLocalNode {
     let views = group.ask(.look(isDryRun: !seesCluster), within: .seconds(30))
     let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
     reach?.keep(group)
-    let nodes = views.enumerated().compactMap { index, view -> OtherNode? in
-      guard case .view(let seen) = view.answer else { return nil }
-      var sight: NodeSight?
-      if seesCluster, case .sight(let told) = sights[index] {
-        sight = told
-        if let host = localNode.host, seen.keyFile != host.keyDigest(of: own) {
-          sight?.messages.append(KeyFileComparer.otherKey)
-        }
+
+    var nodes: [OtherNode] = []
+    var unusable: [UnreachableNode] = []
+    for (index, (node, answer)) in views.enumerated() {
+      guard let view = answer.view else {
+        let reason = answer.refusal ?? NodeAnswer.busyMessage
+        unusable.append(
+          UnreachableNode(label: node.label, reason: reason, advice: nil, isReached: true))
+        continue
       }
-      return OtherNode(
-        id: view.node.node, label: view.node.label, file: Array(seen.file),
-        addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight, series: seen.series,
-        hasOpenChange: seen.open != nil, assignedAddresses: seen.assignedAddresses)
+      let sight = seesCluster ? sight(in: sights[index], of: view, comparedTo: own) : nil
+      nodes.append(
+        OtherNode(
+          id: node.node, label: node.label, file: Array(view.file),
+          addresses: view.addresses.compactMap { IPAddress($0) }, sight: sight, series: view.series,
+          hasOpenChange: view.open != nil, assignedAddresses: view.assignedAddresses))
     }
-    let silent = views.filter { $0.answer.view == nil }.map { node, answer in
-      UnreachableNode(
-        label: node.label, reason: answer.refusal ?? NodeAnswer.busyMessage,
-        advice: nil, isReached: true)
+    return (nodes, missing + unusable)
+  }
+
+  /// Returns the cluster as a node sees it, with a message if its key file is not this node's.
+  private func sight(
+    in answer: NodeAnswer, of view: NodeFileAndOpenChanges, comparedTo own: Configuration
+  ) -> NodeSight? {
+    guard case .sight(var sight) = answer else { return nil }
+    if let host = localNode.host, view.keyFile != host.keyDigest(of: own) {
+      sight.messages.append(KeyFileComparer.otherKey)
     }
-    return (nodes, missing + silent)
+    return sight
   }
 
   /// Returns the members whose files a change replaces; empty if it changes only this node's file.
@@ -101,7 +83,7 @@ struct OtherMemberReader: ReadsLocalNode {
   /// Returns a function that gives the identity of a node of the live file.
   func identities() -> (Node) -> ExpectedNodeIdentity {
     let live = configuration((try? readFile().bytes) ?? [])
-    let state = (try? clusterState()) ?? nil
+    let state = try? clusterState()
     let key = localNode.host?.keyDigest(of: live)
     let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
@@ -121,7 +103,8 @@ struct OtherMemberReader: ReadsLocalNode {
     in state: ClusterState?, besides excluded: NodeID? = nil, among members: Set<NodeID>? = nil
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
     guard let reach, let state, changesAllNodes(state) else { return nil }
-    let wanted = (members ?? state.joinedIDs).subtracting([excluded].compactMap(\.self))
+    var wanted = members ?? state.joinedIDs
+    if let excluded { wanted.remove(excluded) }
     let nodes = try liveConfiguration().nodes(in: wanted)
     return try connect(to: nodes, from: state.localNode, by: reach)
   }

@@ -37,11 +37,13 @@ struct ProblemSummary {
     faults(in: reports).map(line) + otherLines(for: reports.filter { $0.problem.path == nil })
   }
 
+  /// Returns one line for each message, which names all nodes that have reported it.
   private func otherLines(for reports: [ReportedProblem]) -> [String] {
     reports.uniqued(on: \.problem.message).map { first in
       let others = reports.filter { $0.problem == first.problem && $0.node != first.node }
       let names = others.map { escaped($0.label) }.uniqued()
-      return line(for: first) + (names.isEmpty ? "" : "\(Self.startOfOtherNodes)\(list(names)))")
+      if names.isEmpty { return line(for: first) }
+      return line(for: first) + Self.startOfOtherNodes + list(names) + ")"
     }
   }
 
@@ -49,18 +51,25 @@ struct ProblemSummary {
     Objection(node: report.label, message: report.problem.message).description
   }
 
+  /// All pairs of two different nodes of the change.
+  private var allPairs: Set<FaultyPairs.Pair> {
+    var pairs: Set<FaultyPairs.Pair> = []
+    for node in nodes {
+      for peer in nodes where peer != node { pairs.insert([node.rawValue, peer.rawValue]) }
+    }
+    return pairs
+  }
+
+  /// Groups the reports about paths by the fault of the network that explains them.
   private func faults(in reports: [ReportedProblem]) -> [Fault] {
-    let known = Set(
-      nodes.flatMap { node in
-        nodes.filter { $0 != node }.map { FaultyPairs.Pair([node.rawValue, $0.rawValue]) }
-      })
+    let known = allPairs
     var faults: [Fault] = []
     for kind in reports.compactMap(\.problem.path?.fault).uniqued() {
-      let own = reports.filter { $0.problem.path?.fault == kind }
-      let bad = Set(own.map(\.pair))
-      for pairs in FaultyPairs.explaining(bad, among: known.union(bad)) {
+      let ofKind = reports.filter { $0.problem.path?.fault == kind }
+      let faulty = Set(ofKind.map(\.pair))
+      for pairs in FaultyPairs.explaining(faulty, among: known.union(faulty)) {
         let fault = Fault(
-          pairs: pairs, reports: own.filter { pairs.pairs.contains($0.pair) }, kind: kind,
+          pairs: pairs, reports: ofKind.filter { pairs.pairs.contains($0.pair) }, kind: kind,
           links: [kind.link].compactMap(\.self))
         if let index = faults.firstIndex(where: { isSameNetwork($0, fault) }) {
           faults[index].links += fault.links
@@ -72,10 +81,11 @@ struct ProblemSummary {
     return faults
   }
 
+  /// True if two links with the same addresses are down between the same nodes.
   private func isSameNetwork(_ first: Fault, _ second: Fault) -> Bool {
-    guard case (.linkDown, .linkDown) = (first.kind, second.kind), let one = first.kind.link,
-      let other = second.kind.link, first.pairs.pairs == second.pairs.pairs
-    else { return false }
+    guard case .linkDown = first.kind, case .linkDown = second.kind else { return false }
+    guard first.pairs.pairs == second.pairs.pairs else { return false }
+    guard let one = first.kind.link, let other = second.kind.link else { return false }
     return configuration.addresses(on: one) == configuration.addresses(on: other)
   }
 
@@ -83,16 +93,17 @@ struct ProblemSummary {
     let place = fault.pairs.place(in: configuration)
     let (name, isPlural) = linkNames.name(of: fault.links)
     let subject = "\(name) \(isPlural ? "are" : "is")"
-    // The view towards a single faulty node names that node's address.
     let paths = fault.reports.compactMap(\.problem.path)
-    let telling = paths.first { $0.peer == fault.pairs.commonNode?.rawValue } ?? paths.first
-    let explanation = telling?.explanation ?? ""
+    // If one node is at fault, the report of a path to it names that node's address.
+    let pathToFaultyNode = paths.first { $0.peer == fault.pairs.commonNode?.rawValue }
+    let explanation = (pathToFaultyNode ?? paths.first)?.explanation ?? ""
     switch fault.kind {
     case .linkDown: return "\(subject) down \(place)\(explanation)"
     case .poorLink: return "\(subject) unreliable \(place)\(explanation)"
     case .memberLost:
       let peers = Set(paths.map { NodeID(rawValue: $0.peer) })
-      guard let lost = peers.count == 1 ? peers.first : fault.pairs.commonNode else {
+      let lost = peers.count == 1 ? peers.first : fault.pairs.commonNode
+      guard let lost else {
         return "the cluster has split: the connection was lost \(place)"
       }
       return Verification.Failure.memberLost(lost).message(in: configuration, version: 0)

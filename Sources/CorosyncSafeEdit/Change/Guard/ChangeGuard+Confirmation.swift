@@ -7,7 +7,7 @@ extension ChangeGuard {
   /// During this time the guard does not act by itself, even if it knows that the change is
   /// confirmed. The guards of other nodes may not know of the confirmation, and would then undo the
   /// change when the time is over.
-  var isAwaitingConfirmation: Bool { entry.secondsToConfirm(at: clock.now()) ?? 0 > 0 }
+  var isAwaitingConfirmation: Bool { entry.awaitsConfirmation(at: clock.now()) }
 
   /// Stops waiting for a confirmation on Proxmox VE if quorum or a member is lost.
   ///
@@ -37,14 +37,15 @@ extension ChangeGuard {
   ///
   /// The agent that passed the decision on reads the record to see if the guard followed it.
   private func record(_ decision: UserDecision, _ node: Observation) {
-    let isOpen = isAwaitingConfirmation && node.file == .new && entry.stage != .stands
+    let canStillDecide = isAwaitingConfirmation && node.file == .new && entry.stage != .stands
+    let isConfirmed = entry.stage == .confirmed || entry.stage == .stands
     do throws(StoreError) {
       switch decision {
-      case .confirmed where isOpen: try held.advance(to: .confirmed)
+      case .confirmed where canStillDecide: try held.advance(to: .confirmed)
       case .stands where node.rule?.canCommit == true: try held.advance(to: .stands)
-      case .back where isOpen || ![.confirmed, .stands].contains(entry.stage):
+      case .back where canStillDecide || !isConfirmed:
         try held.advance(to: .prepared, note: "rolling back")
-      case .wait(let seconds) where isOpen:
+      case .wait(let seconds) where canStillDecide:
         try held.set(deadline: clock.now().adding(seconds: seconds))
         // From now on the change is not confirmed, even if it was.
         try held.advance(to: .reloaded)
@@ -67,9 +68,13 @@ extension UserDecision {
     case .told: return true
     case .back: return [.prepared, .rolledBack].contains(entry.stage)
     case .wait(let seconds):
-      let deadline = start.adding(seconds: seconds)
-      // If the new deadline has already passed, the change may be undone by now.
-      return entry.deadline ?? start >= deadline && (entry.stage == .reloaded || end >= deadline)
+      let newDeadline = start.adding(seconds: seconds)
+      let recordedDeadline = entry.deadline ?? start
+      guard recordedDeadline >= newDeadline else { return false }
+      let isStillWaiting = entry.stage == .reloaded
+      // Once the new deadline has passed, the guard may have rolled the change back, as it should.
+      let hasExpired = end >= newDeadline
+      return isStillWaiting || hasExpired
     }
   }
 }

@@ -57,16 +57,19 @@ extension ChangeGuard {
   private static func awaitRelease(of id: EntryID, in live: StoreAndDaemon) throws {
     var timesStopped = 0
     while try live.store.journal.isHeldByLivingProcess(id) {
-      let holder = live.stoppedHolder(of: id)
-      timesStopped = holder == nil ? 0 : timesStopped + 1
-      if timesStopped >= Self.patience, let holder { live.machine.end(holder) }
+      if let holder = live.stoppedHolder(of: id) {
+        timesStopped += 1
+        if timesStopped >= Self.patience { live.machine.end(holder) }
+      } else {
+        timesStopped = 0
+      }
       live.store.clock.sleep(for: .seconds(1))
     }
   }
 
   /// Works on the change while a second guard is ready to take over if this one is killed.
   ///
-  /// The other nodes would not notice that.
+  /// The other nodes would not notice that this node has lost its guard.
   private func runWithSuccessor(on machine: any MachineEnvironment) -> Recovery.Result {
     // If the guard before this one crashed, this one may crash in the same way.
     if entry.process.command == Self.command { clock.sleep(for: .seconds(1)) }
@@ -96,7 +99,7 @@ extension ChangeGuard {
 
 extension StoreAndDaemon {
   /// The seconds that must pass after the file was replaced before an agent can count as hanging.
-  private static let usualTime = 10
+  private static let secondsBeforeHang = 10
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is none.
   func stoppedHolder(of id: EntryID) -> Int32? {
@@ -110,13 +113,18 @@ extension StoreAndDaemon {
   /// waits for work.
   private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
     #if Runtime
-    var facts = stat()
-    guard entry.process.command == ChangeGuard.agentCommand, stat(entry.file.string, &facts) == 0,
-      time(nil) - facts.st_mtim.tv_sec >= usualTime,
-      let bytes = try? FileReader.read(entry.file.string),
-      bytes == (try? journal.newBytes(of: entry.id)),
-      let state = try? LocalCluster().state(within: .seconds(2))
-    else { return false }
+    guard entry.process.command == ChangeGuard.agentCommand else { return false }
+
+    var status = stat()
+    guard stat(entry.file.string, &status) == 0 else { return false }
+    let secondsSinceWrite = time(nil) - status.st_mtim.tv_sec
+    guard secondsSinceWrite >= secondsBeforeHang else { return false }
+
+    guard let bytes = try? FileReader.read(entry.file.string) else { return false }
+    let hasNewContent = bytes == (try? journal.newBytes(of: entry.id))
+    guard hasNewContent, let state = try? LocalCluster().state(within: .seconds(2)) else {
+      return false
+    }
     return GuardRule(entry, file: .new, state).isGivenUp
     #else
     return false

@@ -14,7 +14,7 @@ package struct ChangeGuard: ReadsLocalNode {
   ///
   /// The program that makes the change may have lost only this node. Then it still waits for the
   /// others, and undoes the change when its time is over.
-  private var lastMargin: Duration { localNode.timeLimit + .seconds(45) }
+  private var marginAfterCommit: Duration { localNode.timeLimit + .seconds(45) }
 
   /// The guard's name in the journal.
   static let command = "corosync-edit guard"
@@ -106,7 +106,7 @@ extension ChangeGuard {
     }
     let decision = journal.decision(for: entry.id)
     if decision == .told { return .finalOnAllNodes(file) }
-    if isOfNoDaemon { return .overtaken(reason: "corosync was started with another file") }
+    if daemonUsesOtherFile { return .overtaken(reason: "corosync was started with another file") }
 
     let node = observe(file)
     if let decision { return .decided(decision, node) }
@@ -143,7 +143,7 @@ extension ChangeGuard {
   }
 
   /// True if corosync now runs with another file, and so will never load this one.
-  private var isOfNoDaemon: Bool {
+  private var daemonUsesOtherFile: Bool {
     #if Runtime
     guard cluster is LocalCluster, let path = LocalDaemonProcess.find()?.realPath else {
       return false
@@ -160,7 +160,8 @@ extension ChangeGuard {
 extension ChangeGuard {
   /// Writes the rollback content and reloads; returns false if that has to be repeated.
   private func rollBack() -> Bool {
-    (try? store.writeRollback(of: held, waiting: lockLimit)) != nil && reload()
+    guard (try? store.writeRollback(of: held, waiting: lockLimit)) != nil else { return false }
+    return reload()
   }
 
   /// Makes all members load their files; returns false if that has to be repeated.
@@ -183,7 +184,9 @@ extension ChangeGuard {
     /// The number of rounds in a row, one a second, in which a member has not followed the rollback.
     var roundsAhead = 0
 
-    /// True after about 32, 64, 128, … seconds, because ssh may fail every time without the user.
+    /// True if it is time to tell those members over ssh: after about 32, 64, 128, … seconds.
+    ///
+    /// The intervals grow because a login that needs a password may fail every time.
     var isRecallDue: Bool { roundsAhead >= 32 && roundsAhead.nonzeroBitCount == 1 }
   }
 
@@ -198,10 +201,12 @@ extension ChangeGuard {
       return .failed(reasons: ["not all nodes of the change are members and run this file"])
     }
     // A node may be offline for days, and the others need the shared file meanwhile.
-    if state.quorum?.isQuorate != false, rule.waitsOnlyForOfflineNodes { _ = share(rule.file) }
+    let hasLostQuorum = state.quorum?.isQuorate == false
+    if rule.waitsOnlyForOfflineNodes, !hasLostQuorum { _ = updateSharedFile(to: rule.file) }
     wait.roundsAhead = rule.isAheadOfMembers ? wait.roundsAhead + 1 : 0
     if wait.isRecallDue { recallMembers() }
-    if rule.file == .new, !rule.isWhole, wait.search.findsRollback(of: entry, in: state) {
+    let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
+    if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state) {
       _ = rollBack()
     }
     pause()
@@ -226,8 +231,8 @@ extension ChangeGuard {
   /// Returns the result if the change is closed.
   private func finish(_ rule: GuardRule, _ settledSince: inout Duration?) -> Recovery.Result? {
     if settledSince == nil {
-      setPings(rule.file)
-      guard share(rule.file) else {
+      refreshPingTimers(rule.file)
+      guard updateSharedFile(to: rule.file) else {
         pause()
         return nil
       }
@@ -235,7 +240,8 @@ extension ChangeGuard {
     let start = settledSince ?? clock.uptime()
     settledSince = start
     let isCommitted = rule.action == .end && rule.file == .new
-    guard clock.uptime() - start >= (isCommitted ? lastMargin : Self.margin) else {
+    let quietTime = isCommitted ? marginAfterCommit : Self.margin
+    guard clock.uptime() - start >= quietTime else {
       pause()
       return nil
     }
@@ -251,7 +257,7 @@ extension ChangeGuard {
 
   /// Makes all nodes load their files again if links still use the ping timers of the previous
   /// token timeout.
-  private func setPings(_ content: RecordedContent) {
+  private func refreshPingTimers(_ content: RecordedContent) {
     guard content != .old, let bytes = try? store.ownCopy().read().bytes else { return }
     let failures = try? PingTimerVerifier.failures(
       of: configuration(bytes), on: cluster, within: .seconds(5))
@@ -260,7 +266,7 @@ extension ChangeGuard {
 
   /// Gives the shared file of Proxmox VE a content that the members run; returns false if that has
   /// to be repeated.
-  private func share(_ content: RecordedContent) -> Bool {
+  private func updateSharedFile(to content: RecordedContent) -> Bool {
     (try? SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(2))) != nil
   }
 

@@ -52,14 +52,14 @@ package struct GuardRule: Sendable, Hashable {
   package let needsConfirmation: Bool
 
   package var action: Action {
-    if file != .wayBack {
-      if runs(.wayBack) || runs(.new) && !isKept { return .rollBack }
-      if record == .placed, !runs(.new) { return .rollBack }
-    } else if own != .wayBack {
-      return .reload
+    if file == .wayBack {
+      if own != .wayBack { return .reload }
+    } else if mustRollBack {
+      return .rollBack
     }
     guard allRun(file) else { return .wait }
-    return file == .new && record != .committed ? .commit : .end
+    let isCommitDue = file == .new && record != .committed
+    return isCommitDue ? .commit : .end
   }
 
   /// True if a member runs the rollback content, so that all nodes undo the change.
@@ -72,15 +72,24 @@ package struct GuardRule: Sendable, Hashable {
   var waitsOnlyForOfflineNodes: Bool { action == .wait && members.allSatisfy { $0 == file } }
 
   /// True if the node can record the new content as final when it is told to.
-  package var canCommit: Bool {
-    let isConfirmed = !needsConfirmation || record == .confirmed || record == .committed
-    return file == .new && own == .new && isConfirmed
+  package var canCommit: Bool { file == .new && own == .new && !lacksConfirmation }
+
+  /// True if a node whose file does not have the rollback content has to write that content.
+  private var mustRollBack: Bool {
+    if isGivenUp { return true }
+    if runs(.new) { return !keepsNewContent }
+    // No member has loaded the new content, but any node may have it on disk.
+    return record == .placed
   }
 
-  private var isKept: Bool {
+  /// True if the change is final, or has met all conditions to become final.
+  private var keepsNewContent: Bool {
     if record == .committed { return true }
-    let isConfirmed = !needsConfirmation || record == .confirmed
-    return file == .new && allRun(.new) && isConfirmed
+    return file == .new && allRun(.new) && !lacksConfirmation
+  }
+
+  private var lacksConfirmation: Bool {
+    needsConfirmation && record != .confirmed && record != .committed
   }
 
   private func runs(_ content: RecordedContent) -> Bool { members.contains(content) }
@@ -123,12 +132,14 @@ extension JournalEntry {
     let text = String(version)
     if text == change.wayBackVersion { return .wayBack }
     if text == change.newVersion { return .new }
-    return text == change.oldVersion ?? "0" ? .old : nil
+    // corosync reports version 0 for a file without a `config_version`.
+    let oldVersion = change.oldVersion ?? "0"
+    return text == oldVersion ? .old : nil
   }
 
   /// True if a member runs a later change, which was made while this node was offline.
   func isSuperseded(in state: ClusterState) -> Bool {
     guard let highest = change.wayBackVersion.flatMap({ UInt64($0) }) else { return false }
-    return state.joined.contains { $0.configVersion ?? 0 > highest }
+    return state.joined.compactMap(\.configVersion).contains { $0 > highest }
   }
 }

@@ -16,7 +16,7 @@ extension JSONObject {
     let plan = edit.plan
     let objections = edit.objections
     let file = edit.path
-    let state = outcome.map(\.state) ?? edit.state
+    let state = if let outcome { outcome.state } else { edit.state }
     let oldVersion = edit.live.configVersion
     let document = edit.candidate.document
     let findings: [JSONObject] =
@@ -33,7 +33,8 @@ extension JSONObject {
     let steps =
       outcome?.result == .dryRun
       ? edit.steps.map(\.title) : PlanText(plan, from: edit.live, to: edit.candidate).steps
-    let needsRestart = edit.pendingKeys?.corosync.isEmpty != true
+    // If the pending keys are unknown, the plan's restart is reported as needed.
+    let needsRestart = if let keys = edit.pendingKeys { !keys.corosync.isEmpty } else { true }
     self = [
       "result": result, "file": file, "reasons": reasons,
       "entry": outcome?.entry?.description, "warnings": outcome?.warnings ?? [],

@@ -12,7 +12,8 @@ struct FileToClusterComparison: ReadsLocalNode {
   func compare() throws(SafeEditError) -> RunningProof? {
     var comparison = try compareNow()
     for _ in 1...5 {
-      guard comparison?.differences.isEmpty == false, try isUnderWay() else { break }
+      let differences = comparison?.differences ?? []
+      guard !differences.isEmpty, try isUnderWay() else { break }
       cluster?.rest(for: .seconds(1))
       comparison = try compareNow()
     }

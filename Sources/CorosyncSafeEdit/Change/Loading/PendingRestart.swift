@@ -41,6 +41,7 @@ extension ReadsLocalNode {
     guard cluster != nil else { return nil }
     let known = try pendingRestart()
     do throws(StoreError) {
+      // `pendingRestart()` skips contents that it can't read, so this finds out if there are any.
       for entry in try entriesSinceStart() where entry.mayHaveBeenLoaded {
         for content in entry.contentsInUse { _ = try store.journal.content(content, of: entry) }
       }
@@ -63,43 +64,55 @@ extension ReadsLocalNode {
       running = Configuration(cmap: map, release: localNode.release, besides: file)
     }
     let entries = try rethrowing(entriesSinceStart())
-    let started = contentAtStart(before: entries).flatMap {
-      $0 == file.document.bytes ? nil : configuration($0)
+    var started: Configuration?
+    if let bytes = contentAtStart(before: entries), bytes != file.document.bytes {
+      started = configuration(bytes)
     }
-    func plan(from old: Configuration?) -> Plan? {
-      old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
+
+    let sinceStart = started.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
+    let fromMap = running.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
+    var steps = sinceStart?.steps.filter(\.effect.isRestart) ?? []
+    if let fromMap {
+      steps += fromMap.steps.filter { step in
+        waiting.contains(step.change.key) && step.effect != .alreadyInEffect
+      }
     }
-    let recorded = plan(from: started)
-    let seen = plan(from: running)
-    let steps =
-      (recorded?.steps.filter(\.effect.isRestart) ?? [])
-      + (seen?.steps.filter { waiting.contains($0.change.key) && $0.effect != .alreadyInEffect }
-        ?? [])
+
     var keys = Set(steps.map(\.change.key.description))
     if file.compressionModel == nil, entries.contains(where: hadCompression) {
       keys.insert(PendingRestart.compressionKey)
     }
     guard !keys.isEmpty else { return nil }
+
     let changes = steps.map(\.change).keyed(by: \.name)
-    // Another transport takes other links and another encryption with it.
-    let changesTransport = changes["totem.transport"] != nil
-    let former = changesTransport ? started?.document : try? file.document.undoing(changes.values)
+    let former: Document?
+    if changes.isEmpty {
+      former = nil
+    } else if changes["totem.transport"] != nil {
+      // The links and the encryption depend on the transport, so undoing single keys is not enough.
+      former = started?.document
+    } else {
+      former = try? file.document.undoing(changes.values)
+    }
+    let needsAllStopped = [sinceStart, fromMap].contains { $0?.restart?.manner == .allStopped }
     return PendingRestart(
-      keys: keys.sorted(),
-      needsAllStopped: [recorded, seen].contains { $0?.restart?.manner == .allStopped },
-      formerFile: steps.isEmpty ? nil : former.map { Data($0.bytes) })
+      keys: keys.sorted(), needsAllStopped: needsAllStopped,
+      formerFile: former.map { Data($0.bytes) })
   }
 
   /// Returns the changes of the file since the daemon started, the latest first.
   private func entriesSinceStart() throws(StoreError) -> [JournalEntry] {
     guard let start = localNode.host?.daemonStart() else { return [] }
     let journal = store.journal
-    // The id of an entry has only whole seconds, and a restart can follow a change sooner.
-    return try journal.list().entries.prefix { entry in
+    let recent = try journal.list().entries.prefix { entry in
+      // The id of an entry has only whole seconds, and a restart can follow a change sooner. So the
+      // time of the entry's file is preferred.
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
-      let written = try? journal.directory.fileSystem.status(at: path).modified
-      return written ?? .seconds(entry.id.time.secondsSince1970 + 1) > start
-    }.filter(store.isAbout)
+      let fileTime = try? journal.directory.fileSystem.status(at: path).modified
+      let written = fileTime ?? .seconds(entry.id.time.secondsSince1970 + 1)
+      return written > start
+    }
+    return recent.filter(store.isAbout)
   }
 
   /// True if a record says with which content the daemon has started.

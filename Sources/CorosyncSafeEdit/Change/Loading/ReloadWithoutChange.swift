@@ -1,23 +1,5 @@
-public import CorosyncConf
+import CorosyncConf
 import CorosyncStore
-
-/// The result of making a cluster load its files.
-public struct ReloadOutcome: Sendable {
-  /// The configuration in the file.
-  public let configuration: Configuration
-
-  /// The reasons why the cluster does not run the file; empty if it does.
-  public let reasons: [String]
-
-  /// The state of the cluster after the reload; nil if the daemon did not answer.
-  public let state: ClusterState?
-
-  /// What could not be checked before the reload, one clause each.
-  package let warnings: [String]
-
-  /// The keys that the daemons will use only after a restart.
-  package let pendingKeys: PendingKeys
-}
 
 /// Makes all members load files that no change of this program has written.
 struct ReloadWithoutChange: UsesEditContext {
@@ -66,36 +48,47 @@ struct ReloadWithoutChange: UsesEditContext {
       _ = try context.keyFiles.requireSameKeys(
         for: configuration, in: before, by: reach)
     }
+
     let loaded = try running(besides: configuration)
     // The map alone does not show keys that the file has lost, or that a refused reload has deleted.
-    var found: RunningFile?
+    var runningFile: RunningFile?
     var warnings: [String] = []
     do throws(SafeEditError) {
-      found = try RunningFileFinder(context: context).find(asksAll: false)
+      runningFile = try RunningFileFinder(context: context).find(asksAll: false)
     } catch {
       warnings = [error.warningOfUnknownEdits]
     }
-    // The daemon may run another `config_version` than the file has, because the reload corrects
-    // that.
+
+    // It is no fault that the daemon runs another `config_version`: the reload corrects that.
     var edit = context.contentCheck.check(
-      configuration, over: loaded, snapshot, before, addedLine: nil, running: found?.configuration,
+      configuration, over: loaded, snapshot, before, addedLine: nil,
+      running: runningFile?.configuration,
       accepting: [.version], isWritten: false)
     let request = EditRequest(.operations([]), command: "", user: 0)
     let situation = Situation(request: request, edit: edit, work: .reload)
     try context.nameLookupCheck.refuseUnansweredNames(of: loaded, keptIn: configuration)
+    // Planning throws if there are objections to the reload.
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
-    edit.warningsOfChecks =
-      warnings + QuorumDip.warnings(through: [loaded, configuration], in: before)
+
+    warnings += QuorumDip.warnings(through: [loaded, configuration], in: before)
+    edit.warningsOfChecks = warnings
+    try checkMachines(for: &edit, loading: configuration, over: loaded, from: before.localNode)
+    edit.pendingKeys = context.restartForecast.keys(after: edit)
+    return edit
+  }
+
+  /// Checks the name lookups, hosts and links of the members, and adds the warnings to the edit.
+  private func checkMachines(
+    for edit: inout PreparedEdit, loading file: Configuration, over loaded: Configuration,
+    from local: NodeID
+  ) throws(SafeEditError) {
     edit.warningsOfChecks += try context.nameLookupCheck
-      .run(loading: [configuration], over: loaded, hasRollback: false)
+      .run(loading: [file], over: loaded, hasRollback: false)
     edit.warningsOfChecks += try context.memberHostCheck.check(edit)
     // Some members may already run the file, and a rehearsal would find their ports occupied.
     if let machine = localNode.setup.machine, let links = LinkPreflight(of: edit, context) {
-      edit.warningsOfChecks += try links.runWithoutProbes(from: before.localNode, on: machine)
-        .warnings
+      edit.warningsOfChecks += try links.runWithoutProbes(from: local, on: machine).warnings
     }
-    edit.pendingKeys = context.restartForecast.keys(after: edit)
-    return edit
   }
 
   /// Throws if a daemon of Proxmox VE would load a local copy that is not the shared file.

@@ -108,10 +108,7 @@ extension ChangePlan {
     warnings = situation.warnings
     guard isAccepted else {
       var refused = edit
-      refused.missingMethod = Self.methodsToOffer(in: situation, options).first { method in
-        !methods.contains(method)
-          && (try? Self.choose(situation, methods.union(method), options))?.isAccepted == true
-      }
+      refused.missingMethod = Self.missingMethod(in: situation, besides: methods, options)
       throw .refused(refused)
     }
     if situation.work == .write {
@@ -138,13 +135,28 @@ extension ChangePlan {
     return plan
   }
 
-  /// Rollbacks restore what was on disk before a change, so that has to be what the cluster runs.
+  /// Begins the plan with the phase that deals with unloaded edits on disk.
+  ///
+  /// A rollback restores what was on disk before the change, so that has to be the running file.
   private mutating func start(with transition: Transition) {
     if phases == [.write], transition.needsOnlyReload(for: edit) {
       phases = [.reload]
+    } else if edit.isUnchanged {
+      phases = [.restoreRunningFile]
     } else {
-      phases = [.restoreRunningFile] + (edit.isUnchanged ? [] : phases)
+      phases.insert(.restoreRunningFile, at: 0)
     }
+  }
+
+  /// Returns the method that would make a refused change acceptable; nil if there is none.
+  private static func missingMethod(
+    in situation: Situation, besides allowed: ChangeMethods, _ options: Options
+  ) -> ChangeMethods? {
+    for method in methodsToOffer(in: situation, options) where !allowed.contains(method) {
+      let plan = try? choose(situation, allowed.union(method), options)
+      if let plan, plan.isAccepted { return method }
+    }
+    return nil
   }
 
   /// Returns the methods that the user could allow, the preferred one first.
@@ -157,9 +169,8 @@ extension ChangePlan {
     let edit = situation.edit
     guard edit.state != nil, !options.perChange.role.isPreview else { return [] }
     // `/etc/pve` can't be written while all nodes are stopped.
-    let canStopAll =
-      options.reachesOthers && options.perChange.confirmWithin == nil
-      && edit.live.document.isOfProxmox != true
+    if edit.live.document.isOfProxmox == true { return [.steps] }
+    let canStopAll = options.reachesOthers && options.perChange.confirmWithin == nil
     return canStopAll ? [.steps, .restart] : [.steps]
   }
 
@@ -185,7 +196,7 @@ extension ChangePlan {
     return ChangePlan(edit: edit, phases: [edit.usesShortTimers ? .series(.encryption) : .write])
   }
 
-  /// True if operations change no address, and a link would move only because a host name has.
+  /// True if operations change no address, but a host name now resolves to another one.
   private static func movesLinkUnasked(_ situation: Situation) -> Bool {
     let edit = situation.edit
     guard case .operations = situation.request.content, edit.live.hasHostNames else { return false }

@@ -40,15 +40,22 @@ package struct LinkMovePlan {
     let new = edit.candidate
     let intermediate = edit.intermediateContents.map { Configuration(Document($0)) }
     let kept = old.links.filter(new.links.contains)
-    let gap = intermediate.first { !kept.allSatisfy($0.links.contains) }
-    replacedLinks = gap.map { gap in kept.filter { !gap.links.contains($0) } } ?? []
-    carriers = gap.map { Self.carriers(in: $0, edit.state) } ?? []
+    // Links are replaced if a step lacks them, although the first and the last content have them.
+    let linksThatMayMove: [LinkNumber]
+    if let reduced = intermediate.first(where: { step in !kept.allSatisfy(step.links.contains) }) {
+      replacedLinks = kept.filter { !reduced.links.contains($0) }
+      carriers = Self.carriers(in: reduced, edit.state)
+      linksThatMayMove = replacedLinks
+    } else {
+      replacedLinks = []
+      carriers = []
+      linksThatMayMove = kept
+    }
 
     // A node that a step removes and adds again has not moved.
-    let lasting = intermediate.reduce(old.nodeIDs) { $0.intersection($1.nodeIDs) }
-    let moved = (gap == nil ? kept : replacedLinks).compactMap { link in
-      MovedLink(link, of: edit, among: lasting)
-    }
+    var lasting = old.nodeIDs
+    for step in intermediate { lasting.formIntersection(step.nodeIDs) }
+    let moved = linksThatMayMove.compactMap { MovedLink($0, of: edit, among: lasting) }
     movedLinks = moved
     temporaryLinks = intermediate.flatMap { content in
       content.links(besides: old, new).map {

@@ -11,7 +11,7 @@ struct SeriesDriver: UsesEditContext {
   func run(_ edit: PreparedEdit, _ kind: ChangePlan.SeriesKind, _ request: EditRequest)
     throws(SafeEditError) -> FileOutcome
   {
-    // Nobody is asked about the steps, so they must be as safe as the user was told.
+    // If the user was promised an automatic rollback, every step must have one.
     let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
     func begin() throws(SafeEditError) -> SeriesStepLoop {
       let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
@@ -21,7 +21,7 @@ struct SeriesDriver: UsesEditContext {
     case .links: return .series(runOrPause(try begin()))
     case .votes: return .single(try runOrRollBack(begin(), edit))
     case .encryption:
-      // Its journal entries are record enough. That of a series would block other changes.
+      // The journal entries of the steps are enough; a record of a series would block other changes.
       let writer = SeriesStepWriter(context: context)
       return .single(try writer.write(edit.bytes, over: edit.snapshot.bytes, by: request))
     }
@@ -44,11 +44,12 @@ struct SeriesDriver: UsesEditContext {
     defer { held.release() }
     if direction != .stay { try context.openChangeWait.awaitSharedFile() }
     let position = try records.position(in: series)
-    if position != nil, direction != .stay, cluster == nil { throw .seriesNeedsCluster(series) }
+    let makesSteps = position != nil && direction != .stay
+    if makesSteps, cluster == nil { throw .seriesNeedsCluster(series) }
     observer.ofPlans?.show(planToResume(series, at: position, going: direction))
     guard let position else { return try records.end(held, at: 0, .overtaken) }
     if direction == .stay { return try records.end(held, at: position, .dropped) }
-    // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
+    // If the user was promised an automatic rollback, every remaining step must have one.
     let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
     let context = context.adjusting { $0.needsOwnCopies = needsOwnCopies }
     let loop = SeriesStepLoop(context: context, held: held)
@@ -90,10 +91,12 @@ struct SeriesDriver: UsesEditContext {
     }
     switch (forward.ending, last.result) {
     case (.failed, .rolledBack) where forward.position == 0:
+      // The first step has rolled itself back, so nothing is left to undo.
       return last.adding(records.close(loop.held))
     case (.failed, .rolledBack(let reasons)): return rollBack(forward, of: loop, edit, for: reasons)
     case (.failed, _), (.completed, _):
-      return whole(edit, last.result, ending: last, of: forward).explained(by: last.failureAccount)
+      return outcomeOfWholeChange(edit, last.result, ending: last, of: forward).explained(
+        by: last.failureAccount)
     default:
       let reasons = [reason(for: forward.ending)]
       observer.report(.rollingBack(reasons))
@@ -101,6 +104,7 @@ struct SeriesDriver: UsesEditContext {
     }
   }
 
+  /// Undoes the steps that `forward` has made; the user can't interrupt that.
   private func rollBack(
     _ forward: SeriesOutcome, of loop: SeriesStepLoop, _ edit: PreparedEdit, for reasons: [String]
   ) -> EditOutcome {
@@ -109,7 +113,7 @@ struct SeriesDriver: UsesEditContext {
     let back = SeriesStepLoop(context: undoing, held: loop.held)
       .run(from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {
-      return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
+      return outcomeOfWholeChange(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
     }
     let progress = SafeEditError.unfinishedSeries(loop.held.series, back.position).seriesProgress
     let outcome = EditOutcome(
@@ -131,7 +135,7 @@ struct SeriesDriver: UsesEditContext {
   }
 
   /// Returns the outcome of the whole change, after the step that was made or undone last.
-  private func whole(
+  private func outcomeOfWholeChange(
     _ edit: PreparedEdit, _ result: EditOutcome.Result, ending last: EditOutcome,
     of series: SeriesOutcome
   ) -> EditOutcome {

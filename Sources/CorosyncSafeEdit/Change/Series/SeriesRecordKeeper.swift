@@ -30,10 +30,11 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   /// file.
   private func isOver(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
     let position = try position(in: series)
-    if store.backend.distributes, position != series.plan.titles.count || !hasVerified(series) {
-      return false
+    let hasAllSteps = position == series.plan.titles.count
+    if store.backend.distributes {
+      guard hasAllSteps, hasVerified(series) else { return false }
     }
-    if position == series.plan.titles.count {
+    if hasAllSteps {
       guard try rethrowing(store.openEntries()).isEmpty else { return false }
       return try !rethrowing(store.journal.isHeldByLivingProcess(series))
     }
@@ -50,8 +51,8 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     guard let entry = try? store.entries().first, entry.isOfAllNodes, entry.stage == .verified,
       let bytes = try? store.journal.newBytes(of: entry.id)
     else { return false }
-    return ContentPosition(of: document(bytes), in: series.plan.contents)?.index
-      == series.plan.titles.count
+    let position = ContentPosition(of: document(bytes), in: series.plan.contents)
+    return position?.index == series.plan.titles.count
   }
 
   /// Closes the record of a series, unless a program is working on the series or the file.
@@ -91,7 +92,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   /// Closes the record of a series; a failure is only a warning, because the steps are done.
   func close(_ held: HeldSeries) -> [String] {
     do {
-      try takeOffRecord(held)
+      try removeRecord(held)
       endOnOtherNodes(held.series)
       return []
     } catch {
@@ -103,7 +104,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   func end(
     _ held: HeldSeries, at position: Int, _ ending: SeriesOutcome.Ending
   ) throws(SafeEditError) -> SeriesOutcome {
-    try rethrowing(takeOffRecord(held))
+    try rethrowing(removeRecord(held))
     let unreached = endOnOtherNodes(held.series)
     return SeriesOutcome(
       held.series.plan, at: position, ending, of: localNode,
@@ -125,7 +126,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     return (unreached.map(\.node.label) + missing.map(\.label)).map { escaped($0) }
   }
 
-  private func takeOffRecord(_ held: HeldSeries) throws(StoreError) {
+  private func removeRecord(_ held: HeldSeries) throws(StoreError) {
     let lock = try store.lock(waiting: lockLimit)
     defer { lock.release() }
     try store.journal.end(held, under: lock)
@@ -136,10 +137,10 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     if let series = try open().first { throw try refusal(for: series) }
   }
 
-  /// Throws if a series to which a change does not belong has begun since the first look, or while
-  /// this node was not a member.
+  /// Throws if a node has an unfinished series other than `own`, to which the change belongs.
   ///
-  /// On Proxmox VE all nodes see one record; otherwise the states of the `nodes` show theirs.
+  /// Such a series may have begun since ``refuseDuringSeries()``, or while this node was not a
+  /// member. On Proxmox VE all nodes see one record; otherwise each of the `nodes` reports its own.
   func refuseDuringOtherSeries(
     than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileAndOpenChanges)]
   ) throws(SafeEditError) {
@@ -157,6 +158,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     }
   }
 
+  /// Returns the error with which an unfinished series blocks other changes.
   func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
     if try rethrowing(store.journal.isHeldByLivingProcess(series)) { return .seriesBusy(series) }
     if let node = try nodeAtWork(on: series) { return .seriesElsewhere(series, node: node) }
@@ -183,8 +185,10 @@ struct SeriesRecordKeeper: ReadsLocalNode {
       members.reach?.keep(group)
       let holder = views.first { $0.answer.view?.series?.isHeld == true }
       if let holder { return (node: holder.node.label, isCertain: true) }
-      if views.allSatisfy({ $0.answer.view != nil }) { return nil }
+      let haveAllAnswered = views.allSatisfy { $0.answer.view != nil }
+      if haveAllAnswered { return nil }
     }
+    // Without an answer of every member, the one that started the series may still be at work.
     guard let name = series.process.node, name != store.journal.process.node else { return nil }
     let node = try liveConfiguration().nodes.first { $0.name?.value == name }
     guard let id = node?.id?.value, state.joinedIDs.contains(id) else { return nil }

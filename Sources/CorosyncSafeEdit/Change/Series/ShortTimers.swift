@@ -52,7 +52,10 @@ struct ShortTimers {
     // A key can't be set in a broken file, or in one with two sections for it; the change must work
     // without the key.
     let document = former.document
-    return settings.filter { ((try? $0.apply(to: document)) ?? document).bytes != document.bytes }
+    return settings.filter { setting in
+      guard let edited = try? setting.apply(to: document) else { return false }
+      return edited.bytes != document.bytes
+    }
   }
 
   /// Returns the operations that bring back the former timers afterwards.
@@ -64,10 +67,14 @@ struct ShortTimers {
   /// Returns the warning that the file still has these timers, with the commands that remove them.
   func warning(about live: Configuration) -> String {
     let (restored, removed) = leftovers(in: live)
-    let commands = [
-      ("set", restored.map { "\($0.path)=\($0.value)" }), ("unset", removed.map { "\($0)" }),
-    ].filter { !$1.isEmpty }.map { command, words -> ShellCommand in
-      "corosync-edit \(command) \(words)"
+    var commands: [ShellCommand] = []
+    if !restored.isEmpty {
+      let assignments = restored.map { "\($0.path)=\($0.value)" }
+      commands.append("corosync-edit set \(assignments)")
+    }
+    if !removed.isEmpty {
+      let paths = removed.map { "\($0)" }
+      commands.append("corosync-edit unset \(paths)")
     }
     return
       "the file still has the short timers of this change, which are harmless; to remove them when "

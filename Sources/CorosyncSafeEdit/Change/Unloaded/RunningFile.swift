@@ -43,16 +43,19 @@ struct RunningFile {
 extension RunningFile {
   /// Compares the files on disk with what the members run, without reading or asking anything.
   ///
-  /// The result is nil if all have and run one file, and if no reload can safely bring them to one.
-  /// `isVerified` tells the contents that a journal has as run by the cluster.
+  /// The result is nil if all members have and run the same file. It is also nil if no reload can
+  /// safely bring them to one file. `isVerified` returns true for a content that a journal records
+  /// as verified on the cluster.
   init?(_ files: MemberFiles, _ contents: RunningContents, isVerified: (Configuration) -> Bool) {
-    guard let winner = contents.winner(among: files.members?.count ?? 1)?.content,
+    let memberCount = files.members?.count ?? 1
+    guard let winner = contents.winner(among: memberCount)?.content,
       contents.canAllLoad(winner.file)
     else { return nil }
     let bytes = winner.file.document.bytes
     configuration = winner.file
     reconstruction = winner.reconstruction
-    // A file that happens to have the stand-ins is still not known to be what runs.
+    // An incomplete reconstruction has stand-ins for the missing settings. So even a file that
+    // equals it may not be what the cluster runs.
     let others = files.contents.filter { $0.document.bytes != bytes || !winner.isComplete }
     edits = others.map { file in
       let role = files.role(of: file, besides: winner.file, isVerified: isVerified)
@@ -79,12 +82,14 @@ extension MemberFiles {
     let bytes = file.document.bytes
     let nodes = filesOfNodes.filter { $0.file.document.bytes == bytes }.map(\.label)
     let isOwn = own.document.bytes == bytes
-    let isWholeFile = isOwn && (isShared || members == nil)
+    let hasOnlyOneFile = isShared || members == nil
+    let isInOnlyFile = isOwn && hasOnlyOneFile
     let name = isShared ? "the local copy of corosync.conf" : "corosync.conf"
+    let place = isInOnlyFile ? escaped(path) : "\(name) on \(list(nodes.map { escaped($0) }))"
+    let isOnAllMembers = nodes.count == members?.count
     return UnloadedEdit(
-      file: file,
-      place: isWholeFile ? escaped(path) : "\(name) on \(list(nodes.map { escaped($0) }))",
-      nodes: nodes, isOwn: isOwn, isEverywhere: isWholeFile || nodes.count == members?.count,
+      file: file, place: place, nodes: nodes, isOwn: isOwn,
+      isEverywhere: isInOnlyFile || isOnAllMembers,
       role: role, running: running.document.bytes)
   }
 
@@ -93,19 +98,20 @@ extension MemberFiles {
   ) -> UnloadedEdit.Role {
     let bytes = file.document.bytes
     if isShared, own.document.bytes == bytes {
-      // A verified change has also written the shared file, so somebody has replaced that since.
       let copies = filesOfNodes.map(\.file)
-      return running.hasLeftBehind(sharedFile: file, in: copies) && !isVerified(running)
-        ? .leftBehind : .work
+      guard running.hasLeftBehind(sharedFile: file, in: copies) else { return .work }
+      // A verified change has also written the shared file, so somebody has replaced that since.
+      return isVerified(running) ? .work : .leftBehind
     }
     guard file.version < running.version else { return .work }
     // pmxcfs would replace such a copy by itself.
     if isShared { return .outdated }
     let holders = (members ?? []).filter { $0.file?.document.bytes == bytes }
-    let isStillRun = holders.allSatisfy {
-      $0.version == file.version && $0.keys.match(file) == .exact
+    if holders.isEmpty { return .work }
+    let isStillRun = holders.allSatisfy { member in
+      member.version == file.version && member.keys.match(file) == .exact
     }
-    return !holders.isEmpty && isStillRun ? .outdated : .work
+    return isStillRun ? .outdated : .work
   }
 }
 

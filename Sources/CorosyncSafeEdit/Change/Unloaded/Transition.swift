@@ -35,39 +35,57 @@ struct Transition {
   ) throws(SafeEditError) {
     let base = running.configuration
     let own = running.ownEdit?.file
-    let isOwnChosen =
-      forcesVersion || own.map(request.isDerived(from:)) == true
-    let (wanted, overRunning) = try Self.resolve(
-      request, over: base, besides: own, isOwnChosen: isOwnChosen, journal)
-    var resolved = overRunning
-    // Operations on the running file would only carry its stand-ins along.
-    completion = try Completion(of: running, by: resolved.hasOperations ? nil : wanted)
-    if let completion {
-      resolved = try Self.resolve(
-        request, over: completion.file, besides: own, isOwnChosen: isOwnChosen, journal
-      ).request
-    }
+    let isMadeFromOwn = own.map(request.isDerived(from:)) ?? false
+    let isOwnChosen = forcesVersion || isMadeFromOwn
+    let rebaser = RequestRebaser(
+      request: request, own: own, isOwnChosen: isOwnChosen, journal: journal)
+    let rebased = try rebaser.rebase(onto: base)
+    let wanted = rebased.wanted
+
     self.running = running
-    self.request = resolved
+    // The result of operations has the running file's stand-ins, so it supplies no missing setting.
+    completion = try Completion(of: running, by: rebased.request.hasOperations ? nil : wanted)
+    if let completion {
+      self.request = try rebaser.rebase(onto: completion.file).request
+    } else {
+      self.request = rebased.request
+    }
     asksForNothing = running.isRunByAll && request.leavesUnchanged([base, own ?? base])
+    usedVersion = Self.usedVersion(besides: running, for: wanted)
 
     // A request for the running file itself is one to discard the edit in this node's file.
-    let discardsOwn = !asksForNothing && wanted?.changes(to: base).isEmpty == true
+    let wantsRunningFile = wanted?.changes(to: base).isEmpty ?? false
+    let discardsOwn = wantsRunningFile && !asksForNothing
+    sortEdits(for: wanted, replacingOwn: isOwnChosen || discardsOwn, replacingAll: replacesAll)
+  }
+
+  /// Divides the edits on disk into the ``replaced`` ones and the ``obstacles``.
+  private mutating func sortEdits(
+    for wanted: Configuration?, replacingOwn: Bool, replacingAll: Bool
+  ) {
     for var edit in running.edits {
       if let completion { edit.running = completion.file.document.bytes }
-      edit.isDiscarded = wanted?.includes(edit.file, over: base) != true
-      let isChosen = replacesAll || edit.isOwn && (isOwnChosen || discardsOwn)
-      if edit.isDiscarded, !isChosen, !edit.isOutdated, edit.file.isUsable {
-        obstacles.append(edit)
-      } else {
+      let isIncluded = wanted?.includes(edit.file, over: running.configuration) ?? false
+      edit.isDiscarded = !isIncluded
+      let isChosen = edit.isOwn && replacingOwn
+      if isIncluded || isChosen || replacingAll || edit.isWorthless {
         replaced.append(edit)
+      } else {
+        obstacles.append(edit)
       }
     }
+  }
 
+  /// Returns the highest `config_version` of the edits, without one that the wanted file may keep.
+  private static func usedVersion(besides running: RunningFile, for wanted: Configuration?)
+    -> UInt64
+  {
     // Files that get their content node by node must all end with the same `config_version`.
-    let keepsOwnVersion =
-      running.filesOfMembers == nil && own?.document.bytes == wanted?.document.bytes
-    usedVersion = running.edits.filter { !($0.isOwn && keepsOwnVersion) }.map(\.version).max() ?? 0
+    let changesOnlyOwnFile = running.filesOfMembers == nil
+    let isOwnWanted = running.ownEdit?.bytes == wanted?.document.bytes
+    let keepsOwnVersion = changesOnlyOwnFile && isOwnWanted
+    let edits = keepsOwnVersion ? running.edits.filter { !$0.isOwn } : running.edits
+    return edits.map(\.version).max() ?? 0
   }
 
   /// The file that replaces the edits, and from which the change starts.
@@ -81,48 +99,9 @@ struct Transition {
   }
 }
 
-// MARK: The wanted file
-
-extension Transition {
-  /// Returns the file that a request asks for, nil if it can't be made, and the request to plan.
-  private static func resolve(
-    _ request: EditRequest, over base: Configuration, besides own: Configuration?,
-    isOwnChosen: Bool, _ journal: Journal
-  ) throws(SafeEditError) -> (wanted: Configuration?, request: EditRequest) {
-    func asking(for file: Configuration) -> (Configuration, EditRequest) {
-      (file, request.with(.candidate(file.document.bytes, base: base.document.bytes)))
-    }
-    let onBase = try rethrowing(request.bytes(over: base.document, journal)).map {
-      Configuration(base.document.withContent($0))
-    }
-    switch request.content {
-    case .copy, .restore: return (onBase, request)
-    case .candidate(let bytes, let origin):
-      // The content on disk is preferred, because it may already have its `config_version`.
-      if let own, own.document.unversionedBytes == onBase?.document.unversionedBytes {
-        return asking(for: own)
-      }
-      let isCurrent = origin.map { origin in
-        origin == own?.document.bytes
-          || Configuration(base.document.withContent(origin)).runsLike(base, isExact: true)
-      }
-      guard isCurrent == true else { return (onBase, request) }
-      var rebased = request.with(.candidate(bytes, base: base.document.bytes))
-      rebased.versionRole = request.versionRole
-      return (onBase, rebased)
-    case .operations(let operations):
-      guard let own else { return (onBase, request) }
-      let onOwn = Result { () throws(EditError) in
-        Configuration(try own.document.applying(operations))
-      }
-      if isOwnChosen { return asking(for: try rethrowing(onOwn.get(), as: SafeEditError.edit)) }
-      // If the file on disk leads to the same settings, it is used for the sake of its comments.
-      let equivalent = [try? onOwn.get(), own].compactMap(\.self).first { file in
-        file.isUsable && file.changes(to: onBase ?? base).isEmpty
-      }
-      return equivalent.map(asking(for:)) ?? (onBase, request)
-    }
-  }
+extension UnloadedEdit {
+  /// True if the content is only an earlier state of the file, or if corosync can't use it.
+  fileprivate var isWorthless: Bool { isOutdated || !file.isUsable }
 }
 
 extension EditRequest {
