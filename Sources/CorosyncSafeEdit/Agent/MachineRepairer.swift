@@ -83,40 +83,28 @@ extension MachineRepairer {
     let running = machine.daemon.flatMap {
       try? RunningConfiguration(of: $0, release: .newest, within: LocalDaemonProcess.askLimit)
     }
-    if let running {
-      facts.running = Data(running.keys.document.bytes)
-      facts.isMapDamaged = running.isDamaged
-      facts.observed = running.observed
-      facts.backups = [FilePath(LocalDaemonProcess.defaultFile), Pmxcfs().sharedFile]
-        .compactMap(files.backup).filter { $0.count <= Self.contentLimit }.map { Data($0) }
-    }
-    let daemon = facts.running == nil ? nil : machine.daemon
+    if let running { addLoadedKeys(of: running, to: &facts) }
+    let daemon = running == nil ? nil : machine.daemon
     let cluster = try? daemon?.state(within: LocalDaemonProcess.askLimit)
-    facts.highestMemberVersion = cluster?.joined.compactMap(\.configVersion).max()
-    facts.votes = cluster?.quorum.map { quorum in
-      RepairFacts.Votes(
-        total: quorum.totalVotes, expected: quorum.expectedVotes, needed: quorum.quorum,
-        device: quorum.device?.rawValue)
-    }
+    if let cluster { addMembership(of: cluster, to: &facts) }
+
     let entries = try entries()
     let verified = entries.first { $0.stage == .verified }
     for path in request.keyPaths.sorted() {
       facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
     }
+
     let resolver = request.isPreliminary == true ? machine.impatientResolver : machine.resolver
-    let names = Array(request.hostNames.sorted().prefix(Self.nameLimit))
-    // Only a running daemon reloads.
-    let nodelists = running == nil ? [] : Array(request.nodelists ?? [])
-    facts.lookups = resolver.map { NameLookups(of: names, nodelists: nodelists, by: $0) }
-    facts.names = facts.lookups?.addresses ?? [:]
+    if let resolver {
+      addLookups(for: request, by: resolver, isRunning: running != nil, to: &facts)
+    }
     if let file = running?.configuration, file.hasHostNames, let cluster {
       resolver?.prefetch(file.hostNames)
       addAddresses(cluster.addressesInUse(for: file, by: daemon), of: file, resolver, to: &facts)
     }
-    facts.unroutable = request.routeTargets?.sorted().filter { target in
-      IPAddress(target).map { !machine.hasRoute(to: $0) } ?? false
-    }
+    facts.unroutable = request.routeTargets?.sorted().filter(lacksRoute)
     facts.probes = request.paths.map(machine.probe)
+
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
@@ -124,6 +112,42 @@ extension MachineRepairer {
     facts.logins = try? JobFolder(in: state, clock: machine.clock).record()?.logins
     facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
     return facts
+  }
+
+  /// Adds what corosync has loaded, and the backup files from which it may have loaded that.
+  private func addLoadedKeys(of running: RunningConfiguration, to facts: inout RepairFacts) {
+    facts.running = Data(running.keys.document.bytes)
+    facts.isMapDamaged = running.isDamaged
+    facts.observed = running.observed
+    let paths = [FilePath(LocalDaemonProcess.defaultFile), Pmxcfs().sharedFile]
+    let backups = paths.compactMap(files.backup).filter { $0.count <= Self.contentLimit }
+    facts.backups = backups.map { Data($0) }
+  }
+
+  private func addMembership(of cluster: ClusterState, to facts: inout RepairFacts) {
+    facts.highestMemberVersion = cluster.joined.compactMap(\.configVersion).max()
+    guard let quorum = cluster.quorum else { return }
+    facts.votes = RepairFacts.Votes(
+      total: quorum.totalVotes, expected: quorum.expectedVotes, needed: quorum.quorum,
+      device: quorum.device?.rawValue)
+  }
+
+  private func addLookups(
+    for request: RepairFacts.Request, by resolver: Resolver, isRunning: Bool,
+    to facts: inout RepairFacts
+  ) {
+    let names = Array(request.hostNames.sorted().prefix(Self.nameLimit))
+    // The nodelists are looked up to predict the time of a reload, which needs a running daemon.
+    var nodelists: [[String]] = []
+    if isRunning, let requested = request.nodelists { nodelists = Array(requested) }
+    let lookups = NameLookups(of: names, nodelists: nodelists, by: resolver)
+    facts.lookups = lookups
+    facts.names = lookups.addresses
+  }
+
+  private func lacksRoute(to target: String) -> Bool {
+    guard let address = IPAddress(target) else { return false }
+    return !machine.hasRoute(to: address)
   }
 
   private func joinProgress(in file: Configuration) -> JoinProgress {
@@ -169,8 +193,9 @@ extension MachineRepairer {
     facts.usesOldAddresses = locations.contains(where: \.isOutdated)
     var addresses: [Int: [Int: String]] = [:]
     for location in locations {
-      addresses[Int(location.node.rawValue), default: [:]][Int(location.link.rawValue)] =
-        location.inUse.first?.description
+      let node = Int(location.node.rawValue)
+      let link = Int(location.link.rawValue)
+      addresses[node, default: [:]][link] = location.inUse.first?.description
     }
     facts.addressesInUse = addresses
   }
@@ -191,9 +216,10 @@ extension MachineRepairer {
 
   private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {
     let now = machine.clock.now()
-    let isRecent = entry.id.time.seconds(until: now) < Self.stallSeconds
-    let isDue = entry.deadline.map { $0.seconds(until: now) < Self.stallSeconds } ?? isRecent
-    if isDue, try journal.isHeldByLivingProcess(entry.id) { return .inProgress }
+    // A change that waits for confirmation is not stalled before its deadline.
+    let expectedEnd = entry.deadline ?? entry.id.time
+    let isOverdue = expectedEnd.seconds(until: now) >= Self.stallSeconds
+    if !isOverdue, try journal.isHeldByLivingProcess(entry.id) { return .inProgress }
     return isUnconfirmed(entry) ? .unconfirmed : .stalled
   }
 

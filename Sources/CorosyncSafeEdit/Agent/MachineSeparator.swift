@@ -34,17 +34,16 @@ struct MachineSeparator {
     return Data()
   }
 
-  /// The database comes last, and so shows that the backup is complete.
+  /// Copies the files and the database; that comes last, and so shows that the backup is complete.
   private func backUp(to directory: FilePath, _ keyPath: String) throws {
     try state.prepare()
     for path in [copies, directory] {
       try StateDirectory(path: path, user: state.user, fileSystem: files).prepare()
     }
-    let originals =
-      [("corosync.conf", Pmxcfs().nodeCopy), ("authkey", FilePath(keyPath))]
-      + (["corosync.conf"] + Self.clusterDuties).map { name in
-        ("pve-" + name.replacing("/", with: "-"), Pmxcfs().root.appending(name))
-      }
+    var originals = [("corosync.conf", Pmxcfs().nodeCopy), ("authkey", FilePath(keyPath))]
+    for name in ["corosync.conf"] + Self.clusterDuties {
+      originals.append(("pve-" + name.replacing("/", with: "-"), Pmxcfs().root.appending(name)))
+    }
     for (name, original) in originals {
       guard let bytes = try files.contentIfPresent(of: original) else { continue }
       try files.putWhole(bytes, at: directory.appending(name), permissions: 0o600)
@@ -73,7 +72,8 @@ struct MachineSeparator {
     do {
       try editDatabase()
     } catch {
-      // A pmxcfs in local mode would keep its forced quorum, and without any, ssh fails.
+      // The service must run again: a pmxcfs in local mode would keep its forced quorum, and
+      // without any pmxcfs, ssh logins fail.
       try? startService()
       throw error
     }
@@ -82,7 +82,10 @@ struct MachineSeparator {
 
   private func editDatabase() throws {
     let pmxcfs = machine.separationFacts().pmxcfs
-    if pmxcfs?.standsAlone != true, pmxcfs?.localProcess == nil {
+    let standsAlone = pmxcfs?.standsAlone == true
+    let isInLocalMode = pmxcfs?.localProcess != nil
+    // In both cases /etc/pve is writable already.
+    if !standsAlone, !isInLocalMode {
       try machine.perform(.stop, .pveCluster)
       try machine.perform(PmxcfsTask.startLocal)
     }

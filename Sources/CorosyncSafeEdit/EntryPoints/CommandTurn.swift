@@ -13,8 +13,11 @@ final class CommandTurn {
   /// The longest wait, which has room for a rolling restart of a large cluster.
   private static let limit = Duration.seconds(3600)
 
+  /// Another machine on which a command may want the turn.
   private struct Rival {
     let connection: NodeConnection
+
+    /// True if its nodeid is lower than this node's.
     let hasPriority: Bool
   }
 
@@ -24,14 +27,14 @@ final class CommandTurn {
   /// Waits for the turn; returns nil if the editor changes no cluster.
   init?(for editor: SafeEditor) throws(SafeEditError) {
     let setup = editor.localNode.setup
-    guard let reach = editor.options.reach, !setup.lacksProgram,
-      editor.cluster != nil || setup.isFileOfStoppedDaemon
-    else { return nil }
+    let isLiveFile = editor.cluster != nil || setup.isFileOfStoppedDaemon
+    guard isLiveFile, !setup.lacksProgram, let reach = editor.options.reach else { return nil }
     state = editor.store.journal.directory
     reach.logins.recallOnce(from: editor.store)
     let (members, outsiders) = try Self.rivals(of: editor, by: reach)
     let hasWaited = try wait(for: members + outsiders, editor.clock, editor.observer)
-    // The change needs the same agents, but another command may have restarted their daemons.
+    // The change can reuse these connections, unless another command has run meanwhile, which may
+    // have restarted the daemons.
     if !hasWaited { reach.keep(members.map(\.connection)) }
   }
 
@@ -70,9 +73,8 @@ final class CommandTurn {
   {
     let destinations = nodes.map { reach.destination(of: $0) }
     var rivals: [Rival] = []
-    for case (let destination, .success(let machine)) in zip(
-      destinations, reach.machinesWithoutPassword(at: destinations))
-    {
+    let results = reach.machinesWithoutPassword(at: destinations)
+    for case (let destination, .success(let machine)) in zip(destinations, results) {
       // With an address that leads back to this machine, the command would wait for itself.
       guard let id = destination.id, machine.report.cluster?.node != own.rawValue else { continue }
       rivals.append(Rival(connection: machine.connection, hasPriority: id < own))
@@ -118,6 +120,7 @@ final class CommandTurn {
     return contenders.first?.connection.label
   }
 
+  /// Returns the rivals on which a command holds the ``TurnLock``.
   private func contenders(among rivals: [Rival]) -> [Rival] {
     let replies = rivals.map(\.connection)
       .ask(.machine(.look(onlyTurn: true)), within: .seconds(60))

@@ -43,9 +43,8 @@ struct PlanRunner: UsesEditContext {
       }
     }
     let change = UnattendedChange(context: context, methods: methods)
-    guard let file = try change.continueSeries(of: request).map(FileOutcome.series) else {
-      return nil
-    }
+    guard let series = try change.continueSeries(of: request) else { return nil }
+    let file = FileOutcome.series(series)
     guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
     return restarter.restartIfNeeded(after: file, asks: true)
   }
@@ -54,8 +53,8 @@ struct PlanRunner: UsesEditContext {
     // A record that can't be read is reported with those of other jobs.
     guard let record = try? jobFolder.record() else { return nil }
     let live = try liveConfiguration().document
-    return try rethrowing(request.bytes(over: live, store.journal))
-      .flatMap { ClusterJob.restart(of: record, with: configuration($0)) }
+    guard let wanted = try rethrowing(request.bytes(over: live, store.journal)) else { return nil }
+    return ClusterJob.restart(of: record, with: configuration(wanted))
   }
 }
 
@@ -96,11 +95,13 @@ extension PlanRunner: PlanSupervisor {
     return restarter.run(plan, after: file, checkedJob: checkedRestart)
   }
 
-  /// Operations mean the same for any content, so one answer is enough for them.
+  /// True if the user has agreed to the same plan in an attempt that another change has overtaken.
+  ///
+  /// That counts only for operations, which mean the same for any content of the file.
   private func isConfirmedAlready(_ plan: ChangePlan) -> Bool {
     guard let confirmed, case .operations = request.content else { return false }
-    return plan.nodes == confirmed.nodes && plan.edit.replacedEdits.isEmpty
-      && plan.edit.restart == confirmed.edit.restart
+    guard plan.edit.replacedEdits.isEmpty else { return false }
+    return plan.nodes == confirmed.nodes && plan.edit.restart == confirmed.edit.restart
       && plan.edit.delivery == confirmed.edit.delivery
   }
 

@@ -62,7 +62,8 @@ extension SafeEditor {
     let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
       .read()
     // Without a daemon, nothing would load the steps.
-    let canTakeSteps = renumbering != nil || cluster != nil && !role.isPreview
+    let loadsChanges = cluster != nil && !role.isPreview
+    let canTakeSteps = loadsChanges || renumbering != nil
     let methods = canTakeSteps ? methods : methods.subtracting(.steps)
     return try PlanRunner(request, allowing: methods, context).run(renumbering)
   }

@@ -27,35 +27,42 @@ struct JoinClusterJob: Job {
   var runsAsNewNode: Bool?
 
   var steps: [any JobStep] {
-    let stopping: any JobStep = StopServicesOnNewcomers(job: self)
-    let joining: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]
-    let enabling = stepsToEnable(.corosync, if: true)
-    guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
-      return [stopping] + joining + enabling
-    }
+    let stop: any JobStep = StopServicesOnNewcomers(job: self)
+    let join: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]
+    let enable = stepsToEnable(.corosync, byDefault: true)
+    guard let newcomer, contents.count > 1 else { return [stop] + join + enable }
+
+    let name = escaped(newcomer)
     // If this program dies, the members don't keep the vote of a machine that has not joined.
-    let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
-    let keeping: [any JobStep] = [ConfirmChangeStep(title: "keep \(name) in the file")]
-    let preparing: [any JobStep] = runsAsNewNode == true ? [stopping, adding] : [adding, stopping]
-    return preparing + joining + keeping + enabling
+    let add = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
+    let keep: [any JobStep] = [ConfirmChangeStep(title: "keep \(name) in the file")]
+    let mustStopFirst = runsAsNewNode ?? false
+    let prepare: [any JobStep] = mustStopFirst ? [stop, add] : [add, stop]
+    return prepare + join + keep + enable
   }
 
-  // Once Pacemaker runs on a machine, it may have resources there.
+  // These can't be undone: once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
-    let starts = pacemakers?.isEmpty == false
-    let starting: [any JobStep] = starts ? [StartPacemaker(machines: pacemakerMachines)] : []
-    return starting + stepsToEnable(.pacemaker, if: starts && newcomer != nil)
+    guard let pacemakers, !pacemakers.isEmpty else {
+      return stepsToEnable(.pacemaker, byDefault: false)
+    }
+    let start: [any JobStep] = [StartPacemaker(machines: pacemakerMachines)]
+    return start + stepsToEnable(.pacemaker, byDefault: newcomer != nil)
   }
 
-  /// Returns the step that enables a service, or none; `isDefault` counts without ``servicesAtBoot``.
-  private func stepsToEnable(_ service: SystemService, if isDefault: Bool) -> [any JobStep] {
-    guard servicesAtBoot?.contains(service) ?? isDefault else { return [] }
+  /// Returns the step that enables a service, or none.
+  ///
+  /// `byDefault` decides if the job has no ``servicesAtBoot``.
+  private func stepsToEnable(_ service: SystemService, byDefault: Bool) -> [any JobStep] {
+    let startsAtBoot = servicesAtBoot?.contains(service) ?? byDefault
+    guard startsAtBoot else { return [] }
     return [EnableService(service: service, machines: \.outsiders, former: former)]
   }
 
   /// Returns the new machines on which Pacemaker is started.
   func pacemakerMachines(_ context: JobContext) -> [Participant] {
-    context.outsiders.filter { pacemakers?.contains($0.name) == true }
+    guard let pacemakers else { return [] }
+    return context.outsiders.filter { pacemakers.contains($0.name) }
   }
 
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
@@ -77,7 +84,8 @@ struct JoinClusterJob: Job {
   }
 
   func finish(_ context: JobContext) -> [Objection] {
-    // A unit may require Pacemaker, and must not start it where the job has left it stopped.
+    // Starting a unit that requires Pacemaker would start that too, so the machines on which the
+    // job has left Pacemaker stopped are skipped.
     let stopped = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
       .filter { !pacemakerMachines(context).contains($0) }
     former.startDependents(on: context.outsiders.filter { !stopped.contains($0) }, context)
@@ -107,6 +115,7 @@ struct JoinClusterJob: Job {
     guard let path = file.keyPath else { return (file, nil) }
     var holder = context.here
     if newcomer == nil {
+      // A new cluster has no key yet, unless an earlier run has sent one to some of its machines.
       let states = try context.states(of: context.machines, keys: [path])
       let served = states.first { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }
       holder = served?.machine ?? Self.holders(ofUnrecorded: file, states).first
@@ -118,14 +127,18 @@ struct JoinClusterJob: Job {
   static func holders(
     ofUnrecorded file: Configuration, _ states: [ParticipantState]
   ) -> [Participant] {
+    let bytes = file.document.bytes
     // If a machine has the same key with another file, the key belongs to a cluster that was
     // changed since.
-    func same(_ state: MachineState) -> Bool { state.bytes == file.document.bytes }
-    let used = states.map(\.state).filter { !same($0) }.map(\.keyFile?.checksum)
-    return states.filter { _, state in
-      guard same(state), let key = state.keyFile, key.checksum != nil else { return false }
-      return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
-    }.map(\.machine)
+    let withOtherFile = states.filter { $0.state.bytes != bytes }
+    let keysInOtherUse = withOtherFile.compactMap(\.state.keyFile?.checksum)
+    var holders: [Participant] = []
+    for (machine, state) in states where state.bytes == bytes {
+      guard let key = state.keyFile, let checksum = key.checksum else { continue }
+      let isPrivate = key.permissions & 0o077 == 0
+      if isPrivate, !keysInOtherUse.contains(checksum) { holders.append(machine) }
+    }
+    return holders
   }
 
   /// Returns the states of the new machines.
@@ -152,6 +165,23 @@ private struct Newcomer {
   /// True if it has the cluster's file and key, and if its corosync also runs them.
   let hasFiles: Bool
   let runsFiles: Bool
+
+  /// True if corosync runs, or one of the services that were asked for.
+  var runsAnyService: Bool {
+    state.isRunning || state.services.required.values.contains(where: \.isRunning)
+  }
+
+  /// True if its corosync has other members.
+  var hasPeers: Bool {
+    guard let cluster = state.cluster else { return false }
+    return cluster.members.count > 1
+  }
+
+  /// True if it runs the cluster's files already, or has got them from this job.
+  var needsNoFiles: Bool {
+    if runsFiles { return true }
+    return hasFiles && state.hasReplacedFiles
+  }
 }
 
 /// The step that stops a cluster in which a new machine is alone, and the services that need it.
@@ -160,15 +190,13 @@ private struct StopServicesOnNewcomers: JobStep {
   let title = "stop any standalone corosync there"
 
   private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
-    try job.newcomers(context, services: SystemService.stack).filter { newcomer in
-      !newcomer.runsFiles
-        && (newcomer.state.isRunning
-          || newcomer.state.services.required.values.contains(where: \.isRunning))
-    }
+    try job.newcomers(context, services: SystemService.stack)
+      .filter { !$0.runsFiles && $0.runsAnyService }
   }
 
   func daemons(_ context: JobContext) -> [DaemonEffect] {
-    let names = ((try? running(context))?.map(\.machine) ?? context.outsiders).namesByNodeID
+    let known = try? running(context).map(\.machine)
+    let names = (known ?? context.outsiders).namesByNodeID
     return job.former.effects(.stop, of: SystemService.stack.reversed(), on: names)
       + job.former.effectsOnDependents(.restart, on: names)
   }
@@ -177,8 +205,7 @@ private struct StopServicesOnNewcomers: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let running = try running(context)
-    for newcomer in running where !newcomer.state.hasReplacedFiles {
-      guard newcomer.state.cluster?.members.count ?? 0 > 1 else { continue }
+    for newcomer in running where !newcomer.state.hasReplacedFiles && newcomer.hasPeers {
       throw StepFailure("it runs \(newcomer.state.clusterText)", on: newcomer.machine.name)
     }
     for service in SystemService.stack {
@@ -190,10 +217,10 @@ private struct StopServicesOnNewcomers: JobStep {
   func undo(_ context: JobContext) throws(StepFailure) {
     // A machine that still has the cluster's files must not start with them.
     let answers = context.look(at: context.outsiders)
-    let restored = zip(context.outsiders, answers)
-      .compactMap { machine, answer in
-        (try? answer.get())?.hasReplacedFiles == false ? machine : nil
-      }
+    var restored: [Participant] = []
+    for case (let machine, .success(let state)) in zip(context.outsiders, answers) {
+      if !state.hasReplacedFiles { restored.append(machine) }
+    }
     let starts = SystemService.stack.reversed().flatMap { service in
       context.answers(
         of: job.former.machines(restored, where: service, \.isRunning),
@@ -205,14 +232,13 @@ private struct StopServicesOnNewcomers: JobStep {
   }
 }
 
+/// The step that gives the new machines the cluster's file and key.
 private struct SendFilesToNewcomers: JobStep {
   let job: JoinClusterJob
   let title = "copy the file and the key"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try job.newcomers(context).allSatisfy {
-      $0.runsFiles || $0.hasFiles && $0.state.hasReplacedFiles
-    }
+    try job.newcomers(context).allSatisfy(\.needsNoFiles)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -267,16 +293,8 @@ private struct StartPacemaker: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    // Debian's package makes a key of its own on every machine. The members come first.
     let machines = machines(context)
-    let path = PacemakerFacts.keyPath.string
-    let states = try context.states(of: context.members + machines, keys: [path])
-    if let source = states.first(where: { !$0.state.keys.isEmpty }),
-      let key = try context.key(at: path, on: source.machine)
-    {
-      let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
-      try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
-    }
+    try distributeKey(to: machines, context)
     try context.requireSBD(on: machines)
     do {
       try context.perform(.service(.pacemaker, .start), on: machines)
@@ -289,6 +307,20 @@ private struct StartPacemaker: JobStep {
         advice: "before you finish the job, run there: journalctl -u pacemaker")
       throw StepFailure(error.reasons + [caution], allowsRetry: false)
     }
+  }
+
+  /// Gives the new machines the key of a member, or else that of the first machine that has one.
+  ///
+  /// Debian's package makes a different key on every machine.
+  private func distributeKey(to machines: [Participant], _ context: JobContext) throws(StepFailure)
+  {
+    let path = PacemakerFacts.keyPath.string
+    let states = try context.states(of: context.members + machines, keys: [path])
+    guard let source = states.first(where: { !$0.state.keys.isEmpty }),
+      let key = try context.key(at: path, on: source.machine)
+    else { return }
+    let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
+    try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
   }
 }
 

@@ -89,29 +89,34 @@ extension LeaveClusterJob {
       $0.hazardRules = $0.hazardRules.afterStopOfRemovedNodes
     }
     let wanted = try refusing(rethrowing(live.document.applying(removals), as: SafeEditError.edit))
+
     let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }
     let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
     try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
     let states = try context.states(of: leaving, services: SystemService.stack, with: [.dependents])
     try context.refuse(states.compactMap { $0.state.unreadableFile?.on($0.machine.name) })
-    for (machine, seen) in states
-    where seen.cluster?.node != machine.id || !seen.runs(live) {
-      throw StepFailure("the machine reached as \(escaped(machine.name)) is not that member")
+    for (machine, seen) in states {
+      guard seen.cluster?.node == machine.id, seen.runs(live) else {
+        throw StepFailure("the machine reached as \(escaped(machine.name)) is not that member")
+      }
     }
     let preflight = try LeavePreflight(context)
     try preflight.checkWorkloads(live)
+
     let job = LeaveClusterJob(
       names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
       former: ServiceStatesBeforeJob(stopping: states),
       putsFilesAside: puttingFilesAside,
       hasPacemaker: preflight.hasPacemaker)
+    return JobPlan(job: job, shown: job.shown, change: change)
+  }
+
+  private var shown: ShownPlan {
     var shown = ShownPlan()
-    if job.hasPacemaker { shown.effects = [ShownPlan.Effect("resources", "move off \(job.nodes)")] }
-    shown.changes = ["\(job.nodes): disable the cluster services"]
-    if puttingFilesAside {
-      shown.changes.append("\(job.nodes): rename the file and the key to *.removed")
-    }
-    return JobPlan(job: job, shown: shown, change: change)
+    if hasPacemaker { shown.effects = [ShownPlan.Effect("resources", "move off \(nodes)")] }
+    shown.changes = ["\(nodes): disable the cluster services"]
+    if putsFilesAside { shown.changes.append("\(nodes): rename the file and the key to *.removed") }
+    return shown
   }
 
   /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.
@@ -155,9 +160,10 @@ private struct StopAndDisableServices: JobStep {
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.states(of: context.outsiders, services: SystemService.stack).allSatisfy {
-      !$0.state.isRunning
-        && !$0.state.services.required.values.contains { $0.isRunning || $0.isEnabled }
+    let states = try context.states(of: context.outsiders, services: SystemService.stack)
+    return states.allSatisfy { _, state in
+      if state.isRunning { return false }
+      return state.services.required.values.allSatisfy { !$0.isRunning && !$0.isEnabled }
     }
   }
 
@@ -183,12 +189,15 @@ private struct StopAndDisableServices: JobStep {
     let failures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
     try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in
       let states = try context.states(of: machines, services: [.pacemaker])
-      // A service that is being stopped does not count as running.
+      // A stop request also fails if it only times out. Then the service is still being stopped,
+      // and does not count as running.
       if !failures.isEmpty, states.contains(where: { $0.state[.pacemaker].isRunning }) {
         throw StepFailure(failures)
       }
-      return states.filter { $0.state.pacemaker?.isRunning == true }
-        .map { Objection(node: $0.machine.name, message: "its Pacemaker has not stopped") }
+      return states.compactMap { machine, state in
+        guard let pacemaker = state.pacemaker, pacemaker.isRunning else { return nil }
+        return Objection(node: machine.name, message: "its Pacemaker has not stopped")
+      }
     }
   }
 
@@ -232,18 +241,25 @@ private struct RemoveNodesFromPacemaker: JobStep {
   ) throws(StepFailure) -> [(member: Participant, name: String)] {
     let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
     if carriers.isEmpty { throw StepFailure("Pacemaker does not respond on any member") }
-    // The cache can have a node that the configuration has lost.
+    // Pacemaker's node cache can still have a node that its configuration has lost.
     let caches = try context.outputs(of: .pacemaker(.listNodes), on: carriers.map(\.machine))
-    return zip(carriers, caches).flatMap { carrier, cache in
-      let cached = String(decoding: cache, as: UTF8.self).matches(
-        of: /(?m)^(?<id>\d+) (?<name>\S+)/)
-      return context.outsiders.compactMap { node in
+    var known: [(member: Participant, name: String)] = []
+    for (carrier, cache) in zip(carriers, caches) {
+      for node in context.outsiders {
         let configuredName = carrier.value.pacemaker?.nodes.first { $0.id == node.id }?.name
-        let cachedName = cached.first { UInt32($0.output.id) == node.id }?.output.name
-        let name = configuredName ?? cachedName.map { String($0) }
-        return name.map { (carrier.machine, $0) }
+        if let name = configuredName ?? Self.name(of: node, inCache: cache) {
+          known.append((carrier.machine, name))
+        }
       }
     }
+    return known
+  }
+
+  /// Returns the name of a node in Pacemaker's list, whose lines begin with a nodeid and a name.
+  private static func name(of node: Participant, inCache output: [UInt8]) -> String? {
+    let lines = String(decoding: output, as: UTF8.self).matches(of: /(?m)^(?<id>\d+) (?<name>\S+)/)
+    guard let line = lines.first(where: { UInt32($0.output.id) == node.id }) else { return nil }
+    return String(line.output.name)
   }
 }
 

@@ -39,6 +39,7 @@ struct JoinWatch {
   /// The time within which a daemon joins unless something is wrong.
   var usualTime: Duration { max(.seconds(5), linkTime * 2) }
 
+  /// Stores the latest progress, and tracks for how long each daemon has lacked the same links.
   mutating func note(_ progress: [String: JoinProgress], at time: Duration) {
     self.progress = progress
     for (label, own) in progress where !own.connected.isDisjoint(with: members) {
@@ -81,19 +82,22 @@ struct JoinWatch {
 
   /// The machines whose links to some members don't come up, though those to others have.
   var halfConnected: [String] {
-    started.filter { label in partial[label].map { $0.end - $0.start >= linkTime } ?? false }
+    started.filter { label in
+      guard let connection = partial[label] else { return false }
+      return connection.end - connection.start >= linkTime
+    }
   }
 
   /// Returns the finding about the members that a daemon did not reach; nil if none is known.
   func missingLinks(of label: String, in survey: Survey) -> DoctorReport.Finding? {
     guard let missing = partial[label]?.missing else { return nil }
     let peers = file.nodes(in: Set(missing.map { NodeID(rawValue: $0) })).map(\.label)
-    let walled = ([label] + peers).filter { survey[$0]?.diagnostics?.packetFilter.drops == true }
+    let filtering = ([label] + peers).filter { survey[$0]?.diagnostics?.packetFilter.drops == true }
     let places =
-      if walled.isEmpty {
+      if filtering.isEmpty {
         "the switches and filters between them"
       } else {
-        "the firewall of \(list(walled.map { escaped($0) }))"
+        "the firewall of \(list(filtering.map { escaped($0) }))"
       }
     let cause = Cause(
       kind: .networkCut,

@@ -8,8 +8,8 @@ extension RepairExecution {
     try requireQuorateMachines()
     for service in SystemService.stack {
       let stopping = labels { steps in
-        steps.daemon == .restart
-          && (service == .corosync || steps.stoppedServices.contains(service))
+        guard steps.daemon == .restart else { return false }
+        return service == .corosync || steps.stoppedServices.contains(service)
       }
       perform(.service(service, .stop), on: stopping)
     }
@@ -22,13 +22,19 @@ extension RepairExecution {
     guard let first = members.first, let file = plan.target?.file else { return }
     _ = try ask(first, .repair(.reload))
     let isLoaded = wait {
-      members.allSatisfy { cluster(of: $0).map { $0.version ?? 0 } == file.version }
+      members.allSatisfy { member in
+        guard let cluster = cluster(of: member) else { return false }
+        return (cluster.version ?? 0) == file.version
+      }
     }
     guard isLoaded else { throw Objection(message: "not all members have loaded the file") }
     if plan.machines.contains(where: \.startsCorosync) { return }
     // A running node that already has the reloaded key joins only now.
     let ids = Set(plan.expectedMembers.compactMap(id))
-    wait { cluster(of: first).map { ids.isSubset(of: $0.members) } ?? false }
+    wait {
+      guard let cluster = cluster(of: first) else { return false }
+      return ids.isSubset(of: cluster.members)
+    }
   }
 
   func startDevices(on group: [String]) {
@@ -39,26 +45,38 @@ extension RepairExecution {
 
   func startServices() throws {
     startDevices(on: plan.expectedMembers)
-    let services = plan.machines.flatMap(\.startedServices).uniqued().filter { $0 != .device }
-    let served = labels { !$0.startedServices.isEmpty }
-    // The vote of a device arrives a moment after its start.
-    wait(within: .seconds(10)) {
-      answers(of: served.filter(devices.contains), to: .device(.readVote))
-        .allSatisfy { (try? $0.get())?.isEmpty ?? true }
-    }
-    wait { served.allSatisfy { cluster(of: $0)?.isQuorate != false } }
-    for service in services.filter({ $0 == .pacemaker }) + services.filter({ $0 != .pacemaker }) {
-      var starting: [String] = []
-      for label in labels(where: { $0.startedServices.contains(service) }) {
-        if service == .pacemaker, let reason = reasonToHoldPacemaker(on: label) {
-          holdPacemaker(on: label, because: reason)
-        } else {
-          starting.append(label)
-        }
-      }
-      perform(.service(service, .start), on: starting)
+    awaitQuorum(on: labels { !$0.startedServices.isEmpty })
+    let services = plan.machines.flatMap(\.startedServices).uniqued()
+    if services.contains(.pacemaker) { startPacemaker() }
+    for service in services where service != .device && service != .pacemaker {
+      perform(.service(service, .start), on: labels { $0.startedServices.contains(service) })
     }
     awaitResources()
+  }
+
+  /// Gives machines the time to get the vote of their device, and quorum.
+  private func awaitQuorum(on machines: [String]) {
+    // The vote of a device arrives a moment after its start.
+    wait(within: .seconds(10)) {
+      let answers = answers(of: machines.filter(devices.contains), to: .device(.readVote))
+      // The output is the reason why the device does not vote.
+      let reasons = answers.compactMap { try? $0.get() }
+      return reasons.allSatisfy(\.isEmpty)
+    }
+    wait { !machines.contains { cluster(of: $0)?.isQuorate == false } }
+  }
+
+  /// Starts Pacemaker on the machines on which that is safe.
+  private func startPacemaker() {
+    var starting: [String] = []
+    for label in labels(where: { $0.startedServices.contains(.pacemaker) }) {
+      if let reason = reasonToHoldPacemaker(on: label) {
+        holdPacemaker(on: label, because: reason)
+      } else {
+        starting.append(label)
+      }
+    }
+    perform(.service(.pacemaker, .start), on: starting)
   }
 
   /// Gives Pacemaker the time to elect a DC, and to start what it has stopped or is moving.
@@ -85,8 +103,9 @@ extension RepairExecution {
       return objection.message
     }
     let joinsPacemaker = others.contains { other in
-      other.state[.pacemaker].isRunning && plan[other.label]?.daemon != .restart
-        && id(of: other.label).map(cluster.members.contains) == true
+      let keepsRunning = other.state[.pacemaker].isRunning && plan[other.label]?.daemon != .restart
+      guard keepsRunning, let id = id(of: other.label) else { return false }
+      return cluster.members.contains(id)
     }
     let absent = (plan.target?.file.nodes ?? []).filter { node in
       !cluster.members.contains { $0 == node.id?.value.rawValue }

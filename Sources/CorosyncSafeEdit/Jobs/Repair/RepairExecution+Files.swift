@@ -34,25 +34,35 @@ extension RepairExecution {
   func writeFiles() throws {
     saveEdits()
     let labels = labels { $0.replacedFile != nil }
-    var access: PortableFileAccess?
-    if labels.contains(where: { survey[$0]?.state.file == nil }),
-      let source = plan.target.flatMap({ survey[$0.source] })
-    {
-      access = self.access(of: source.state.path, on: source.label)
-    }
+    let access = accessForNewFiles(on: labels)
     for path in labels.compactMap({ survey[$0]?.state.path }).uniqued() {
-      perform(
-        .repair(
-          .replaceFile(bytes, path: path, copies: copies, command: runner.command, access: access)),
-        on: labels.filter { survey[$0]?.state.path == path })
+      let task = RepairTask.replaceFile(
+        bytes, path: path, copies: copies, command: runner.command, access: access)
+      perform(.repair(task), on: labels.filter { survey[$0]?.state.path == path })
     }
-    // pmxcfs overwrites a node's file as soon as another node joins.
+    try requireBackupsOnProxmox()
+  }
+
+  /// Returns the owner and mode of the source's file if a machine has no file yet; otherwise nil.
+  private func accessForNewFiles(on labels: [String]) -> PortableFileAccess? {
+    let isFileMissing = labels.contains { survey[$0]?.state.file == nil }
+    guard isFileMissing, let target = plan.target, let source = survey[target.source] else {
+      return nil
+    }
+    return access(of: source.state.path, on: source.label)
+  }
+
+  /// Throws if a step has failed on a node of Proxmox VE whose file was to be saved and replaced.
+  ///
+  /// pmxcfs overwrites that file as soon as another node joins.
+  private func requireBackupsOnProxmox() throws {
     for steps in plan.machines where failed.contains(steps.label) {
-      guard steps.replacedFile?.isEmpty == false, survey[steps.label]?.sharedFile != nil else {
-        continue
+      guard let file = steps.replacedFile, !file.isEmpty else { continue }
+      let hasPmxcfs = survey[steps.label]?.sharedFile != nil
+      if hasPmxcfs {
+        throw Objection(
+          node: steps.label, message: "the repair was stopped, because its file may have no backup")
       }
-      throw Objection(
-        node: steps.label, message: "the repair was stopped, because its file may have no backup")
     }
   }
 
@@ -63,12 +73,14 @@ extension RepairExecution {
     guard savedEdits.isEmpty, let target = plan.target else { return }
     for (index, edit) in plan.edits.enumerated() {
       let node = plan.expectedMembers.contains(surveyor.here) ? surveyor.here : edit.holder
-      let document = target.file.configVersion.flatMap {
-        try? SetConfigVersion($0).apply(to: edit.file.document)
+      var document = edit.file.document
+      if let version = target.file.configVersion,
+        let updated = try? SetConfigVersion(version).apply(to: document)
+      {
+        document = updated
       }
       let name = "edit-\(index + 1).conf"
-      let task = RepairTask.saveEdit(
-        Data((document ?? edit.file.document).bytes), name: name, copies: copies)
+      let task = RepairTask.saveEdit(Data(document.bytes), name: name, copies: copies)
       // The copy of the replaced file has the edit too, so a failure loses nothing.
       guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
       _ = try? ask(node, .repair(.saveEdit(bytes, name: "\(name).base", copies: copies)))
@@ -91,8 +103,8 @@ extension RepairExecution {
       do throws(Objection) {
         // The second round sees if a node that joined during the first one has undone the write.
         for label in quorate + quorate {
-          noteCopy(
-            at: try ask(label, .repair(.replaceSharedFile(bytes, copies: copies))), on: label)
+          let copy = try ask(label, .repair(.replaceSharedFile(bytes, copies: copies)))
+          noteCopy(at: copy, on: label)
         }
       } catch {
         failure = error

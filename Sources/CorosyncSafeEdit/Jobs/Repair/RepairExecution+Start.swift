@@ -61,16 +61,20 @@ extension RepairExecution {
     let machines = join.expected.compactMap { measured?[$0] }
     let hasReloaded = reloadRejectedKeys(among: machines)
     let isCut = machines.contains { machine in
-      machines.contains { $0.label != machine.label && machine.isCutOff(from: $0, with: file) }
+      machines.contains { peer in
+        peer.label != machine.label && machine.isCutOff(from: peer, with: file)
+      }
     }
+    // If the network is cut, waiting for the full time limit would not help.
     wait(within: isCut ? usualTime : nil, until: isDecided)
     // Links that came up after the reload show that the measured key mismatch is over.
-    return hasReloaded && !join.halfConnected.isEmpty ? nil : measured
+    let isMeasurementOutdated = hasReloaded && !join.halfConnected.isEmpty
+    return isMeasurementOutdated ? nil : measured
   }
 
   /// Makes the daemons that turn out to use another key read their key files; true if there are any.
   private func reloadRejectedKeys(among machines: [SurveyedMachine]) -> Bool {
-    // A member whose files were not repaired would load them.
+    // The reload would also reach a member whose repair has failed, and load its faulty files.
     guard failed.isDisjoint(with: plan.mayReloadKey) else { return false }
     let outdated = machines.filter { machine in
       plan.mayReloadKey.contains(machine.label) && machines.contains(where: machine.hasKeyMismatch)
@@ -91,6 +95,7 @@ extension RepairExecution {
     return apart.filter { !join.sees(members, on: $0) }
   }
 
+  /// Stops the daemons that have not joined, and notes the causes.
   private func stop(
     _ outsiders: [String], after join: JoinWatch, _ measured: Survey?, _ file: Configuration
   ) throws {
@@ -101,10 +106,12 @@ extension RepairExecution {
       let message = "corosync did not join all members, and was stopped again"
       fail(label, Objection(node: label, message: message))
     }
-    causesOfFailedJoins +=
-      measured?.causes(keepingOut: outsiders, with: file)
-      ?? outsiders.compactMap { join.missingLinks(of: $0, in: survey) }
-    // The next daemon could form a second quorate partition with one that runs on.
+    if let measured {
+      causesOfFailedJoins += measured.causes(keepingOut: outsiders, with: file)
+    } else {
+      causesOfFailedJoins += outsiders.compactMap { join.missingLinks(of: $0, in: survey) }
+    }
+    // If a daemon could not be stopped, the next one could form a second quorate partition with it.
     if let failure = stops.failures().first { throw failure }
   }
 }
@@ -116,13 +123,14 @@ extension Survey {
   {
     let ofNetwork = NetworkDiagnosis(network(of: possibleNodes, with: file)).findings
       .filter { !$0.concerned.isDisjoint(with: labels) }
+    guard ofNetwork.isEmpty else { return ofNetwork }
     let unloadedKey = Cause(
       kind: .keyDiffers,
       message: "the members can't decrypt its packets, though it has their key file",
       advice: "make ssh work on all members, so that a repair can reload their key files")
     let rejected = labels.compactMap { self[$0] }.filter { machine in
-      ofNetwork.isEmpty && machines.contains { $0.isQuorate && $0.hasKeyMismatch(with: machine) }
+      machines.contains { $0.isQuorate && $0.hasKeyMismatch(with: machine) }
     }
-    return ofNetwork + rejected.map { .init(node: $0.label, cause: unloadedKey) }
+    return rejected.map { DoctorReport.Finding(node: $0.label, cause: unloadedKey) }
   }
 }

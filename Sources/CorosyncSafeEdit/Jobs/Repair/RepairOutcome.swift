@@ -103,9 +103,8 @@ public struct RepairOutcome: Sendable {
 
   /// Returns this outcome with a next step, unless nothing is left to do.
   func followed(by next: NextStep) -> RepairOutcome {
-    guard result == .needsChoice || remaining.contains(where: { !$0.cause.isNote }) else {
-      return self
-    }
+    let hasFault = remaining.contains { !$0.cause.isNote }
+    guard hasFault || result == .needsChoice else { return self }
     var outcome = self
     outcome.next = next
     // A failure of the repair may have a cause that the survey afterwards does not show.
@@ -144,10 +143,14 @@ extension RepairOutcome {
   init(_ result: Result, _ plan: RepairPlan, _ findings: [DoctorReport.Finding], _ survey: Survey) {
     let byKind = findings.sorted { $0.cause.kind < $1.cause.kind }
     self.init(result: result, remaining: byKind.sorted { $0.priority < $1.priority }, plan: plan)
-    machines =
-      survey.machines.map {
-        .init(name: $0.label, isReached: true, configVersion: $0.state.cluster?.version)
-      } + survey.unreachable.map { .init(name: $0.label, isReached: false, configVersion: nil) }
+    let reached = survey.machines.map { machine in
+      JobOutcome.Machine(
+        name: machine.label, isReached: true, configVersion: machine.state.cluster?.version)
+    }
+    let unreached = survey.unreachable.map { machine in
+      JobOutcome.Machine(name: machine.label, isReached: false, configVersion: nil)
+    }
+    machines = reached + unreached
   }
 
   /// The failed steps and the faults that keep the cluster from being whole.
@@ -167,7 +170,8 @@ extension DoctorReport.Finding {
     if cause.has(.ofNetwork) || cause.kind == .addressTaken { return .network }
     if cause.has(.ofUnaskedMachine) { return .absence }
     guard isFatal || cause.has(.costsDeviceVote) else { return .warning }
-    return cause.isRepairable || !isBlocking || cause.kind == .fileDiffers ? .consequence : .machine
+    let needsManualWork = isBlocking && !cause.isRepairable && cause.kind != .fileDiffers
+    return needsManualWork ? .machine : .consequence
   }
 }
 
@@ -177,40 +181,5 @@ extension Objection {
     // The message of a problem of the network names its nodes.
     let node = finding.concerned.isEmpty ? finding.node : nil
     self.init(node: node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
-  }
-}
-
-extension JobOutcome {
-  /// Describes a repair that a job's command has run.
-  init(_ repair: RepairOutcome) {
-    let result: Result =
-      switch repair.result {
-      case .healthy: .unchanged
-      case .repaired: .done
-      case .dryRun: .dryRun
-      case .incomplete, .needsChoice: .uncertain
-      }
-    let steps = repair.plan.entries.flatMap { entry in
-      entry.steps.map { title in
-        Step(
-          title: "\(escaped(entry.node)): \(title)",
-          isDone: result == .uncertain ? nil : result == .done)
-      }
-    }
-    // The summary of an incomplete repair counts the lesser faults too.
-    let lesser = repair.remaining.filter { finding in
-      guard !finding.isFatal, !finding.cause.isNote else { return false }
-      return finding.cause.has(.costsDeviceVote) || repair.result == .incomplete
-    }
-    self.init(
-      result: result, summary: repair.summary, steps: steps, machines: repair.machines,
-      reasons: repair.objections + lesser.map { Objection($0) },
-      warnings: repair.savedEdits.map { edit in
-        Objection(
-          node: edit.node, message: "an edit that the cluster had not loaded is saved",
-          advice: "to apply it, run on \(escaped(edit.node)): \(edit.command)")
-      },
-      file: LocalDaemonProcess.defaultFile, isPastReturn: true, place: nil, change: nil,
-      refusal: nil, isRepair: true)
   }
 }

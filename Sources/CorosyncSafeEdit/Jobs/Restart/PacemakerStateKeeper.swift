@@ -49,8 +49,9 @@ struct PacemakerStateKeeper {
     var snapshot = try snapshot()
     // An earlier version may have stopped Pacemaker without saving anything.
     let stopped = context.isResumed ? try context.offlinePacemakers(on: machines) : []
-    // While a restore is pending, the CIB lacks what was saved.
-    if snapshot?.pending == nil, stopped.isEmpty {
+    // The CIB lacks the attributes of a stopped Pacemaker, and those that are not restored yet.
+    let isCIBComplete = stopped.isEmpty && snapshot?.pending == nil
+    if isCIBComplete {
       let attributes = try attributes()
       if snapshot == nil {
         snapshot = PacemakerSnapshot(forecast: try baseline(), attributes: attributes)
@@ -139,10 +140,11 @@ struct PacemakerStateKeeper {
       let objection = Objection(
         forcedBy: Workloads.CheckID.resourcesDisrupted,
         "if maintenance mode ended now, \(clauses.joined(separator: "; "))", advice: "")
-      let causes = try snapshot?.causes(
-        current: attributes(), offlineRemoteNodes: offlineRemoteNodes(),
-        isRolling: job.groups.first?.count != job.starts.count)
-      return [objection] + (causes ?? [])
+      guard let snapshot else { return [objection] }
+      let stopsAllAtOnce = job.groups.first?.count == job.starts.count
+      let causes = try snapshot.causes(
+        current: attributes(), offlineRemoteNodes: offlineRemoteNodes(), isRolling: !stopsAllAtOnce)
+      return [objection] + causes
     } catch {
       return error.reasons
     }

@@ -49,29 +49,39 @@ extension RestartDeviceJob {
   private static func check(_ file: Configuration, _ context: JobContext) throws(StepFailure) {
     let (live, state) = try context.cluster()
     var objections: [Objection] = []
-    if state.quorum?.isQuorate == true, state.quorum?.device == .cast,
-      !QuorumSettings(live).canBeQuorate(state.joinedIDs, withDevice: false)
-    {
+    if needsDeviceVote(live, state) {
       objections.append(
         Objection(
           forcedBy: Preflight.Check.quorum,
           "the members lose quorum while corosync-qdevice restarts",
           advice: "first bring the offline nodes back"))
     }
-    if let net = file.quorum.device?.net, let host = net.host?.value {
-      let port = net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-      let check = MachineTask.device(.checkNode(server: host, port: port))
-      let outputs = try context.outputs(of: check, on: context.members)
-      let closed = zip(context.members, outputs).filter { $1.contains("closed".utf8) }
-      if !closed.isEmpty {
-        objections.append(
-          Objection(
-            message: "\(list(closed.map { machine, _ in escaped(machine.name) })) can't reach "
-              + "corosync-qnetd at \(redacted(host)), TCP port \(port)",
-            advice: "start it there, or open that port in the firewalls"))
-      }
-    }
+    if let objection = try objectionOfClosedPort(in: file, context) { objections.append(objection) }
     try context.refuse(objections)
+  }
+
+  /// True if the members are quorate only with the vote of the device.
+  private static func needsDeviceVote(_ live: Configuration, _ state: ClusterState) -> Bool {
+    guard let quorum = state.quorum, quorum.isQuorate, quorum.device == .cast else { return false }
+    return !QuorumSettings(live).canBeQuorate(state.joinedIDs, withDevice: false)
+  }
+
+  /// Returns an objection if members can't connect to the corosync-qnetd of a file.
+  private static func objectionOfClosedPort(in file: Configuration, _ context: JobContext)
+    throws(StepFailure) -> Objection?
+  {
+    guard let net = file.quorum.device?.net, let host = net.host?.value else { return nil }
+    let port = net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+    let check = MachineTask.device(.checkNode(server: host, port: port))
+    let outputs = try context.outputs(of: check, on: context.members)
+    var names: [String] = []
+    for (machine, output) in zip(context.members, outputs) where output.contains("closed".utf8) {
+      names.append(escaped(machine.name))
+    }
+    if names.isEmpty { return nil }
+    return Objection(
+      message: "\(list(names)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
+      advice: "start it there, or open that port in the firewalls")
   }
 }
 
@@ -85,7 +95,8 @@ extension JobContext {
     let outputs = try outputs(of: .device(.readStatus), on: machines)
     return zip(machines, outputs).compactMap { machine, output in
       let status = DeviceStatus(output: String(decoding: output, as: UTF8.self))
-      let keys = status.map { settings.differences(from: $0).map(\.key) } ?? []
+      guard let status else { return nil }
+      let keys = settings.differences(from: status).map(\.key)
       return keys.isEmpty ? nil : (machine, keys)
     }
   }

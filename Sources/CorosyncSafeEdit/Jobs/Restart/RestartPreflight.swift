@@ -44,7 +44,10 @@ struct RestartPreflight {
     let leavesPeer = !isAll && change.new.quorum.twoNode?.value == true
     return workloads.flatMap { machine, own in
       var objections = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)
-        .map { own.readObjections.contains($0) ? $0.on(machine.name) : $0 }
+        .map { objection in
+          // Only a failure to read names its machine; equal objections of members are merged.
+          own.readObjections.contains(objection) ? objection.on(machine.name) : objection
+        }
       if own.pacemaker != nil, let missing = own.missingSBD(comparedTo: workloads.map(\.value)) {
         objections.append(missing.on(machine.name))
       }
@@ -83,50 +86,69 @@ struct RestartPreflight {
     // Nodes that all start anew need not have loaded the file.
     let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
       .filter { !isAll || $0.check != .version }.map(Objection.init)
-    let away = file.nodes(awayFrom: state).map { escaped($0.label) }
-    guard isAll, !away.isEmpty, state.quorum?.isQuorate == true else { return checks }
-    let verdicts = QuorumSettings(file).verdicts(
-      of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
+    let offline = file.nodes(awayFrom: state).map { escaped($0.label) }
+    let isQuorate = state.quorum?.isQuorate == true
+    guard isAll, isQuorate, !offline.isEmpty else { return checks }
+    if membersAreQuorateAfterColdStart(with: file) { return checks }
     let waiting = Objection(
-      message: "after the restart, the members would not be quorate without \(list(away))",
+      message: "after the restart, the members would not be quorate without \(list(offline))",
       advice: "first bring all nodes back online")
-    return verdicts.contains(where: \.isQuorate) ? checks : checks + [waiting]
+    return checks + [waiting]
+  }
+
+  private func membersAreQuorateAfterColdStart(with file: Configuration) -> Bool {
+    let isDeviceVoting = state.quorum?.device == .cast
+    // A device that does not vote now is taken to reach no node afterwards.
+    let verdicts = QuorumSettings(file).verdicts(
+      of: [state.joinedIDs], device: isDeviceVoting ? nil : [], after: .coldStart)
+    return verdicts.contains(where: \.isQuorate)
   }
 
   /// Returns the reasons why a member would not stop, or would not start with a file and join.
   private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
     let states = try context.states(
       of: context.members, services: [.corosync], keys: file.keyPath.map { [$0] } ?? [])
-    let ownKey = states.first { $0.machine == context.here }?.state.keys
-    var objections: [Objection] = []
-    for (machine, state) in states {
-      func object(_ message: String, _ advice: String) {
-        objections.append(Objection(node: machine.name, message: message, advice: advice))
-      }
-      let doctor = "to find the cause: \(here: "corosync-edit doctor \(machine.name)")"
-      if let unreadable = state.unreadableFile {
-        object(unreadable.message, unreadable.advice)
-      } else if state.bytes != live.document.bytes {
-        object("it has a different file from this node", doctor)
-      } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
-        object("its key file is missing, or differs from this node's", doctor)
-      }
-      if !state[.corosync].isRunning {
-        object("its corosync was not started as a service", "stop it there, and start the service")
-      }
-      objections += state.missingPlugins(for: file).map { $0.on(machine.name) }
-      let own = state.addresses.compactMap { IPAddress($0) }
-      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
-      for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
-        object("it does not have the address \(address)", "add it to one of its interfaces first")
-      }
+    let ownKeys = states.first { $0.machine == context.here }?.state.keys
+    let ofStates = states.flatMap { machine, state in
+      objections(of: machine, state, to: file, ownKeys: ownKeys)
     }
-    let refusals = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
+    let testRuns = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
+    let ofTestRuns = testRuns.failures().map { failure in
+      Objection(
+        node: failure.node, id: CorosyncTestModeRun.name, message: failure.message, isForcible: true
+      )
+    }
+    return ofStates + ofTestRuns
+  }
+
+  /// Checks the files, service, plugins and addresses of a member; `ownKeys` are this node's.
+  private func objections(
+    of machine: Participant, _ state: MachineState, to file: Configuration,
+    ownKeys: [String: String]?
+  ) -> [Objection] {
+    var objections: [Objection] = []
+    func object(_ message: String, _ advice: String) {
+      objections.append(Objection(node: machine.name, message: message, advice: advice))
+    }
+    let doctor = "to find the cause: \(here: "corosync-edit doctor \(machine.name)")"
+    let lacksKey = file.keyPath != nil && state.keys.isEmpty
+    if let unreadable = state.unreadableFile {
+      object(unreadable.message, unreadable.advice)
+    } else if state.bytes != live.document.bytes {
+      object("it has a different file from this node", doctor)
+    } else if lacksKey || state.keys != ownKeys {
+      object("its key file is missing, or differs from this node's", doctor)
+    }
+    if !state[.corosync].isRunning {
+      object("its corosync was not started as a service", "stop it there, and start the service")
+    }
+    objections += state.missingPlugins(for: file).map { $0.on(machine.name) }
+    let assigned = state.ipAddresses
+    let inFile = file.node(machine.nodeID)?.addresses.texts ?? []
+    for address in inFile.compactMap({ IPAddress($0) }) where !assigned.contains(address) {
+      object("it does not have the address \(address)", "add it to one of its interfaces first")
+    }
     return objections
-      + refusals.failures().map {
-        Objection(
-          node: $0.node, id: CorosyncTestModeRun.name, message: $0.message, isForcible: true)
-      }
   }
 
   /// Returns the reasons why Pacemaker could stop resources or fence a node.
@@ -134,10 +156,12 @@ struct RestartPreflight {
     let states = try context.states(of: context.members, services: [.pacemaker])
     // Pacemaker can't settle until this restart has given corosync a quorum provider.
     let addsProvider = state.quorum == nil && change.new.quorum.provider != nil
-    var objections = addsProvider ? [] : pacemaker?.objections ?? []
+    var objections: [Objection] = []
+    if let pacemaker, !addsProvider { objections = pacemaker.objections }
     for (member, own) in zip(states, workloads) {
-      let answers = own.value.pacemaker != nil
-      if member.state[.pacemaker].isRunning == answers { continue }
+      let isServiceRunning = member.state[.pacemaker].isRunning
+      let responds = own.value.pacemaker != nil
+      if isServiceRunning == responds { continue }
       objections.append(
         Objection(
           node: member.machine.name,

@@ -26,8 +26,7 @@ struct EndPacemakerMaintenance: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     // A node that is left out may run resources, which Pacemaker would start a second time.
     if job.leavesNodesOut(context) { return true }
-    let modes = try job.maintenance(context)
-    return !modes.isEmpty && !modes.contains(where: \.isOn)
+    return try job.isMaintenanceOff(context)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -69,8 +68,7 @@ extension RestartClusterJob {
   func leftoversOfPacemaker(_ context: JobContext) -> [Objection] {
     let keeper = PacemakerStateKeeper(self, context)
     let warnings = keeper?.warnings() ?? []
-    let isOff = (try? maintenance(context)).map { !$0.isEmpty && !$0.contains(where: \.isOn) }
-    if isOff == true { return warnings }
+    if let isOff = try? isMaintenanceOff(context), isOff { return warnings }
     let disruptions = keeper?.disruptions() ?? []
     var leftovers = (warnings + disruptions).uniqued()
     if holdsResources { leftovers.append(Self.maintenanceLeft) }
@@ -82,12 +80,20 @@ extension RestartClusterJob {
     context.members.count < starts.count
   }
 
+  /// Returns true if at least one Pacemaker answers, and none is in maintenance mode.
+  fileprivate func isMaintenanceOff(_ context: JobContext) throws(StepFailure) -> Bool {
+    let modes = try maintenance(context)
+    return !modes.isEmpty && !modes.contains(where: \.isOn)
+  }
+
   /// Returns the machines whose Pacemaker answers, each with true if that is in maintenance mode.
   fileprivate func maintenance(
     _ context: JobContext
   ) throws(StepFailure) -> [(machine: Participant, isOn: Bool)] {
     try context.workloads(of: machines(context.members, running: .pacemaker))
-      .compactMap { machine, workloads in workloads.pacemaker.map { (machine, $0.isInMaintenance) }
+      .compactMap { machine, workloads in
+        guard let pacemaker = workloads.pacemaker else { return nil }
+        return (machine, pacemaker.isInMaintenance)
       }
   }
 

@@ -26,10 +26,13 @@ extension SeparateNodeJob {
     let name = preflight.ownName
     let file = try preflight.ownFile()
     let formerName = file.flatMap(preflight.formerName)
-    if label == name || file?.node(nameOrID: label)?.label == formerName ?? name {
+    let nameInFile = formerName ?? name
+    let isThisNode = label == name || file?.node(nameOrID: label)?.label == nameInFile
+    if isThisNode {
       return try planHere(file, formerName: formerName, context)
     }
-    if ifNeeded, file?.lacksNode(label) != false {
+    let isUnknown = file?.lacksNode(label) ?? true
+    if ifNeeded, isUnknown {
       return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(label)) is not a node")
     }
     return try planOnMember(label, context)
@@ -55,7 +58,7 @@ extension SeparateNodeJob {
       }
       return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(name)) is not in a cluster")
     }
-    let others = file.nodes.map(\.label).filter { $0 != formerName ?? name }
+    let others = file.labels(besides: formerName ?? name)
     // The checks would look for its guests and storages under the wrong name.
     if let formerName, !others.isEmpty { throw otherHostName(than: formerName) }
     try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
@@ -68,6 +71,7 @@ extension SeparateNodeJob {
     return JobPlan(job: job, shown: shown)
   }
 
+  /// Plans the separation of another member, along with its removal from the file.
   private static func planOnMember(_ label: String, _ context: JobContext) throws(StepFailure)
     -> JobPlan
   {
@@ -75,6 +79,7 @@ extension SeparateNodeJob {
     let id = try refusing(rethrowing(live.nodeID(of: label), as: SafeEditError.edit))
     let name = live.node(id)?.label ?? label
     try requireRemovable(id, name, live, state, context)
+
     let withMoreVotes = try fileWithMoreVotes(without: id, live, state)
     if withMoreVotes == nil { try LeavePreflight.requireQuorum(without: [id], live, state) }
     let change = try context.dryRun([RemoveNode(id)]) {
@@ -82,16 +87,18 @@ extension SeparateNodeJob {
     }
     let wanted = try refusing(
       rethrowing(RemoveNode(id).apply(to: live.document), as: SafeEditError.edit))
+
     let staying = live.nodes(in: state.joinedIDs.subtracting([id]))
     try context.reach(
       staying.map { Participant($0, isMember: true) }
         + live.nodes(in: [id]).map { Participant($0, isMember: false) })
-    for (machine, seen) in try context.statesWithFiles(of: context.outsiders)
-    where seen.cluster?.node != machine.id || !seen.runs(live) || seen.shortHostName != name {
-      throw StepFailure("the machine reached as \(escaped(name)) is not that member")
+    for (machine, seen) in try context.statesWithFiles(of: context.outsiders) {
+      guard seen.cluster?.node == machine.id, seen.runs(live), seen.shortHostName == name else {
+        throw StepFailure("the machine reached as \(escaped(name)) is not that member")
+      }
     }
-    try SeparationPreflight(context).checkNode(
-      leaving: live.nodes.map(\.label).filter { $0 != name })
+    try SeparationPreflight(context).checkNode(leaving: live.labels(besides: name))
+
     let job = try SeparateNodeJob(
       name, in: live, contents: [live.document, wanted], withMoreVotes: withMoreVotes, context)
     return JobPlan(job: job, shown: job.shown, change: change)
@@ -143,13 +150,14 @@ extension SeparateNodeJob {
     let states = try context.states(
       of: context.outsiders, services: Self.services, with: [.dependents])
     // A key in /etc/pve can't be renamed before the node has left.
-    let keyPath = file.keyPath.flatMap { FilePath($0).starts(with: Pmxcfs().root) ? nil : $0 }
+    var keyPath = Configuration.usualKeyPath
+    if let path = file.keyPath, !FilePath(path).starts(with: Pmxcfs().root) { keyPath = path }
     self.init(
       name: name, formerName: formerName,
-      others: file.nodes.map(\.label).filter { $0 != formerName ?? name },
+      others: file.labels(besides: formerName ?? name),
       contents: contents.map { Data($0.bytes) },
       fileWithMoreVotes: withMoreVotes.map { Data($0.bytes) },
-      keyPath: keyPath ?? Configuration.usualKeyPath, backupName: backupName,
+      keyPath: keyPath, backupName: backupName,
       backupPath: backups.first?.value.path ?? backupName,
       former: ServiceStatesBeforeJob(stopping: states),
       facts: try SeparationPreflight(context).facts())
@@ -163,10 +171,10 @@ extension SeparateNodeJob {
       "\(node): disable corosync, and rename its files to *.removed",
       "\(node): keep a writable copy of /etc/pve, with the configuration of its guests",
     ]
-    for (kind, ids) in [
+    let setAside = [
       ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
     ]
-    where !ids.isEmpty {
+    for (kind, ids) in setAside where !ids.isEmpty {
       shown.changes.append(
         "in that copy, the \(kind) will be set aside: \(list(ids.map { escaped($0) }))")
     }
@@ -184,7 +192,7 @@ extension SeparateNodeJob {
 
   private var planForGuests: ShownPlan {
     var shown = ShownPlan()
-    if let formerName, facts.guestsOfOtherDirectories?[formerName]?.isEmpty == false {
+    if let formerName, let guests = facts.guestsOfOtherDirectories?[formerName], !guests.isEmpty {
       shown.notes = [
         "its guests are in /etc/pve/nodes/\(escaped(formerName)), and have to be moved afterwards"
       ]
@@ -198,6 +206,12 @@ extension SeparateNodeJob {
     shown.notes = guests.flatMap(\.notes)
     shown.warn(facts.guestsOnSharedStorage.map(\.sharingMessage) + guests.flatMap(\.warnings))
     return shown
+  }
+}
+
+extension Configuration {
+  fileprivate func labels(besides label: String) -> [String] {
+    nodes.map(\.label).filter { $0 != label }
   }
 }
 

@@ -72,8 +72,10 @@ struct StopNodeServices: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.outsiders, services: SeparateNodeJob.services)
       .allSatisfy { _, state in
-        !state.isRunning && !SeparateNodeJob.services.contains { state[$0].isRunning }
-          && !Self.disabled.contains { state[$0].isEnabled }
+        if state.isRunning { return false }
+        let isAnyRunning = SeparateNodeJob.services.contains { state[$0].isRunning }
+        let isAnyEnabled = Self.disabled.contains { state[$0].isEnabled }
+        return !isAnyRunning && !isAnyEnabled
       }
   }
 
@@ -135,7 +137,8 @@ struct RemoveNodeFromFile: JobStep {
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    // The file from before the extra vote is not one of this step.
+    // If the node is still in the file, there is nothing to undo. `change` would not see that if the
+    // file lacks the extra vote, because that content is not one of its own.
     if job.fileWithMoreVotes != nil {
       let editor = try context.editor()
       try refusing(editor.awaitOpenChange())
@@ -157,8 +160,8 @@ struct StandAlone: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let states = try context.states(of: context.outsiders, services: [.pveCluster])
     let hasNoCorosync = states.allSatisfy { _, state in
-      !state.isRunning && state.file == nil && state.fileFault == nil
-        && state[.pveCluster].isRunning
+      let hasNoFile = state.file == nil && state.fileFault == nil
+      return hasNoFile && !state.isRunning && state[.pveCluster].isRunning
     }
     guard hasNoCorosync else { return false }
     return try SeparationPreflight(context).facts().pmxcfs?.standsAlone == true

@@ -83,11 +83,14 @@ struct SeparateNodeJob: Job {
 
   /// Names what is left on both sides.
   func finish(_ context: JobContext) -> [Objection] {
-    // A check may have been overridden only when the job was resumed.
-    let current = try? SeparationPreflight(context).facts()
+    // The recorded facts may be outdated: a resumed job can be forced past a check that fails now.
+    var facts = facts
+    if let current = try? SeparationPreflight(context).facts(), current.readFailures.isEmpty {
+      facts = current
+    }
     let remains = SeparationRemains(
       name: name, formerName: formerName, others: others, isClusterSeen: !contents.isEmpty,
-      facts: current.flatMap { $0.readFailures.isEmpty ? $0 : nil } ?? facts)
+      facts: facts)
     return remains.warnings
   }
 }

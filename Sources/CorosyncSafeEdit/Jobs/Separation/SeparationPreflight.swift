@@ -49,10 +49,9 @@ struct SeparationPreflight {
   /// Returns the objections of what the node shares with the `others`.
   func objectionsOfNode(leaving others: [String]) throws(StepFailure) -> [Objection] {
     let name = context.outsiders.first?.name ?? ""
-    return try facts().objections(
-      leaving: others, isWritable: !context.members.isEmpty || others.isEmpty
-    )
-    .map { $0.on(name) }
+    // /etc/pve is writable on a member of a quorate cluster, and on the last node.
+    let isWritable = !context.members.isEmpty || others.isEmpty
+    return try facts().objections(leaving: others, isWritable: isWritable).map { $0.on(name) }
   }
 
   func checkNode(leaving others: [String]) throws(StepFailure) {
@@ -68,12 +67,13 @@ struct SeparationPreflight {
     try refuseMembership(with: peers)
     let reach = context.runner.reach
     let answers = Array(zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })))
-    // Only a quorate partition can change the file, so the other nodes don't matter then.
-    let isRemoved = answers.contains { _, answer in
-      (try? answer.get())?.hasRemoved(name, whoseFileIs: file) == true
+    // If a quorate partition has removed this node, the other nodes don't matter: they can't
+    // change the file.
+    for case (_, .success(let state)) in answers where state.hasRemoved(name, whoseFileIs: file) {
+      return try context.refuse(objections)
     }
     let removal = RemovalAdvice(for: name, in: file, answers: answers)
-    let doubts = isRemoved ? [] : answers.compactMap { objection(of: $0, $1, file, removal) }
+    let doubts = answers.compactMap { peer, answer in objection(of: peer, answer, file, removal) }
     try context.refuse(objections + doubts)
   }
 

@@ -16,10 +16,13 @@ extension JobContext {
       if let absent = names(where: { !state.members.contains($0) }) {
         return "its corosync is running, but can't reach \(absent)"
       }
-      if needsLinks, let peers = names(where: (state.halfConnected ?? []).contains) {
+      let halfConnected = state.halfConnected ?? []
+      if needsLinks, let peers = names(where: halfConnected.contains) {
         return "not all of its links to \(peers) are connected"
       }
-      return needsQuorum && state.isQuorate == false ? "it is not quorate" : nil
+      let lacksQuorum = state.isQuorate == false
+      if needsQuorum, lacksQuorum { return "it is not quorate" }
+      return nil
     }
     return try states(of: machines).compactMap { machine, state in
       problem(of: state.cluster).map { Objection(node: machine.name, message: $0) }
@@ -49,10 +52,13 @@ extension JobContext {
 
   /// Returns the reasons why the quorum device does not vote on machines.
   func silentDevices(on machines: [Participant]) throws(StepFailure) -> [Objection] {
-    zip(machines, try outputs(of: .device(.readVote), on: machines)).compactMap { machine, output in
-      String(decoding: output, as: UTF8.self).split(separator: "\n").last.map {
-        Objection(node: machine.name, message: "the device is not voting: \(escaped(String($0)))")
-      }
+    let outputs = try outputs(of: .device(.readVote), on: machines)
+    return zip(machines, outputs).compactMap { machine, output in
+      // There is no output if the device votes.
+      let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
+      guard let reason = lines.last else { return nil }
+      return Objection(
+        node: machine.name, message: "the device is not voting: \(escaped(String(reason)))")
     }
   }
 
@@ -99,8 +105,10 @@ extension JobContext {
     }
     if ofMembers.contains(where: \.value.hasSBD) {
       for (machine, own) in try workloads(of: newcomers) {
-        let unsuitable = own.unsuitableSBD(comparedTo: ofMembers.map(\.value))
-        objections += (own.readObjections + [unsuitable]).compactMap { $0?.on(machine.name) }
+        objections += own.readObjections.map { $0.on(machine.name) }
+        if let unsuitable = own.unsuitableSBD(comparedTo: ofMembers.map(\.value)) {
+          objections.append(unsuitable.on(machine.name))
+        }
       }
     }
     try refuse(objections)
