@@ -31,7 +31,11 @@ struct ExpectedNodeIdentity: Sendable {
     self.own = own
     self.key = key
     self.clusterNames = clusterNames
-    isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
+    if let id, let state {
+      isMember = state.joinedIDs.contains(id)
+    } else {
+      isMember = false
+    }
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
     addresses = Set(node.addresses.texts.flatMap { Self.addresses(of: $0, resolver) } + running)
   }
@@ -66,8 +70,10 @@ struct ExpectedNodeIdentity: Sendable {
   private func mismatch(_ file: Configuration, key: String?, _ interfaces: [String]) -> String? {
     let hasKey = key != nil && key == self.key
     let name = file.totem.clusterName?.value
-    // A member's file may be damaged; it can be repaired if it has no other cluster's name.
-    if !clusterNames.contains(name), !(isMember && (hasKey || name == nil)) {
+    // A member's file may be damaged; it can be repaired if it has this cluster's key, or no name.
+    let mayBeDamagedFile = hasKey || name == nil
+    let isRepairable = isMember && mayBeDamagedFile
+    if !clusterNames.contains(name), !isRepairable {
       return "the host that answered has the file of another cluster"
         + (name.map { ", \"\($0)\"" } ?? "")
     }

@@ -5,14 +5,20 @@ extension MachineState {
   ///
   /// `file` is that of the removed node, and may be older than the cluster's.
   func hasRemoved(_ name: String, whoseFileIs file: Configuration) -> Bool {
-    guard let cluster, cluster.isQuorate == true, let own = configuration,
-      cluster.name == file.totem.clusterName?.value, cluster.version == own.configVersion,
-      let node = file.node(nodeID), hasName(of: node)
-    else { return false }
-    func hasNode(_ file: Configuration) -> Bool { file.nodes.contains { $0.name?.value == name } }
+    guard let cluster, cluster.isQuorate == true else { return false }
+    guard let own = configuration, cluster.version == own.configVersion else { return false }
+    guard isNode(of: file), !own.hasNode(named: name) else { return false }
     // A node that is removed while it is a member still gets the file without itself.
-    let isNewer = own.version > file.version || own.version == file.version && !hasNode(file)
-    return isNewer && !hasNode(own)
+    if own.version == file.version { return !file.hasNode(named: name) }
+    return own.version > file.version
+  }
+
+  /// True if corosync runs with a file's cluster name, as a node that has this machine's name there.
+  private func isNode(of file: Configuration) -> Bool {
+    guard cluster?.name == file.totem.clusterName?.value, let node = file.node(nodeID) else {
+      return false
+    }
+    return hasName(of: node)
   }
 
   /// The host name without its domain, which is the name of the node on Proxmox VE.
@@ -25,4 +31,8 @@ extension MachineState {
   func hasName(of node: Node) -> Bool {
     node.name?.value.prefix { $0 != "." } == hostName.prefix { $0 != "." }
   }
+}
+
+extension Configuration {
+  fileprivate func hasNode(named name: String) -> Bool { nodes.contains { $0.name?.value == name } }
 }

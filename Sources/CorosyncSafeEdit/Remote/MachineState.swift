@@ -1,9 +1,6 @@
 package import CorosyncConf
-import CorosyncRuntime
 import CorosyncStore
 package import FoundationEssentials
-import Glibc
-import SystemPackage
 
 /// The state of a machine, as jobs, `doctor` and repairs read it.
 ///
@@ -152,95 +149,6 @@ package struct MachineState: Codable, Sendable, Hashable {
 }
 
 extension MachineState {
-  /// Returns the basic facts of this machine.
-  ///
-  /// Pass false for `askingDaemon` if corosync is known to give no answer.
-  /// `file` and `stateDirectory` replace the usual paths.
-  static func here(
-    askingDaemon asksDaemon: Bool = true, file: String? = nil, stateDirectory: FilePath? = nil
-  ) -> MachineState {
-    let daemon = LocalDaemonProcess.find()
-    let path = file ?? daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
-    var bytes: [UInt8]?
-    var fileFault: String?
-    do {
-      bytes = try FileReader.read(path)
-    } catch Errno.noSuchFileOrDirectory {
-      // A new machine has no corosync.conf.
-    } catch {
-      fileFault = "\(path) can't be read: \(error)"
-    }
-    let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
-    let release: Release = alwaysEncrypts ? .next : .newest
-    let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
-    let keyPath = configuration?.keyPath
-    var job: UnfinishedJob?
-    var jobFault: Objection?
-    do {
-      let folder = try JobFolder(
-        in: StateDirectory(ofThisUserAt: stateDirectory), clock: SystemClock())
-      job = try folder.unfinishedJob(besides: configuration)
-    } catch {
-      jobFault = Objection(error)
-    }
-    let csync2 = Csync2Group.all(
-      copying: path, configuration, on: CorosyncStore.hostName(), in: WorkloadFileReader())
-    let hasFullDisk = MachineDiagnostics.FolderFault.all(for: configuration).contains {
-      $0.kind == .full
-    }
-    return MachineState(
-      hostName: CorosyncStore.hostName(),
-      addresses: NetworkInterface.addresses().map(\.description),
-      assignedAddresses: AssignedAddress.all(),
-      unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
-      file: bytes.map { Data($0) },
-      keyFile: keyPath.map { KeyFileReport($0) }
-        ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
-      hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
-      cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
-      diskFault: diskFault(beside: path),
-      needsSudo: ShellCommandPrefix.here.needsSudo,
-      job: job,
-      pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
-      program: ShellCommandPrefix.here.program,
-      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
-      fileFault: fileFault, jobFault: jobFault,
-      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
-      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
-      logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
-      hasFullDisk: hasFullDisk ? true : nil)
-  }
-
-  private static func runningCluster() -> CurrentCluster? {
-    #if Runtime
-    let cluster = LocalCluster()
-    guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
-    let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
-    let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
-    return CurrentCluster(
-      name: name?.text,
-      node: state.localNode.rawValue, version: state.loadedVersion,
-      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
-      halfConnected: Set(down.map(\.peer.rawValue)).sorted(),
-      downLinks: down.map { DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue) })
-    #else
-    return nil
-    #endif
-  }
-
-  /// Returns the reason why no file can be written beside `path`, without writing one.
-  private static func diskFault(beside path: String) -> String? {
-    let folder = FilePath(path).removingLastComponent()
-    var disk = statvfs()
-    guard statvfs(folder.string, &disk) == 0 else {
-      return "\(folder): \(Errno(rawValue: errno))"
-    }
-    if disk.f_flag & UInt(ST_RDONLY) != 0 { return "\(folder) is read-only" }
-    return disk.f_bavail == 0 ? "the disk of \(folder) is full" : nil
-  }
-}
-
-extension MachineState {
   /// The parsed ``addresses``.
   var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
 
@@ -269,7 +177,8 @@ extension MachineState {
     file.flatMap { Self.configuration(in: Array($0), release) }
   }
 
-  private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
+  /// Returns nil if the content is too large.
+  static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
     if FileSizeLimit.isExceeded(by: bytes) { return nil }
     return Configuration(Document(ofClusterNode: bytes, release: release))
   }
@@ -310,10 +219,12 @@ extension MachineState {
   /// Stopping corosync stops Pacemaker too, but starting corosync does not start it again.
   package func systemctl(_ action: SystemService.Action) -> ShellCommand {
     let name = configuration?.totem.clusterName?.value
-    let usesPacemaker = pacemaker.map { $0.isRunning || $0.clusterName == name } ?? false
-    let services = usesPacemaker ? ["corosync", "pacemaker"] : ["corosync"]
-    return ShellCommand(
-      words: ["systemctl", action.rawValue] + (action == .stop ? services.reversed() : services))
+    var services = ["corosync"]
+    if let pacemaker, pacemaker.isRunning || pacemaker.clusterName == name {
+      services.append("pacemaker")
+    }
+    if action == .stop { services.reverse() }
+    return ShellCommand(words: ["systemctl", action.rawValue] + services)
   }
 
   var shell: ShellCommandPrefix { ShellCommandPrefix(needsSudo: needsSudo, program: program) }

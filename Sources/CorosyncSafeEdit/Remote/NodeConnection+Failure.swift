@@ -88,17 +88,17 @@ extension NodeConnection.Failure {
       self.init(ofSession: ssh, loginMessage)
       return
     }
-    switch ssh.lastErrorOfSession {
-    case nil:
+    guard let message = ssh.lastErrorOfSession else {
       // ssh prints nothing if sshd falls silent after the authentication.
       self.init(reason: "its sshd is too slow, or has stopped responding", kind: .slow)
-    case let message?
-    where message.contains("Host key verification failed") || message.contains("host key is known"):
+      return
+    }
+    if message.contains("Host key verification failed") || message.contains("host key is known") {
       self.init(reason: "its host key is not known here, or has changed", kind: .hostKey)
-    case let message? where message.contains("Permission denied ("):
+    } else if message.contains("Permission denied (") {
       // sshd's refusal lists the ways to log in; that of a route or a firewall does not.
       self.init(reason: message, kind: .login)
-    case let message?:
+    } else {
       let isSlow = message.contains("timed out") && !message.contains("connect to host")
       self.init(reason: message, kind: isSlow ? .slow : .address)
       isPortClosed = message.contains("Connection refused")
@@ -117,8 +117,14 @@ extension NodeConnection.Failure {
     } else {
       // A forced command and nologin(8) explain themselves on the standard output, and a shell
       // that can't run a command does so on the error output.
-      let isOfShell = [126, 127].contains(ssh.status) || error?.contains("exec") == true
-      let message = isOfShell ? error ?? loginMessage : loginMessage ?? error
+      let isCannotExecuteStatus = ssh.status == 126 || ssh.status == 127
+      let mentionsExec = error?.contains("exec") ?? false
+      let message =
+        if isCannotExecuteStatus || mentionsExec {
+          error ?? loginMessage
+        } else {
+          loginMessage ?? error
+        }
       let quote = message.map { " and the message \"\($0.prefix(200))\"" } ?? ""
       self.init(reason: "the login ended with status \(ssh.status)\(quote)")
       isOfAccount = true

@@ -101,8 +101,11 @@ final class NodeConnection: Sendable {
   /// True unless the connection is known to be lost.
   var isAlive: Bool {
     // The program sends nothing unasked, so any input is the end of the connection.
-    !state.withLock({ $0.isLost }) && (try? process.channel.hasInput()) == false
+    guard !isLost, let hasInput = try? process.channel.hasInput() else { return false }
+    return !hasInput
   }
+
+  private var isLost: Bool { state.withLock { $0.isLost } }
 
   /// True if the connection is lost, unless the other side was only too slow for the last request.
   var isBroken: Bool { state.withLock { $0.isLost && $0.unanswered != $0.number } }
@@ -131,7 +134,7 @@ final class NodeConnection: Sendable {
   /// `isStopped` is called repeatedly; the wait ends when it returns true.
   func answer(within limit: Duration, isStopped: () -> Bool = { false }) -> NodeAnswer {
     let deadline = clock.uptime() + limit
-    while !state.withLock({ $0.isLost }) {
+    while !isLost {
       do throws(JSONLineChannel.ConnectionLost) {
         let reply = try process.channel.message(NodeAnswerEnvelope.self, within: .milliseconds(100))
         if let reply, reply.number == state.withLock({ $0.number }) { return reply.answer }
@@ -215,23 +218,32 @@ extension NodeConnection {
   }
 
   private func expectGreeting() throws(Failure) {
-    let greeting: AgentGreeting?
-    do {
-      greeting = try self.greeting.value.get()
-    } catch {
+    switch try receivedGreeting() {
+    case .node(let node): try check(node)
+    case .machine(let report):
+      if let mismatch = identity?.mismatch(with: report) {
+        throw Failure(reason: mismatch, kind: .stranger)
+      }
+    }
+  }
+
+  /// Waits for the greeting; throws the reason why none has arrived.
+  private func receivedGreeting() throws(Failure) -> AgentGreeting {
+    switch greeting.value {
+    case .success(let greeting?): return greeting
+    case .success(nil):
+      var failure = Failure(reason: "no answer in time", kind: .address)
+      failure.isUnanswered = process.isReal && !channel.hasReceived
+      throw failure
+    case .failure:
       guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
       if target == nil { throw Failure(reason: end.lastError ?? "it exited without a message") }
       throw Failure(of: end, loginMessage: process.loginMessage.withLock { $0 })
     }
-    guard let greeting else {
-      var failure = Failure(reason: "no answer in time", kind: .address)
-      failure.isUnanswered = process.isReal && !channel.hasReceived
-      throw failure
-    }
-    if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {
-      throw Failure(reason: mismatch, kind: .stranger)
-    }
-    guard case .node(let node) = greeting else { return }
+  }
+
+  /// Throws if the program reports a problem, or runs on another node than the expected one.
+  private func check(_ node: NodeGreeting) throws(Failure) {
     if let problem = node.problem { throw Failure(reason: problem) }
     guard let expected else { return }
     guard let id = node.node.map({ NodeID(rawValue: $0) }) else {

@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
-import SystemPackage
 
 /// A machine that carries out requests, whatever cluster it is in: this one or one that ssh has
 /// reached.
@@ -37,8 +36,8 @@ extension [ReachedMachine] {
   /// Sends a request to all machines at the same time; returns the answers in their order.
   func answers(to task: NodeTask) -> [Result<NodeAnswer, Objection>] {
     map(\.connection).ask(task, within: task.limit).map { node, answer in
-      answer.refusal.map { .failure(Objection(node: node.label, message: printable($0))) }
-        ?? .success(answer)
+      guard let refusal = answer.refusal else { return .success(answer) }
+      return .failure(Objection(node: node.label, message: printable(refusal)))
     }
   }
 
@@ -80,60 +79,5 @@ extension NodeTask {
     case .machine(.changeMembers(let change), _): change.answerLimit
     default: .seconds(60)
     }
-  }
-}
-
-extension NodeReach {
-  /// Connects to machines at the same time, whatever cluster they are in.
-  ///
-  /// - Parameters:
-  ///   - destinations: The machines; the one with the id `local` is this one.
-  ///   - local: This node; nil if it is none of them.
-  ///   - state: The folder of the lock and the journal on this machine.
-  /// - Returns: The machines in their order, and those that can't be reached.
-  func machines(
-    at destinations: [MachineToReach], from local: NodeID?, state: FilePath
-  ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
-    let (machines, missing) = machinesOrFailures(at: destinations, from: local, state: state)
-      .valuesAndErrors()
-    return (machines, missing)
-  }
-
-  /// Connects like ``machines(at:from:state:)``; returns a result for each destination.
-  func machinesOrFailures(
-    at destinations: [MachineToReach], from local: NodeID?, state: FilePath
-  ) -> [Result<ReachedMachine, UnreachableNode>] {
-    let connections = connect(
-      to: destinations.map { $0.asked(as: .machine) }, from: local, state: state)
-    return zip(destinations, connections).map(reachedMachine)
-  }
-
-  /// Returns the reports of machines, whatever cluster they are in.
-  ///
-  /// The user is not asked for passwords.
-  func reports(of destinations: [MachineToReach]) -> [Result<MachineState, UnreachableNode>] {
-    machinesWithoutPassword(at: destinations).map { $0.map(\.report) }
-  }
-
-  /// Connects to other machines without asking the user for passwords.
-  func machinesWithoutPassword(at destinations: [MachineToReach]) -> [Result<
-    ReachedMachine, UnreachableNode
-  >] {
-    let connections = answers(of: destinations.map { $0.asked(as: .machine) })
-    return zip(destinations, connections).map(reachedMachine)
-  }
-
-  /// Waits for the end of logins on destinations that are asked as machines.
-  func machines(after logins: [PendingLogin]) -> [Result<ReachedMachine, UnreachableNode>] {
-    zip(logins.map(\.destination), answers(to: logins)).map(reachedMachine)
-  }
-
-  private func reachedMachine(
-    at destination: MachineToReach, by connection: Connecting
-  ) -> Result<ReachedMachine, UnreachableNode> {
-    connection.flatMap { connection in
-      connection.machine.map { .success(ReachedMachine(report: $0, connection: connection)) }
-        ?? .failure(NodeConnection.Failure(reason: NodeAnswer.makesNoSense))
-    }.mapError { UnreachableNode(destination, $0) }
   }
 }

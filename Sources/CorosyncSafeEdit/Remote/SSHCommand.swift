@@ -151,15 +151,18 @@ package enum SSHCommand {
     while let line = try channel.line(within: channel.clock.remaining(until: deadline)) {
       if let greeting = decode(line) { return greeting }
       let text = String(decoding: line, as: UTF8.self)
-      let isStep: Bool
+      // Each line of the script shows progress, and so renews the time limit.
+      let isFromScript: Bool
       if isStarted {
-        isStep = try answer(text, on: channel)
+        isFromScript = try answer(text, on: channel)
+      } else if text.hasSuffix(startMark) {
+        isStarted = true
+        isFromScript = true
       } else {
-        isStarted = text.hasSuffix(startMark)
-        isStep = isStarted
-        if !isStarted { loginOutput(text) }
+        loginOutput(text)
+        isFromScript = false
       }
-      if isStep { deadline = channel.clock.uptime() + limit }
+      if isFromScript { deadline = channel.clock.uptime() + limit }
       if channel.clock.uptime() >= deadline { break }
     }
     return nil

@@ -36,6 +36,8 @@ struct SSHLoginAttemptOrder: Sendable {
   private var untried: [SSHTarget] = []
   private var failures: [NodeConnection.Failure] = []
   private var hasBegun = false
+
+  /// True once a slow login was repeated with more time.
   private var hasWaited = false
 
   /// The address of the login on the terminal; nil if there was none.
@@ -57,15 +59,20 @@ struct SSHLoginAttemptOrder: Sendable {
 
   /// The failure that says most about the machine.
   var failure: NodeConnection.Failure {
-    let telling = NodeConnection.Failure.Kind.allCases.dropLast().lazy.compactMap { kind in
-      failures.first { $0.kind == kind }
-    }
-    // The failure at an address says more than that of a name which can't be looked up.
     var failure =
-      telling.first ?? failures.last(where: \.isPortClosed) ?? failures.last
+      mostTellingFailure
       ?? NodeConnection.Failure(reason: "the file has no host name or address for it")
     failure.tried = failures.compactMap(\.target)
     return failure
+  }
+
+  private var mostTellingFailure: NodeConnection.Failure? {
+    for kind in NodeConnection.Failure.Kind.allCases where kind != .address {
+      if let failure = failures.first(where: { $0.kind == kind }) { return failure }
+    }
+    // Names come before addresses, and the failure at an address says more than that of a name
+    // which can't be looked up.
+    return failures.last(where: \.isPortClosed) ?? failures.last
   }
 
   /// Notes the failure of a route.
@@ -84,10 +91,13 @@ struct SSHLoginAttemptOrder: Sendable {
   private func hang(shownBy failure: NodeConnection.Failure) -> NodeConnection.Failure? {
     guard let target = failure.target else { return nil }
     if hasWaited {
-      return failure.kind == .slow || failure.isUnanswered ? .hang(at: target) : nil
+      let hasTimedOut = failure.kind == .slow || failure.isUnanswered
+      return hasTimedOut ? .hang(at: target) : nil
     }
     // ssh gives up on a silent address much earlier, but not on the lookup of a name.
-    return failure.isUnanswered && IPAddress(target.host) != nil ? .hang(at: target) : nil
+    let isAddress = IPAddress(target.host) != nil
+    guard failure.isUnanswered, isAddress else { return nil }
+    return .hang(at: target)
   }
 
   /// Returns the routes to try at the same time after all earlier ones have failed; empty if none
@@ -95,11 +105,11 @@ struct SSHLoginAttemptOrder: Sendable {
   mutating func next() -> [SSHTargetWithOptions] {
     guard hasBegun else {
       hasBegun = true
-      guard let memory, let hung = memory.logins.first(of: untried, by: memory.clock) else {
-        return first()
+      if let memory, let hung = memory.logins.first(of: untried, by: memory.clock) {
+        failures = [.hang(at: hung)]
+        return []
       }
-      failures = [.hang(at: hung)]
-      return []
+      return first()
     }
     let promising = untried.filter { target in !failures.contains { $0.rulesOut(target) } }
     if !promising.isEmpty { return take(promising, seconds: 4) }
@@ -111,7 +121,8 @@ struct SSHLoginAttemptOrder: Sendable {
       let seconds = SSHCommand.loginSeconds
       return [route(target, SSHCommand.timeLimits(connecting: seconds, silent: seconds))]
     }
-    return failure.needsPerson && target != asked ? ask(at: target) : []
+    guard failure.needsPerson, target != asked else { return [] }
+    return ask(at: target)
   }
 
   var hasOtherAddresses: Bool { asked == nil && !untried.isEmpty }
@@ -123,24 +134,31 @@ struct SSHLoginAttemptOrder: Sendable {
 
   private mutating func first() -> [SSHTargetWithOptions] {
     guard let preferred = untried.first else { return [] }
-    // That root was refused says nothing about the user whom an interrupted job has recorded.
+    // Only targets with the same user count: a refusal of root says nothing about another user,
+    // such as the one that an interrupted job has recorded.
     let alike = untried.filter(preferred.hasSameLogin)
     let logins = alike.compactMap(login)
     if let open = logins.first(where: \.isOpen) { return share(open) }
-    let refused = logins.first(where: \.wasRefused)
-    if let refused {
-      let routes = ask(at: refused.target)
-      if !routes.isEmpty { return routes }
-      if need != .needed, refused.isPenalized {
-        let reason = "its sshd has just refused a login without a password"
-        failures = [NodeConnection.Failure(reason: reason, kind: .login, target: refused.target)]
-        return []
-      }
-    } else if need == .optionalAtOnce {
-      return take(alike, seconds: 4)
+    if let refused = logins.first(where: \.wasRefused) { return retry(refused) }
+    if need == .optionalAtOnce { return take(alike, seconds: 4) }
+    return takeFirst(preferred)
+  }
+
+  /// Returns the route to a target at which sshd has refused an earlier login; empty if there is none.
+  private mutating func retry(_ refused: SSHPasswordLogin) -> [SSHTargetWithOptions] {
+    let routes = ask(at: refused.target)
+    if !routes.isEmpty { return routes }
+    if need != .needed, refused.isPenalized {
+      let reason = "its sshd has just refused a login without a password"
+      failures = [NodeConnection.Failure(reason: reason, kind: .login, target: refused.target)]
+      return []
     }
-    let target = refused?.target ?? preferred
-    return take([target], seconds: untried.count > 1 ? 5 : 9)
+    return takeFirst(refused.target)
+  }
+
+  /// Returns the route to the first target, which gets more time if it is the only one.
+  private mutating func takeFirst(_ target: SSHTarget) -> [SSHTargetWithOptions] {
+    take([target], seconds: untried.count > 1 ? 5 : 9)
   }
 
   /// Lets the user log in on the terminal; returns the route over this login if it succeeds.

@@ -85,7 +85,7 @@ extension UnreachableNode {
       advice = target.lineToCopyKey
       guard target.user == nil else { break }
       let option = "\(label)=USER@\(target)"
-      reason = String(reason.dropLast(reason.hasSuffix(".") ? 1 : 0))
+      if reason.hasSuffix(".") { reason.removeLast() }
       reason += "; to log in as another user, add \(command: "--ssh \(option)")"
     case (.hostKey, let target?):
       if let file = SSHCommand.hostKeyFile(in: destination.options) {
@@ -109,20 +109,26 @@ extension UnreachableNode {
       remedy = "test the login: \(target.line("true"))"
     default: break
     }
-    self.init(
-      label: label, reason: reason, advice: advice?.description,
-      isReached: failure.kind == .machine && target != nil && !failure.isOfAccount,
-      refusedLogin: failure.kind == .login ? target : nil, isPortClosed: failure.isPortClosed,
-      remedy: remedy, showsLife: failure.isSignOfLife, seemsToHang: failure.kind == .hung,
-      isPmxcfsDead: failure.isPmxcfsDead,
-      tried: failure.kind == .address && !failure.isOfSSH ? failure.tried : [])
+
+    self.init(label: label, reason: reason, advice: advice?.description, remedy: remedy)
+    isPortClosed = failure.isPortClosed
+    isPmxcfsDead = failure.isPmxcfsDead
+    showsLife = failure.isSignOfLife
+    switch failure.kind {
+    case .machine: isReached = target != nil && !failure.isOfAccount
+    case .login: refusedLogin = target
+    case .hung: seemsToHang = true
+    case .address: if !failure.isOfSSH { tried = failure.tried }
+    case .hostKey, .stranger, .slow: break
+    }
   }
 
   /// Combines this failure with an earlier one at other addresses of the node.
   func following(_ earlier: UnreachableNode?) -> UnreachableNode {
     guard let earlier else { return self }
     let wasAnswered = earlier.showsLife || earlier.isOtherMachine
-    var combined = wasAnswered && !showsLife ? earlier : self
+    let isEarlierMoreTelling = wasAnswered && !showsLife
+    var combined = isEarlierMoreTelling ? earlier : self
     if !combined.tried.isEmpty { combined.tried = (earlier.tried + tried).uniqued() }
     return combined
   }

@@ -1,0 +1,106 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+import Glibc
+import SystemPackage
+
+extension MachineState {
+  /// Returns the basic facts of this machine.
+  ///
+  /// Pass false for `askingDaemon` if corosync is known to give no answer.
+  /// `file` and `stateDirectory` replace the usual paths.
+  static func here(
+    askingDaemon asksDaemon: Bool = true, file: String? = nil, stateDirectory: FilePath? = nil
+  ) -> MachineState {
+    let daemon = LocalDaemonProcess.find()
+    let path = file ?? daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
+    let (bytes, fileFault) = readFile(at: path)
+    let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
+    let release: Release = alwaysEncrypts ? .next : .newest
+    let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
+    let (job, jobFault) = readJob(in: stateDirectory, besides: configuration)
+    let csync2 = Csync2Group.all(
+      copying: path, configuration, on: CorosyncStore.hostName(), in: WorkloadFileReader())
+    let hasFullDisk = MachineDiagnostics.FolderFault.all(for: configuration).contains {
+      $0.kind == .full
+    }
+    let readsCluster = asksDaemon && daemon != nil
+    return MachineState(
+      hostName: CorosyncStore.hostName(),
+      addresses: NetworkInterface.addresses().map(\.description),
+      assignedAddresses: AssignedAddress.all(),
+      unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
+      file: bytes.map { Data($0) },
+      keyFile: keyFile(of: configuration),
+      hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
+      cluster: readsCluster ? runningCluster() : nil,
+      diskFault: diskFault(beside: path),
+      needsSudo: ShellCommandPrefix.here.needsSudo,
+      job: job,
+      pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
+      program: ShellCommandPrefix.here.program,
+      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
+      fileFault: fileFault, jobFault: jobFault,
+      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
+      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
+      logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
+      hasFullDisk: hasFullDisk ? true : nil)
+  }
+
+  private static func readFile(at path: String) -> (bytes: [UInt8]?, fault: String?) {
+    do {
+      return (try FileReader.read(path), nil)
+    } catch Errno.noSuchFileOrDirectory {
+      // A new machine has no corosync.conf.
+      return (nil, nil)
+    } catch {
+      return (nil, "\(path) can't be read: \(error)")
+    }
+  }
+
+  private static func readJob(in stateDirectory: FilePath?, besides configuration: Configuration?)
+    -> (job: UnfinishedJob?, fault: Objection?)
+  {
+    do {
+      let folder = try JobFolder(
+        in: StateDirectory(ofThisUserAt: stateDirectory), clock: SystemClock())
+      return (try folder.unfinishedJob(besides: configuration), nil)
+    } catch {
+      return (nil, Objection(error))
+    }
+  }
+
+  private static func keyFile(of configuration: Configuration?) -> KeyFileReport? {
+    if let path = configuration?.keyPath { return KeyFileReport(path) }
+    return KeyFileReport(ifThere: Configuration.usualKeyPath)
+  }
+
+  private static func runningCluster() -> CurrentCluster? {
+    #if Runtime
+    let cluster = LocalCluster()
+    guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
+    let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
+    let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
+    return CurrentCluster(
+      name: name?.text,
+      node: state.localNode.rawValue, version: state.loadedVersion,
+      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
+      halfConnected: Set(down.map(\.peer.rawValue)).sorted(),
+      downLinks: down.map { DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue) })
+    #else
+    return nil
+    #endif
+  }
+
+  /// Returns the reason why no file can be written beside `path`, without writing one.
+  private static func diskFault(beside path: String) -> String? {
+    let folder = FilePath(path).removingLastComponent()
+    var disk = statvfs()
+    guard statvfs(folder.string, &disk) == 0 else {
+      return "\(folder): \(Errno(rawValue: errno))"
+    }
+    if disk.f_flag & UInt(ST_RDONLY) != 0 { return "\(folder) is read-only" }
+    return disk.f_bavail == 0 ? "the disk of \(folder) is full" : nil
+  }
+}

@@ -1,0 +1,108 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import Subprocess
+import SystemPackage
+
+/// The machine on which this program runs.
+struct RealMachineEnvironment: MachineEnvironment {
+  var clock: any StoreClock { SystemClock() }
+  var addresses: [IPAddress] { NetworkInterface.addresses() }
+  var network: any MachineNetwork { KernelNetwork() }
+  var resolver: Resolver? { .system }
+  var impatientResolver: Resolver? { .system(within: .milliseconds(250)) }
+  var loginFolder: FilePath? { SSHPasswordLogin.folder }
+
+  var daemon: (any ClusterRuntime)? {
+    #if Runtime
+    LocalDaemonProcess.find().map { _ in LocalCluster() }
+    #else
+    nil
+    #endif
+  }
+
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
+
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
+    ReachabilityProbe.answering(addresses, within: .seconds(1))
+  }
+
+  func seemDown(_ machines: [[SSHTarget]]) -> [Bool] {
+    machines.map { targets in
+      BackgroundResult(onThread: true) {
+        ReachabilityProbe.areSilent(targets, within: .milliseconds(250))
+      }
+    }.map(\.value)
+  }
+
+  func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
+    PathMTUProbe(paths, size: size).run()
+  }
+
+  func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
+
+  func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+
+  func certifiedAddresses(of node: String) -> [IPAddress] {
+    ProxmoxNodeCertificate(of: node)?.addresses ?? []
+  }
+
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
+    try ShellOnlyDeviceHost(name, by: reach)
+  }
+
+  func awaitPmxcfs() -> Bool {
+    PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }
+  }
+
+  func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
+    -> PmxcfsOfMembers
+  {
+    PmxcfsOfMembers(asking: members, from: local, by: reach)
+  }
+
+  var copyReader: ProxmoxCopyReader { .ssh }
+  var clusterLog: ProxmoxClusterLogWriter { .perl }
+
+  func startAgent(
+    of node: NodeID?, at target: SSHTarget?, as role: AgentRole, by command: () -> AgentCommand
+  ) throws -> PipedProcess {
+    let (executable, arguments) = command()
+    return try PipedProcess(executable, arguments)
+  }
+
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle {
+    GuardProcess(for: id, state: state)
+  }
+
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+  {
+    SuspendedLockHolder(of: id, in: journal, isLeftBehind: isLeftBehind)?.process
+  }
+
+  func end(_ process: Int32) { kill(process, SIGKILL) }
+
+  var isCorosyncStopped: Bool { LocalDaemonProcess.isStopped(LocalDaemonProcess.find()) }
+
+  func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? {
+    VersionMismatch.ofLastRun(settings)
+  }
+
+  func startCorosync() throws { try SystemService.corosync.perform(.start) }
+
+  func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
+    .system(beside: file, node: node)
+  }
+
+  func objection(
+    to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
+  ) -> Objection? {
+    CorosyncTestModeRun.objection(to: bytes, in: state, advice: advice)
+  }
+
+  func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] {
+    let log = DaemonLogReader(settings)
+    return { log.faults() }
+  }
+}
