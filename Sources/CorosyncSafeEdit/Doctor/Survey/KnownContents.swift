@@ -35,29 +35,35 @@ struct KnownContents {
     let sample = machines.first { $0.kinship == .own }?.configurations.first
     self.sample = sample
     let release = machines.compactMap { $0.diagnostics?.release.flatMap { Release($0) } }.max()
-    let files = machines.flatMap { machine in
-      [machine.file, machine.sharedFile].compactMap(\.self).map {
-        (holder: machine.label, file: $0)
-      }
+    var copies: [(holder: String, file: Configuration)] = []
+    for machine in machines {
+      if let file = machine.file { copies.append((machine.label, file)) }
+      if let file = machine.sharedFile { copies.append((machine.label, file)) }
     }
-    ofFiles = files.map(\.file).uniqued(on: \.document.bytes)
-      .filter { $0.isUsable(with: release) && sample.map($0.isOfSameCluster) != false }
-      .map { file in
-        let copies = files.filter { $0.file.document.bytes == file.document.bytes }
-        return Content(file: file, holders: copies.map(\.holder))
-      }
-      .sorted { $0.precedes($1) }
+    var contents: [Content] = []
+    for file in copies.map(\.file).uniqued(on: \.document.bytes) {
+      guard file.isUsable(with: release), file.mayBeOfCluster(of: sample) else { continue }
+      let alike = copies.filter { $0.file.document.bytes == file.document.bytes }
+      contents.append(Content(file: file, holders: alike.map(\.holder)))
+    }
+    ofFiles = contents.sorted { $0.precedes($1) }
   }
 
   /// The contents that only journals have, the highest `config_version` first.
   var ofJournals: [Content] {
-    machines.flatMap(\.journalContents).uniqued()
-      .filter { bytes in !ofFiles.contains { $0.bytes.elementsEqual(bytes) } }
-      .compactMap { machines.first?.state.configuration(of: $0) }
-      .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
-      .map { Content(file: $0, holders: []) }
-      .sorted { $0.precedes($1) }
-      .sorted { $0.file.version > $1.file.version }
+    guard let reader = machines.first?.state else { return [] }
+    var contents: [Content] = []
+    for bytes in machines.flatMap(\.journalContents).uniqued() {
+      let isOnDisk = ofFiles.contains { $0.bytes.elementsEqual(bytes) }
+      if isOnDisk { continue }
+      let file = reader.configuration(of: bytes)
+      guard file.isUsable, file.mayBeOfCluster(of: sample) else { continue }
+      contents.append(Content(file: file, holders: []))
+    }
+    return contents.sorted { first, second in
+      if first.file.version == second.file.version { return first.precedes(second) }
+      return first.file.version > second.file.version
+    }
   }
 
   /// Finds out what the daemons of the cluster run.
@@ -68,11 +74,11 @@ struct KnownContents {
   }
 
   private var backups: [Configuration] {
-    machines.flatMap { machine in
+    let files = machines.flatMap { machine in
       (machine.facts.backups ?? []).map(machine.state.configuration(of:))
     }
-    .filter(\.isUsable)
-    .map { Content(file: $0, holders: []) }.sorted { $0.precedes($1) }.map(\.file)
+    let contents = files.filter(\.isUsable).map { Content(file: $0, holders: []) }
+    return contents.sorted { $0.precedes($1) }.map(\.file)
   }
 
   // MARK: History
@@ -116,11 +122,12 @@ struct KnownContents {
 
   /// True if the cluster was changed to `lower` in one partition, and to `higher` in another one.
   func haveDiverged(_ lower: Content, _ higher: Content) -> Bool {
-    let journals = machines.filter { higher.holders.contains($0.label) }
-    guard isVerified(lower.file),
-      !journals.contains(where: { $0.journalContents.contains(Data(lower.bytes)) })
-    else { return false }
-    return journals.flatMap(\.facts.changes).contains { change in
+    guard isVerified(lower.file) else { return false }
+    let holders = machines.filter { higher.holders.contains($0.label) }
+    let haveSeenLower = holders.contains { $0.journalContents.contains(Data(lower.bytes)) }
+    if haveSeenLower { return false }
+    // They have verified a change that began before `lower`, and so have bypassed it.
+    return holders.flatMap(\.facts.changes).contains { change in
       change.result == .verified
         && Configuration(ofClusterNode: change.old).version < lower.file.version
     }
@@ -136,6 +143,12 @@ struct KnownContents {
 }
 
 extension Configuration {
+  /// True if this file is of the same cluster as a sample, or if there is no sample.
+  fileprivate func mayBeOfCluster(of sample: Configuration?) -> Bool {
+    guard let sample else { return true }
+    return isOfSameCluster(as: sample)
+  }
+
   /// True if the installed corosync starts with the file; it may ignore keys that a later one refuses.
   fileprivate func isUsable(with release: Release?) -> Bool {
     if isUsable { return true }

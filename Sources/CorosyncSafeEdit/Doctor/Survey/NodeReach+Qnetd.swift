@@ -1,7 +1,7 @@
 import CorosyncConf
 
 extension NodeReach {
-  /// Asks the hosts that refuse the machines' connections to corosync-qnetd if its unit has failed.
+  /// If a qnetd host refuses connections, logs in there to see whether corosync-qnetd has failed.
   ///
   /// Returns the causes by the hosts' names. The user is not asked for a password.
   func qnetdFailures(seenBy machines: [SurveyedMachine]) -> [String: Cause] {

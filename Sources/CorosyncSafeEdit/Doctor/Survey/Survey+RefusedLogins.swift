@@ -7,9 +7,9 @@ extension Survey {
     let quorate = Set(quoratePartitions.flatMap(\.unreachedMembers))
     var survey = self
     survey.unreachable = unreachable.map { node in
-      guard let target = node.refusedLogin, target.user ?? "root" == "root",
-        !quorate.contains(node.label)
-      else { return node }
+      guard let target = node.refusedLogin, !quorate.contains(node.label) else { return node }
+      let user = target.user ?? "root"
+      guard user == "root" else { return node }
       return UnreachableNode(
         label: node.label, reason: node.reason, advice: nil,
         remedy: "root's authorized_keys is in /etc/pve, which is read-only without quorum; "

@@ -28,8 +28,10 @@ struct Survey {
 
   /// The highest `config_version` that any journal has as verified; nil if there is none.
   var lastVerifiedVersion: UInt64? {
-    possibleNodes.compactMap { $0.facts.changes.first { $0.result == .verified } }
-      .map { Configuration(ofClusterNode: $0.new).version }.max()
+    let lastChanges = possibleNodes.compactMap { machine in
+      machine.facts.changes.first { $0.result == .verified }
+    }
+    return lastChanges.map { Configuration(ofClusterNode: $0.new).version }.max()
   }
 
   /// Returns the nodes of a file whose machines were not found.

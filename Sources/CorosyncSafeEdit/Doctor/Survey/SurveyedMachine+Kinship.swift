@@ -58,7 +58,8 @@ extension SurveyedMachine {
 extension SurveyedMachine {
   /// True if the machine has a file of a cluster, runs as no other node, and has the key with a checksum.
   func hasFiles(of id: NodeID, in cluster: Configuration, key checksum: String?) -> Bool {
-    guard let file, file.node(id) != nil, state.nodeID ?? id == id else { return false }
+    if let runningID = state.nodeID, runningID != id { return false }
+    guard let file, file.node(id) != nil else { return false }
     return file.totem.clusterName?.value == cluster.totem.clusterName?.value
       && key(for: cluster)?.checksum == checksum
   }

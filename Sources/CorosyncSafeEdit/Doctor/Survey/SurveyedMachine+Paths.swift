@@ -15,10 +15,11 @@ extension SurveyedMachine {
 
   /// True if nothing but the network could keep two daemons apart on a link.
   func shouldConnect(to other: SurveyedMachine, on link: LinkNumber) -> Bool {
-    guard let own = loaded, let theirs = other.loaded,
-      own.totem.transport == theirs.totem.transport,
-      own.port(of: link) == theirs.port(of: link), !own.encryptsDifferently(than: theirs)
-    else { return false }
+    guard let own = loaded, let theirs = other.loaded else { return false }
+    let speakSameProtocol =
+      own.totem.transport == theirs.totem.transport && own.port(of: link) == theirs.port(of: link)
+      && !own.encryptsDifferently(than: theirs)
+    guard speakSameProtocol else { return false }
     for machine in [self, other] {
       let (here, there) = (machine.node(in: own), machine.node(in: theirs))
       guard let written = here?.addresses[link]?.value else { return false }
@@ -49,7 +50,10 @@ extension SurveyedMachine {
   }
 
   /// The configuration of the running corosync, or its file if it gives no answer.
-  var loaded: Configuration? { state.isRunning ? running?.configuration ?? file : nil }
+  var loaded: Configuration? {
+    guard state.isRunning else { return nil }
+    return running?.configuration ?? file
+  }
 
   /// Returns the address that corosync uses for a node of the configuration that it has loaded.
   private func addressInUse(of node: Node?, on link: LinkNumber) -> IPAddress? {

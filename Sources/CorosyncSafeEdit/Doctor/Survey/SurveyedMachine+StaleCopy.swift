@@ -23,9 +23,10 @@ extension SurveyedMachine {
   /// True if one of the other machines is a peer from its `/etc/pve` with its key, and none is a
   /// peer from its local copy.
   func isCopyStale(accordingTo others: [SurveyedMachine]) -> Bool {
-    guard contradictsSharedFile, let localFile, let sharedFile, hasNameAndAddress(in: sharedFile),
-      let checksum = key(for: sharedFile)?.checksum
-    else { return false }
+    guard contradictsSharedFile, let localFile, let sharedFile else { return false }
+    guard hasNameAndAddress(in: sharedFile), let checksum = key(for: sharedFile)?.checksum else {
+      return false
+    }
     if others.contains(where: { $0.localFile?.isOfSameCluster(as: localFile) == true }) {
       return false
     }

@@ -64,10 +64,13 @@ struct SurveyedMachine {
   /// True if its corosync runs a configuration of the cluster, so that its quorum counts.
   var runsOwnCluster: Bool { kinship == .own && running != nil && !runsExample && !hasStaleCopy }
 
-  var isQuorate: Bool { runsOwnCluster && state.cluster?.isQuorate == true }
+  /// True if its corosync says that it is quorate, whichever cluster's file it runs.
+  var reportsQuorum: Bool { state.cluster?.isQuorate == true }
+
+  var isQuorate: Bool { runsOwnCluster && reportsQuorum }
 
   /// True if services may depend on its quorum, even if that was forced with a stale copy.
-  var hasQuorumToLose: Bool { hasStaleCopy ? state.cluster?.isQuorate == true : isQuorate }
+  var hasQuorumToLose: Bool { hasStaleCopy ? reportsQuorum : isQuorate }
 
   /// The `config_version` that its corosync runs; 0 if there is none.
   var runningVersion: UInt64 { state.cluster?.version ?? 0 }
@@ -131,15 +134,19 @@ struct SurveyedMachine {
   }
 
   private func links(in file: Configuration, among own: [IPAddress]) -> Set<LinkNumber> {
-    let present = node(in: file)?.addresses.filter { _, text in
-      address(of: text.value, in: file).map { own.contains($0) && !$0.isLoopback } ?? false
+    guard let node = node(in: file) else { return [] }
+    var links: Set<LinkNumber> = []
+    for (link, text) in node.addresses {
+      guard let address = address(of: text.value, in: file), !address.isLoopback else { continue }
+      if own.contains(address) { links.insert(link) }
     }
-    return Set(present?.map(\.key) ?? [])
+    return links
   }
 
   /// True if the machine has both the host name and an address of a node of the file.
   func hasNameAndAddress(in file: Configuration) -> Bool {
-    node(in: file).map(state.hasName) == true && !links(in: file).isEmpty
+    guard let node = node(in: file) else { return false }
+    return state.hasName(of: node) && !links(in: file).isEmpty
   }
 
   /// Returns its key file for a configuration; nil if it has none, or if none is needed.
