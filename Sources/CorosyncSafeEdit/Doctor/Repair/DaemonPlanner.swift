@@ -29,24 +29,37 @@ struct DaemonPlanner {
   private var file: Configuration { target.file }
 
   func decision(for machine: SurveyedMachine) -> Decision {
-    guard let running = machine.running else {
-      if isDisabledOnPurpose(.corosync, on: machine) { return .disabled }
-      if hasUnreachableQuorum { return .cutOff }
-      // Without a quorate partition to disturb, the daemon can wait for the network.
-      return target.working != nil && isCutOff(machine) ? .cutOff : .start
-    }
+    guard let running = machine.running else { return decision(forStopped: machine) }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
-    if machine.runs(file), machine.diagnostics?.unboundLinks(of: file).isEmpty == false {
-      return .restart()
-    }
+    return decision(forOutsider: machine)
+  }
+
+  private func decision(forStopped machine: SurveyedMachine) -> Decision {
+    if isDisabledOnPurpose(.corosync, on: machine) { return .disabled }
+    if hasUnreachableQuorum { return .cutOff }
+    // Without a quorate partition to disturb, the daemon can wait for the network.
+    if target.working == nil { return .start }
+    return isCutOff(machine) ? .cutOff : .start
+  }
+
+  /// Decides for a daemon that runs outside of the working partition.
+  private func decision(forOutsider machine: SurveyedMachine) -> Decision {
+    // knet binds its ports only when corosync starts.
+    if machine.runs(file), hasUnboundLink(machine) { return .restart() }
     if isStuckBehindNetworkFault(machine) { return .cutOff }
     if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
     if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }
-    guard machine.runs(file), !machine.isQuorate else { return .restart() }
-    let isWithAll = machine.memberIDs.count >= file.nodes.count
-    if machine.facts.usesOldAddresses, !isWithAll { return .restart() }
+
+    if !machine.runs(file) || machine.isQuorate { return .restart() }
+    let seesAllNodes = machine.memberIDs.count >= file.nodes.count
+    if machine.facts.usesOldAddresses, !seesAllNodes { return .restart() }
     return usesOtherKey(machine) ? .restart() : .keep
+  }
+
+  private func hasUnboundLink(_ machine: SurveyedMachine) -> Bool {
+    guard let diagnostics = machine.diagnostics else { return false }
+    return !diagnostics.unboundLinks(of: file).isEmpty
   }
 
   // MARK: Members
@@ -56,7 +69,8 @@ struct DaemonPlanner {
   {
     if goal.awaitsMembers { return .keep }
     if machine.runs(file) {
-      return mustReloadKey(machine) || mustRestoreMap(machine) ? .reload() : .keep
+      let mustReload = mustReloadKey(machine) || mustRestoreMap(machine)
+      return mustReload ? .reload() : .keep
     }
     let loaded = contents.content(runBy: machine.label)?.file ?? running.configuration
     // It is no change for the daemon if a moved host name is replaced with the address in use.
@@ -83,8 +97,13 @@ struct DaemonPlanner {
   ///
   /// Until a reload is accepted, programs that read the map find neither the deleted keys nor their node.
   private func mustRestoreMap(_ member: SurveyedMachine) -> Bool {
-    member.running?.isDamaged == true && target.working?.unreachedMembers.isEmpty == true
-      && target.working?.machines.contains(where: \.facts.usesOldAddresses) == false
+    guard let running = member.running, running.isDamaged, let working = target.working else {
+      return false
+    }
+    let areAllReached = working.unreachedMembers.isEmpty
+    // corosync refuses a reload once a host name resolves to another address than the one in use.
+    let wouldRefuseReload = working.machines.contains(where: \.facts.usesOldAddresses)
+    return areAllReached && !wouldRefuseReload
   }
 
   private func mustReloadKey(_ member: SurveyedMachine) -> Bool {
@@ -94,7 +113,9 @@ struct DaemonPlanner {
     if member.key(for: file)?.checksum != key.checksum || member.hasInterruptedRepair {
       return true
     }
-    return machines.contains { keyInUse(on: $0) == key.checksum && $0.hasKeyMismatch(with: member) }
+    return machines.contains { other in
+      keyInUse(on: other) == key.checksum && other.hasKeyMismatch(with: member)
+    }
   }
 
   // MARK: Keys
@@ -135,11 +156,18 @@ struct DaemonPlanner {
     (target.working?.machines ?? machines).filter { $0.label != machine.label }
   }
 
-  /// True if a node has quorum with addresses that it has lost, and can't be restarted with others.
+  /// True if there is no working partition, but a node still has quorum and can't join the others.
+  ///
+  /// Daemons that start beside such a node could form a second quorate partition.
   private var hasUnreachableQuorum: Bool {
     guard target.working == nil else { return false }
     let quorate = survey.machines.filter { $0.isQuorate && $0.node(in: file) != nil }
-    return quorate.contains { $0.links(in: file).isEmpty || !goal.startsCold && isCutOff($0) }
+    return quorate.contains { machine in
+      let hasLostAddresses = machine.links(in: file).isEmpty
+      if hasLostAddresses { return true }
+      // A cold start ends its quorum in any case.
+      return !goal.startsCold && isCutOff(machine)
+    }
   }
 
   /// True if the members have dropped a machine that they can't reach, and it has not noticed.
@@ -152,15 +180,18 @@ struct DaemonPlanner {
 
   private func isCutOff(_ machine: SurveyedMachine) -> Bool {
     let peers = peers(of: machine)
+    func isOutOfReach(_ peer: SurveyedMachine) -> Bool { machine.isCutOff(from: peer, with: file) }
+
+    // Without a partition to join, one peer within reach is enough.
+    if target.working == nil { return !peers.isEmpty && peers.allSatisfy(isOutOfReach) }
+
     // Only a move of the link makes members resolve a host name anew.
-    if target.working != nil, !goal.awaitsMembers,
-      peers.contains(where: { machine.disagreesOnAddresses(with: $0, in: file) })
-    {
-      return true
+    if !goal.awaitsMembers {
+      let hasOtherAddresses = peers.contains { machine.disagreesOnAddresses(with: $0, in: file) }
+      if hasOtherAddresses { return true }
     }
-    let lost = peers.count { machine.isCutOff(from: $0, with: file) }
     // A node can join a partition only if it reaches every member.
-    return lost > 0 && (target.working != nil || lost == peers.count)
+    return peers.contains(where: isOutOfReach)
   }
 
   /// True if a service is stopped and disabled on a machine, but enabled on most of the others.
@@ -168,7 +199,8 @@ struct DaemonPlanner {
     let own = machine.state[service]
     if own.isRunning || own.isEnabled || machine.pendingServices.contains(service) { return false }
     let peers = peers(of: machine)
-    return peers.count { $0.state[service].isEnabled } * 2 > peers.count
+    let enabledPeers = peers.count { $0.state[service].isEnabled }
+    return enabledPeers * 2 > peers.count
   }
 }
 

@@ -4,6 +4,21 @@ import CorosyncConf
 struct MachineStepPlanner {
   typealias Steps = RepairPlan.MachineSteps
 
+  /// The facts about the whole repair on which the steps of each machine depend.
+  private struct Overview {
+    /// True if a member reloads; that reaches all members.
+    let reloadsMembers: Bool
+
+    /// True if any corosync starts, restarts or reloads.
+    let touchesDaemons: Bool
+
+    /// True if any corosync starts or restarts.
+    let startsDaemons: Bool
+
+    /// True if a Proxmox VE node has quorum with a stale local copy.
+    let hasStaleQuorum: Bool
+  }
+
   let daemons: DaemonPlanner
   let isSplitBrain: Bool
 
@@ -13,45 +28,63 @@ struct MachineStepPlanner {
 
   func addSteps(to plan: inout RepairPlan) {
     let decisions = machines.map(daemons.decision(for:))
-    // A reload reaches all members.
-    let membersReload = decisions.contains { $0.action == .reload }
-    let touchesDaemons = decisions.contains { $0.action != nil }
-    let startsDaemons = decisions.contains { $0.action == .start || $0.action == .restart }
-    let hasStaleQuorum = machines.contains { $0.hasStaleCopy && $0.hasQuorumToLose }
+    let actions = decisions.compactMap(\.action)
+    let overview = Overview(
+      reloadsMembers: actions.contains(.reload),
+      touchesDaemons: !actions.isEmpty,
+      startsDaemons: actions.contains(.start) || actions.contains(.restart),
+      hasStaleQuorum: machines.contains { $0.hasStaleCopy && $0.hasQuorumToLose })
 
     for (machine, decision) in zip(machines, decisions) {
-      var steps = fileSteps(for: machine)
-      // The next repair would take a new version that no daemon has loaded for somebody's edit.
-      if target.isRaised, !touchesDaemons { steps.replacedFile = nil }
-      steps.daemon = decision.action
+      let steps = steps(for: machine, decision, overview)
+      if !steps.isEmpty { plan.machines.append(steps) }
+      if decision.joins { plan.expectedMembers.append(machine.label) }
+      if steps.startsCorosync {
+        plan.warnings += warningsOfDisabledPacemaker(on: machine) + warningsOfDevice(on: machine)
+      }
       switch decision {
       case .cutOff: plan.cutOff.insert(machine.label)
       case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
       case .reload(let objections), .restart(let objections): plan.objections += objections
-      case .keep where membersReload && target.hasMember(machine): steps.daemon = .reload
-      case .keep where startsDaemons && daemons.canReloadUnknownKey(on: machine):
-        plan.mayReloadKey.append(machine.label)
-      case .keep, .start: break
-      }
-      let hasOwnWrites = isSplitBrain && machine.isQuorate
-      steps.savesDatabase =
-        (hasOwnWrites || hasStaleQuorum) && touchesDaemons && machine.facts.proxmox != nil
-      if decision.joins {
-        plan.expectedMembers.append(machine.label)
-        addServices(to: &steps, on: machine)
-        if steps.startsCorosync {
-          plan.warnings += warningsOfDisabledPacemaker(on: machine) + warningsOfDevice(on: machine)
+      case .keep:
+        let staysUntouched = steps.daemon == nil
+        if staysUntouched, overview.startsDaemons, daemons.canReloadUnknownKey(on: machine) {
+          plan.mayReloadKey.append(machine.label)
         }
-        // Unless nodes join, the reason for which Pacemaker was held back may still apply.
-        if !touchesDaemons, isStillHeldBack(on: machine) {
-          steps.startedServices.removeAll { $0 != .device }
-        }
+      case .start: break
       }
-      steps.causes =
-        RepairedFaults(machine: machine, steps: steps, action: decision.action, target: target)
-        .causes
-      if !steps.isEmpty { plan.machines.append(steps) }
     }
+  }
+
+  private func steps(
+    for machine: SurveyedMachine, _ decision: DaemonPlanner.Decision, _ overview: Overview
+  ) -> Steps {
+    var steps = fileSteps(for: machine)
+    // The next repair would take a new version that no daemon has loaded for somebody's edit.
+    if target.isRaised, !overview.touchesDaemons { steps.replacedFile = nil }
+
+    steps.daemon = decision.action
+    if case .keep = decision, overview.reloadsMembers, target.hasMember(machine) {
+      steps.daemon = .reload
+    }
+
+    // When partitions rejoin, pmxcfs keeps the database of only one of them.
+    let hasOwnWrites = isSplitBrain && machine.isQuorate
+    let mayLoseWrites = hasOwnWrites || overview.hasStaleQuorum
+    steps.savesDatabase = mayLoseWrites && overview.touchesDaemons && machine.facts.proxmox != nil
+
+    if decision.joins {
+      addServices(to: &steps, on: machine)
+      // Unless nodes join, the reason for which Pacemaker was held back may still apply.
+      if !overview.touchesDaemons, isStillHeldBack(on: machine) {
+        steps.startedServices.removeAll { $0 != .device }
+      }
+    }
+
+    let faults = RepairedFaults(
+      machine: machine, steps: steps, action: decision.action, target: target)
+    steps.causes = faults.causes
+    return steps
   }
 
   /// Returns what is wrong with the file and the key of a machine that gets no steps.
@@ -90,28 +123,33 @@ struct MachineStepPlanner {
     }
     let pending = machine.pendingServices
     var services: [SystemService] = []
-    if let device = file.quorum.device, canStart(.device),
-      machine.diagnostics?.lacksCertificates(for: device) != true
-    {
+    if let device = file.quorum.device, canStart(.device), !machine.lacksCertificates(for: device) {
       services.append(.device)
     }
-    let needsPacemaker =
-      steps.startsCorosync && usesPacemaker(machine) || pending.contains(.pacemaker)
+    let followsCorosync = steps.startsCorosync && usesPacemaker(machine)
+    let needsPacemaker = followsCorosync || pending.contains(.pacemaker)
     if needsPacemaker, canStart(.pacemaker) { services.append(.pacemaker) }
-    let units = steps.daemon == .restart ? state.dependents.value?.unmanaged ?? [] : []
-    return (services + units + pending.filter { !SystemService.stack.contains($0) }).uniqued()
+    // These units stop along with corosync.
+    if steps.daemon == .restart, let dependents = state.dependents.value {
+      services += dependents.unmanaged
+    }
+    services += pending.filter { !SystemService.stack.contains($0) }
+    return services.uniqued()
   }
 
   private func usesPacemaker(_ machine: SurveyedMachine) -> Bool {
-    func wantsPacemaker(_ machine: SurveyedMachine) -> Bool {
-      machine.state[.pacemaker].isRunning || machine.state[.pacemaker].isEnabled
+    if machine.wantsPacemaker, machines.contains(where: showsThatClusterUsesPacemaker) {
+      return true
     }
-    // Debian starts Pacemaker with the example, so there only the CIB says anything about the cluster.
-    let name = file.totem.clusterName?.value
-    let users = machines.filter { $0.kinship == .own && wantsPacemaker($0) }
-      .filter { !$0.runsExample || name != nil && $0.state.pacemaker?.clusterName == name }
-    if wantsPacemaker(machine), !users.isEmpty { return true }
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
+  }
+
+  private func showsThatClusterUsesPacemaker(_ machine: SurveyedMachine) -> Bool {
+    guard machine.kinship == .own, machine.wantsPacemaker else { return false }
+    if !machine.runsExample { return true }
+    // Debian starts Pacemaker with the example, so there only the CIB says anything about the cluster.
+    guard let name = file.totem.clusterName?.value else { return false }
+    return machine.state.pacemaker?.clusterName == name
   }
 
   private func warningsOfDisabledPacemaker(on machine: SurveyedMachine) -> [String] {
@@ -125,9 +163,7 @@ struct MachineStepPlanner {
   }
 
   private func warningsOfDevice(on machine: SurveyedMachine) -> [String] {
-    guard let device = file.quorum.device,
-      machine.diagnostics?.lacksCertificates(for: device) == true
-    else { return [] }
+    guard let device = file.quorum.device, machine.lacksCertificates(for: device) else { return [] }
     return [
       "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped; "
         + "afterwards, run: \(here: CureAdvisor.commandToSetUpDevice(on: device.net.host?.value))"
@@ -138,8 +174,9 @@ struct MachineStepPlanner {
   private func isStillHeldBack(on machine: SurveyedMachine) -> Bool {
     guard machine.isPacemakerHeldBack else { return false }
     guard target.hasMember(machine), let working = target.working else { return true }
-    return working.ids.count < file.nodes.count
-      && !working.machines.contains { $0.state[.pacemaker].isRunning }
+    let hasAbsentNodes = working.ids.count < file.nodes.count
+    let runsOnAnyMember = working.machines.contains { $0.state[.pacemaker].isRunning }
+    return hasAbsentNodes && !runsOnAnyMember
   }
 
   /// True if the machine has a CIB that is not the cluster's, and could replace it.
@@ -157,6 +194,16 @@ struct MachineStepPlanner {
       kind: .corosyncNotStarted,
       message: "corosync is not running, and is disabled, so a repair does not start it",
       commands: [machine.state.systemctl(.start)])
+  }
+}
+
+extension SurveyedMachine {
+  fileprivate var wantsPacemaker: Bool {
+    state[.pacemaker].isRunning || state[.pacemaker].isEnabled
+  }
+
+  fileprivate func lacksCertificates(for device: QuorumDevice) -> Bool {
+    diagnostics?.lacksCertificates(for: device) ?? false
   }
 }
 

@@ -11,7 +11,7 @@ extension RepairPlan {
     var shown = ShownPlan()
     guard hasWork else { return shown }
     shown.heading = "repair plan"
-    shown.changes = target.map { ["use \(Self.name(of: $0))", "  (\($0.reason))"] } ?? []
+    if let target { shown.changes = ["use \(Self.name(of: target))", "  (\(target.reason))"] }
     shown.changes += changesOnMachines
     shown.differences = differences
     shown.daemons = daemons
@@ -55,10 +55,15 @@ extension RepairPlan {
 
   /// What changes on the machines besides their daemons; machines with the same change share a line.
   private var changesOnMachines: [String] {
-    let changes =
-      machines.flatMap { steps in
-        (preparations(of: steps) + replacements(of: steps)).map { (node: steps.label, title: $0) }
-      } + otherEntries.flatMap { entry in entry.steps.map { (node: entry.node, title: $0) } }
+    var changes: [(node: String, title: String)] = []
+    for steps in machines {
+      for title in preparations(of: steps) + replacements(of: steps) {
+        changes.append((steps.label, title))
+      }
+    }
+    for entry in otherEntries {
+      for title in entry.steps { changes.append((entry.node, title)) }
+    }
     return changes.map(\.title).uniqued().map { title in
       let nodes = changes.filter { $0.title == title }.map { escaped($0.node) }
       return "\(list(nodes)): \(title)"
@@ -72,7 +77,8 @@ extension RepairPlan {
       steps.replacedFile.map { (place: escaped(steps.label), bytes: $0) }
     }
     if let sharedFile { files.append((place: "\(Pmxcfs().root)", bytes: sharedFile.bytes)) }
-    return files.map(\.bytes).uniqued().filter { !$0.isEmpty }.compactMap { old in
+    let oldContents = files.map(\.bytes).uniqued().filter { !$0.isEmpty }
+    return oldContents.compactMap { old in
       let places = files.filter { $0.bytes == old }.map(\.place)
       return ShownPlan.Difference("changed lines on \(list(places))", from: old, to: new)
     }
@@ -80,10 +86,10 @@ extension RepairPlan {
 
   fileprivate static func name(of target: RepairTarget) -> String {
     let kind = target.isRunning ? "running configuration" : "configuration"
-    let version = target.file.configVersion.map { version in
-      target.isRaised ? ", with config_version raised to \(version)" : ", config_version \(version)"
-    }
-    return "the \(kind) of \(escaped(target.source))\(version ?? "")"
+    let name = "the \(kind) of \(escaped(target.source))"
+    guard let version = target.file.configVersion else { return name }
+    if target.isRaised { return "\(name), with config_version raised to \(version)" }
+    return "\(name), config_version \(version)"
   }
 
   private static func shown(asking question: Question) -> ShownPlan {
@@ -124,10 +130,11 @@ extension RepairPlan {
           node: writer, steps: ["replace \(Pmxcfs().sharedFile)"],
           difference: difference(from: bytes)))
     }
+    for label in staleRecords where self[label] == nil {
+      entries.append(
+        Entry(node: label, steps: ["close the record of an earlier repair"], difference: []))
+    }
     return entries
-      + staleRecords.filter { self[$0] == nil }.map {
-        Entry(node: $0, steps: ["close the record of an earlier repair"], difference: [])
-      }
   }
 
   private func difference(from bytes: [UInt8]?) -> [String] {

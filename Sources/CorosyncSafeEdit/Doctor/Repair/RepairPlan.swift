@@ -128,11 +128,14 @@ package struct RepairPlan: Sendable {
       return steps
     }
     let agreed = other.machines.map(withoutCause)
-    return target?.file.document.bytes == other.target?.file.document.bytes
+    let hasSameGoal =
+      target?.file.document.bytes == other.target?.file.document.bytes
       && expectedMembers == other.expectedMembers
-      && machines.map(withoutCause).allSatisfy(agreed.contains)
-      && (sharedFile == nil || sharedFile?.bytes == other.sharedFile?.bytes)
-      && Set(mayReloadKey).isSubset(of: other.mayReloadKey)
-      && (other.interruptsQuorum || !interruptsQuorum)
+    let addsSteps = !machines.map(withoutCause).allSatisfy(agreed.contains)
+    let replacesOtherSharedFile = sharedFile != nil && sharedFile?.bytes != other.sharedFile?.bytes
+    let addsKeyReloads = !Set(mayReloadKey).isSubset(of: other.mayReloadKey)
+    let addsLossOfQuorum = interruptsQuorum && !other.interruptsQuorum
+    let asksForMore = addsSteps || replacesOtherSharedFile || addsKeyReloads || addsLossOfQuorum
+    return hasSameGoal && !asksForMore
   }
 }

@@ -10,38 +10,48 @@ extension RepairTargetChooser {
       lower.file.version < highest && best.contains { contents.haveDiverged(lower, $0) }
     }
     let answers = best + diverged
-    if let chosen = choice.flatMap({ survey[$0] }), let file = file(of: chosen, among: answers) {
-      let isContested = candidates.contains { other in
-        other.file.version >= file.version && !other.file.runsLike(file)
-      }
-      return .target(
-        RepairTarget(
-          file: file, source: chosen.label, reason: "chosen with --from", isContested: isContested,
-          isChosenByUser: true))
+    if let target = targetChosenByUser(among: answers, candidates: candidates) {
+      return .target(target)
     }
+
     let reason = "no partition is quorate, and it is the newest usable file"
-    if answers.count == 1 {
-      let target = target(for: answers[0], reason: reason)
-      // An edit that a daemon has refused would take the place of settings that nobody knows.
-      if let file = running.all.first(where: { !$0.isComplete })?.reconstruction,
-        !contents.hasRun(target.file)
-      {
-        let advice =
-          "add that to corosync.conf on \(escaped(target.source)), if it is missing there"
-        return .ambiguous([target], reason: "\(file.problem); \(advice)")
-      }
-      // The peers in such a copy may exist, and only be out of reach.
-      if let stale = survey.possibleNodes.first(where: \.hasStaleCopy) {
-        return .ambiguous(
-          [target], reason: "on \(escaped(stale.label)), \(SurveyedMachine.copyContradiction)")
-      }
-      return askingIfChangeIsUndone(by: target)
-    }
+    if answers.count == 1 { return askingIfInDoubt(about: target(for: answers[0], reason: reason)) }
     return .ambiguous(
       answers.map { target(for: $0, among: answers, reason: reason) },
       reason: diverged.isEmpty
         ? "no partition is quorate, and different files have config_version \(highest)"
         : "the configuration was changed in two partitions")
+  }
+
+  /// Returns nil if the user has named no machine, or one without a file that could work.
+  private func targetChosenByUser(
+    among answers: [KnownContents.Content], candidates: [KnownContents.Content]
+  ) -> RepairTarget? {
+    guard let chosen = chosenMachine, let file = file(of: chosen, among: answers) else {
+      return nil
+    }
+    let isContested = candidates.contains { other in
+      other.file.version >= file.version && !other.file.runsLike(file)
+    }
+    return RepairTarget(
+      file: file, source: chosen.label, reason: "chosen with --from", isContested: isContested,
+      isChosenByUser: true)
+  }
+
+  /// Returns the only possible target, or a question if there are signs that it is wrong.
+  private func askingIfInDoubt(about target: RepairTarget) -> Answer {
+    // If a daemon has refused an edit and lost keys by that, the edit may lack those settings too.
+    let incomplete = running.all.first { !$0.isComplete }
+    if let rebuilt = incomplete?.reconstruction, !contents.hasRun(target.file) {
+      let advice = "add that to corosync.conf on \(escaped(target.source)), if it is missing there"
+      return .ambiguous([target], reason: "\(rebuilt.problem); \(advice)")
+    }
+    // The peers in a stale local copy may exist, and only be out of reach.
+    if let stale = survey.possibleNodes.first(where: \.hasStaleCopy) {
+      return .ambiguous(
+        [target], reason: "on \(escaped(stale.label)), \(SurveyedMachine.copyContradiction)")
+    }
+    return askingIfChangeIsUndone(by: target)
   }
 
   /// Returns the different contents of one version that have the best evidence.
@@ -50,14 +60,18 @@ extension RepairTargetChooser {
     // A node that has lost its addresses may still have quorum.
     best.prefer { survey.isRunWithQuorum($0.file) }
     // A daemon without quorum may have missed the addition or removal of a node.
-    if Set(best.map(\.file.nodeIDs)).count == 1 { best.prefer { contents.hasRun($0.file) } }
+    let haveSameNodes = Set(best.map(\.file.nodeIDs)).count == 1
+    if haveSameNodes { best.prefer { contents.hasRun($0.file) } }
     best.prefer { content in
       content.holders.contains { survey[$0]?.node(in: content.file) != nil }
     }
     // Files that differ only in comments or layout are one answer.
-    return best.reduce(into: []) { kept, content in
-      if !kept.contains(where: { $0.file.runsLike(content.file) }) { kept.append(content) }
+    var distinct: [KnownContents.Content] = []
+    for content in best {
+      let isKnown = distinct.contains { $0.file.runsLike(content.file) }
+      if !isKnown { distinct.append(content) }
     }
+    return distinct
   }
 
   /// Returns the file that the user means by naming a machine; nil if it has none that could work.
@@ -76,6 +90,14 @@ extension RepairTargetChooser {
 
   /// Returns the contents that could be the cluster's file, without those that are known to be wrong.
   private func candidatesWithoutQuorum() -> [KnownContents.Content] {
+    var candidates = withoutRolledBack(contentsOfMachines())
+    let files = candidates.map(\.file)
+    candidates.prefer { hasBestAddresses($0.file, among: files) }
+    return withoutUnloadedEdits(candidates)
+  }
+
+  /// Returns what the machines have on disk or run; if that is nothing, what they have run before.
+  private func contentsOfMachines() -> [KnownContents.Content] {
     var candidates = contents.ofFiles
     for running in running.all.filter(canBeTarget).map(KnownContents.Content.init) {
       if let index = candidates.firstIndex(where: { $0.bytes == running.bytes }) {
@@ -84,21 +106,30 @@ extension RepairTargetChooser {
         candidates.append(running)
       }
     }
-    if candidates.isEmpty { candidates = contents.ofJournals.filter { contents.hasRun($0.file) } }
+    if candidates.isEmpty { return contents.ofJournals.filter { contents.hasRun($0.file) } }
+    return candidates
+  }
 
-    if candidates.allSatisfy({ contents.wasRolledBack($0.file) }) {
-      candidates += contents.ofJournals.filter { !contents.wasRolledBack($0.file) }.prefix(1)
-    }
-    candidates.prefer { !contents.wasRolledBack($0.file) }
-    let all = candidates.map(\.file)
-    candidates.prefer { hasBestAddresses($0.file, among: all) }
+  /// Leaves out the files of changes that were rolled back, unless not even a journal has another.
+  private func withoutRolledBack(_ candidates: [KnownContents.Content]) -> [KnownContents.Content] {
+    let kept = candidates.filter { !contents.wasRolledBack($0.file) }
+    if !kept.isEmpty { return kept }
+    let newestInJournals = contents.ofJournals.first { !contents.wasRolledBack($0.file) }
+    guard let newestInJournals else { return candidates }
+    return [newestInJournals]
+  }
+
+  /// Leaves out the edits that no daemon has loaded, unless all other files are outdated.
+  private func withoutUnloadedEdits(_ candidates: [KnownContents.Content])
+    -> [KnownContents.Content]
+  {
     let loaded = candidates.filter { !contents.wasNeverLoaded($0) }
     let lastVersion = survey.lastVerifiedVersion ?? 0
     if loaded.contains(where: { $0.file.version >= lastVersion }) { return loaded }
     // A lower version would undo the cluster's last verified change, so even an unloaded edit is
     // better. But a file that has run without any version is not known to be older.
-    candidates.prefer { $0.file.configVersion == nil && contents.hasRun($0.file) }
-    return candidates
+    let unversioned = candidates.filter { $0.file.configVersion == nil && contents.hasRun($0.file) }
+    return unversioned.isEmpty ? candidates : unversioned
   }
 
   /// True if a file connects some machines, and no other one with its nodes connects more.

@@ -19,23 +19,32 @@ struct RepairTargetChooser {
   /// The label of the machine that the user has chosen; nil for none.
   var choice: String?
 
+  var chosenMachine: SurveyedMachine? { choice.flatMap { survey[$0] } }
+
   func choose() -> Answer {
     // A partition without any of its addresses only has quorum because it is alone.
     let partitions = survey.quoratePartitions.filter { partition in
       !partition.machines.allSatisfy(\.hasLostRunningAddresses)
     }
-    guard partitions.count > 1 else {
-      return partitions.first.map(choose(in:)) ?? chooseWithoutQuorum()
+    guard let first = partitions.first else { return chooseWithoutQuorum() }
+    return partitions.count == 1 ? choose(in: first) : choose(inSplitBrainOf: partitions)
+  }
+
+  /// Of several quorate partitions, only the user can choose one.
+  private func choose(inSplitBrainOf partitions: [Partition]) -> Answer {
+    let chosen = partitions.first { partition in
+      partition.machines.contains { $0.label == choice }
     }
-    if let chosen = partitions.first(where: { $0.machines.contains { $0.label == choice } }) {
-      guard case .target(var target) = choose(in: chosen) else { return choose(in: chosen) }
-      let notOlder = partitions.filter { $0.ids != chosen.ids && $0.version >= chosen.version }
-      target.isContested = notOlder.flatMap(\.machines).contains { !$0.runs(target.file) }
-      return .target(target)
+    guard let chosen else {
+      return .ambiguous(
+        partitions.flatMap(targets(in:)),
+        reason: "split brain: \(partitions.count) partitions are quorate")
     }
-    return .ambiguous(
-      partitions.flatMap(targets(in:)),
-      reason: "split brain: \(partitions.count) partitions are quorate")
+    let answer = choose(in: chosen)
+    guard case .target(var target) = answer else { return answer }
+    let notOlder = partitions.filter { $0.ids != chosen.ids && $0.version >= chosen.version }
+    target.isContested = notOlder.flatMap(\.machines).contains { !$0.runs(target.file) }
+    return .target(target)
   }
 
   // MARK: With quorum
@@ -43,9 +52,12 @@ struct RepairTargetChooser {
   private func choose(in partition: Partition) -> Answer {
     let answer = evidentAnswer(in: partition)
     // If the members agree, `--from` may only have been needed to find the cluster.
-    if case .target = answer, contents(of: partition).factions.count == 1 { return answer }
-    let chosen = choice.flatMap { survey[$0] }.flatMap { target(of: $0, in: partition) }
-    return chosen.map(Answer.target) ?? answer
+    let membersAgree = runningContents(of: partition).factions.count == 1
+    if case .target = answer, membersAgree { return answer }
+    guard let chosenMachine, let chosen = target(of: chosenMachine, in: partition) else {
+      return answer
+    }
+    return .target(chosen)
   }
 
   private func evidentAnswer(in partition: Partition) -> Answer {
@@ -56,7 +68,8 @@ struct RepairTargetChooser {
       return .ambiguous(targets + rivals, reason: reason)
     }
     // A repair replaces what the others run without a rollback, so the user has to break a tie.
-    if case .majority(let content) = contents(of: partition).winner(among: partition.ids.count) {
+    let winner = runningContents(of: partition).winner(among: partition.ids.count)
+    if case .majority(let content) = winner {
       if let file = content.reconstruction, !file.isComplete, let member = content.daemons.first {
         return .incomplete(member: member.label, file)
       }
@@ -91,13 +104,13 @@ struct RepairTargetChooser {
   private func hasOnlyMissedReload(_ majority: RunningContents.Content, in partition: Partition)
     -> Bool
   {
-    contents(of: partition).all.contains { other in
+    runningContents(of: partition).all.contains { other in
       !other.file.runsLike(majority.file)
         && partition.machines.allSatisfy { $0.file?.runsLike(other.file) == true }
     }
   }
 
-  private func contents(of partition: Partition) -> RunningContents {
+  private func runningContents(of partition: Partition) -> RunningContents {
     let labels = Set(partition.machines.map(\.label))
     return running.filter { labels.contains($0.label) }
   }
@@ -113,7 +126,7 @@ struct RepairTargetChooser {
 
   /// Returns one target for each faction of the members, the highest `config_version` first.
   private func targets(in partition: Partition) -> [RepairTarget] {
-    contents(of: partition).factions.map(\.newest).filter(canBeTarget)
+    runningContents(of: partition).factions.map(\.newest).filter(canBeTarget)
       .map { target(running: $0, in: partition) }
   }
 
@@ -130,13 +143,19 @@ struct RepairTargetChooser {
 
   /// Returns what the chosen machine runs as a member, or else its file.
   private func target(of machine: SurveyedMachine, in partition: Partition) -> RepairTarget? {
-    let content = contents(of: partition).content(runBy: machine.label)
-    let file = content.flatMap { canBeTarget($0) ? $0.file : nil } ?? ownContent(of: machine)?.file
-    return file.map { file in
-      RepairTarget(
-        file: file, source: machine.label, reason: "chosen with --from", working: partition,
-        isContested: true, isChosenByUser: true)
+    let file: Configuration
+    if let loaded = runningContents(of: partition).content(runBy: machine.label),
+      canBeTarget(loaded)
+    {
+      file = loaded.file
+    } else if let onDisk = ownContent(of: machine) {
+      file = onDisk.file
+    } else {
+      return nil
     }
+    return RepairTarget(
+      file: file, source: machine.label, reason: "chosen with --from", working: partition,
+      isContested: true, isChosenByUser: true)
   }
 
   func ownContent(of machine: SurveyedMachine) -> KnownContents.Content? {
@@ -156,19 +175,23 @@ struct RepairTargetChooser {
       return .target(target)
     }
     var candidates = [target]
-    // A file whose addresses the machines have lost is no alternative.
-    let needed = min(contents.machinesConnected(by: target.file), newest.file.nodes.count)
-    if contents.machinesConnected(by: newest.file) >= needed {
-      let members = Set(target.working?.machines.map(\.label) ?? [])
-      let outsiders = newest.holders.filter { !members.contains($0) }
-      if let source = outsiders.first {
-        candidates.append(RepairTarget(file: newest.file, source: source, reason: target.reason))
-      }
-    }
+    if let alternative = alternative(to: target, keeping: newest) { candidates.append(alternative) }
     return .ambiguous(
       candidates,
       reason: "the file of \(escaped(target.source)) would undo the verified change to "
         + "config_version \(newest.file.version)")
+  }
+
+  /// Returns a newer file as a target; nil if it can't work, or if no outsider has it.
+  private func alternative(to target: RepairTarget, keeping newer: KnownContents.Content)
+    -> RepairTarget?
+  {
+    // A file whose addresses the machines have lost is no alternative.
+    let needed = min(contents.machinesConnected(by: target.file), newer.file.nodes.count)
+    guard contents.machinesConnected(by: newer.file) >= needed else { return nil }
+    let members = Set(target.working?.machines.map(\.label) ?? [])
+    guard let outsider = newer.holders.first(where: { !members.contains($0) }) else { return nil }
+    return RepairTarget(file: newer.file, source: outsider, reason: target.reason)
   }
 
   // MARK: Targets

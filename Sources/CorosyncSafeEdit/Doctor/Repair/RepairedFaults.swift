@@ -16,13 +16,19 @@ struct RepairedFaults {
     if machine.runsExample, !steps.isEmpty {
       return [.repairable(.exampleRuns, "corosync runs the package's example configuration")]
     }
-    if machine.isQuorate, !isMember, target.working?.hasDropped(machine) == false,
-      action == .restart
-    {
+    if action == .restart, hasRivalQuorum {
       return [.repairable(.fileDiffers, "split brain: it is quorate in a partition of its own")]
     }
     let ofFiles = [fileFault, keyFault].compactMap(\.self)
-    return ofFiles.isEmpty ? [daemonFault ?? textFault].compactMap(\.self) : ofFiles
+    if !ofFiles.isEmpty { return ofFiles }
+    guard let fault = daemonFault ?? textFault else { return [] }
+    return [fault]
+  }
+
+  /// True if the machine has quorum beside the working partition, and without counting its votes.
+  private var hasRivalQuorum: Bool {
+    guard machine.isQuorate, !isMember, let working = target.working else { return false }
+    return !working.hasDropped(machine)
   }
 
   private var fileFault: Cause? {
@@ -31,20 +37,19 @@ struct RepairedFaults {
       return .repairable(.fileMissing, "\(escaped(machine.state.path)) is missing")
     }
     guard let own = machine.file, own.isUsable else {
-      return .repairable(
-        isMember ? .fileNotLoaded : .fileDiffers, "corosync.conf is not a valid file of the cluster"
-      )
+      let kind: Cause.Kind = isMember ? .fileNotLoaded : .fileDiffers
+      return .repairable(kind, "corosync.conf is not a valid file of the cluster")
     }
     if own.runsLike(file, isExact: true) { return nil }
     if machine.hasStaleCopy { return .repairable(.fileDiffers, SurveyedMachine.copyContradiction) }
     if isMember, machine.runs(file) {
-      guard machine.sharedFile?.document.bytes != file.document.bytes else {
+      if machine.sharedFile?.document.bytes == file.document.bytes {
         return .repairable(
           .copyOutdated, "/etc/corosync/corosync.conf differs from /etc/pve/corosync.conf")
       }
       return .repairable(.fileNotLoaded, "corosync.conf differs from the running configuration")
     }
-    guard own.version != file.version else {
+    if own.version == file.version {
       let version = own.configVersion == nil ? "" : ", but has the same config_version"
       return .repairable(.fileDiffers, "corosync.conf differs from that of the cluster\(version)")
     }
@@ -72,7 +77,7 @@ struct RepairedFaults {
   private var keyFault: Cause? {
     guard steps.replacesKey, let path = file.keyPath else { return nil }
     let name = "the key file \(redacted(path))"
-    guard machine.key(for: file) == nil else {
+    if machine.key(for: file) != nil {
       return .repairable(.keyDiffers, "\(name) differs from that of the cluster")
     }
     return .repairable(.keyMissing, "\(name) \(machine.state.keyFault(at: path) ?? "is missing")")
@@ -96,8 +101,9 @@ struct RepairedFaults {
     if machine.facts.usesOldAddresses, !isMember {
       return .repairable(kind, "corosync uses addresses that the host names no longer resolve to")
     }
-    guard machine.diagnostics?.decryptionErrors?.count ?? 0 > 0, !(isMember && target.isRaised)
-    else { return nil }
+    // All members reload a raised config_version, which says nothing about their keys.
+    if isMember, target.isRaised { return nil }
+    guard let errors = machine.diagnostics?.decryptionErrors, errors.count > 0 else { return nil }
     return .repairable(
       .keyDiffers, "corosync has not loaded its key file, and can't decrypt packets")
   }

@@ -33,9 +33,8 @@ extension Survey {
     running.prefer { $0.isQuorate }
     var waiting = running.filter { $0.diagnostics?.openChange != nil }
     // A node that has missed the rollback still believes that the change is waiting.
-    guard Set(running.map(\.runningVersion)).count == 1,
-      waiting.allSatisfy({ $0.diagnostics?.openChange?.secondsToConfirm ?? 0 > 0 })
-    else { return nil }
+    let runSameVersion = Set(running.map(\.runningVersion)).count == 1
+    guard runSameVersion, waiting.allSatisfy(\.hasTimeToConfirm) else { return nil }
     waiting.prefer { $0.label == here }
     guard let machine = waiting.first,
       let change = machine.diagnostics?.openChange, let seconds = change.secondsToConfirm
@@ -55,20 +54,29 @@ extension Survey {
     guard let working = target.working,
       let member = unreachable.first(where: { working.unreachedMembers.contains($0.label) })
     else { return nil }
-    let runsNewerFile = working.machines.contains {
-      $0.facts.highestMemberVersion ?? 0 > working.version
+    let runsNewerFile = working.machines.contains { machine in
+      guard let highest = machine.facts.highestMemberVersion else { return false }
+      return highest > working.version
     }
-    // The key of a node whose packets the members can't decrypt is no candidate.
-    let keys = machines.filter { $0.kinship == .own }
-      .filter { !working.machines.contains(where: $0.hasKeyMismatch) }
-      .compactMap { $0.key(for: target.file) }
-    let isKeyDisputed = key?.isInUse == false && Set(keys.map(\.checksum)).count > 1
+    let isKeyUnproven = key.map { !$0.isInUse } ?? false
+    let isKeyDisputed = isKeyUnproven && possibleKeys(of: working, with: target.file).count > 1
     guard runsNewerFile || isKeyDisputed else { return nil }
     let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"
     let cause = Cause(
       kind: .machineAway,
       message: "only this member can tell \(needed): \(member.failure)", advice: member.solution)
     return (member.label, cause)
+  }
+
+  /// Returns the checksums of the key files that the members of a partition may be using.
+  private func possibleKeys(of partition: Partition, with file: Configuration) -> Set<String> {
+    var checksums: Set<String> = []
+    for machine in machines where machine.kinship == .own {
+      // The key of a node whose packets the members can't decrypt is no candidate.
+      if partition.machines.contains(where: machine.hasKeyMismatch) { continue }
+      if let key = machine.key(for: file) { checksums.insert(key.checksum) }
+    }
+    return checksums
   }
 
   /// Returns the nodes without ssh, by their labels, if one of them runs a newer file than any
@@ -86,13 +94,21 @@ extension Survey {
     // Members are not pinged.
     let answering = absentNodes(of: target.file).filter { isMember($0) || !isSilent($0) }
       .map(\.label)
-    return unreachable.filter { answering.contains($0.label) }.keyed(by: \.label).mapValues {
-      node in
+    let suspects = unreachable.filter { answering.contains($0.label) }
+    return suspects.keyed(by: \.label).mapValues { node in
       Cause(
         kind: .machineAway,
         message:
           "it may run config_version \(version), which no reachable node has: \(node.failure)",
         advice: node.solution)
     }
+  }
+}
+
+extension SurveyedMachine {
+  /// True if its open change is waiting for confirmation, and the deadline has not passed.
+  fileprivate var hasTimeToConfirm: Bool {
+    guard let seconds = diagnostics?.openChange?.secondsToConfirm else { return false }
+    return seconds > 0
   }
 }

@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// The nodes that their cluster has removed while they were away.
 ///
-/// On Proxmox VE, their `/etc/pve` is read-only for good.
+/// On Proxmox VE, the `/etc/pve` of such a node stays read-only, because it never gets quorum again.
 extension Survey {
   /// Returns the cause if a machine is such a node, or is the member that shows it; otherwise nil.
   func removal(concerning machine: SurveyedMachine) -> Cause? {
@@ -42,11 +42,11 @@ extension Survey {
 
   private func member(thatHasRemoved machine: SurveyedMachine) -> SurveyedMachine? {
     // A move may have removed the node, and will add it again.
-    guard machine.repairRecord?.move == nil, machine.state.cluster?.isQuorate != true,
-      let file = machine.sharedFile ?? machine.file
-    else { return nil }
+    let isBeingMoved = machine.repairRecord?.move != nil
+    if isBeingMoved || machine.reportsQuorum { return nil }
+    guard let file = machine.sharedFile ?? machine.file else { return nil }
     let others = machines.filter { $0.label != machine.label && !$0.hasStaleCopy }
-    guard machine.facts.proxmox == nil else {
+    if machine.facts.proxmox != nil {
       return others.first { $0.state.hasRemoved(machine.state.shortHostName, whoseFileIs: file) }
     }
     return others.first { $0.kinship == .foreign && $0.hasGoneOn(without: machine, of: file) }
@@ -63,20 +63,27 @@ extension SurveyedMachine {
         "to add it again, first check its addresses, interfaces and cables: no link is up there"
     }
     let unroutable = Set(facts.unroutable ?? [])
-    let missing = links.sorted().map { link in
-      file.nodes.filter { $0 !== own }.compactMap { $0.addresses[link]?.value }
-        .compactMap { address(of: $0, in: file)?.description }.filter(unroutable.contains)
+    let peers = file.nodes.filter { $0 !== own }
+    var missing: [String] = []
+    for link in links.sorted() {
+      let written = peers.compactMap { $0.addresses[link]?.value }
+      let addresses = written.compactMap { address(of: $0, in: file)?.description }
+      let unrouted = addresses.filter(unroutable.contains)
+      if unrouted.isEmpty { return nil }
+      missing += unrouted
     }
-    if missing.contains(where: \.isEmpty) { return nil }
-    return "to add it again, first give it a route to \(list(Array(missing.joined())))"
+    return "to add it again, first give it a route to \(list(missing))"
   }
 
   /// True if this machine has quorum with the name and the key of a file's cluster, in a file that
   /// lacks another node; other tools don't raise `config_version` when they remove one.
   fileprivate func hasGoneOn(without other: SurveyedMachine, of file: Configuration) -> Bool {
-    guard state.cluster?.isQuorate == true, let own = running?.configuration else { return false }
-    return own.totem.clusterName?.value == file.totem.clusterName?.value
-      && key(for: own)?.checksum == other.key(for: file)?.checksum && own.version >= file.version
-      && node(in: file) != nil && other.node(in: file) != nil && other.node(in: own) == nil
+    guard reportsQuorum, let own = running?.configuration else { return false }
+    let isSameCluster =
+      own.totem.clusterName?.value == file.totem.clusterName?.value
+      && key(for: own)?.checksum == other.key(for: file)?.checksum
+    guard isSameCluster, own.version >= file.version else { return false }
+    let wereBothNodes = node(in: file) != nil && other.node(in: file) != nil
+    return wereBothNodes && other.node(in: own) == nil
   }
 }

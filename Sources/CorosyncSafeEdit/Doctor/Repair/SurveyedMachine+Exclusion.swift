@@ -12,7 +12,8 @@ extension SurveyedMachine {
     if let cause = separation(from: target) { return cause }
     guard let node = node(in: file) else { return absence(from: target, key) }
     let hasKey = key != nil && self.key(for: file)?.checksum == key?.checksum
-    guard kinship == .blank, !hasKey, node.name != nil, !state.hasName(of: node) else { return nil }
+    let hasOtherName = node.name != nil && !state.hasName(of: node)
+    guard kinship == .blank, !hasKey, hasOtherName else { return nil }
     return Cause(
       kind: .nodeUnknown,
       message: "the machine at its address has neither the cluster's files nor its host name",
@@ -21,55 +22,75 @@ extension SurveyedMachine {
 
   /// Returns the cause if the machine has left the cluster; `target` is nil if none was chosen.
   func separation(from target: RepairTarget?) -> Cause? {
-    let file = target?.file
-    let isProxmox = facts.proxmox != nil
-    let sign: String
+    let evidence: String
     switch kinship {
     case .own, .blank: return nil
-    case .clone:
-      var message = "it has the host name or address of another node, and is left alone"
-      if let node = file.flatMap(node), let id = node.id?.value,
-        target?.working?.ids.contains(id) == true
-      {
-        message +=
-          ": another machine is the member \(escaped(node.label)), so this one seems to be "
-        message += "a clone"
-      }
-      return Cause(
-        kind: .nodeUnknown, message: message,
-        advice: "if it is a node, restore its own host name and address")
-    case .separated where isProxmox: sign = "it is not in a cluster (/etc/pve has no corosync.conf)"
-    case .separated: sign = "it is not in a cluster (corosync.conf was renamed to *.removed)"
+    case .clone: return causeOfClone(besides: target)
+    case .separated where isProxmox:
+      evidence = "it is not in a cluster (/etc/pve has no corosync.conf)"
+    case .separated: evidence = "it is not in a cluster (corosync.conf was renamed to *.removed)"
     case .foreign where configurations.first?.nodes.count == 1:
-      sign = "it is configured as a cluster of its own"
-    case .foreign: sign = "it belongs to another cluster"
+      evidence = "it is configured as a cluster of its own"
+    case .foreign: evidence = "it belongs to another cluster"
     }
     guard let target, let node = node(in: target.file) else {
-      let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
-      let joining =
-        if isProxmox {
-          "the machine must have no guests; then run there: \(join)"
-        } else {
-          "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
-        }
-      return Cause(
-        kind: .nodeSeparated, message: sign, advice: "to join a cluster, \(joining)",
-        isNote: file != nil)
+      return separation(unlistedIn: target?.file, evidence: evidence)
     }
+    return separation(of: node, stillListedIn: target, evidence: evidence)
+  }
+
+  private var isProxmox: Bool { facts.proxmox != nil }
+
+  private func causeOfClone(besides target: RepairTarget?) -> Cause {
+    var message = "it has the host name or address of another node, and is left alone"
+    if let target, let node = claimedMember(of: target) {
+      message +=
+        ": another machine is the member \(escaped(node.label)), so this one seems to be a clone"
+    }
+    return Cause(
+      kind: .nodeUnknown, message: message,
+      advice: "if it is a node, restore its own host name and address")
+  }
+
+  /// Returns the node that the machine takes itself for, if that is in the working partition.
+  private func claimedMember(of target: RepairTarget) -> Node? {
+    guard let working = target.working, let node = node(in: target.file) else { return nil }
+    guard let id = node.id?.value, working.ids.contains(id) else { return nil }
+    return node
+  }
+
+  /// Returns the cause for a machine that has left the cluster and its nodelist.
+  private func separation(unlistedIn file: Configuration?, evidence: String) -> Cause {
+    let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
+    let joining =
+      if isProxmox {
+        "the machine must have no guests; then run there: \(join)"
+      } else {
+        "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
+      }
+    return Cause(
+      kind: .nodeSeparated, message: evidence, advice: "to join a cluster, \(joining)",
+      isNote: file != nil)
+  }
+
+  /// Returns the cause for a machine that has left the cluster, but not its nodelist.
+  private func separation(of node: Node, stillListedIn target: RepairTarget, evidence: String)
+    -> Cause
+  {
     let name = node.nameOrID ?? node.label
     let removal = target.cureOnMember { .removeNode(name, isProxmox: isProxmox, on: $0) }
     var cause = Cause(
-      kind: .nodeSeparated, message: "\(sign), but is still in the nodelist", cure: removal)
+      kind: .nodeSeparated, message: "\(evidence), but is still in the nodelist", cure: removal)
     if kinship == .separated {
       if isProxmox {
         cause.details = ["it can come back with \"pvecm add\" only after its removal"]
       }
       return cause
     }
-    let wayBack =
+    let advice =
       isProxmox ? adviceToRestoreLocalCopy(of: target.file) : adviceToReturn(to: target.file)
-    if let wayBack {
-      cause.advice = wayBack
+    if let advice {
+      cause.advice = advice
       cause.cure = .byHandOr(removal)
     }
     return cause
@@ -88,9 +109,8 @@ extension SurveyedMachine {
       "to bring it back, stop corosync there, and move its corosync.conf away"
       + ManualStop.otherCluster.cost(on: state)
     let hasClusterName = state.cluster?.name == file.totem.clusterName?.value
-    guard state.cluster?.isQuorate == true, hasClusterName || !activeResources.isEmpty else {
-      return advice
-    }
+    let mayRunServices = hasClusterName || !activeResources.isEmpty
+    guard reportsQuorum, mayRunServices else { return advice }
     return
       "to keep what runs there, add the other nodes to its cluster with \"node add\"; \(advice)"
   }

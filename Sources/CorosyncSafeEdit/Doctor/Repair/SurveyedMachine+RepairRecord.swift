@@ -3,15 +3,20 @@ extension SurveyedMachine {
   var repairRecord: RepairRecord? { state.record?.repair }
 
   /// True if an earlier repair has begun on the machine, and has not ended there.
-  var hasInterruptedRepair: Bool { repairRecord.map { $0.heldBack == nil } ?? false }
+  var hasInterruptedRepair: Bool {
+    guard let repairRecord else { return false }
+    return repairRecord.heldBack == nil
+  }
 
   /// The services that an earlier repair still had to start.
   var pendingServices: [SystemService] {
-    repairRecord.flatMap { $0.heldBack ?? $0.services[label] } ?? []
+    guard let repairRecord else { return [] }
+    return repairRecord.heldBack ?? repairRecord.services[label] ?? []
   }
 
   /// True if an earlier repair has decided not to start Pacemaker, and nobody has started it since.
   var isPacemakerHeldBack: Bool {
-    repairRecord?.heldBack?.contains(.pacemaker) == true && !state[.pacemaker].isRunning
+    guard let heldBack = repairRecord?.heldBack else { return false }
+    return heldBack.contains(.pacemaker) && !state[.pacemaker].isRunning
   }
 }
