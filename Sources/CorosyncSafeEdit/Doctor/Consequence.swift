@@ -1,6 +1,16 @@
 import CorosyncConf
 
 /// A rule by which a fault is left out of a report, because a listed one explains it.
+///
+/// The rules compare the findings after all checks have run. Faults are also left out elsewhere,
+/// without a rule:
+///
+/// - A ``MachineCheck`` skips what another check reports. No check runs on a machine that is not a
+///   node of the cluster, or whose result would depend on a corosync that can't be queried.
+/// - The network is not judged on links that a machine can't use, nor in the middle of a move.
+/// - ``NetworkDiagnosis`` sets a node aside once one of its steps has explained the trouble.
+/// - ``MissingMachine`` reports no failure of ssh for a node behind a fault of the network.
+/// - ``Diagnosis/faults(on:)`` lists a fault once if several machines see it.
 struct Consequence: Sendable {
   /// Where the explaining fault has to be.
   enum Scope {
@@ -34,7 +44,7 @@ struct Consequence: Sendable {
     { $0.has(trait) }
   }
 
-  /// All rules; no fault is left out for any other reason.
+  /// All rules, each with the symptom, its reason, and where that reason has to be.
   static let table: [Consequence] = [
     // The way in which corosync has ended matters only if nothing else explains it.
     .init(trait(.ofStoppedDaemon), of: trait(.explainsStop), .sameMachine),
@@ -82,15 +92,22 @@ struct Consequence: Sendable {
     let faults = findings.filter { !$0.cause.isNote }
     let rules = table.map { rule in (rule: rule, reasons: faults.filter { rule.reason($0.cause) }) }
     return findings.filter { finding in
-      !rules.contains { rule, reasons in
+      let isExplained = rules.contains { rule, reasons in
         guard !reasons.isEmpty, rule.symptom(finding.cause) else { return false }
-        guard rule.scope == .everyLink else {
-          return reasons.contains { rule.scope.connects($0, to: finding, named: named) }
-        }
-        return machines.allSatisfy { label in
-          Set(reasons.filter { $0.node == label }.compactMap(\.cause.link)).isSuperset(of: links)
-        }
+        if rule.scope == .everyLink { return cover(links, of: machines, reasons) }
+        return reasons.contains { rule.scope.connects($0, to: finding, named: named) }
       }
+      return !isExplained
+    }
+  }
+
+  /// True if each of the machines has one of the reasons on each of the links.
+  private static func cover(
+    _ links: [LinkNumber], of machines: [String], _ reasons: [Diagnosis.Finding]
+  ) -> Bool {
+    machines.allSatisfy { label in
+      let affected = reasons.filter { $0.node == label }.compactMap(\.cause.link)
+      return Set(affected).isSuperset(of: links)
     }
   }
 }
@@ -113,7 +130,10 @@ extension Consequence.Scope {
 
 extension Cause {
   /// True if a repair would replace a file or key, or load one.
-  fileprivate var isOfFiles: Bool { has(.ofFiles) && (isRepairable || cure == .unloadedEdit) }
+  fileprivate var isOfFiles: Bool {
+    guard has(.ofFiles) else { return false }
+    return isRepairable || cure == .unloadedEdit
+  }
 
   var isSymptomOfEdit: Bool { has(.symptomOfEdit) && cure != .unloadedEdit }
 
@@ -124,8 +144,14 @@ extension Cause {
   }
 
   fileprivate var isSymptomOfMove: Bool {
-    !isOfRecordedMove && (has(.symptomOfMove) || isReplacedByMove)
+    // The unfinished move is the reason for the symptoms, and must not hide itself.
+    if isOfRecordedMove { return false }
+    return has(.symptomOfMove) || isReplacedByMove
   }
 
-  fileprivate var bringsNodesBack: Bool { cure == .move || isRepairable && has(.blocksJoin) }
+  /// True if the cure lets absent nodes rejoin, which restores quorum too.
+  fileprivate var bringsNodesBack: Bool {
+    if cure == .move { return true }
+    return isRepairable && has(.blocksJoin)
+  }
 }

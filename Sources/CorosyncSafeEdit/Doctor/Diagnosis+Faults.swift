@@ -6,26 +6,32 @@ import SystemPackage
 extension Diagnosis {
   /// Returns the findings about the whole cluster and about each machine, with their consequences.
   func findings(ofChecks others: [Finding]) -> [Finding] {
-    // A move does not explain a dispute among the members, which has to be settled first.
-    let disputants =
-      plan.question == nil ? [] : survey.dividedPartition?.machines.map(\.label) ?? []
-    let unmoved = Set(disputants).subtracting(moves.flatMap(\.labels))
-    var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: unmoved) }
+    let disputants = unmovedDisputants
+    var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: disputants) }
     findings += others
     if hasInterruptedRepair {
       findings.append(
         Finding(node: nil, cause: .repairable(.repairPending, "a repair was interrupted")))
     }
     if isNetworkJudged { findings += network.findings + network.notes }
-    findings += labels.flatMap { label in causes(on: label).map { Finding(node: label, cause: $0) }
+    for label in labels {
+      findings += causes(on: label).map { Finding(node: label, cause: $0) }
     }
-    if let change = plan.awaitedChange, !findings.contains(where: { $0.id == change.id }),
-      filesDiffer || here == nil
-    {
-      findings.append(change)
+    if let change = plan.awaitedChange {
+      let isListed = findings.contains { $0.id == change.id }
+      let isRelevant = filesDiffer || here == nil
+      if !isListed, isRelevant { findings.append(change) }
     }
     if let edit = findingOfEdit(explaining: findings) { findings.append(edit) }
     return askingForConfirmation(in: findings)
+  }
+
+  /// The members that run different files, between which the user has to choose.
+  ///
+  /// A move does not explain such a dispute, which has to be settled first.
+  private var unmovedDisputants: Set<String> {
+    guard plan.question != nil, let divided = survey.dividedPartition else { return [] }
+    return Set(divided.machines.map(\.label)).subtracting(moves.flatMap(\.labels))
   }
 
   /// Replaces the advice to wait or to recover if the change is waiting for the user.
@@ -48,19 +54,22 @@ extension Diagnosis {
 
   /// Returns the ``faults`` that concern some machines, or all; one that several see is listed once.
   func faults(on labels: [String]? = nil) -> [Finding] {
-    var shared: Set<Cause.Kind> = []
-    return faults.filter { finding in
+    var listed: [Finding] = []
+    var listedSharedKinds: Set<Cause.Kind> = []
+    for finding in faults {
       if let labels, finding.machines.isDisjoint(with: labels), !finding.cause.isOfRecordedMove {
-        return false
+        continue
       }
-      return !finding.cause.has(.shared) || shared.insert(finding.cause.kind).inserted
-    }.map { finding in
-      // What Pacemaker says about the cluster names its own nodes.
+      let isShared = finding.cause.has(.shared)
+      if isShared, !listedSharedKinds.insert(finding.cause.kind).inserted { continue }
       if finding.cause.kind == .pacemakerUnsettled {
-        return Finding(node: nil, cause: finding.cause)
+        // What Pacemaker says about the cluster names its own nodes.
+        listed.append(Finding(node: nil, cause: finding.cause))
+      } else {
+        listed.append(isShared ? withSharers(finding) : finding)
       }
-      return finding.cause.has(.shared) ? withSharers(finding) : finding
     }
+    return listed
   }
 
   private func withSharers(_ finding: Finding) -> Finding {
@@ -80,7 +89,8 @@ extension Diagnosis {
       return cause.map { [$0] } ?? []
     }
     // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
-    if plan.exclusions[label] != nil, label == named ?? here {
+    let isAskedAbout = label == (named ?? here)
+    if plan.exclusions[label] != nil, isAskedAbout {
       for index in causes.indices { causes[index].isNote = false }
     }
     guard moves.contains(where: { $0.labels.contains(label) }), let machine = survey[label],
@@ -101,15 +111,17 @@ extension Diagnosis {
       let source = survey[plan.keyHolder ?? target.source], source.label != machine.label
     else { return nil }
     let key = source.key(for: target.file)?.checksum
-    let hasFile = machine.file?.isUsable == true && machine.file?.describesCluster == true
+    let hasFile = machine.file.map { $0.isUsable && $0.describesCluster } ?? false
     if hasFile, machine.hasFiles(of: id, in: target.file, key: key) { return nil }
     let lacksKey = machine.key(for: target.file)?.checksum != key
-    let paths = [hasFile ? nil : source.state.path, lacksKey ? target.file.keyPath : nil]
-    let copies: [ShellCommand] = paths.compactMap(\.self).map { path in
+    var paths: [String] = []
+    if !hasFile { paths.append(source.state.path) }
+    if lacksKey, let keyPath = target.file.keyPath { paths.append(keyPath) }
+    if paths.isEmpty { return nil }
+    let copies: [ShellCommand] = paths.map { path in
       "scp -p \(path) \(machine.label + ":" + path)"
     }
-    return copies.isEmpty
-      ? nil : AdvisedStep(.standalone, ShellCommand(inOrder: copies)).on(source.place)
+    return AdvisedStep(.standalone, ShellCommand(inOrder: copies)).on(source.place)
   }
 
   private var causesOfCluster: [Cause] {
@@ -117,11 +129,11 @@ extension Diagnosis {
       return [.repairable(question.subject == .key ? .keyDiffers : .fileDiffers, question.reason)]
     }
     if let (label, file) = plan.incomplete, let member = survey[label] {
-      let desk = here.flatMap { survey[$0] }.flatMap { $0.isQuorate ? $0 : nil }
+      let quorateHere = survey.machines.first { $0.label == here && $0.isQuorate }
       return [
         Cause(
           kind: .runningFileLost, message: "\(file.problem); add that to the rebuilt file",
-          cure: .completeRebuiltFile(on: (desk ?? member).place))
+          cure: .completeRebuiltFile(on: (quorateHere ?? member).place))
       ]
     }
     guard plan.sharedFile != nil else { return [] }
@@ -142,14 +154,18 @@ extension Diagnosis {
   }
 
   private var filesDiffer: Bool {
-    Set(machines.map(\.state.file)).count > 1
-      || machines.contains { $0.runsOwnCluster && $0.runningVersion != $0.file?.version }
+    let differBetweenMachines = Set(machines.map(\.state.file)).count > 1
+    let differFromRunning = machines.contains { machine in
+      machine.runsOwnCluster && machine.runningVersion != machine.file?.version
+    }
+    return differBetweenMachines || differFromRunning
   }
 
   /// False in the middle of a move, whose links are down on purpose until all nodes run its file.
   private var isNetworkJudged: Bool {
     guard hasRecordedMove else { return true }
-    return !filesDiffer && machines.allSatisfy(\.runsOwnCluster)
-      && Set(machines.map(\.memberIDs)).count > 1
+    let allRunTheFile = !filesDiffer && machines.allSatisfy(\.runsOwnCluster)
+    let areApart = Set(machines.map(\.memberIDs)).count > 1
+    return allRunTheFile && areApart
   }
 }

@@ -15,13 +15,7 @@ extension Diagnosis {
     let faults = faults(on: named.map { [$0] })
     let next = faults.allSatisfy(\.cause.isNote) ? NextStep() : chooser.choose()
     var findings = faults.map { fault in
-      guard fault.cause.isNote else { return fault.solved(by: next) }
-      var note = fault
-      note.steps = fault.cause.steps.compactMap {
-        chooser.accepted($0, for: fault)?.seen(from: here)
-      }
-      note.usualStep = note.steps.first { $0.purpose == nil }
-      return note
+      fault.cause.isNote ? withAcceptedSteps(fault, chooser) : fault.solved(by: next)
     }
     if let note = noteAgainstRestart { findings.append(note) }
     findings += notesOnWeakLinks(of: shown)
@@ -38,12 +32,28 @@ extension Diagnosis {
       report.causes =
         causes.filter { $0.cause.has(.ofNetwork) } + causes.filter { !$0.cause.has(.ofNetwork) }
     }
-    let isReplacedByMove = (!moves.isEmpty || hasRecordedMove) && next.usualStep?.work != .repair
-    if !report.causes.isEmpty, isPlanKnown, !isReplacedByMove, plan.hasWork || plan.question != nil
-    {
-      report.plan = plan
-    }
+    if !report.causes.isEmpty, showsPlan(before: next) { report.plan = plan }
     return report
+  }
+
+  /// Returns a note with those of its steps that the cluster would accept now.
+  private func withAcceptedSteps(_ note: Finding, _ chooser: NextStepChooser) -> Finding {
+    var finding = note
+    finding.steps = note.cause.steps.compactMap { step in
+      chooser.accepted(step, for: note)?.seen(from: here)
+    }
+    finding.usualStep = finding.steps.first { $0.purpose == nil }
+    return finding
+  }
+
+  /// True if a link has to move, or if its move has begun.
+  private var involvesMove: Bool { !moves.isEmpty || hasRecordedMove }
+
+  /// True if a repair has something to do or to ask, and no move takes its place.
+  private func showsPlan(before next: NextStep) -> Bool {
+    let isReplacedByMove = involvesMove && next.usualStep?.work != .repair
+    guard isPlanKnown, !isReplacedByMove else { return false }
+    return plan.hasWork || plan.question != nil
   }
 
   /// Returns the report on a machine whose whole state has one explanation.
@@ -74,33 +84,38 @@ extension Diagnosis {
 
   /// Returns the subjects that were looked at on all these machines, and have no problem.
   private func soundSubjects(on labels: [String]) -> [String] {
-    if missing.contains(where: { labels.contains($0.label) && $0.failure != nil }) { return [] }
+    let hasFailedToAsk = missing.contains { labels.contains($0.label) && $0.failure != nil }
     let checked = machines.filter { labels.contains($0.label) }
+    if hasFailedToAsk || checked.isEmpty { return [] }
+
     var subjects = MachineCheckResults.checks.map { $0.subject }.filter { subject in
       checked.allSatisfy { results[$0.label]?.sound.contains(subject) == true }
     }
-    if !moves.isEmpty || hasRecordedMove
-      || faults.contains(where: { $0.cause.kind == .nameServerDown })
-    {
-      subjects.removeAll(where: [AddressCheck.subject, HostNameCheck.subject].contains)
-    }
-    if faults.contains(where: { $0.cause.kind == .changeUnfinished }) {
-      subjects.removeAll { $0 == UnfinishedChangeCheck.subject }
-    }
-    if QuorumSummary(self)?.hasOneQuorum != true {
-      subjects.removeAll(where: [QuorumCheck.subject, PacemakerCheck.subject].contains)
-    }
+    subjects.removeAll(where: subjectsDisprovedByCluster.contains)
+
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }
-    let isQuiet =
-      network.findings.isEmpty && paths.allSatisfy(\.works)
-      && !faults.contains { $0.cause.kind == .pingTimersOutdated }
+    let areLinksSound =
+      !paths.isEmpty && paths.allSatisfy(\.works) && network.findings.isEmpty
+      && !hasFault(.pingTimersOutdated)
     // Equal settings say nothing about the switches, which only an answered ping of that size does.
     let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }
-    if !isQuiet || hasUnansweredPath || paths.isEmpty {
-      subjects.removeAll { $0 == MTUCheck.subject }
-    }
-    if isQuiet, !paths.isEmpty, !watches.contains(nil) { subjects.append("links") }
-    return checked.isEmpty ? [] : subjects
+    if !areLinksSound || hasUnansweredPath { subjects.removeAll { $0 == MTUCheck.subject } }
+    if areLinksSound, !watches.contains(nil) { subjects.append("links") }
+    return subjects
   }
+
+  /// The subjects with a problem in the cluster as a whole, even if each machine passes their check.
+  private var subjectsDisprovedByCluster: [String] {
+    var subjects: [String] = []
+    if involvesMove || hasFault(.nameServerDown) {
+      subjects += [AddressCheck.subject, HostNameCheck.subject]
+    }
+    if hasFault(.changeUnfinished) { subjects.append(UnfinishedChangeCheck.subject) }
+    let hasOneQuorum = QuorumSummary(self)?.hasOneQuorum ?? false
+    if !hasOneQuorum { subjects += [QuorumCheck.subject, PacemakerCheck.subject] }
+    return subjects
+  }
+
+  private func hasFault(_ kind: Cause.Kind) -> Bool { faults.contains { $0.cause.kind == kind } }
 }

@@ -6,16 +6,16 @@ import SystemPackage
 extension Diagnosis {
   /// The member from which the edits are seen: this machine if it is one.
   private var observer: SurveyedMachine? {
-    var members = plan.target?.working?.machines ?? here.flatMap { survey[$0] }.map { [$0] } ?? []
-    members.prefer { $0.label == here }
-    return members.first
+    guard let members = plan.target?.working?.machines else { return here.flatMap { survey[$0] } }
+    return members.first { $0.label == here } ?? members.first
   }
 
   /// True if a change on this machine would start from the ``runningFile``.
   var canApplyEdits: Bool {
     guard let observer, observer.label == here else { return false }
-    let running = plan.target?.original ?? plan.target?.file
-    return observer.runningVersion <= running?.version ?? .max
+    guard let target = plan.target else { return true }
+    let running = target.original ?? target.file
+    return observer.runningVersion <= running.version
   }
 
   /// Returns the file that the members run, as a change would find it; nil if there is no edit.

@@ -48,85 +48,32 @@ struct Diagnosis {
   ) {
     let survey = survey.explainingRefusedLogins()
     let plan = RepairPlanner.plan(for: survey, goal)
-    self.named = named
     self.survey = survey
     self.plan = plan
     self.here = here
-    let all = survey.machines + survey.partlyRead
-    let ownFiles = all.filter { $0.kinship == .own }.flatMap(\.configurations)
-    let file = plan.target?.file ?? ownFiles.max { $0.version < $1.version }
-    let order = [here] + (file?.nodes.map(\.label) ?? []) + all.map(\.label)
-    let byLabel = all.keyed(by: \.label)
-    machines = order.compactMap(\.self).uniqued().compactMap { byLabel[$0] }
+    self.named = named
 
-    var missing = (file.map(survey.unseenNodes) ?? []).map {
-      MissingMachine(label: $0.label, node: $0, survey: survey)
-    }
-    if let named, !order.contains(named) {
-      missing.append(MissingMachine(label: named, node: nil, survey: survey))
-    }
-    self.missing = missing
+    let stages = DiagnosisStages(survey: survey, plan: plan, here: here)
+    machines = stages.machines
+    missing = stages.missingMachines(named: named)
+    results = stages.checkMachines()
 
-    let nodes = machines.filter { plan.exclusions[$0.label] == nil }
-    let inputs = nodes.map { machine in
-      let input = MachineCheckInput(machine, in: survey, plan, isHere: machine.label == here)
-      return (label: machine.label, input: input)
-    }
-    var results = plan.exclusions.mapValues(MachineCheckResults.init(only:))
-    for (label, input) in inputs {
-      let unread = survey.unreachable.first { $0.label == label }.map(Cause.init(notAsked:))
-      results[label] =
-        HungDaemonCheck.missingAnswer(input).map(MachineCheckResults.init(only:))
-        ?? MachineCheckResults(input, obstacle: plan.obstacles[label] ?? unread)
-    }
-    self.results = results
-    let renumbering = RenumberingCheck(machines: inputs, survey: survey)
+    let renumbering = RenumberingCheck(machines: stages.inputs, survey: survey)
     moves = renumbering.moves
     hasRecordedMove = renumbering.recordedMove != nil
-    var found = renumbering.findings
-    if let file {
-      found += NameServerCheck(file: file, survey: survey).findings
-      found +=
-        RouteCheck(
-          file: renumbering.result ?? file, machines: inputs, moves: moves, survey: survey
-        ).findings
-    }
+    let ofAddresses = stages.checkAddresses(after: renumbering)
 
-    let reference = machines.first?.diagnostics
-    let removed = machines.filter { plan.exclusions[$0.label]?.kind == .nodeRemoved }
-    incidents =
-      IncidentTimeline(of: nodes, removed: removed, in: file, reference: reference).incidents
-    let unusable = nodes.keyed(by: \.label).mapValues { machine in
-      let routes = found.filter { $0.node == machine.label }.map(\.cause)
-      let lost = (file.map(machine.locations) ?? []).filter { $0.lostAddress != nil }.map(\.link)
-      let left = renumbering.moves.filter { move in
-        move.followsNames ? lost.contains(move.link) : move.labels.contains(machine.label)
-      }
-      return Self.unusableLinks(of: file, given: routes + (results[machine.label]?.causes ?? []))
-        .union(left.map(\.link))
-    }
-    var measurements = survey.network(of: nodes, with: file, besides: unusable, here: here)
-    measurements.incidents = incidents
-    measurements.now = reference?.time ?? 0
-    network = NetworkDiagnosis(measurements)
-    if network.findings.contains(where: { $0.cause.kind == .portFiltered }) {
-      found += [FormerTransportCheck.finding(inputs)].compactMap(\.self)
-    }
+    incidents = stages.findIncidents()
+    let unusable = stages.unusableLinks(given: results, ofAddresses, moves)
+    network = stages.judgeNetwork(besides: unusable, incidents: incidents)
+    let ofTransport = stages.checkTransport(explaining: network)
 
     runningFile = findRunningFile()
     faults = Consequence.removing(
-      from: findings(ofChecks: found), machines: nodes.map(\.label), links: file?.links ?? [],
-      named: named)
+      from: findings(ofChecks: ofAddresses + ofTransport), machines: stages.nodes.map(\.label),
+      links: stages.links, named: named)
+    // The order of cures depends on the faults that are left.
     faults = faults.map(CureOrder(self).postponingHint)
-  }
-
-  /// Returns the links that a machine can't use because of its own outside causes.
-  private static func unusableLinks(of file: Configuration?, given causes: [Cause])
-    -> Set<LinkNumber>
-  {
-    let blocking = causes.filter { $0.has(.blocksJoin) && ($0.isOutside || $0.link != nil) }
-      .filter { $0.kind != .changeUnfinished }
-    return Set(blocking.flatMap { $0.link.map { [$0] } ?? file?.links ?? [] })
   }
 
   /// The labels of the ``machines`` and of the ``missing`` ones.
@@ -144,7 +91,8 @@ struct Diagnosis {
       guard let machine = survey[node.label] else { return false }
       // Without a provider, corosync counts no votes.
       let lacksProvider = machine.diagnostics?.daemon.map { $0.quorum == nil } ?? false
-      return (machine.isQuorate || lacksProvider) && machine.memberIDs == ids
+      let isWorking = machine.isQuorate || lacksProvider
+      return isWorking && machine.memberIDs == ids
     }
   }
 
