@@ -57,41 +57,50 @@ package struct ClusterStatus {
     }
     // The rest of the status stands even if the running file can't be established.
     let content = running == nil ? nil : try? editor.silentFinder.ownContent()
-    if let inUse = content?.encryption, inUse != cluster.configuration.encryptionText() {
-      otherEncryption = inUse
-    }
-    if let loaded = content?.file {
-      // A change of ours can leave another encryption waiting for a restart, but no other addresses.
-      let keepsAddresses = loaded.links(movedIn: cluster.configuration).isEmpty
-      let isRestartIntended = !ownKeys.corosync.isEmpty && keepsAddresses
-      if !isRestartIntended {
-        restartWarning = RestartWarning.text(for: cluster.configuration, running: loaded)
-      }
-    }
-    if let state = cluster.state, state.quorum != nil {
-      var votes = RunningVotes(of: content?.file ?? cluster.configuration, in: state)
-      try rethrowing(votes.addVotes(from: editor.cluster), as: SafeEditError.cluster)
-      unloadedQuorumSettings = votes.settings.changesAtReload(
-        of: QuorumSettings(cluster.configuration))
-      self.cluster.runningVotes = votes
-    }
-    var reportedRestarts: [String] = []
-    if asksMembers {
-      let (others, missing) = try editor.otherNodes()
-      if others.contains(where: { $0.sight?.hasTwoNode == false }) {
-        self.cluster.runningVotes?.disregardTwoNode()
-      }
-      reportedRestarts = others.filter { $0.sight?.needsRestart == true }.map(\.label)
-      let file = try rethrowing(editor.store.read()).bytes
-      nodes =
-        others.map { ClusterSeenByNode($0, besides: file) } + missing.map { ClusterSeenByNode($0) }
-    }
+    if let content { compareFile(with: content, pendingKeys: ownKeys) }
+    try addVotes(of: content?.file ?? cluster.configuration, by: editor)
+
+    let reportedRestarts = asksMembers ? try askOtherNodes(by: editor) : []
     restartNeeded = pendingRestarts.map(\.node) + reportedRestarts
     let othersLikelyNeedRestart = investigates && !ownKeys.isEmpty
     if let state = cluster.state, othersLikelyNeedRestart || !reportedRestarts.isEmpty {
       addPendingRestarts(ofOthersIn: state, editor.context.members)
     }
     if investigates, running == nil { joinCheck = try editor.joinCheck() }
+  }
+
+  /// Notes the differences between the file and what corosync runs that matter for a restart.
+  private mutating func compareFile(with loaded: RunningContents.Content, pendingKeys: PendingKeys)
+  {
+    let file = cluster.configuration
+    if loaded.encryption != file.encryptionText() { otherEncryption = loaded.encryption }
+    // A change of ours can leave another encryption waiting for a restart, but no other addresses.
+    let keepsAddresses = loaded.file.links(movedIn: file).isEmpty
+    let isRestartIntended = !pendingKeys.corosync.isEmpty && keepsAddresses
+    if !isRestartIntended { restartWarning = RestartWarning.text(for: file, running: loaded.file) }
+  }
+
+  private mutating func addVotes(of loaded: Configuration, by editor: SafeEditor)
+    throws(SafeEditError)
+  {
+    guard let state = cluster.state, state.quorum != nil else { return }
+    var votes = RunningVotes(of: loaded, in: state)
+    try rethrowing(votes.addVotes(from: editor.cluster), as: SafeEditError.cluster)
+    unloadedQuorumSettings = votes.settings.changesAtReload(
+      of: QuorumSettings(cluster.configuration))
+    cluster.runningVotes = votes
+  }
+
+  /// Adds the reports of the other nodes; returns the labels of those that need a restart.
+  private mutating func askOtherNodes(by editor: SafeEditor) throws(SafeEditError) -> [String] {
+    let (others, missing) = try editor.otherNodes()
+    if others.contains(where: { $0.sight?.hasTwoNode == false }) {
+      cluster.runningVotes?.disregardTwoNode()
+    }
+    let file = try rethrowing(editor.store.read()).bytes
+    nodes =
+      others.map { ClusterSeenByNode($0, besides: file) } + missing.map { ClusterSeenByNode($0) }
+    return others.filter { $0.sight?.needsRestart == true }.map(\.label)
   }
 
   private mutating func addPendingRestarts(
@@ -161,7 +170,7 @@ extension ClusterStatus {
         .map { ClusterState.Member(id: $0, isJoined: false, configVersion: nil) }
       members = (state.members + absent).map { MemberJSON($0, in: configuration) }
       links = Self.links(state, configuration).map { Link($0, state, configuration) }
-      device = configuration.quorum.device.flatMap { _ in state.quorum?.device }
+      device = configuration.quorum.device == nil ? nil : state.quorum?.device
     }
 
     private static func links(

@@ -42,8 +42,8 @@ struct CureOrder {
     losesPackets =
       retransmits >= Self.manyRetransmits || faults.contains { $0.cause.has(.losesMessages) }
 
-    unmeasuredMembers = diagnosis.missing.compactMap(\.node).filter(diagnosis.survey.isMember).map(
-      \.label)
+    let missingNodes = diagnosis.missing.compactMap(\.node)
+    unmeasuredMembers = missingNodes.filter(diagnosis.survey.isMember).map(\.label)
 
     let absences = machines.compactMap(\.diagnostics?.proxmox?.absence)
     hasBrokenPmxcfs = absences.contains(.dead) || absences.contains(.left)

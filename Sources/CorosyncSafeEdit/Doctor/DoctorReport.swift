@@ -45,7 +45,8 @@ public struct DoctorReport: Sendable, Encodable {
     /// The machine on which to run the commands; nil for this one.
     public var commandsOn: String? {
       if let usualStep { return usualStep.node }
-      return cause.isRepairable ? nil : cause.place ?? node
+      if cause.isRepairable { return nil }
+      return cause.place ?? node
     }
 
     /// True if the problem is that a member can't be checked.
@@ -80,7 +81,9 @@ public struct DoctorReport: Sendable, Encodable {
     var remedy: String? {
       if let usualStep { return usualStep.clause }
       if !cause.commands.isEmpty { return hint(on: node) }
-      return cause.isNote && cause.advice == nil && steps.isEmpty ? nil : advice
+      let hasSolution = cause.advice != nil || !steps.isEmpty
+      if cause.isNote, !hasSolution { return nil }
+      return advice
     }
 
     private var headline: String { "\(severity): \(problem)" }
@@ -88,8 +91,8 @@ public struct DoctorReport: Sendable, Encodable {
     /// The message, with the name of its node.
     var problem: String {
       // The message of a problem of the network names its nodes.
-      let subject = concerned.isEmpty ? node.map { "\(escaped($0)): " } : nil
-      return "\(subject ?? "")\(cause.message)"
+      guard let node, concerned.isEmpty else { return cause.message }
+      return "\(escaped(node)): \(cause.message)"
     }
 
     /// The problem and what to do about it, as one line.
@@ -120,11 +123,13 @@ public struct DoctorReport: Sendable, Encodable {
     public func encode(to encoder: any Encoder) throws {
       let risks = (usualStep.map { [$0] } ?? steps).flatMap(\.risks)
       let nodes = concerned.union(sharers)
+      let listedRisks = risks.isEmpty ? nil : risks
+      let listedNodes = nodes.isEmpty ? nil : nodes.sorted()
+      let advice = commands.isEmpty ? remedy : nil
       let json: JSONObject = [
         "node": node, "cause": id, "severity": severity, "message": cause.message,
-        "commands": commands, "commandsOn": commandsOn,
-        "advice": commands.isEmpty ? remedy : nil, "risks": risks.isEmpty ? nil : risks,
-        "nodes": nodes.isEmpty ? nil : nodes.sorted(),
+        "commands": commands, "commandsOn": commandsOn, "advice": advice, "risks": listedRisks,
+        "nodes": listedNodes,
       ]
       try json.encode(to: encoder)
     }

@@ -74,6 +74,8 @@ struct MachineCheckInput {
     qnetdFailures = survey.qnetdFailures
     self.isHere = isHere
     place = machine.place
+
+    // The plan leaves out a machine that could be read only in part.
     let isPlanned = survey[machine.label] != nil
     let target = isPlanned ? plan.target : nil
     self.target = target
@@ -85,6 +87,7 @@ struct MachineCheckInput {
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
     isPacemakerHeldBack = isPlanned && machine.isPacemakerHeldBack
+
     runsWithoutClusterName = machine.running.map { $0.keys.totem.clusterName == nil } ?? false
     runsExample = machine.runsExample
     let hasPeer = others.contains { $0.kinship == .own }
@@ -93,9 +96,12 @@ struct MachineCheckInput {
     formerFiles = machine.journalContents
 
     let chosen = target.map { $0.original ?? $0.file }
+    if let chosen, let holder = plan.keyHolder, let key = survey[holder]?.key(for: chosen) {
+      hasOtherKey = machine.key(for: chosen)?.checksum != key.checksum
+    } else {
+      hasOtherKey = false
+    }
     hasOtherFile = chosen.map { $0.document.bytes != machine.state.bytes } ?? false
-    let key = chosen.flatMap { file in plan.keyHolder.flatMap { survey[$0]?.key(for: file) } }
-    hasOtherKey = key != nil && chosen.flatMap(machine.key)?.checksum != key?.checksum
 
     let release = machine.diagnostics?.release.flatMap { Release($0) } ?? .newest
     configuration = hasOtherFile ? chosen : state.configuration(for: release)
@@ -114,8 +120,10 @@ struct MachineCheckInput {
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
-    let place = cause.place.map { place in others.first { $0.label == place }?.state } ?? state
-    return cause.commands.map { place?.line($0) ?? $0 }
+    var machine: MachineState? = state
+    if let label = cause.place { machine = others.first { $0.label == label }?.state }
+    guard let machine else { return cause.commands }
+    return cause.commands.map { machine.line($0) }
   }
 
   /// Returns the cause for a daemon that has ended; the advice is left out if a repair starts it.
@@ -136,6 +144,9 @@ struct MachineCheckInput {
     guard let cluster = state.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
   }
+
+  /// True if the machine has the chosen file, and its corosync runs no other `config_version`.
+  var isUpToDate: Bool { !hasOtherFile && !hasOtherVersion }
 
   /// True if the machine is a member that may run services: with other nodes, or with quorum.
   var isWorkingMember: Bool {
@@ -181,7 +192,8 @@ extension MachineCheckInput {
     guard let node, !own.contains(where: { $0.network?.contains(host) == true }) else { return nil }
     // No file has the size of the old network, so it is taken to be that of a link's new one.
     let current = node.addresses.texts.compactMap(address)
-    guard let length = own.first(where: { $0.address.map(current.contains) == true })?.prefixLength,
+    let ofLink = own.first { assigned in assigned.address.map(current.contains) ?? false }
+    guard let length = ofLink?.prefixLength,
       let network = IPNetwork(containing: host, prefixLength: length)
     else { return nil }
     let former = formerFiles.compactMap { state.configuration(of: $0).node(node.id?.value) }

@@ -49,18 +49,10 @@ extension MachineDiagnostics {
     }
 
     // corosync is asked last, because the members may have found each other meanwhile.
-    if isRunning, diagnostics.watch?.isHeldUp != true { machine = .here() }
+    let isHeldUp = diagnostics.watch?.isHeldUp ?? false
+    if isRunning, !isHeldUp { machine = .here() }
     if isRunning, machine.cluster != nil {
-      diagnostics.readQuorum(loaded)
-      machine.workloads = .known(.here())
-      diagnostics.keysForRestart = diagnostics.read(for: PendingRestartCheck.self) {
-        try live?.editor().pendingRestart()?.keys
-      }
-      if let loaded, let daemon = RealMachineEnvironment().daemon {
-        diagnostics.readPingTimers(of: loaded, on: daemon)
-      }
-      diagnostics.boundPorts = ProgramOnPort.portsOfCorosync
-      diagnostics.readPmxcfsMembership(of: machine)
+      diagnostics.readFromDaemon(of: &machine, running: loaded, live)
     }
 
     let logStart = LocalDateTime(seconds: LocalDateTime.now.seconds - logAge)
@@ -105,9 +97,7 @@ extension MachineDiagnostics {
   }
 
   /// Returns a fact that a check needs; if it can't be read, notes the reason and returns nil.
-  private mutating func read<Fact>(for check: any MachineCheck.Type, _ fact: () throws -> Fact?)
-    -> Fact?
-  {
+  mutating func read<Fact>(for check: any MachineCheck.Type, _ fact: () throws -> Fact?) -> Fact? {
     do {
       return try fact()
     } catch {
@@ -118,40 +108,14 @@ extension MachineDiagnostics {
     }
   }
 
-  private mutating func openStore() -> StoreAndDaemon? {
-    if proxmox?.isDead == true { return nil }
-    return read(for: UnfinishedChangeCheck.self) {
-      try StoreAndDaemon(path: nil, command: "corosync-edit doctor")
-    }
-  }
-
-  private mutating func readPmxcfsMembership(of machine: MachineState) {
-    proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
-    guard proxmox != nil, proxmox?.absence == nil, let node = machine.nodeID else { return }
-    let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
-    proxmox?.hasLeftCluster = left?.contains(node)
-  }
-
-  mutating func readRecords(of live: StoreAndDaemon) {
-    openChange = read(for: UnfinishedChangeCheck.self) { try Self.openChange(in: live.store) }
-    openSeries = read(for: UnfinishedChangeCheck.self) { try Self.openSeries(of: live) }
-    unreadableRecords = Self.unreadableRecords(in: live.store)
-  }
-
-  mutating func readPingTimers(of file: Configuration, on daemon: any ClusterRuntime) {
-    let failures = read(for: PingTimerCheck.self) {
-      try PingTimerVerifier.failures(
-        of: file, on: daemon, toleratingOneNode: true, within: LocalDaemonProcess.askLimit)
-    }
-    let links: [UInt8] = (failures ?? []).compactMap { failure in
-      if case .pingsDiffer(let link) = failure { link.rawValue } else { nil }
-    }
-    linksWithOutdatedPings = links.isEmpty ? nil : links
-  }
-
+  /// Asks `corosync -t` whether it accepts the file, unless that would take too long.
   private mutating func test(_ file: Configuration, after lookups: NameLookups?) {
     // corosync would wait for a slow name server once for each name.
-    guard file.hostNames.allSatisfy({ lookups?.duration(of: $0) ?? .zero < .seconds(1) }) else {
+    let hasSlowName = file.hostNames.contains { name in
+      guard let duration = lookups?.duration(of: name) else { return false }
+      return duration >= .seconds(1)
+    }
+    if hasSlowName {
       isFileUntested = true
       return
     }
@@ -160,68 +124,6 @@ extension MachineDiagnostics {
     } catch {
       isFileUntested = true
     }
-  }
-
-  /// Returns the configuration of the running corosync; that is the file, unless it says otherwise.
-  private static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
-    #if Runtime
-    let running = try? RunningConfiguration(
-      of: LocalCluster(), release: .newest, within: .seconds(2))
-    if let running {
-      let match = file.map(running.match) ?? .different
-      if match == .different { return running.configuration }
-    }
-    #endif
-    return file
-  }
-
-  private static func watch(
-    _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
-  ) -> LinkMeasurement? {
-    #if Runtime
-    let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
-    let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
-    return watcher?.watch(hadTrouble: {
-      let log = MachineEventLog.here(
-        since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
-      return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
-    })
-    #else
-    return nil
-    #endif
-  }
-
-  private mutating func readQuorum(_ file: Configuration?) {
-    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
-    if daemon?.quorum?.isQuorate == false {
-      resourceManager = Workloads.manager(in: WorkloadFileReader())
-    }
-    outdatedDeviceSettings = read(for: DeviceCheck.self) {
-      try file.flatMap(Self.outdatedDeviceSettings(besides:))
-    }
-    if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
-      probeHost(of: device.net)
-    }
-  }
-
-  private mutating func probeHost(of device: QuorumDeviceNet) {
-    guard let host = device.host?.value, let address = (names ?? [:]).address(of: host) else {
-      deviceHost = ReachabilityProbe.Answer.none
-      return
-    }
-    let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-    deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
-    guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
-    isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
-  }
-
-  private static func outdatedDeviceSettings(besides file: Configuration) throws -> [String]? {
-    guard let device = file.quorum.device else { return nil }
-    let status = try QdeviceStatusReader.status()
-    let clauses = DeviceSettingsToShow(device, in: file).differences(from: status).map {
-      "\($0.key) \(redacted($0.running)) instead of \(redacted($0.file))"
-    }
-    return clauses.isEmpty ? nil : clauses
   }
 
   /// Reads the events of the logs, and adds the changes and stops that this program has made.
@@ -245,43 +147,6 @@ extension MachineDiagnostics {
     eventLog.add((changes + stops).filter { $0.time >= since.seconds })
   }
 
-  private static func unreadableRecords(in store: ConfigurationStore) -> Objection? {
-    do {
-      _ = try store.openEntries()
-      _ = try store.journal.openSeries(of: store.file.realPath)
-      _ = try JobFolder(in: store.journal.directory, clock: store.clock).record()
-      return nil
-    } catch {
-      return Objection(error)
-    }
-  }
-
-  private static func openChange(in store: ConfigurationStore) throws -> OpenChange? {
-    guard let entry = try store.openEntries().first else { return nil }
-    let isHeld = try store.journal.isHeldByLivingProcess(entry.id)
-    return OpenChange(
-      id: entry.id.description, isWorkedOn: isHeld,
-      secondsToConfirm: entry.secondsToConfirm(at: store.clock.now()))
-  }
-
-  private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {
-    if try live.store.journal.openSeries(of: live.store.file.realPath).isEmpty { return nil }
-    var options = EditOptions()
-    options.isDryRun = true
-    do throws(SafeEditError) {
-      try live.editor(options).refuseDuringSeries()
-      return nil
-    } catch {
-      return switch error {
-      case .unfinishedSeries: OpenSeries(description: error.seriesProgress)
-      case .seriesElsewhere: OpenSeries(description: error.seriesProgress, isOwn: false)
-      case .seriesBusy(let series):
-        OpenSeries(description: "\"\(series.plan.purpose)\" is in progress", isWorkedOn: true)
-      default: throw error
-      }
-    }
-  }
-
   /// Returns the programs that use a port of a link at this node's address on that link.
   private static func portHolders(
     _ file: Configuration, _ own: Node?, _ machine: MachineState, _ names: [String: [String]]
@@ -301,6 +166,7 @@ extension MachineDiagnostics {
     return NameLookups(of: Array(names.prefix(64)), by: resolver)
   }
 
+  /// Returns the last errors that each service has logged, by its name, and without secrets.
   private static func logged(
     _ file: Configuration?, _ services: [String: SystemdUnitState]?, hasLockFile: Bool
   ) -> [String: [String]] {
@@ -311,7 +177,7 @@ extension MachineDiagnostics {
     let hasUnitFailed = !["success", "", nil].contains(services?["corosync"]?.result)
     let hasLoggedFailure = logged["corosync"]?.contains(where: \.isExit) == true
     if !hasLockFile, !hasUnitFailed, !hasLoggedFailure {
-      // corosync has outlived its errors. Only an outdated config_version makes it exit normally.
+      // corosync has exited normally, so its errors were not fatal, except for a version mismatch.
       logged["corosync"]?.removeAll { VersionMismatch(logged: $0.text) == nil }
     }
     return logged.mapValues { lines in
@@ -320,24 +186,6 @@ extension MachineDiagnostics {
         return file?.secrets.hidden(in: line) ?? line
       }
     }
-  }
-}
-
-extension MachineDiagnostics.QuorumOfDaemon {
-  /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
-  fileprivate static func here() throws(RuntimeError) -> Self? {
-    #if Runtime
-    guard let status = try LocalCluster().runningQuorum() else { return Self(quorum: nil) }
-    let lacksOnlyNodes = !status.isQuorate && status.totalVotes >= status.quorum
-    let quorum = MachineDiagnostics.Quorum(
-      isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
-      needed: status.quorum, waitsForAll: status.flags.contains(.waitForAll) && lacksOnlyNodes,
-      device: ClusterState.DeviceVote(status.flags).rawValue,
-      hasIdleDevice: LeftoverDevice.isRegistered(in: status))
-    return Self(quorum: quorum)
-    #else
-    return nil
-    #endif
   }
 }
 

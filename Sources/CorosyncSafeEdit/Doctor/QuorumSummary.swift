@@ -20,14 +20,14 @@ struct QuorumSummary: CustomStringConvertible {
     let nodes = diagnosis.machines.filter { [.own, .blank].contains($0.kinship) }
     witnesses = nodes.filter { $0.state.cluster != nil || !$0.state.isRunning }
     lacksQuorumHere = witnesses.contains { machine in
-      let hasQuorum = machine.state.cluster?.isQuorate == true && !machine.runsExample
+      let hasQuorum = machine.reportsQuorum && !machine.runsExample
       return machine.label == diagnosis.here && !hasQuorum
     }
     var running = witnesses.filter { machine in
       machine.kinship == .own && machine.state.cluster != nil && !machine.runsExample
     }
     running.prefer { !$0.hasStaleCopy }
-    running.prefer { $0.state.cluster?.isQuorate == true }
+    running.prefer(where: \.reportsQuorum)
     if let partition = survey.quoratePartitions.first { running.prefer(where: partition.contains) }
     speaker = running.max { $0.memberIDs.count < $1.memberIDs.count }
     let known = diagnosis.plan.target?.file ?? nodes.flatMap(\.configurations).first
@@ -37,7 +37,8 @@ struct QuorumSummary: CustomStringConvertible {
 
   /// True if exactly one partition is known to be quorate.
   var hasOneQuorum: Bool {
-    speaker?.state.cluster?.isQuorate == true && survey.quoratePartitions.count < 2
+    guard let speaker, speaker.reportsQuorum else { return false }
+    return survey.quoratePartitions.count < 2
   }
 
   var description: String {

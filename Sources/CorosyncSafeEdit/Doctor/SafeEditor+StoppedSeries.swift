@@ -32,14 +32,22 @@ extension SafeEditor {
     if try rethrowing(store.journal.isHeldByLivingProcess(series)) { return true }
     // The last step may be waiting for confirmation, after its command has exited.
     let entries = try rethrowing(store.openEntries())
-    if entries.contains(where: { $0.secondsToConfirm(at: now) ?? 0 > 0 }) { return true }
+    let awaitsConfirmation = entries.contains { entry in
+      guard let seconds = entry.secondsToConfirm(at: now) else { return false }
+      return seconds > 0
+    }
+    if awaitsConfirmation { return true }
     guard let workplace = try records.workplace(of: series) else { return false }
     return workplace.isCertain || series.id.time.seconds(until: now) < Self.longestSeries
   }
 
   /// Returns the problem of a series of which this node has no record, as before its first step.
   private static func stoppedSeries(onlyOn others: [OtherNode]) -> VerifyReport.Problem? {
-    if others.contains(where: { $0.series?.isHeld == true || $0.hasOpenChange }) { return nil }
+    let mayBeRunning = others.contains { other in
+      let isWorkedOn = other.series?.isHeld ?? false
+      return isWorkedOn || other.hasOpenChange
+    }
+    if mayBeRunning { return nil }
     for other in others {
       guard let series = other.series else { continue }
       return VerifyReport.Problem(

@@ -27,7 +27,8 @@ enum AddressCheck: MachineCheck {
     _ fault: Cause, withoutAddress address: IPAddress, on link: LinkNumber,
     _ machine: MachineCheckInput
   ) -> Cause? {
-    if machine.isChoiceOpen || machine.target == nil && machine.hasOtherVersion { return nil }
+    let mayBeWrongFile = machine.target == nil && machine.hasOtherVersion
+    if machine.isChoiceOpen || mayBeWrongFile { return nil }
     if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
       return Cause(
         kind: .addressTaken,
@@ -117,9 +118,11 @@ enum AddressCheck: MachineCheck {
     // network is plugged into that one.
     let usualNames = Set(ofOthers.filter { $0.neighbor(of: address) != nil }.map(\.name))
     let unused = own.filter { interface in
-      (usualNames.contains(interface.name) || own.count == 1)
-        && interface.addresses.compactMap(\.address)
-          .allSatisfy { $0.isLinkLocal || $0.family != address.family }
+      let isLikelyForLink = usualNames.contains(interface.name) || own.count == 1
+      let isUnused = interface.addresses.compactMap(\.address).allSatisfy { assigned in
+        assigned.isLinkLocal || assigned.family != address.family
+      }
+      return isLikelyForLink && isUnused
     }
     guard let interface = own.first(where: { $0.neighbor(of: address) != nil }) ?? unused.first
     else { return [] }

@@ -30,6 +30,13 @@ enum ConfigurationFileCheck: MachineCheck {
         .exampleRuns, "corosync \(state) the package's example configuration",
         cure: .fetchFile(mayBeNew: true, on: machine.place))
     }
+    return checkContent(of: file, machine)
+  }
+
+  /// Checks that corosync accepts the file.
+  private static func checkContent(of file: Configuration, _ machine: MachineCheckInput)
+    -> CausesOrSkipped
+  {
     // Problems that have their own check are reported there.
     let hasBadNames = HostNameCheck.check(machine).hasProblems
     let told = KeyFileCheck.rules.union(hasBadNames ? HostNameCheck.rules : [])
@@ -39,9 +46,9 @@ enum ConfigurationFileCheck: MachineCheck {
       return .problem(
         .fileRefused, fault, advice: "correct that file, or move it out of the directory")
     }
-    if findings.isEmpty, !hasBadNames, !machine.hasOtherKey, KeyFileCheck.fault(machine) == nil,
-      let refusal = machine.diagnostics?.refusal
-    {
+    let isExplained =
+      !findings.isEmpty || hasBadNames || machine.hasOtherKey || KeyFileCheck.fault(machine) != nil
+    if !isExplained, let refusal = machine.diagnostics?.refusal {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       return .problem(
         .fileRefused, "corosync refuses \(machine.own) file\(reason)",

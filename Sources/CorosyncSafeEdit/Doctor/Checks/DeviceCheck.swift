@@ -5,22 +5,20 @@ import FoundationEssentials
 /// The check of the quorum device, and of the connection to its host.
 enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
+  private static let service = "corosync-qdevice"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics
     else { return .skipped }
-    let setup = Cure.setUpDevice(host: device.net.host?.value, on: machine.place)
     if diagnostics.lacksCertificates(for: device) {
       return .problem(
         .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
-        cure: setup)
+        cure: .setUpDevice(host: device.net.host?.value, on: machine.place))
     }
     guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
     else { return .skipped }
-    let service = "corosync-qdevice"
-    let isDisabled = diagnostics.services?[service]?.file == "disabled"
     if let settings = diagnostics.outdatedDeviceSettings {
       let isVoting = vote == "cast"
       return .problem(
@@ -29,24 +27,42 @@ enum DeviceCheck: MachineCheck {
           + (isVoting ? "" : ", and the device is not voting"),
         cure: .restart(.ifNeeded, on: machine.place))
     }
-    if vote == "cast" {
-      guard isDisabled, diagnostics.startsCorosyncAtBoot else { return .sound }
-      return .problem(
-        .notAtBoot, "\(service) is not enabled at boot, although corosync is",
-        commands: ["systemctl enable \(service)"])
+    switch vote {
+    case "cast": return checkStartAtBoot(diagnostics)
+    case "missing": return stoppedService(diagnostics, machine)
+    default: return withheldVote(of: device, diagnostics, machine)
     }
-    if vote == "missing" {
-      let message = "corosync-qdevice is not running, so the device is not voting"
-      if machine.steps.startedServices.contains(.device), !isDisabled {
-        return .found([.repairable(.deviceStopped, message)])
-      }
-      let enables = isDisabled && diagnostics.startsCorosyncAtBoot
-      return .problem(
-        .deviceStopped, message,
-        commands: [
-          enables ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
-        ])
+  }
+
+  private static func checkStartAtBoot(_ diagnostics: MachineDiagnostics) -> CausesOrSkipped {
+    guard isDisabled(in: diagnostics), diagnostics.startsCorosyncAtBoot else { return .sound }
+    return .problem(
+      .notAtBoot, "\(service) is not enabled at boot, although corosync is",
+      commands: ["systemctl enable \(service)"])
+  }
+
+  private static func isDisabled(in diagnostics: MachineDiagnostics) -> Bool {
+    diagnostics.services?[service]?.file == "disabled"
+  }
+
+  private static func stoppedService(
+    _ diagnostics: MachineDiagnostics, _ machine: MachineCheckInput
+  ) -> CausesOrSkipped {
+    let isDisabled = isDisabled(in: diagnostics)
+    let message = "corosync-qdevice is not running, so the device is not voting"
+    if machine.steps.startedServices.contains(.device), !isDisabled {
+      return .found([.repairable(.deviceStopped, message)])
     }
+    let enables = isDisabled && diagnostics.startsCorosyncAtBoot
+    let start: ShellCommand =
+      enables ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
+    return .problem(.deviceStopped, message, commands: [start])
+  }
+
+  /// Finds out why corosync-qdevice runs, but gives no vote.
+  private static func withheldVote(
+    of device: QuorumDevice, _ diagnostics: MachineDiagnostics, _ machine: MachineCheckInput
+  ) -> CausesOrSkipped {
     let host = device.net.host?.value ?? ""
     switch diagnostics.deviceHost {
     case .refused:
@@ -57,13 +73,15 @@ enum DeviceCheck: MachineCheck {
     case .accepted:
       let logged = diagnostics.lastKnownError(of: service)
       // corosync-qnetd answers wrong settings with an error, but a wrong certificate only hangs up.
-      let isRefused = diagnostics.logged[service]?.suffix(5).contains { $0.contains("Received") }
-      if device.usesTLS, diagnostics.isDeviceConnected == false, isRefused != true {
+      let lastLines = (diagnostics.logged[service] ?? []).suffix(5)
+      let hasReceivedError = lastLines.contains { $0.contains("Received") }
+      let failsToConnect = diagnostics.isDeviceConnected == false
+      if device.usesTLS, failsToConnect, !hasReceivedError {
         return .problem(
           .deviceSilent,
           "corosync-qnetd is reachable, but corosync-qdevice can't connect: probably the "
             + "certificates don't match, or it still holds old ones",
-          cure: setup)
+          cure: .setUpDevice(host: device.net.host?.value, on: machine.place))
       }
       return .problem(
         .deviceSilent,
@@ -76,10 +94,13 @@ enum DeviceCheck: MachineCheck {
   }
 
   private static func leftover(on machine: MachineCheckInput) -> Cause? {
-    let runsItsFile = !machine.hasOtherFile && !machine.hasOtherVersion && !machine.isChoiceOpen
-    guard runsItsFile, let file = machine.configuration, file.quorum.device == nil,
-      machine.diagnostics?.daemon?.quorum?.hasIdleDevice == true, !machine.steps.startsCorosync
-    else { return nil }
+    guard machine.isUpToDate, !machine.isChoiceOpen, !machine.steps.startsCorosync else {
+      return nil
+    }
+    let isRegistered = machine.diagnostics?.daemon?.quorum?.hasIdleDevice ?? false
+    guard isRegistered, let file = machine.configuration, file.quorum.device == nil else {
+      return nil
+    }
     return Cause(
       kind: .deviceLeftOver,
       message:

@@ -51,21 +51,27 @@ enum HostNameCheck: MachineCheck {
     of name: String, _ own: [String], _ machine: MachineCheckInput
   ) -> Cause? {
     let states = [machine.state] + machine.others.map(\.state)
-    func isInUse(_ address: String) -> Bool {
-      IPAddress(address)?.isLoopback == false && states.contains { $0.addresses.contains(address) }
+    func isNonLoopback(_ text: String) -> Bool {
+      guard let address = IPAddress(text) else { return false }
+      return !address.isLoopback
     }
-    let answers = machine.others.compactMap { other in
-      other.names?[name]?.first.map { (other: other, address: $0) }
-    }.filter { IPAddress($0.address)?.isLoopback == false }
+    func isInUse(_ address: String) -> Bool {
+      isNonLoopback(address) && states.contains { $0.addresses.contains(address) }
+    }
+    var answers: [(other: SurveyedMachine, address: String)] = []
+    for other in machine.others {
+      guard let address = other.names?[name]?.first, isNonLoopback(address) else { continue }
+      answers.append((other, address))
+    }
     let differing = answers.filter { !own.contains($0.address) }
     let byOwner = differing.first { $0.other.state.addresses.contains($0.address) }
     let isOwner =
       own.contains(where: machine.state.addresses.contains) && own.contains(where: isInUse)
     let isOutvoted = !own.contains(where: isInUse) && differing.count * 2 > answers.count
     let isOwnerDisputed = differing.count > 1 && byOwner != nil
-    guard !isOwner || isOwnerDisputed,
-      let right = byOwner ?? (isOutvoted ? differing.first : nil), let wrong = own.first
-    else { return nil }
+    if isOwner, !isOwnerDisputed { return nil }
+    let byMajority = isOutvoted ? differing.first : nil
+    guard let right = byOwner ?? byMajority, let wrong = own.first else { return nil }
     let place = machine.isHere ? "this machine" : "that node"
     return Cause(
       kind: .nameDiffers,

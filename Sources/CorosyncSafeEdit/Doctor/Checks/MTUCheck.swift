@@ -17,20 +17,21 @@ enum MTUCheck: MachineCheck {
       let others = machine.others.compactMap { other in
         other.diagnostics?.interfaces.first { $0.addresses.contains { $0.network == network } }?.mtu
       }
-      let isSame = others.count { $0 == own.mtu }
-      let counts = Dictionary(grouping: others, by: \.self).mapValues(\.count)
-      guard let usual = counts.max(by: { ($0.value, ~$0.key) < ($1.value, ~$1.key) }),
-        usual.key != own.mtu,
-        // If both MTUs are equally common, the machines with the larger one have to change.
-        usual.value > isSame + 1 || (usual.value == isSame + 1 && own.mtu > usual.key)
-      else { return nil }
+      guard let usual = usualMTU(among: others + [own.mtu]), usual != own.mtu else { return nil }
       return Cause(
         kind: .mtuDiffers,
         message:
-          "\(escaped(own.name)) has MTU \(own.mtu), but the other nodes have \(usual.key) on "
+          "\(escaped(own.name)) has MTU \(own.mtu), but the other nodes have \(usual) on "
           + "link \(link)",
-        commands: ["ip link set \(own.name) mtu \(usual.key)"])
+        commands: ["ip link set \(own.name) mtu \(usual)"])
     }
     return .found(causes)
+  }
+
+  /// Returns the most common MTU; in a tie, the machines with the larger one have to change.
+  private static func usualMTU(among mtus: [Int]) -> Int? {
+    let counts = Dictionary(grouping: mtus, by: \.self).mapValues(\.count)
+    let highestCount = counts.values.max()
+    return counts.filter { $0.value == highestCount }.keys.min()
   }
 }

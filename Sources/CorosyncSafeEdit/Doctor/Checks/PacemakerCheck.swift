@@ -9,13 +9,19 @@ enum PacemakerCheck: MachineCheck {
     if let status = machine.state.workloads.value?.pacemaker {
       return speaksForCluster(machine, status) ? .found(causes(in: status)) : .skipped
     }
+    return checkStoppedPacemaker(on: machine)
+  }
+
+  /// Checks whether a Pacemaker that has not answered should be running.
+  private static func checkStoppedPacemaker(on machine: MachineCheckInput) -> CausesOrSkipped {
     // With the example configuration, Pacemaker would run as a cluster of its own.
     if machine.steps.startsCorosync || machine.runsExample { return .skipped }
     // The file that the user chooses may restart corosync here, or leave this node out.
     if machine.isChoiceOpen { return .skipped }
     if machine.steps.startedServices.contains(.pacemaker) {
-      return .found([.repairable(.pacemakerStopped, "an earlier repair has left Pacemaker stopped")]
-      )
+      let cause = Cause.repairable(
+        .pacemakerStopped, "an earlier repair has left Pacemaker stopped")
+      return .found([cause])
     }
     if machine.isPacemakerHeldBack, machine.state.cluster != nil {
       return .problem(
@@ -24,9 +30,10 @@ enum PacemakerCheck: MachineCheck {
           + machine.place.advice(toRun: "systemctl start pacemaker"),
         cure: .returnOfAbsentNodes)
     }
-    guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"],
-      service.load == "loaded", service.file == "enabled" || service.active != "inactive"
+    guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"]
     else { return .skipped }
+    let isWanted = service.file == "enabled" || service.active != "inactive"
+    guard service.load == "loaded", isWanted else { return .skipped }
     // Pacemaker was started and has not answered, so nothing is known about it.
     if service.active == "active" || service.active == "activating" { return .skipped }
     return .problem(
@@ -47,7 +54,9 @@ enum PacemakerCheck: MachineCheck {
         + "systemctl start corosync pacemaker")
   }
 
-  /// A Pacemaker that is cut off takes all other nodes for unclean, even those that have fenced it.
+  /// False for a machine that is cut off, so that the view of its Pacemaker says nothing.
+  ///
+  /// Such a Pacemaker takes all other nodes for unclean, even those that have fenced it.
   private static func speaksForCluster(_ machine: MachineCheckInput, _ status: PacemakerStatus)
     -> Bool
   {
@@ -59,7 +68,8 @@ enum PacemakerCheck: MachineCheck {
     let hasRival = machine.others.contains { other in
       other.isQuorate && other.state.cluster?.members != cluster?.members
     }
-    return cluster?.isQuorate != false && !hasRival
+    let lacksQuorum = cluster?.isQuorate == false
+    return !lacksQuorum && !hasRival
   }
 
   private static func causes(in status: PacemakerStatus) -> [Cause] {
@@ -85,11 +95,13 @@ enum PacemakerCheck: MachineCheck {
   ///
   /// The advice is given only while a member runs Pacemaker, which then has the right one.
   private static func otherCluster(_ machine: MachineCheckInput) -> Cause? {
-    guard let own = machine.state.pacemaker, !own.isRunning, let name = own.clusterName,
-      let other = machine.others.filter(\.isQuorate).compactMap(\.state.pacemaker).first(
-        where: \.isRunning),
-      let otherName = other.clusterName, otherName != name
-    else { return nil }
+    guard let own = machine.state.pacemaker, !own.isRunning, let name = own.clusterName else {
+      return nil
+    }
+    let ofMembers = machine.others.filter(\.isQuorate).compactMap(\.state.pacemaker)
+    guard let rightName = ofMembers.first(where: \.isRunning)?.clusterName, rightName != name else {
+      return nil
+    }
     let message =
       "\(machine.own) Pacemaker has the CIB of cluster \"\(escaped(name))\", "
       + "which could overwrite the members' CIB"

@@ -5,9 +5,10 @@ enum PendingRestartCheck: MachineCheck {
   static let subject = "restart"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let keys = machine.diagnostics?.keysForRestart, let file = machine.configuration,
-      !machine.hasOtherVersion, !machine.hasOtherFile, !machine.steps.startsCorosync
-    else { return .skipped }
+    guard machine.isUpToDate, !machine.steps.startsCorosync else { return .skipped }
+    guard let keys = machine.diagnostics?.keysForRestart, let file = machine.configuration else {
+      return .skipped
+    }
     return .problem(
       .restartNeeded,
       "corosync needs a restart to apply \(list(keys.map { file.secrets.redacted($0) }))",

@@ -5,9 +5,9 @@ enum PingTimerCheck: MachineCheck {
   static let subject = "ping timers"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let links = machine.diagnostics?.linksWithOutdatedPings, !machine.hasOtherVersion,
-      !machine.hasOtherFile, machine.steps.daemon == nil, machine.isWorkingMember
-    else { return .skipped }
+    let isLeftAloneByRepair = machine.steps.daemon == nil
+    guard machine.isUpToDate, machine.isWorkingMember, isLeftAloneByRepair else { return .skipped }
+    guard let links = machine.diagnostics?.linksWithOutdatedPings else { return .skipped }
     let numbers = list(links.map { "\($0)" })
     let subject = links.count == 1 ? "link \(numbers) still uses" : "links \(numbers) still use"
     return .problem(

@@ -20,9 +20,7 @@ enum PortCheck: MachineCheck {
 
   /// knet does not try again to bind a port that another program held when corosync started.
   private static func unboundPorts(_ machine: MachineCheckInput) -> [Cause] {
-    guard let file = machine.configuration, !machine.hasOtherVersion, !machine.hasOtherFile else {
-      return []
-    }
+    guard let file = machine.configuration, machine.isUpToDate else { return [] }
     let restart = Cure.restart(.rollingWithDeadLink, on: machine.place)
     return (machine.diagnostics?.unboundLinks(of: file) ?? []).map { link in
       Cause(

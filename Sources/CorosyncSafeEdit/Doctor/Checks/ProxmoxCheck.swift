@@ -4,51 +4,61 @@ import SystemPackage
 
 /// The check of Proxmox VE's cluster file system, and of the file that it gives to this node.
 enum ProxmoxCheck: MachineCheck {
+  /// The commands that start and stop pmxcfs, with systemd or without it.
+  private struct Commands {
+    let manager: InitSystem
+
+    private var isService: Bool { manager == .systemd }
+
+    var start: ShellCommand { isService ? "systemctl start pve-cluster" : manager.start("pmxcfs") }
+
+    var stop: ShellCommand {
+      if isService { return "systemctl stop pve-cluster" }
+      return "p=$(cat /run/pve-cluster.pid); kill $p; tail --pid=$p -f /dev/null"
+    }
+
+    var restart: [ShellCommand] { isService ? ["systemctl restart pve-cluster"] : [stop, start] }
+
+    var restartAfterHang: ShellCommand {
+      if isService { return "systemctl restart pve-cluster" }
+      return "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
+    }
+  }
+
   static let subject = "/etc/pve"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let diagnostics = machine.diagnostics, let proxmox = diagnostics.proxmox else {
       return .skipped
     }
-    let isService = diagnostics.manager == .systemd
-    let start: ShellCommand =
-      isService ? "systemctl start pve-cluster" : diagnostics.manager.start("pmxcfs")
-    let unusable = unusableName(machine, proxmox, start: start)
+    let commands = Commands(manager: diagnostics.manager)
+    let unusable = unusableName(machine, proxmox, start: commands.start)
     guard let absence = proxmox.absence else {
       let ofIdentity = wrongName(machine, proxmox) ?? unusable ?? wrongAddress(machine, proxmox)
       return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox))
     }
-    let stop: ShellCommand =
-      if isService {
-        "systemctl stop pve-cluster"
-      } else {
-        "p=$(cat /run/pve-cluster.pid); kill $p; tail --pid=$p -f /dev/null"
-      }
-    let restart: ShellCommand = "systemctl restart pve-cluster"
     func problem(_ kind: Cause.Kind, starting commands: [ShellCommand]) -> CausesOrSkipped {
       .problem(kind, absence.message, commands: commands, cure: .startOfPmxcfs)
     }
     switch absence {
     case .dead:
       if let unusable { return .found(waiting(.pmxcfsDead, absence, for: unusable)) }
-      let kill: ShellCommand =
-        "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
-      return problem(.pmxcfsDead, starting: [isService ? restart : kill])
+      return problem(.pmxcfsDead, starting: [commands.restartAfterHang])
     case .stopped:
       if let unusable { return .found([unusable]) }
-      return problem(.pmxcfsStopped, starting: [start])
+      return problem(.pmxcfsStopped, starting: [commands.start])
     case .forcedLocal(let process):
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
-      return problem(.pmxcfsLocal, starting: [InitSystem.ending(process), start])
+      return problem(.pmxcfsLocal, starting: [InitSystem.ending(process), commands.start])
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
       if proxmox.file != nil, machine.runsWithoutClusterName { return namelessCluster(machine) }
       if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
-      return .found([standalone(machine, stop: stop, start: start)])
+      return .found([standalone(machine, stop: commands.stop, start: commands.start)])
     case .notJoined, .left:
       if let unusable { return .found(waiting(.pmxcfsNotJoined, absence, for: unusable)) }
-      return problem(.pmxcfsNotJoined, starting: isService ? [restart] : [stop, start])
+      return problem(.pmxcfsNotJoined, starting: commands.restart)
     }
   }
 
@@ -112,9 +122,8 @@ enum ProxmoxCheck: MachineCheck {
       ]
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    guard machine.diagnostics?.daemon?.quorum?.isQuorate != false, let file = proxmox.file else {
-      return []
-    }
+    let lacksQuorum = machine.diagnostics?.daemon?.quorum?.isQuorate == false
+    guard !lacksQuorum, let file = proxmox.file else { return [] }
     return Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(
         kind: .sharedFileUnreadable, message: $0,

@@ -7,37 +7,40 @@ enum QuorumCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let daemon = machine.diagnostics?.daemon else { return .skipped }
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
-    if quorum.isQuorate { return staleMembership(machine).map { .found([$0]) } ?? .sound }
-    let reunion = adviceAgainstForcing(machine)
+    guard quorum.isQuorate else { return .found([lackOfQuorum(quorum, on: machine)]) }
+    guard let stale = staleMembership(machine) else { return .sound }
+    return .found([stale])
+  }
+
+  private static func lackOfQuorum(
+    _ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput
+  ) -> Cause {
+    let againstForcing = adviceAgainstForcing(machine)
     let unasked = machine.unreachableAbsentNodes
     let search = unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
     let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
-      return .found([
-        Cause(
-          kind: .waitsForAll,
-          message: "not quorate until all nodes have joined (wait_for_all)\(ending)",
-          advice: reunion ?? "start the other nodes\(search)",
-          lastResort: reunion == nil ? .cancelWaitForAll(on: machine.place) : nil)
-      ])
+      return Cause(
+        kind: .waitsForAll,
+        message: "not quorate until all nodes have joined (wait_for_all)\(ending)",
+        advice: againstForcing ?? "start the other nodes\(search)",
+        lastResort: againstForcing == nil ? .cancelWaitForAll(on: machine.place) : nil)
     }
     let working = machine.others.filter { other in
-      other.state.cluster?.isQuorate == true && !other.runsExample
-        && other.state.cluster?.name == machine.state.cluster?.name
+      let hasSameName = other.state.cluster?.name == machine.state.cluster?.name
+      return hasSameName && other.reportsQuorum && !other.runsExample
     }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
     if !working.isEmpty {
-      return .problem(
-        .notQuorate, "\(machine.own) partition has \(votes)\(ending)",
+      return Cause(
+        kind: .notQuorate, message: "\(machine.own) partition has \(votes)\(ending)",
         advice:
           "get it to rejoin the quorate partition (\(list(working.map { escaped($0.label) })))")
     }
-    return .found([
-      Cause(
-        kind: .notQuorate, message: "the cluster has \(votes)\(ending)",
-        advice: reunion ?? "bring the other nodes back online\(search)",
-        lastResort: reunion == nil ? lowering(quorum, on: machine) : nil)
-    ])
+    return Cause(
+      kind: .notQuorate, message: "the cluster has \(votes)\(ending)",
+      advice: againstForcing ?? "bring the other nodes back online\(search)",
+      lastResort: againstForcing == nil ? lowering(quorum, on: machine) : nil)
   }
 
   /// Returns the cure that gives quorum to the members alone.

@@ -5,10 +5,9 @@ enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let service = machine.diagnostics?.services?["corosync"], service.load != "not-found"
-    else {
-      return .skipped
-    }
+    guard let diagnostics = machine.diagnostics, let service = diagnostics.services?["corosync"],
+      service.load != "not-found"
+    else { return .skipped }
     let isRunning = machine.state.isRunning
     if service.load == "masked" || service.file.hasPrefix("masked") {
       return .problem(
@@ -28,7 +27,7 @@ enum ServiceCheck: MachineCheck {
         commands: ["systemctl reset-failed corosync"])
     }
     if !isRunning, let cause = failure(of: service, machine) { return .found([cause]) }
-    if let process = machine.diagnostics?.process, ["inactive", "failed"].contains(service.active) {
+    if let process = diagnostics.process, ["inactive", "failed"].contains(service.active) {
       return .problem(
         .outsideService,
         "corosync (PID \(process)) was started outside of systemd, so corosync.service and "
@@ -37,10 +36,10 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    let othersStart = machine.others.contains { $0.diagnostics?.startsCorosyncAtBoot == true }
-    guard service.file == "disabled", machine.diagnostics?.startsCorosyncAtBoot == false,
-      othersStart
-    else { return .sound }
+    let staysDownAtBoot = service.file == "disabled" && !diagnostics.startsCorosyncAtBoot
+    let ofOthers = machine.others.compactMap(\.diagnostics)
+    let othersStart = ofOthers.contains(where: \.startsCorosyncAtBoot)
+    guard staysDownAtBoot, othersStart else { return .sound }
     return .problem(
       .notAtBoot, "corosync is not enabled at boot, unlike on other nodes",
       commands: ["systemctl enable corosync"])

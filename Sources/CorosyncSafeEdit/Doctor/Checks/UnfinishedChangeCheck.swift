@@ -26,7 +26,7 @@ enum UnfinishedChangeCheck: MachineCheck {
       cure: .recover(on: machine.place(of: open.node)))
   }
 
-  /// Puts the start of stopped daemons before `recover`, since only they can tell how a step has ended.
+  /// If `recover` needs a stopped corosync to tell how a step has ended, advises its start first.
   private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
     guard case .recover = cause.cure else { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
@@ -38,7 +38,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     guard machine.awaitsRecovery,
       let member = machine.states.first(where: { $0.state.cluster?.isQuorate == true })
     else { return cause }
-    // The repair waits for `recover`, and that for this node.
+    // The repair waits for `recover`, and `recover` waits for this node, so the user has to start it.
     let source = state.file == member.state.file ? nil : machine.place(of: member.node).name
     return Cause(
       kind: cause.kind, message: "\(cause.message), and needs corosync on all members",
@@ -56,9 +56,9 @@ enum UnfinishedChangeCheck: MachineCheck {
         kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished",
         cure: .wait)
     }
-    return (jobs.first(where: \.canResume) ?? jobs.first).map { node, job, _ in
-      Cause(kind: .changeUnfinished, message: "\(job)", cure: .recover(on: machine.place(of: node)))
-    }
+    guard let (node, job, _) = jobs.first(where: \.canResume) ?? jobs.first else { return nil }
+    return Cause(
+      kind: .changeUnfinished, message: "\(job)", cure: .recover(on: machine.place(of: node)))
   }
 
   /// Returns the cause for a series of changes that is unfinished on one of the machines.

@@ -91,11 +91,12 @@ struct Incident: Sendable {
   /// The number of lines about messages that were sent again.
   var retransmits: Int { signs.retransmits }
 
-  /// Returns the times at which a link between two nodes went down, as the one saw it that saw more.
+  /// Returns the times at which a link between two nodes went down, from the log that has more.
   func timesDown(between pair: Set<UInt32>, on link: UInt8) -> [Double] {
     let downs = signs.filter { $0.kind == .linkDown && $0.event.link == link && $0.pair == pair }
-    return Dictionary(grouping: downs, by: \.node).values.max { $0.count < $1.count }?.map(\.time)
-      ?? []
+    let byReporter = Dictionary(grouping: downs, by: \.node).values
+    let longest = byReporter.max { $0.count < $1.count } ?? []
+    return longest.map(\.time)
   }
 }
 
@@ -117,6 +118,7 @@ extension [IncidentTimeline.Entry] {
   }
 
   var retransmits: Int {
-    Int(Swift.min(filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +), 1e12))
+    let total = filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +)
+    return Int(Swift.min(total, 1e12))
   }
 }

@@ -96,10 +96,10 @@ extension IncidentAnalyzer {
   /// and a side without a majority of its own keeps quorum only if it gets the vote.
   private var voteOfDevice: Incident.Result? {
     let losers = Set(signs.filter { $0.kind == .quorumLost }.map(\.node))
-    guard haveEqualVotes, let departure, let lossOfQuorum,
-      losers.isSubset(of: departure.event.nodes),
-      let winners = membership.sides.first(where: { $0.contains(departure.node) })
-    else { return nil }
+    guard haveEqualVotes, let departure, let lossOfQuorum else { return nil }
+    let haveLosersLeft = losers.isSubset(of: departure.event.nodes)
+    let sideOfWitness = membership.sides.first { $0.contains(departure.node) }
+    guard haveLosersLeft, let winners = sideOfWitness else { return nil }
     let hasOwnMajority = 2 * departure.event.nodes.count < names.count
     let hasAskedDevice = events.contains { entry in
       let isAtDeparture = abs(entry.time - departure.time) <= 1
@@ -135,12 +135,12 @@ extension IncidentAnalyzer {
     guard let departure else {
       return uncleanRestarts.flatMap { comeback(of: $0.node, since: $0.time) }
     }
-    let ofWitness =
-      membership.isEvenSplit ? comeback(of: departure.node, since: departure.time) : []
-    return ofWitness
-      + membership.departures.flatMap { departure in
-        departure.event.nodes.flatMap { comeback(of: $0, since: departure.time) }
-      }
+    var results: [Incident.Result] = []
+    if membership.isEvenSplit { results += comeback(of: departure.node, since: departure.time) }
+    for departure in membership.departures {
+      for node in departure.event.nodes { results += comeback(of: node, since: departure.time) }
+    }
+    return results
   }
 
   /// Returns the first arrival of a node that another node has logged from a time on.

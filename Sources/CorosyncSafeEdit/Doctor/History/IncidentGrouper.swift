@@ -18,16 +18,27 @@ struct IncidentGrouper {
     let link: UInt8?
   }
 
+  /// The events of the incident so far.
   private var signs: [Entry] = []
+
+  /// The time at which the last sign ended, or at which the links came back.
   private var lastActivity = -Double.infinity
   private var pathsDown: Set<Path> = []
 
   /// The pairs of nodes that have lost a link or each other.
   private var affectedPairs: Set<Set<UInt32>> = []
   private var hasLostMember = false
+
+  /// True if all lost links are up again, and none has gone down since.
   private var hasRecovered = false
+
+  /// True while all signs are pauses or late tokens.
   private var isOnlyDelay = true
+
+  /// True if a node has joined right after a sign.
   private var isFollowedByJoin = false
+
+  /// True if a node has joined right before the first sign.
   private var beginsWithJoin = false
 
   /// Returns the groups among events that are in the order of time; no group is empty.
@@ -61,6 +72,7 @@ struct IncidentGrouper {
     return signs.retransmits >= 10
   }
 
+  /// True if a sign of trouble belongs to the next incident, and not to this one.
   private func isOver(before entry: Entry, _ role: LogEvent.Kind.RoleInIncident) -> Bool {
     let silence = entry.time - lastActivity
     let canBeginIncident = role == .onset || entry.kind == .fenced
@@ -86,6 +98,7 @@ struct IncidentGrouper {
     }
   }
 
+  /// Takes note of a link or a member that has come back; ignores all other events.
   private mutating func noteRecovery(_ entry: Entry) {
     let wasDown = !pathsDown.isEmpty
     switch entry.kind {

@@ -23,7 +23,8 @@ extension IncidentTimeline {
         let id = machine.file.flatMap(machine.node)?.id?.value
       else { continue }
       // Another node may have got its id since.
-      if names[id.rawValue] ?? machine.label == machine.label { sources.append((machine, id)) }
+      if let holder = names[id.rawValue], holder != machine.label { continue }
+      sources.append((machine, id))
     }
     for (machine, nodeID) in sources {
       guard let id = nodeID?.rawValue else { continue }

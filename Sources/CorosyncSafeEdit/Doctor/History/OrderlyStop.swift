@@ -42,9 +42,10 @@ struct OrderlyStop {
       case .membersLeft:
         for node in entry.event.nodes {
           let firstLine = firstLines[node] ?? .infinity
-          guard firstLine > entry.time + IncidentTimeline.clockTolerance else { continue }
+          let isMissingFromOwnLog = firstLine > entry.time + IncidentTimeline.clockTolerance
           let lastLoss = max(lastTokenLoss, lastLinkLoss[node] ?? -.infinity)
-          guard entry.time - lastLoss > timeToNotice else { continue }
+          let isOrderly = entry.time - lastLoss > timeToNotice
+          guard isMissingFromOwnLog, isOrderly else { continue }
           let stop = LogEvent(time: entry.time, kind: .peerStop, nodes: [node])
           completed.append(Entry(node: entry.node, event: stop))
         }
@@ -71,11 +72,7 @@ struct OrderlyStop {
       {
         recent[index].restart = entry.time
       } else if entry.kind == .membersJoined {
-        // This is the only sign of the start of a node whose log was not read.
-        for index in recent.indices where entry.event.nodes.contains(recent[index].node) {
-          recent[index].restart = recent[index].restart ?? entry.time
-          if entry.node != recent[index].node { recent[index].rejoin = entry.time }
-        }
+        for index in recent.indices { recent[index].noteJoin(entry) }
         others.append(entry)
       } else if let index = cause(of: entry, among: recent) {
         recent[index].signs.append(entry)
@@ -84,6 +81,13 @@ struct OrderlyStop {
       }
     }
     return (ended + recent, others)
+  }
+
+  /// Notes the return of this node; if its log was not read, that is the only sign of its start.
+  private mutating func noteJoin(_ join: Entry) {
+    guard join.event.nodes.contains(node) else { return }
+    if restart == nil { restart = join.time }
+    if join.node != node { rejoin = join.time }
   }
 
   /// True for another line about this stop, of which each node logs some.
@@ -99,7 +103,8 @@ struct OrderlyStop {
     ofStopOf node: UInt32, at time: Double, from entries: inout [Entry]
   ) -> [Entry] {
     let lastOlder = entries.lastIndex { $0.time < time - IncidentTimeline.clockTolerance }
-    let recent = Array(entries[((lastOlder ?? -1) + 1)...])
+    let firstRecent = lastOlder.map { $0 + 1 } ?? 0
+    let recent = Array(entries[firstRecent...])
     let hasLeft = recent.contains { $0.reports(.membersLeft, of: node) }
     let hasFailed = recent.contains { $0.kind == .tokenLost }
     guard hasLeft, !hasFailed else { return [] }
@@ -115,18 +120,24 @@ struct OrderlyStop {
   /// The time after which events no longer follow from the stop.
   private var end: Double {
     if let rejoin { return rejoin + 2 }
-    return restart.map { $0 + Self.timeToReconnect } ?? signs[0].time + Self.timeToNotice
+    if let restart { return restart + Self.timeToReconnect }
+    return signs[0].time + Self.timeToNotice
   }
 
   /// Returns the index of the stop that explains an event; nil if none does.
   private static func cause(of entry: Entry, among stops: [OrderlyStop]) -> Int? {
     switch entry.kind {
     case .linkDown, .membersLeft:
-      let causes = entry.event.nodes.map { node in stops.lastIndex { $0.node == node } }
-      return causes.contains(nil) ? stops.lastIndex { $0.node == entry.node } : causes.last ?? nil
+      func lastStop(of node: UInt32) -> Int? { stops.lastIndex { $0.node == node } }
+      let lost = entry.event.nodes
+      let hasLostRunningNode = lost.contains { lastStop(of: $0) == nil }
+      // Only the stop of the reporting node itself explains the loss of a node that runs on.
+      if hasLostRunningNode { return lastStop(of: entry.node) }
+      return lost.last.flatMap(lastStop)
     case .quorumLost, .tokenLate, .tokenLost:
-      return stops.lastIndex {
-        $0.restart != nil || entry.time < $0.signs[0].time + timeToReconnect
+      return stops.lastIndex { stop in
+        let isRightAfterStop = entry.time < stop.signs[0].time + timeToReconnect
+        return isRightAfterStop || stop.restart != nil
       }
     default: return nil
     }

@@ -41,8 +41,8 @@ struct UncleanRestart {
     let lastLine = before.last { $0.node == node && $0.kind.showsRunningDaemon }
     let arrival = before.last { earlier in
       let isOwnStart = earlier.node == node && earlier.kind == .start
-      return isOwnStart
-        || (earlier.reports(.membersJoined, of: node) && earlier.time < restart.time)
+      let isJoin = earlier.reports(.membersJoined, of: node) && earlier.time < restart.time
+      return isOwnStart || isJoin
     }
     let rejoin = entries[position...].first { $0.reports(.membersJoined, of: node) }
     entry = restart

@@ -12,8 +12,8 @@ struct AllowListSuspects {
   /// Returns nil unless such a firewall can explain each dead path.
   ///
   /// `receivers` are the nodes towards which packets are lost; nil if neither direction works.
-  init?(of fault: LinkFault, receivers: [UInt32]?, in picture: NetworkMeasurements) {
-    let addresses = Set(picture.paths.compactMap(\.remoteAddress))
+  init?(of fault: LinkFault, receivers: [UInt32]?, in network: NetworkMeasurements) {
+    let addresses = Set(network.paths.compactMap(\.remoteAddress))
     for pair in fault.pairs {
       var isExplained = false
       for node in [pair.first, pair.second] {

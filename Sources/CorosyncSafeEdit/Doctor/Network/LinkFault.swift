@@ -21,10 +21,10 @@ struct LinkFault {
 
   private struct FaultyPair {
     let pair: NetworkMeasurements.NodePairSamples
-    let nature: Kind
+    let kind: Kind
   }
 
-  let nature: Kind
+  let kind: Kind
   let scope: LinkFaultScope
   var links: [UInt8]
 
@@ -32,9 +32,9 @@ struct LinkFault {
   var pairs: [NetworkMeasurements.NodePairSamples]
 
   /// Returns the faults of all links; a fault that several links have is returned once.
-  static func all(in picture: NetworkMeasurements) -> [LinkFault] {
+  static func all(in network: NetworkMeasurements) -> [LinkFault] {
     var all: [LinkFault] = []
-    for fault in picture.links.flatMap({ faults(on: $0, in: picture) }) {
+    for fault in network.links.flatMap({ faults(on: $0, in: network) }) {
       if let same = all.firstIndex(where: fault.isAlike) {
         all[same].links += fault.links
         all[same].pairs += fault.pairs
@@ -46,22 +46,22 @@ struct LinkFault {
   }
 
   private func isAlike(_ other: LinkFault) -> Bool {
-    nature == other.nature && scope == other.scope
+    kind == other.kind && scope == other.scope
   }
 
-  private static func faults(on link: UInt8, in picture: NetworkMeasurements) -> [LinkFault] {
-    let pairs = picture.pairs(on: link)
+  private static func faults(on link: UInt8, in network: NetworkMeasurements) -> [LinkFault] {
+    let pairs = network.pairs(on: link)
     // One lost ping in the whole cluster is no fault.
     let countsLostPings = pairs.flatMap(\.samples).map(\.pingsLost).reduce(0, +) >= 2
     var bad = pairs.compactMap { pair in
-      nature(of: pair, on: link, in: picture, countsLostPings: countsLostPings)
-        .map { FaultyPair(pair: pair, nature: $0) }
+      kindOfFault(of: pair, on: link, in: network, countsLostPings: countsLostPings)
+        .map { FaultyPair(pair: pair, kind: $0) }
     }
     // Without knet, one cut also keeps nodes apart that reach each other.
-    if !picture.isKnet, bad.contains(where: { $0.nature != .blocked }) {
-      bad.removeAll { $0.nature == .blocked }
+    if !network.isKnet, bad.contains(where: { $0.kind != .blocked }) {
+      bad.removeAll { $0.kind == .blocked }
     }
-    let groups = Dictionary(grouping: bad, by: \.nature.group)
+    let groups = Dictionary(grouping: bad, by: \.kind.group)
     return groups.sorted { $0.key < $1.key }.flatMap { _, group in
       faults(explaining: group, among: pairs, on: link)
     }
@@ -78,27 +78,27 @@ struct LinkFault {
     for scope in scopes {
       let hit = unexplained.filter { scope.contains($0.pair.ids) }
       unexplained.removeAll { scope.contains($0.pair.ids) }
-      guard let nature = hit.map(\.nature).min() else { continue }
-      faults.append(LinkFault(nature: nature, scope: scope, links: [link], pairs: hit.map(\.pair)))
+      guard let kind = hit.map(\.kind).min() else { continue }
+      faults.append(LinkFault(kind: kind, scope: scope, links: [link], pairs: hit.map(\.pair)))
     }
     return faults
   }
 
   /// Returns the fault between two nodes; nil if there is none.
-  private static func nature(
-    of pair: NetworkMeasurements.NodePairSamples, on link: UInt8, in picture: NetworkMeasurements,
+  private static func kindOfFault(
+    of pair: NetworkMeasurements.NodePairSamples, on link: UInt8, in network: NetworkMeasurements,
     countsLostPings: Bool
   ) -> Kind? {
     let samples = pair.samples
-    let isSlow = samples.contains { ($0.latency ?? 0) > picture.latencyLimit }
+    let isSlow = samples.contains { ($0.latency ?? 0) > network.latencyLimit }
     let isBusy = samples.contains { $0.traffic >= busyTraffic }
     if isSlow, isBusy { return .full }
-    let flaps = picture.flaps(between: pair.ids, on: link)
+    let flaps = network.flaps(between: pair.ids, on: link)
     if let kind = intermittentFault(of: pair, flaps: flaps) { return kind }
     if let kind = outage(in: samples) {
       // The firewall of Proxmox VE drops pings too, so only its rules tell it from a cut.
       let filtered = pair.first.packetFilter.named.union(pair.second.packetFilter.named)
-      let isPortDropped = picture.ports[link].map { filtered.contains("\($0)") } ?? false
+      let isPortDropped = network.ports[link].map { filtered.contains("\($0)") } ?? false
       let isOneDeviceUp = samples.allSatisfy { $0.remoteDevices.count == 1 }
       return isPortDropped && isOneDeviceUp ? .blocked : kind
     }

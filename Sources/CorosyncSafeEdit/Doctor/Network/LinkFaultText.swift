@@ -3,7 +3,7 @@ import CorosyncConf
 /// The words for a fault of the network.
 struct LinkFaultText {
   let fault: LinkFault
-  let picture: NetworkMeasurements
+  let network: NetworkMeasurements
 
   /// The fault with the node that has it.
   var finding: DoctorReport.Finding {
@@ -13,7 +13,7 @@ struct LinkFaultText {
   }
 
   private var cause: Cause {
-    switch fault.nature {
+    switch fault.kind {
     case .cut: cut
     case .blocked: blockedPort
     case .loss: Cause(kind: .packetLoss, message: "\(subject) \(lossText)", advice: partsToCheck)
@@ -39,38 +39,41 @@ struct LinkFaultText {
   /// The nodes at the ends of the bad paths.
   private var ends: [NetworkMeasurements.Node] {
     let ids = Set(fault.pairs.flatMap(\.ids))
-    return picture.nodes.filter { ids.contains($0.id) }
+    return network.nodes.filter { ids.contains($0.id) }
   }
 
   /// The node whose paths are all bad; nil if there is no such single node.
   private var hub: NetworkMeasurements.Node? {
-    if case .node(let id) = fault.scope { picture.node(id) } else { nil }
+    if case .node(let id) = fault.scope { network.node(id) } else { nil }
   }
 
   /// True if other nodes were seen to reach each other, so that the fault is at the hub.
   private var isHubAlone: Bool {
-    fault.links.flatMap(picture.pairs).contains { !fault.scope.contains($0.ids) }
+    fault.links.flatMap(network.pairs).contains { !fault.scope.contains($0.ids) }
   }
 
   /// True if the fault comes and goes, and links between the other nodes were down lately too.
   private var haveOthersLostLinks: Bool {
-    guard [.flapping, .loss].contains(fault.nature) else { return false }
+    guard [.flapping, .loss].contains(fault.kind) else { return false }
     return fault.links.contains { link in
-      let others = picture.pairs(on: link).filter { !fault.scope.contains($0.ids) }
-      return others.contains { !picture.recentLosses(between: $0.ids, on: link).isEmpty }
+      let others = network.pairs(on: link).filter { !fault.scope.contains($0.ids) }
+      return others.contains { !network.recentLosses(between: $0.ids, on: link).isEmpty }
     }
   }
 
-  private var hubName: String { hub.map { $0.isHere ? "this machine" : $0.name } ?? "" }
+  private var hubName: String {
+    guard let hub else { return "" }
+    return hub.isHere ? "this machine" : hub.name
+  }
 
   private var linkText: String {
     (fault.links.count == 1 ? "link " : "links ") + list(fault.links.map { "\($0)" })
   }
 
-  private func names(_ ids: [UInt32]) -> String { list(ids.compactMap { picture.node($0)?.name }) }
+  private func names(_ ids: [UInt32]) -> String { list(ids.compactMap { network.node($0)?.name }) }
 
   private func between(_ near: [UInt32], _ far: [UInt32]) -> String {
-    FaultyPairs.place(between: near, and: far) { picture.node($0)?.name ?? "node \($0)" }
+    FaultyPairs.place(between: near, and: far) { network.node($0)?.name ?? "node \($0)" }
   }
 
   /// The bad part of the network, as the subject of a sentence.
@@ -88,7 +91,7 @@ struct LinkFaultText {
     case .node where isHubAlone && !haveOthersLostLinks:
       "check its NIC, cable and switch port: the other nodes have no problem with each other"
     case .node: "check its NIC, cable and switch port, and then the switch"
-    case .between where picture.nodes.count == 2: "check the NICs, cables and switch ports of both"
+    case .between where network.nodes.count == 2: "check the NICs, cables and switch ports of both"
     case .between: "check the switches, bonds and routes between them"
     case .everywhere: "check the switch and the VLAN"
     }
@@ -104,7 +107,7 @@ struct LinkFaultText {
     case .between(let near, let far): sides = (near, far)
     case .everywhere: return nil
     }
-    guard picture.isKnet else { return nil }
+    guard network.isKnet else { return nil }
     func deliveries(from ids: [UInt32]) -> [Bool?] {
       fault.pairs.flatMap { pair in pair.ids.intersection(ids).map(pair.delivers) }
     }
@@ -136,19 +139,20 @@ struct LinkFaultText {
         "packets from \(names(way.from)) to \(names(way.to)) are lost on \(linkText), while the "
         + "other direction works"
     case (.between(let near, let far), nil) where near.count + far.count == 2:
-      let deaf = fault.pairs.first { $0.samples.count == 1 }.flatMap { pair in
-        pair.forth == nil ? (pair.second, pair.first) : (pair.first, pair.second)
-      }
-      return "\(names(near + far)) can't reach each other on \(linkText)"
-        + (deaf.map {
-          ": \($0.name) receives nothing from \($1.name), and the other direction is unknown"
-        }
-          ?? "")
+      return "\(names(near + far)) can't reach each other on \(linkText)\(oneSidedView)"
     case (.between(let near, let far), nil):
       return "the network of \(linkText) is split, with \(names(near)) on one side, and "
         + "\(names(far)) on the other"
     case (.everywhere, _): return "no node can reach any other on \(linkText)"
     }
+  }
+
+  /// If only one end of a cut has measured, what that end has seen, after a colon; otherwise empty.
+  private var oneSidedView: String {
+    guard let pair = fault.pairs.first(where: { $0.samples.count == 1 }) else { return "" }
+    let (observer, peer) = pair.forth == nil ? (pair.second, pair.first) : (pair.first, pair.second)
+    return
+      ": \(observer.name) receives nothing from \(peer.name), and the other direction is unknown"
   }
 
   private var cutAdvice: String {
@@ -168,48 +172,61 @@ struct LinkFaultText {
         }
       }
     }
-    if let suspects = AllowListSuspects(of: fault, receivers: oneWay?.to, in: picture) {
+    if let suspects = AllowListSuspects(of: fault, receivers: oneWay?.to, in: network) {
       return "\(suspects.advice); otherwise \(partsToCheck)"
     }
     guard hub?.packetFilter.drops == true else { return partsToCheck }
     return partsToCheck + "; its firewall drops packets, too"
   }
 
-  private var blockedPort: Cause {
-    let ports = fault.links.compactMap { picture.ports[$0] }
-    let way: String =
-      switch (fault.scope, oneWay) {
-      case (.node(let id), let way?): "\(way.from == [id] ? "from" : "to") \(hubName)"
-      case (.node, nil): "to and from \(hubName)"
-      case (.between, let way?): "from \(names(way.from)) to \(names(way.to))"
-      case (.between(let near, let far), nil): between(near, far)
-      case (.everywhere, _): "between all nodes"
-      }
-    let candidates = hub.map { [$0] } ?? ends
-    let naming = candidates.filter {
-      !$0.packetFilter.named.isDisjoint(with: ports.map { "\($0)" })
+  /// The direction in which packets are blocked, such as "to and from tres".
+  private var blockedDirection: String {
+    switch (fault.scope, oneWay) {
+    case (.node(let id), let way?): "\(way.from == [id] ? "from" : "to") \(hubName)"
+    case (.node, nil): "to and from \(hubName)"
+    case (.between, let way?): "from \(names(way.from)) to \(names(way.to))"
+    case (.between(let near, let far), nil): between(near, far)
+    case (.everywhere, _): "between all nodes"
     }
-    let walled =
-      naming.isEmpty ? candidates.filter { $0.firewall != nil || $0.packetFilter.drops } : naming
-    if picture.usesMulticast, walled.isEmpty {
+  }
+
+  /// The nodes whose firewalls could block the packets.
+  private var possibleBlockers: [NetworkMeasurements.Node] { hub.map { [$0] } ?? ends }
+
+  /// Returns the nodes whose rules name one of the ports, or else all that have a firewall.
+  private func likelyBlockers(of ports: [Int]) -> [NetworkMeasurements.Node] {
+    let numbers = ports.map { "\($0)" }
+    let naming = possibleBlockers.filter { !$0.packetFilter.named.isDisjoint(with: numbers) }
+    if !naming.isEmpty { return naming }
+    return possibleBlockers.filter { $0.firewall != nil || $0.packetFilter.drops }
+  }
+
+  private var blockedPort: Cause {
+    let ports = fault.links.compactMap { network.ports[$0] }
+    let way = blockedDirection
+    let blockers = likelyBlockers(of: ports)
+    if network.usesMulticast, blockers.isEmpty {
       return .multicastLost(
         "multicast does not pass \(way), while unicast does",
-        isSplit: picture.nodes.allSatisfy { $0.members?.count == 1 })
+        isSplit: network.nodes.allSatisfy { $0.members?.count == 1 })
     }
     let numbers = list(ports.map { "\($0)" })
-    let listing = PacketFilterEvidence.commandsToShowRules(of: walled.map(\.packetFilter))
-    let single = walled.count == 1 ? walled.first : nil
+    let listing = PacketFilterEvidence.commandsToShowRules(of: blockers.map(\.packetFilter))
+    let single = blockers.count == 1 ? blockers.first : nil
     let advice =
-      if !walled.isEmpty {
-        "open it in the firewall of \(list(walled.map(\.name))); see its rules with \(listing)"
-      } else if candidates.allSatisfy({ $0.watch != nil }) {
+      if !blockers.isEmpty {
+        "open it in the firewall of \(list(blockers.map(\.name))); see its rules with \(listing)"
+      } else if possibleBlockers.allSatisfy({ $0.watch != nil }) {
         "no matching firewall rule was found on the nodes: look for a filter between them"
       } else {
         "open it in the firewalls; see their rules with \(listing)"
       }
     let portsAre = ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are"
     var place: String?
-    if let single, single.firewall != nil, !single.isHere || hub == nil { place = single.label }
+    if let single, single.firewall != nil {
+      let isFindingOfThisMachine = single.isHere && hub != nil
+      if !isFindingOfThisMachine { place = single.label }
+    }
     return Cause(
       kind: .portFiltered,
       message: "\(portsAre) blocked \(way), while other packets pass",
@@ -230,7 +247,7 @@ struct LinkFaultText {
 
   private var flapText: String {
     let counts = fault.links.flatMap { link in
-      fault.pairs.map { picture.flaps(between: $0.ids, on: link, blaming: hub?.id) }
+      fault.pairs.map { network.flaps(between: $0.ids, on: link, blaming: hub?.id) }
     }
     guard let count = counts.max(), count >= 2 else {
       return "is flapping: it went down and came back just now"
@@ -244,7 +261,7 @@ struct LinkFaultText {
       return millisecondsText(latency) + (fault.links.count == 1 ? "" : " on link \(link)")
     }
     return "the latency is \(list(latencies)), and should be at most "
-      + millisecondsText(picture.latencyLimit)
+      + millisecondsText(network.latencyLimit)
   }
 
   private var trafficText: String {

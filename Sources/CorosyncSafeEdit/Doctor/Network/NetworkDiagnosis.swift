@@ -15,50 +15,51 @@ struct NetworkDiagnosis {
   /// The observations that may explain a finding, but prove nothing.
   private(set) var notes: [DoctorReport.Finding] = []
 
-  private var picture: NetworkMeasurements
+  /// The measurements without the nodes whose trouble is explained already.
+  private var network: NetworkMeasurements
 
   init(_ whole: NetworkMeasurements) {
-    picture = whole
+    network = whole
     explain { Self.takenAddress(of: $0, in: whole) }
-    notes = picture.nodes.compactMap { Self.noteOnSeveralAnswers(for: $0, in: whole) }
+    notes = network.nodes.compactMap { Self.noteOnSeveralAnswers(for: $0, in: whole) }
     explain { Self.pauses(of: $0) }
     explain(namesNode: true) { Self.outdatedAddress(on: $0, in: whole) }
     findSilence(in: whole)
-    let heard = picture
+    let heard = network
     explain(namesNode: true) { Self.stall(by: $0, in: heard) }
-    findings += LinkFault.all(in: picture).map {
-      LinkFaultText(fault: $0, picture: picture).finding
+
+    for fault in LinkFault.all(in: network) {
+      findings.append(LinkFaultText(fault: fault, network: network).finding)
     }
-    // These only say what was seen, and any other finding may be their reason.
-    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else {
-      return
-    }
-    findings = [.init(node: nil, cause: cause, concerned: Set(picture.nodes.map(\.label)))]
+
+    // Lost messages and different members are only symptoms, which any other finding may explain.
+    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else { return }
+    findings = [.init(node: nil, cause: cause, concerned: Set(network.nodes.map(\.label)))]
   }
 
   /// Adds the cause that a function finds for each node, and leaves these nodes out from then on.
   ///
   /// `namesNode` is true if the messages never say "this machine".
   private mutating func explain(namesNode: Bool = false, _ cause: (Node) -> Cause?) {
-    for node in picture.nodes {
+    for node in network.nodes {
       guard let cause = cause(node) else { continue }
       findings.append(
         .init(
           node: node.isHere ? nil : node.label, cause: cause, concerned: [node.label],
           namedSubjects: namesNode ? [] : node.subjects))
-      picture.nodes.removeAll { $0.id == node.id }
+      network.nodes.removeAll { $0.id == node.id }
     }
   }
 
   // MARK: Single nodes
 
   /// Returns the cause if another device has an address of a node.
-  private static func takenAddress(of node: Node, in picture: NetworkMeasurements) -> Cause? {
+  private static func takenAddress(of node: Node, in network: NetworkMeasurements) -> Cause? {
     let own = Set(node.interfaces.compactMap(\.hardwareAddress))
     // A machine with two NICs in one network answers with both. So a second answer for a node whose
     // NICs are unknown is a proof only if it comes from another node.
-    let known = Set(picture.nodes.flatMap(\.interfaces).compactMap(\.hardwareAddress))
-    let seenByOthers = picture.pathsWithSeveralAnswers(to: node).map { path in
+    let known = Set(network.nodes.flatMap(\.interfaces).compactMap(\.hardwareAddress))
+    let seenByOthers = network.pathsWithSeveralAnswers(to: node).map { path in
       let devices =
         own.isEmpty ? path.remoteDevices.intersection(known) : path.remoteDevices.subtracting(own)
       return (path: path, address: path.remoteAddress, devices: devices)
@@ -66,13 +67,10 @@ struct NetworkDiagnosis {
     let seenByItself = (node.watch?.paths ?? []).map {
       (path: $0, address: $0.localAddress, devices: $0.localDevices.subtracting(own))
     }
-    guard
-      let (path, address, devices) = (seenByItself + seenByOthers).first(where: {
-        !$0.devices.isEmpty
-      })
-    else { return nil }
-    let holder = picture.nodes.first { other in
-      other.interfaces.contains { $0.hardwareAddress.map(devices.contains) == true }
+    let conflict = (seenByItself + seenByOthers).first { !$0.devices.isEmpty }
+    guard let (path, address, devices) = conflict else { return nil }
+    let holder = network.nodes.first { other in
+      other.interfaces.compactMap(\.hardwareAddress).contains(where: devices.contains)
     }
     let hardware = list(devices.sorted().map { escaped($0) })
     let owner = node.isHere ? "this machine" : node.name
@@ -91,10 +89,10 @@ struct NetworkDiagnosis {
       advice: "assign a different address to the other device")
   }
 
-  private static func noteOnSeveralAnswers(for node: Node, in picture: NetworkMeasurements)
+  private static func noteOnSeveralAnswers(for node: Node, in network: NetworkMeasurements)
     -> DoctorReport.Finding?
   {
-    guard let path = picture.pathsWithSeveralAnswers(to: node).first else { return nil }
+    guard let path = network.pathsWithSeveralAnswers(to: node).first else { return nil }
     let hardware = list(path.remoteDevices.sorted().map { escaped($0) })
     let cause = Cause(
       kind: .addressTaken,
@@ -107,8 +105,8 @@ struct NetworkDiagnosis {
   /// Returns the cause if a node's corosync has just stood still, or does so again and again.
   private static func pauses(of node: Node) -> Cause? {
     let pauses = (node.watch?.pauses ?? []).filter { $0.age < 600 }
-    guard let last = pauses.min(by: { $0.age < $1.age }), last.age < (pauses.count > 1 ? 120 : 30)
-    else { return nil }
+    let relevantAge: Double = pauses.count > 1 ? 120 : 30
+    guard let last = pauses.min(by: { $0.age < $1.age }), last.age < relevantAge else { return nil }
     let longest = secondsText(pauses.map(\.seconds).max() ?? 0)
     let subject = node.isHere ? "this machine" : node.name
     let when =
@@ -132,9 +130,9 @@ struct NetworkDiagnosis {
   }
 
   /// Returns the cause if a node's corosync sends to an address that the other one does not use.
-  private static func outdatedAddress(on node: Node, in picture: NetworkMeasurements) -> Cause? {
+  private static func outdatedAddress(on node: Node, in network: NetworkMeasurements) -> Cause? {
     for path in node.watch?.paths ?? [] where !path.works {
-      guard let peer = picture.node(path.peer), let used = path.remoteAddress,
+      guard let peer = network.node(path.peer), let used = path.remoteAddress,
         let real = peer.watch?.paths.first(where: { $0.link == path.link })?.localAddress,
         used != real
       else { continue }
@@ -149,14 +147,14 @@ struct NetworkDiagnosis {
   }
 
   /// Returns the cause if an outsider's configuration lets it reach some members, but not all.
-  private static func stall(by outsider: Node, in picture: NetworkMeasurements) -> Cause? {
-    let largest = picture.nodes.compactMap(\.members).max { $0.count < $1.count } ?? []
-    guard picture.isKnet, !largest.contains(outsider.id) else { return nil }
+  private static func stall(by outsider: Node, in network: NetworkMeasurements) -> Cause? {
+    let largest = network.nodes.compactMap(\.members).max { $0.count < $1.count } ?? []
+    guard network.isKnet, !largest.contains(outsider.id) else { return nil }
     // The measurements lack the paths that a configuration rules out; a dead one is the network's fault.
     let paths = (outsider.watch?.paths ?? []).filter { largest.contains($0.peer) }
     guard paths.allSatisfy(\.works) else { return nil }
     let peers = Set(paths.map(\.peer))
-    let members = picture.nodes.filter { largest.contains($0.id) }
+    let members = network.nodes.filter { largest.contains($0.id) }
     let reached = members.filter { peers.contains($0.id) }.map(\.name)
     let missed = members.filter { !peers.contains($0.id) }.map(\.name)
     if reached.isEmpty || missed.isEmpty { return nil }
@@ -168,12 +166,13 @@ struct NetworkDiagnosis {
 
   /// Leaves out the nodes that nobody hears; if these are all others, the fault is rather here.
   private mutating func findSilence(in whole: NetworkMeasurements) {
-    let silent = picture.nodes.filter(whole.isSilent)
-    picture.nodes.removeAll(where: whole.isSilent)
-    guard silent.count > 1, silent.count + 1 == whole.nodes.count, let own = picture.nodes.first,
-      own.watch != nil, !whole.paths.contains(where: \.isAnswered),
-      !silent.contains(where: \.mayHaveOtherKey)
-    else {
+    let silent = network.nodes.filter(whole.isSilent)
+    network.nodes.removeAll(where: whole.isSilent)
+    let areAllOthersSilent = silent.count > 1 && silent.count + 1 == whole.nodes.count
+    // An answered ping, or a packet that fails to decrypt, shows that the own network works.
+    let hasSignOfLife =
+      whole.paths.contains(where: \.isAnswered) || silent.contains(where: \.mayHaveOtherKey)
+    guard areAllOthersSilent, !hasSignOfLife, let own = network.nodes.first, own.watch != nil else {
       silentNodes = Set(silent.map(\.id))
       return
     }
@@ -188,24 +187,25 @@ struct NetworkDiagnosis {
 
   /// The cause if messages are sent again and again, although no path shows a fault.
   private var lostMessages: Cause? {
-    let watches = picture.nodes.compactMap(\.watch)
+    let watches = network.nodes.compactMap(\.watch)
     let count = watches.map(\.retransmits).reduce(0, +)
-    let incident = picture.incidents.last { $0.isOfNetwork && picture.now - $0.end < 20 }
-    let isLogged = (incident?.retransmits ?? 0) >= 10
-    guard count >= 5 || (count > 0 && isLogged) else { return nil }
-    if picture.usesMulticast {
+    let incident = network.incidents.last { $0.isOfNetwork && network.now - $0.end < 20 }
+    let loggedCount = incident?.retransmits ?? 0
+    let isConfirmedByLog = count > 0 && loggedCount >= 10
+    guard count >= 5 || isConfirmedByLog else { return nil }
+    if network.usesMulticast {
       return .multicastLost(
         "corosync messages are being lost while unicast passes, so multicast probably does not",
         isSplit: false)
     }
-    let suspect = incident?.missingNode.flatMap(picture.node)
+    let suspect = incident?.missingNode.flatMap(network.node)
+    let place = suspect.map { ", probably on the way to \($0.name)" } ?? ""
+    let duration = secondsText(watches.map(\.seconds).max() ?? 0)
     return Cause(
       kind: .messagesLost,
       message:
-        "corosync messages are being "
-        + "lost\(suspect.map { ", probably on the way to \($0.name)" } ?? ""): "
-        + "\(counted(count, "was", "were")) retransmitted within "
-        + "\(secondsText(watches.map(\.seconds).max() ?? 0))",
+        "corosync messages are being lost\(place): "
+        + "\(counted(count, "was", "were")) retransmitted within \(duration)",
       advice:
         "pings get through, so look for a filter or rate limit on UDP or large packets, or for an "
         + "overloaded node"
@@ -215,11 +215,7 @@ struct NetworkDiagnosis {
   /// The cause if nodes reach each other on all links, and still are not in one cluster.
   private var differentMembers: Cause? {
     let howItBegan = "\"\(here: "corosync-edit doctor --since 1h")\" shows how it began"
-    for node in picture.nodes {
-      let absent = picture.nodes.filter { other in
-        node.members?.contains(other.id) == false && other.members?.contains(node.id) != true
-          && node.watch?.paths.contains { $0.peer == other.id && $0.works } == true
-      }
+    for node in network.nodes {
       if node.members == nil, node.watch != nil {
         return Cause(
           kind: .membersDiffer,
@@ -229,6 +225,7 @@ struct NetworkDiagnosis {
           advice: "pings get through, so look for a filter or rate limit on UDP or large packets; "
             + howItBegan)
       }
+      let absent = network.nodes.filter(node.reachesWithoutMembership)
       if absent.isEmpty { continue }
       return Cause(
         kind: .membersDiffer,
@@ -237,6 +234,16 @@ struct NetworkDiagnosis {
         advice: "they may still be joining; if this persists, \(howItBegan)")
     }
     return nil
+  }
+}
+
+extension NetworkMeasurements.Node {
+  /// True if a path to another node works, but neither of the two has the other as a member.
+  fileprivate func reachesWithoutMembership(_ other: Self) -> Bool {
+    guard let members, let watch else { return false }
+    if members.contains(other.id) { return false }
+    if let theirs = other.members, theirs.contains(id) { return false }
+    return watch.paths.contains { $0.peer == other.id && $0.works }
   }
 }
 

@@ -55,10 +55,11 @@ struct NetworkMeasurements {
     func delivers(from id: UInt32) -> Bool? {
       // Without corosync's counters, an answer says nothing about corosync's own packets.
       func isTelling(_ sample: PathSample) -> Bool { sample.isToldByDaemon || !sample.isAnswered }
-      if let receiver = id == first.id ? back : forth, isTelling(receiver) {
-        return receiver.isHeard
-      }
-      return sample(of: id).flatMap { isTelling($0) && $0.isHeard ? $0.works : nil }
+      let receiver = id == first.id ? back : forth
+      if let receiver, isTelling(receiver) { return receiver.isHeard }
+      // If the sender hears its peer, then whether the path works depends on its own packets.
+      guard let sender = sample(of: id), isTelling(sender), sender.isHeard else { return nil }
+      return sender.works
     }
   }
 
@@ -85,14 +86,20 @@ struct NetworkMeasurements {
 
   /// Returns the pairs of which at least one node has seen the other on a link.
   func pairs(on link: UInt8) -> [NodePairSamples] {
-    let views = nodes.map { ($0.watch?.paths ?? []).filter { $0.link == link }.keyed(by: \.peer) }
-    return nodes.indices.flatMap { first in
-      nodes.indices.dropFirst(first + 1).map { second in
-        NodePairSamples(
+    let views = nodes.map { node in
+      let paths = node.watch?.paths ?? []
+      return paths.filter { $0.link == link }.keyed(by: \.peer)
+    }
+    var pairs: [NodePairSamples] = []
+    for first in nodes.indices {
+      for second in nodes.indices.dropFirst(first + 1) {
+        let pair = NodePairSamples(
           first: nodes[first], second: nodes[second], forth: views[first][nodes[second].id],
           back: views[second][nodes[first].id])
+        if !pair.samples.isEmpty { pairs.append(pair) }
       }
-    }.filter { !$0.samples.isEmpty }
+    }
+    return pairs
   }
 
   /// Returns the dead paths to a node on which several devices answer ARP, and not all are its own.

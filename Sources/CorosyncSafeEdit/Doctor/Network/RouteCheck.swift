@@ -21,9 +21,8 @@ struct RouteCheck {
     guard let own = file.nodes.first(where: { $0.label == label }) else { return nil }
     let ownAddress = own.addresses[link].flatMap { machine.address($0.value) }
     // The route returns with the address, unless the interface has got another one.
-    if ownAddress.map(machine.state.ipAddresses.contains) != true, machine.hasBareInterface {
-      return nil
-    }
+    let hasOwnAddress = ownAddress.map(machine.state.ipAddresses.contains) ?? false
+    if !hasOwnAddress, machine.hasBareInterface { return nil }
     let hasMoved = moves.contains { $0.link == link && $0.labels.contains(label) }
     // If only this node's host name was given a new address, the other nodes are where they were.
     let hasMovedAlone =

@@ -21,15 +21,10 @@ extension Survey {
       var watch = diagnostics?.watch
       watch?.paths.removeAll { path in
         let link = LinkNumber(rawValue: path.link)
-        let ends = [machine, byID[path.peer]].compactMap { $0?.label }
-        if ends.contains(where: { unusable[$0]?.contains(link) == true }) { return true }
-        // Nobody needs a path at addresses that the file does not have.
-        guard file.links.contains(link), path.works || machine.hasLoaded(link, of: file) else {
-          return true
-        }
-        if path.works { return false }
-        if let peer = byID[path.peer] { return !machine.shouldConnect(to: peer, on: link) }
-        return machine.mayDifferFromUnaskedPeer(of: path)
+        let peer = byID[path.peer]
+        let ends = [machine, peer].compactMap { $0?.label }
+        let isUnusable = ends.contains { unusable[$0, default: []].contains(link) }
+        return isUnusable || !machine.showsStateOfNetwork(path, to: peer, with: file)
       }
       return NetworkMeasurements.Node(
         id: id, label: machine.label, isHere: machine.label == here, watch: watch,
@@ -68,10 +63,26 @@ extension MachineDiagnostics {
 }
 
 extension SurveyedMachine {
+  /// False if a path is not needed, or is dead for a reason in the files or keys.
+  ///
+  /// `peer` is the machine at its other end; nil if that has not measured.
+  fileprivate func showsStateOfNetwork(
+    _ path: PathSample, to peer: SurveyedMachine?, with file: Configuration
+  ) -> Bool {
+    let link = LinkNumber(rawValue: path.link)
+    guard file.links.contains(link) else { return false }
+    if path.works { return true }
+    // Nobody needs a path at addresses that the file does not have.
+    guard hasLoaded(link, of: file) else { return false }
+    if let peer { return shouldConnect(to: peer, on: link) }
+    return !mayDifferFromUnaskedPeer(of: path)
+  }
+
   /// True if there are signs that a peer without ssh has another key, or a file without the link.
-  fileprivate func mayDifferFromUnaskedPeer(of path: PathSample) -> Bool {
+  private func mayDifferFromUnaskedPeer(of path: PathSample) -> Bool {
     if memberIDs.contains(NodeID(rawValue: path.peer)) {
-      return path.isAnswered && facts.highestMemberVersion ?? 0 > runningVersion
+      guard let highest = facts.highestMemberVersion else { return false }
+      return path.isAnswered && highest > runningVersion
     }
     guard let sender = path.remoteAddress.flatMap({ IPAddress($0) }) else { return false }
     return diagnostics?.decryptionErrors?.include(sender) ?? false

@@ -17,7 +17,8 @@ extension NextStepChooser {
     let answer = RepairCommand(source: diagnosis.sourceToName, in: survey)
     let step = isHeldBack(answer) ? nil : answer.step
     if !diagnosis.edits.isEmpty { return choice(ofKeepingEditOr: step) }
-    return step.map { .accepted(.run($0), solving: repairable) } ?? .heldBack(answer.refusals)
+    guard let step else { return .heldBack(answer.refusals) }
+    return .accepted(.run(step), solving: repairable)
   }
 
   /// The repair of machines that are left alone because absent nodes may have quorum.
@@ -34,32 +35,41 @@ extension NextStepChooser {
   }
 
   private func isHeldBack(_ repair: RepairCommand) -> Bool {
-    let wouldFail = repair.plan.machines.contains { machine in
-      machine.startsCorosync && failsToStart(on: machine.label) || isCutOff(machine.label)
-    }
+    repair.plan.isBlocked || repair.plan.machines.contains(where: wouldFail)
+      || repair.objections.contains(where: followsFromOutsideCause)
+  }
+
+  private func wouldFail(_ steps: RepairPlan.MachineSteps) -> Bool {
+    if steps.startsCorosync, failsToStart(on: steps.label) { return true }
+    return isCutOff(steps.label)
+  }
+
+  /// True if the user should fix DNS or ssh, and not override the objection with `--force`.
+  private func followsFromOutsideCause(_ objection: Objection) -> Bool {
+    if objection.id == ReloadPause.checkName { return true }
     let ofSSH = [Preflight.Check.members, .quorum].map(\.rawValue)
-    let isForcedByCause = repair.objections.contains { objection in
-      objection.id == ReloadPause.checkName || lacksSSH && ofSSH.contains(objection.id)
-    }
-    return repair.plan.isBlocked || wouldFail || isForcedByCause
+    return lacksSSH && ofSSH.contains(objection.id)
   }
 
   /// True if a listed fault of the network would keep a machine from joining after its repair.
   private func isCutOff(_ label: String) -> Bool {
     let own = faults.filter { $0.machines.contains(label) && $0.cause.has(.ofNetwork) }
     if own.isEmpty { return false }
+    if plan.cutOff.contains(label) { return true }
+    guard let file = survey[label]?.configurations.first else { return true }
     let lost = Set(own.filter { $0.cause.has(.ofOwnLink) }.compactMap(\.cause.link))
-    return plan.cutOff.contains(label)
-      || lost.isSuperset(of: survey[label]?.configurations.first?.links ?? Array(lost))
+    return lost.isSuperset(of: file.links)
   }
 
   private func choice(for question: RepairPlan.Question) -> Verdict {
     let answers = question.answers(in: survey)
     let steps = answers.filter { !isHeldBack($0) }.map(\.step)
-    // A choice that an outside cause narrows would not be the user's.
-    let hasFixableCause = !causes { $0.isOutside && $0.has(.blocksJoin) && !$0.isOfDeadNode }
-      .isEmpty
-    if steps.isEmpty || steps.count < answers.count && hasFixableCause {
+    // If a cause that the user can fix rules out some answers, the choice would not be the user's.
+    let hasFixableCause = faults.map(\.cause).contains { cause in
+      cause.isOutside && cause.has(.blocksJoin) && !cause.isOfDeadNode
+    }
+    let isNarrowed = steps.count < answers.count && hasFixableCause
+    if steps.isEmpty || isNarrowed {
       return .heldBack(answers.flatMap(\.refusals).uniqued())
     }
     return .accepted(.choose(steps, usual: nil), solving: repairable)
@@ -80,12 +90,13 @@ extension NextStepChooser {
     // The edit has to be loaded, for which corosync resolves its host names.
     let faultsOfDNS = causes { $0.has(.ofNameServer) }
     if !keeping.isEmpty, !faultsOfDNS.isEmpty { return .heldBack() }
-    // The members that can't be asked may have the edit too.
-    let isKnown = plan.target?.working?.unreachedMembers.isEmpty != false
+    // A valid edit is not discarded while members that may have it too can't be asked.
+    let unasked = plan.target?.working?.unreachedMembers ?? []
     let isValid = diagnosis.edits.contains(where: \.file.isUsable)
-    guard var discard = repair, isKnown || !isValid else {
-      return keeping.isEmpty
-        ? .heldBack() : .accepted(.choose(keeping, usual: keeping.first), solving: repairable)
+    let canDiscard = unasked.isEmpty || !isValid
+    guard var discard = repair, canDiscard else {
+      if keeping.isEmpty { return .heldBack() }
+      return .accepted(.choose(keeping, usual: keeping.first), solving: repairable)
     }
     if keeping.isEmpty { return .accepted(.run(discard), solving: repairable) }
     discard.purpose = "to discard the edit instead"

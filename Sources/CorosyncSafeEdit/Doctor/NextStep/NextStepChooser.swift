@@ -52,7 +52,7 @@ struct NextStepChooser {
     return Objection(node: obstacle.node, id: obstacle.id, message: obstacle.message)
   }
 
-  /// A choice waits as a whole, because one that a fault narrows would not be the user's.
+  /// True if ``CureOrder`` holds back any step; offering only the others would choose for the user.
   private func mustWait(_ action: NextStep.Action) -> Bool {
     NextStep(action: action).steps.map(\.work).contains(where: CureOrder(diagnosis).holdsBack)
   }
@@ -63,13 +63,18 @@ struct NextStepChooser {
     if !unfinished.isEmpty {
       return unfinished.contains(where: \.isRepairable) ? [repair] : [recovery]
     }
-    // A move goes first if the repair would only ask, or would restart daemons in vain.
-    // But the members must agree on the file that it starts from.
-    let hasNoRepair = plan.machines.isEmpty && survey.dividedPartition == nil
-    // A repair would also write the old addresses back over a correct edit.
-    let keepsEdit = diagnosis.moves.first?.followsEdit == true && survey.dividedPartition == nil
-    let movesFirst = hasNoRepair || keepsEdit || survey.hasNamesBeyondRepair(in: plan.target)
-    return (movesFirst ? [move, repair] : [repair, move]) + [repairWithoutAbsentNodes, otherWork]
+    let first = movesBeforeRepair ? [move, repair] : [repair, move]
+    return first + [repairWithoutAbsentNodes, otherWork]
+  }
+
+  private var movesBeforeRepair: Bool {
+    // A repair would restart daemons in vain.
+    if survey.hasNamesBeyondRepair(in: plan.target) { return true }
+    // The members must agree on the file that a move starts from.
+    if survey.dividedPartition != nil { return false }
+    let repairWouldOnlyAsk = plan.machines.isEmpty
+    let repairWouldUndoEdit = diagnosis.moves.first?.followsEdit ?? false
+    return repairWouldOnlyAsk || repairWouldUndoEdit
   }
 
   func causes(where condition: (Cause) -> Bool) -> [Cause] { faults.map(\.cause).filter(condition) }
@@ -93,12 +98,10 @@ struct NextStepChooser {
     guard let steps = unfinished.map(\.steps).first(where: { !$0.isEmpty }) else {
       return .heldBack()
     }
-    // A move only goes forward, and would fail just as it did.
-    if unfinished.contains(where: \.isOfRecordedMove),
-      !causes(where: { $0.has(.ofNetwork) }).isEmpty
-    {
-      return .heldBack()
-    }
+    // An unfinished move can only go forward, and would fail again on a broken network.
+    let isMove = unfinished.contains(where: \.isOfRecordedMove)
+    let isNetworkBroken = faults.contains { $0.cause.has(.ofNetwork) }
+    if isMove, isNetworkBroken { return .heldBack() }
     return .accepted(.offering(steps), solving: unfinished)
   }
 
@@ -108,17 +111,15 @@ struct NextStepChooser {
     guard let move = diagnosis.moves.first, let desk = desk ?? diagnosis.labels.first else {
       return .noWork
     }
-    let link = causes { $0.link == move.link }
-    if lacksSSH || link.contains(where: { $0.has(.ofNetwork) })
-      || move.labels.contains(where: failsToStart)
-    {
-      return .heldBack()
-    }
+    let ofLink = causes { $0.link == move.link }
+    let isLinkBroken = ofLink.contains { $0.has(.ofNetwork) }
+    let wouldFailToStart = move.labels.contains(where: failsToStart)
+    if lacksSSH || isLinkBroken || wouldFailToStart { return .heldBack() }
     do {
       let absent = diagnosis.missing.compactMap(\.node).filter { !survey.isMember($0) }.map(\.label)
       let steps = try MoveAdvisor(move: move, survey: survey).steps(at: desk)
         .map { $0.leavingBehind(absent) }
-      return .accepted(.offering(steps), solving: link.filter { $0.cure == .move })
+      return .accepted(.offering(steps), solving: ofLink.filter { $0.cure == .move })
     } catch {
       return .heldBack(error.reasons)
     }
@@ -129,8 +130,8 @@ struct NextStepChooser {
   private func otherWork() -> Verdict {
     // A fault that can also be fixed by hand only has alternatives, which come last.
     let candidates = faults.filter { !$0.cause.steps.isEmpty }.sorted { first, second in
-      first.cause.isOutside == second.cause.isOutside
-        ? first.cause.steps[0].work < second.cause.steps[0].work : second.cause.isOutside
+      if first.cause.isOutside != second.cause.isOutside { return second.cause.isOutside }
+      return first.cause.steps[0].work < second.cause.steps[0].work
     }
     for fault in candidates {
       let steps = fault.cause.steps.compactMap { accepted($0, for: fault) }
@@ -144,15 +145,25 @@ struct NextStepChooser {
   /// Returns a step with the options that it needs; nil if the state of the cluster rules it out.
   func accepted(_ step: AdvisedStep, for fault: Diagnosis.Finding) -> AdvisedStep? {
     if CureOrder(diagnosis).holdsBack(step.work) { return nil }
-    let isLinkBroken = !causes { $0.link == fault.cause.link && $0.kind == .noRoute }.isEmpty
-    if step.work == .move, isLinkBroken { return nil }
-    if step.work <= .standalone { return step }
+    let lacksRoute = faults.contains { other in
+      other.cause.kind == .noRoute && other.cause.link == fault.cause.link
+    }
+    if step.work == .move, lacksRoute { return nil }
+    let needsWholeCluster = step.work > .standalone
+    return needsWholeCluster ? acceptedByCluster(step, for: fault) : step
+  }
+
+  /// Returns a step that needs all nodes, with `--force` for dead ones; nil if others are missing.
+  private func acceptedByCluster(_ step: AdvisedStep, for fault: Diagnosis.Finding) -> AdvisedStep?
+  {
     let absent = faults.filter { $0.cause.isOfDeadNode || $0.cause.kind == .nodeSeparated }
       .compactMap(\.node).filter { $0 != fault.node }
-    let excused = absent + (step.work == .nodelist ? [fault.node].compactMap(\.self) : [])
+    var excused = absent
+    // The node that the step adds or removes need not be a member.
+    if step.work == .nodelist, let node = fault.node { excused.append(node) }
     let isBlocked = faults.contains { other in
-      other.isBlocking && other.cause.kind != fault.cause.kind
-        && !(other.node.map(excused.contains) ?? false)
+      if let node = other.node, excused.contains(node) { return false }
+      return other.isBlocking && other.cause.kind != fault.cause.kind
     }
     guard !isBlocked, !lacksSSH, diagnosis.isWhole(without: excused) else { return nil }
     if absent.isEmpty { return step }

@@ -14,9 +14,10 @@ struct AbsentNodes {
     let votes = QuorumSettings(file)
     let othersGetQuorum = votes.canBeQuorate(
       votes.ids.subtracting(ids), withDevice: true, after: .coldStart)
+    let keepsQuorum = kept != nil || othersGetQuorum
     // A quorate partition has the vote of the device, or does not need it.
     let mayBeQuorate = votes.canBeQuorate(ids, withDevice: kept == nil)
-    canBeLeftOut = (kept != nil || othersGetQuorum) && !mayBeQuorate
+    canBeLeftOut = keepsQuorum && !mayBeQuorate
   }
 
   var names: String { list(nodes.map { escaped($0.label) }) }

@@ -39,26 +39,30 @@ struct LinkMoveFinder {
   /// Returns a machine's addresses in the network of its old one, or of the other nodes.
   private func addressesInNetwork(of entry: MovedNode) -> [IPAddress] {
     let neighbors = [entry.oldAddress] + unmoved.map(\.address)
-    return entry.interfaces.flatMap(\.addresses)
-      .filter { own in own.network.map { neighbors.contains(where: $0.contains) } ?? false }
-      .compactMap(\.address)
+    let inNetwork = entry.interfaces.flatMap(\.addresses).filter { own in
+      guard let network = own.network else { return false }
+      return neighbors.contains(where: network.contains)
+    }
+    return inNetwork.compactMap(\.address)
   }
 
   private func movedNode(at location: NodeLocation) -> MovedNode? {
     guard let node = file.node(location.node) else { return nil }
     let machine = machines.first { $0.label == node.label }?.input
+    guard let old = oldAddress(at: location, wasFound: machine != nil) else { return nil }
+    // A daemon on a loopback address has never been anywhere, and only needs a restart.
+    if old.isLoopback, let machine, !machine.isWorkingMember { return nil }
+    return MovedNode(
+      node: node, location: location, oldAddress: old, interfaces: machine?.interfaces ?? [])
+  }
+
+  /// Returns the address at which the cluster expects a node in vain; nil if it has not moved.
+  private func oldAddress(at location: NodeLocation, wasFound: Bool) -> IPAddress? {
     // A name that is wrong only on other machines is their fault, unless a daemon uses it.
     let expected = location.inUse.isEmpty ? Array(location.addresses.prefix(1)) : location.inUse
-    var old = machine == nil ? nil : expected.first { !location.isOnMachine($0) }
-    if old == nil, location.hasMovedName {
-      old = location.inUse.first { $0 != location.agreedAddress }
-    }
-    // A daemon on a loopback address has never been anywhere, and only needs a restart.
-    if old?.isLoopback == true, machine?.isWorkingMember == false { return nil }
-    return old.map {
-      MovedNode(
-        node: node, location: location, oldAddress: $0, interfaces: machine?.interfaces ?? [])
-    }
+    if wasFound, let lost = expected.first(where: { !location.isOnMachine($0) }) { return lost }
+    guard location.hasMovedName else { return nil }
+    return location.inUse.first { $0 != location.agreedAddress }
   }
 
   private func problem(_ state: String) -> String {
@@ -127,9 +131,18 @@ struct LinkMoveFinder {
   private func addressesInOtherSubnet(of entry: MovedNode) -> [IPAddress] {
     let usual = unmoved.compactMap(\.interface)
     let known = Set(usual.flatMap(\.addresses).compactMap(\.network))
-    return entry.interfaces.filter { own in usual.contains { $0.name == own.name } }
-      .flatMap(\.addresses).filter { !($0.network.map(known.contains) ?? true) }
-      .compactMap(\.address).filter { $0.family == entry.oldAddress.family && !$0.isLinkLocal }
+    let usualNames = Set(usual.map(\.name))
+    let interfaces = entry.interfaces.filter { usualNames.contains($0.name) }
+    var addresses: [IPAddress] = []
+    for own in interfaces.flatMap(\.addresses) {
+      guard let network = own.network, !known.contains(network), let address = own.address else {
+        continue
+      }
+      if address.family == entry.oldAddress.family, !address.isLinkLocal {
+        addresses.append(address)
+      }
+    }
+    return addresses
   }
 
   private func state(of entry: MovedNode, at new: IPAddress) -> String {
@@ -179,8 +192,10 @@ struct LinkMoveFinder {
   /// Returns the networks in which all machines have an address, and that no other link uses.
   private func newNetworks(of family: IPAddress.Family) -> [IPNetwork] {
     let own = machines.map { _, machine in
-      machine.interfaces.flatMap(\.addresses)
-        .filter { $0.address?.isLinkLocal == false && $0.address?.family == family }
+      machine.interfaces.flatMap(\.addresses).filter { assigned in
+        guard let address = assigned.address else { return false }
+        return address.family == family && !address.isLinkLocal
+      }
     }
     let taken = locations.filter { $0.link != link }.flatMap(\.addresses)
     var networks = Set(own.joined().compactMap(\.network)).filter { network in

@@ -22,7 +22,8 @@ struct NewLinkAddresses {
       guard let used = file.node(node.id?.value)?.addresses[link]?.value else { return false }
       let address = live.address(of: used, resolver)
       if let given = givenAddress(of: node) {
-        return used == given || address != nil && address == live.address(of: given, resolver)
+        if used == given { return true }
+        return address != nil && address == live.address(of: given, resolver)
       }
       if let network = wanted.network, !absent.contains(node.label) {
         return address.map(network.contains) ?? false

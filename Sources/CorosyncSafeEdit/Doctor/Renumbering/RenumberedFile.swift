@@ -66,7 +66,7 @@ struct RenumberedFile {
       return (name.presentAddress ?? name.inUse.first)?.description ?? name.written
     }
     // The name may have been changed before the machine.
-    return name.isOnMachine(address)
-      ? name.written : name.presentAddress?.description ?? name.written
+    if name.isOnMachine(address) { return name.written }
+    return name.presentAddress?.description ?? name.written
   }
 }

@@ -1,0 +1,124 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+
+/// The diagnostics that come from the running corosync, and from the daemons that depend on it.
+extension MachineDiagnostics {
+  /// Returns the configuration of the running corosync; that is the file, unless it says otherwise.
+  static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
+    #if Runtime
+    let running = try? RunningConfiguration(
+      of: LocalCluster(), release: .newest, within: .seconds(2))
+    if let running {
+      let match = file.map(running.match) ?? .different
+      if match == .different { return running.configuration }
+    }
+    #endif
+    return file
+  }
+
+  /// Watches the links for some seconds; returns nil if the local node is unknown.
+  static func watch(
+    _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
+  ) -> LinkMeasurement? {
+    #if Runtime
+    let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
+    let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
+    return watcher?.watch(hadTrouble: {
+      let log = MachineEventLog.here(
+        since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
+      return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
+    })
+    #else
+    return nil
+    #endif
+  }
+
+  /// Reads what only a corosync that answers can tell, and adds the workloads to the machine.
+  mutating func readFromDaemon(
+    of machine: inout MachineState, running loaded: Configuration?, _ live: StoreAndDaemon?
+  ) {
+    readQuorum(loaded)
+    machine.workloads = .known(.here())
+    keysForRestart = read(for: PendingRestartCheck.self) {
+      try live?.editor().pendingRestart()?.keys
+    }
+    if let loaded, let daemon = RealMachineEnvironment().daemon {
+      readPingTimers(of: loaded, on: daemon)
+    }
+    boundPorts = ProgramOnPort.portsOfCorosync
+    readPmxcfsMembership(of: machine)
+  }
+
+  mutating func readPingTimers(of file: Configuration, on daemon: any ClusterRuntime) {
+    let failures = read(for: PingTimerCheck.self) {
+      try PingTimerVerifier.failures(
+        of: file, on: daemon, toleratingOneNode: true, within: LocalDaemonProcess.askLimit)
+    }
+    let links: [UInt8] = (failures ?? []).compactMap { failure in
+      if case .pingsDiffer(let link) = failure { link.rawValue } else { nil }
+    }
+    linksWithOutdatedPings = links.isEmpty ? nil : links
+  }
+
+  private mutating func readPmxcfsMembership(of machine: MachineState) {
+    proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
+    guard proxmox != nil, proxmox?.absence == nil, let node = machine.nodeID else { return }
+    let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
+    proxmox?.hasLeftCluster = left?.contains(node)
+  }
+
+  // MARK: Votes
+
+  private mutating func readQuorum(_ file: Configuration?) {
+    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
+    if daemon?.quorum?.isQuorate == false {
+      resourceManager = Workloads.manager(in: WorkloadFileReader())
+    }
+    outdatedDeviceSettings = read(for: DeviceCheck.self) {
+      try file.flatMap(Self.outdatedDeviceSettings(besides:))
+    }
+    if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
+      probeHost(of: device.net)
+    }
+  }
+
+  private mutating func probeHost(of device: QuorumDeviceNet) {
+    guard let host = device.host?.value, let address = (names ?? [:]).address(of: host) else {
+      deviceHost = ReachabilityProbe.Answer.none
+      return
+    }
+    let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+    deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
+    guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
+    isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
+  }
+
+  private static func outdatedDeviceSettings(besides file: Configuration) throws -> [String]? {
+    guard let device = file.quorum.device else { return nil }
+    let status = try QdeviceStatusReader.status()
+    let clauses = DeviceSettingsToShow(device, in: file).differences(from: status).map {
+      "\($0.key) \(redacted($0.running)) instead of \(redacted($0.file))"
+    }
+    return clauses.isEmpty ? nil : clauses
+  }
+}
+
+extension MachineDiagnostics.QuorumOfDaemon {
+  /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
+  fileprivate static func here() throws(RuntimeError) -> Self? {
+    #if Runtime
+    guard let status = try LocalCluster().runningQuorum() else { return Self(quorum: nil) }
+    let lacksOnlyNodes = !status.isQuorate && status.totalVotes >= status.quorum
+    let quorum = MachineDiagnostics.Quorum(
+      isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
+      needed: status.quorum, waitsForAll: status.flags.contains(.waitForAll) && lacksOnlyNodes,
+      device: ClusterState.DeviceVote(status.flags).rawValue,
+      hasIdleDevice: LeftoverDevice.isRegistered(in: status))
+    return Self(quorum: quorum)
+    #else
+    return nil
+    #endif
+  }
+}

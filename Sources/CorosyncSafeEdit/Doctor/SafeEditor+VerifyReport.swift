@@ -1,0 +1,122 @@
+import CorosyncConf
+package import CorosyncStore
+import SystemPackage
+
+extension SafeEditor {
+  /// Checks that the cluster runs the file, and that all members have the same file.
+  ///
+  /// No job may be unfinished, and no change in several steps may have stopped partway. On Proxmox
+  /// VE, the pmxcfs of each member must be in the cluster, too.
+  ///
+  /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
+  /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
+  public func verify() throws -> VerifyReport {
+    var report = try verifyCorosync()
+    report.problems += pmxcfsProblems(in: report.running, others: report.others)
+    let links = linksBetweenOthers(in: report)
+    report.problems += links.problems
+    report.linksNotChecked = links.unchecked
+    // A series that is a step of a job is covered by that job.
+    let hasUnfinishedJob = report.problems.contains { $0.kind == .unfinishedJob }
+    if hasUnfinishedJob { return report }
+    let series = try stoppedSeries(
+      others: report.others, areAllAsked: report.notAsked.isEmpty, at: clock.now())
+    if let series { report.problems.insert(series, at: 0) }
+    return report
+  }
+
+  private func verifyCorosync() throws -> VerifyReport {
+    typealias Problem = VerifyReport.Problem
+    guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
+    let copies = copyFaults(in: running)
+    let (others, missing) = try otherNodes()
+    let file = try rethrowing(store.read()).bytes
+    let own = running.messages
+
+    var problems = own.isEmpty ? [] : addressProblems(in: running.configuration, running.state)
+    if let job = try unfinishedJob() {
+      problems.append(Problem(kind: .unfinishedJob, description: job.description))
+    }
+    problems += absences(in: running)
+    // The messages begin with one for each offline node, which the absences replace.
+    let ofRunningState = own.dropFirst(running.away.count)
+    problems += ofRunningState.map { Problem(kind: .runningState, description: $0) }
+    problems += copies.messages.map { Problem(kind: .otherFile, description: $0) }
+    for other in others { problems += problemsOfOtherNode(other, comparedTo: file, besides: own) }
+    return VerifyReport(
+      problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
+      file: file, running: running, others: others,
+      linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
+  }
+
+  /// Returns the problems of another node, without the `known` ones that this node sees too.
+  private func problemsOfOtherNode(
+    _ other: OtherNode, comparedTo file: [UInt8], besides known: [String]
+  ) -> [VerifyReport.Problem] {
+    var problems: [VerifyReport.Problem] = []
+    func add(_ kind: VerifyReport.Problem.Kind, _ text: String) {
+      let description = escaped(other.label) + text
+      problems.append(VerifyReport.Problem(kind: kind, node: other.label, description: description))
+    }
+    if other.file != file { add(.otherFile, " has a different corosync.conf from this node") }
+    let messages = other.sight?.messages ?? ["it does not respond"]
+    for text in messages where !known.contains(text) { add(.runningState, ": \(text)") }
+    return problems
+  }
+
+  /// Waits until all members run the rollback file of a change, which the guards load.
+  ///
+  /// Returns nil if that takes more than 15 seconds. Also returns nil for the last step of a series,
+  /// because another program rolls the earlier steps back afterwards.
+  package func awaitRollback(of entry: JournalEntry) -> RunningProof? {
+    guard entry.change.seriesStep == nil else { return nil }
+    let version = entry.change.wayBackVersion.flatMap { UInt64($0) }
+    // A failed read is repeated, like a failed check.
+    return clock.poll(every: .milliseconds(500), within: .seconds(15)) { () -> RunningProof? in
+      // The local check comes first, because it needs no ssh.
+      guard let local = try? runningProof() else { return nil }
+      let isRolledBackHere = local.verification.version == version && local.messages.isEmpty
+      guard isRolledBackHere, let report = try? verifyCorosync(), report.isVerified else {
+        return nil
+      }
+      return report.running
+    }
+  }
+
+  /// Returns the problems of this machine's interfaces with the addresses of its node.
+  private func addressProblems(in file: Configuration, _ state: ClusterState)
+    -> [VerifyReport.Problem]
+  {
+    let machine = localMachine.report()
+    let own = file.locations(in: state, nil).filter { $0.node == state.localNode }
+    return own.compactMap { location in
+      guard let address = location.addresses.first,
+        let fault = AddressCheck.fault(of: address, on: location.link, machine)
+      else { return nil }
+      return VerifyReport.Problem(kind: .address, description: fault.message)
+    }
+  }
+
+  /// Returns a problem for each node that is offline, with the reasons if its machine can be asked.
+  private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
+    let nodes = running.configuration.nodes(awayFrom: running.state)
+    let reach = nodes.isEmpty ? nil : options.reach
+    // The nodes are reported as offline even if no reason can be found.
+    let diagnosis = reach.flatMap {
+      try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path)
+    }
+    return nodes.map(\.label).map { label in
+      let check = diagnosis.flatMap { JoinFailureReasons(of: label, in: $0) }
+      let reason =
+        if let check {
+          ": " + check.problems.joined(separator: "; ")
+        } else if let failure = diagnosis?.survey.unreachable.first(where: { $0.label == label }) {
+          ", and \(failure.problem)"
+        } else {
+          ""
+        }
+      return VerifyReport.Problem(
+        kind: .nodeAway, node: label, description: "\(label) is offline\(reason)", joinCheck: check)
+    }
+  }
+}
