@@ -89,7 +89,7 @@ public final class CatalogueKey: Sendable {
   public var access: ByRelease<MapAccess> { entry.access }
 
   /// True if the value is a secret, which must not be shown.
-  public var isSecret: Bool { Secrets.names.contains(name) }
+  public var isSecret: Bool { SecretKeyName.all.contains(name) }
 
   /// The place where the key is set: the file, the map or the daemon.
   public var origin: Origin { entry.origin }
@@ -149,12 +149,15 @@ extension CatalogueKey {
 
   /// The values that make sense for the key with a transport; nil stands for any transport.
   public func meantValues(transport: Transport? = nil, in release: Release) -> ValueSet {
-    let own = transport.flatMap { transport in
-      constraints.first { $0.concerned?.contains(transport) ?? false && $0.holds(in: release) }
+    if let transport {
+      let ofTransport = constraints.first { constraint in
+        guard let concerned = constraint.concerned else { return false }
+        return concerned.contains(transport) && constraint.holds(in: release)
+      }
+      if let ofTransport { return ofTransport.values }
     }
-    return own?.values
-      ?? constraints.first { $0.concerned == nil && $0.holds(in: release) }?.values
-      ?? ValueSet(storedAs: types[release])
+    let ofAllTransports = constraints.first { $0.concerned == nil && $0.holds(in: release) }
+    return ofAllTransports?.values ?? ValueSet(storedAs: types[release])
   }
 }
 
