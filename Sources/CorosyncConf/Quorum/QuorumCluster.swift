@@ -12,7 +12,7 @@ public struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
   public let settings: QuorumSettings
 
-  private(set) var nodes: VotequorumOfAllNodes
+  var nodes: VotequorumOfAllNodes
 
   /// The groups of running nodes that see each other; empty if no node runs.
   ///
@@ -28,7 +28,8 @@ public struct QuorumCluster: Sendable {
     self.settings = settings
     current = settings
     nodes = VotequorumOfAllNodes(count: settings.members.count)
-    device = settings.deviceFault == nil ? settings.device.map { _ in SimulatedQnetd() } : nil
+    let hasWorkingDevice = settings.device != nil && settings.deviceFault == nil
+    device = hasWorkingDevice ? SimulatedQnetd() : nil
   }
 
   /// Creates a cluster in which all nodes run, and see each other and the device.
@@ -46,25 +47,39 @@ extension QuorumCluster {
   /// see the device; nil means all of them. Unknown ids are ignored, and a node in two groups
   /// belongs to the first one.
   public mutating func form(_ partition: [Set<NodeID>], device reach: Set<NodeID>? = nil) {
-    let new = places(of: partition)
-    var parts = [Int?](repeating: nil, count: settings.members.count)
-    for (number, group) in new.enumerated() { for place in group { parts[place] = number } }
-    device?.disconnect(nodes.places.filter { parts[$0] == nil })
-    nodes.divide { parts[$0] }
-    if new.contains(where: losesAndGains) { nodes.divide { $0 } }
-    for group in new {
-      let fresh = group.filter { nodes[$0] == nil }
-      start(fresh, areAlone: fresh.count == group.count)
+    let newGroups = places(of: partition)
+    separate(into: newGroups)
+    for group in newGroups {
+      let stopped = group.filter { nodes[$0] == nil }
+      start(stopped, areAlone: stopped.count == group.count)
     }
-    let changed = new.filter { group in
-      nodes.kinds(of: group).contains { nodes.examples[$0].members != group }
-    }
-    groups = new
+    let changed = newGroups.filter(isNewMembership)
+    groups = newGroups
+
+    // The device is asked while the memberships form, and again when they are complete.
     for group in changed { beginMembership(group) }
-    let connected = device == nil ? [] : Set(new.joined().filter { isSeen($0, by: reach) })
-    if device != nil { askDevice(connected, changed: Set(changed.joined())) }
+    var connected: Set<Int> = []
+    if device != nil {
+      connected = Set(newGroups.joined().filter { isSeen($0, by: reach) })
+      askDevice(connected, changed: Set(changed.joined()))
+    }
     for group in changed { nodes.change(nodes.kinds(of: group)) { $0.finishMembership() } }
     askDevice(connected, changed: [])
+  }
+
+  /// Stops the nodes that are in no group, and lets the states of different groups diverge.
+  private mutating func separate(into newGroups: [[Int]]) {
+    var groupOfPlace = [Int?](repeating: nil, count: settings.members.count)
+    for (number, group) in newGroups.enumerated() {
+      for place in group { groupOfPlace[place] = number }
+    }
+    device?.disconnect(nodes.places.filter { groupOfPlace[$0] == nil })
+    nodes.divide { groupOfPlace[$0] }
+    if newGroups.contains(where: losesAndGains) { nodes.simulateEachSeparately() }
+  }
+
+  private func isNewMembership(_ group: [Int]) -> Bool {
+    nodes.kinds(of: group).contains { nodes.examples[$0].members != group }
   }
 
   /// True if nodes of a group lose members and gain others, so that the order of messages matters.
@@ -103,9 +118,9 @@ extension QuorumCluster {
   /// Nodes that are missing in the new settings keep running with their votes.
   public mutating func reload(_ new: QuorumSettings) {
     current = new
-    // Each node is simulated separately from now on: one that loses its quorum for a moment gets it
-    // back from a node that hears of the votes earlier.
-    nodes.divide { $0 }
+    // Equal nodes can differ from now on: a node that loses quorum for a moment gets it back from
+    // a node that hears of the votes earlier.
+    nodes.simulateEachSeparately()
     let before = nodes
     nodes.change { $0.reload(new, startedWith: settings) }
     tellOthers { _ in true }
@@ -134,15 +149,17 @@ extension QuorumCluster {
   public var verdicts: [QuorumVerdict] { groups.map { verdict(of: $0) } }
 
   private func verdict(of group: [Int]) -> QuorumVerdict {
-    let quorate = group.filter { !settings.isVoting || nodes[$0]?.isQuorate == true }
+    let quorate = settings.isVoting ? group.filter(nodes.isQuorate) : group
+    // The numbers are those of one node, a quorate one if there is any.
     let speaker = (quorate.first ?? group.first).flatMap { nodes[$0] }
     return QuorumVerdict(
       nodes: group.map { settings.members[$0].id },
       quorate: quorate.map { settings.members[$0].id },
-      votes: speaker?.totalVotes ?? 0, expectedVotes: speaker?.expected ?? 0,
+      votes: speaker?.totalVotes ?? 0,
+      expectedVotes: speaker?.expected ?? 0,
       quorum: UInt32(speaker?.quorum ?? 0),
-      hasDeviceVotes: speaker?.peers[speaker?.own ?? 0].flags.contains(.deviceVotes) ?? false,
-      waitsForAll: speaker.map { $0.rules.waitsForAll && $0.isWaiting } ?? false)
+      hasDeviceVotes: speaker?.hasDeviceVotes ?? false,
+      waitsForAll: speaker?.isWaitingForAll ?? false)
   }
 
   /// True if there is a group in which all nodes are quorate.
@@ -181,14 +198,18 @@ extension QuorumCluster {
     }
   }
 
+  /// Nodes for which this is equal start in the same state.
   private struct NodeStartSettings: Hashable {
     let votes: UInt32
+
+    /// The node's place if `auto_tie_breaker_node` lists it; otherwise nil.
     let listed: Int?
   }
 
   private func started(at place: Int) -> Votequorum {
     var node = Votequorum(own: place, of: settings)
-    if settings.device?.masterWins == true && device != nil { node.setFlag(.masterWins, true) }
+    let isMasterWinsSet = settings.device?.masterWins ?? false
+    if isMasterWinsSet, device != nil { node.setFlag(.masterWins, true) }
     node.beginMembership([place])
     node.receive(node.nodeInfo)
     node.finishMembership()
@@ -219,137 +240,34 @@ extension QuorumCluster {
     }
   }
 
+  /// Lets corosync-qnetd decide; `changed` are the nodes with a new membership.
   private mutating func askDevice(_ connected: Set<Int>, changed: Set<Int>) {
     guard let deviceSettings = current.device, var server = device else { return }
     let view = SimulatedQnetd.ReportedMemberships(
       groups: groups, connected: connected, changed: changed,
-      quorate: Set(nodes.places.filter { nodes[$0]?.isQuorate == true }),
+      quorate: Set(nodes.places.filter(nodes.isQuorate)),
       ids: settings.members.map(\.id), waitsForAll: settings.waitForAll ?? false,
       settings: deviceSettings)
-    let votes = server.votes(in: view)
+    let casting = server.votes(in: view)
     device = server
-    nodes.divide { votes.contains($0) }
-    var speakers: Set<Int> = []
+    setDeviceVotes(on: casting)
+  }
+
+  /// Gives the device's votes to exactly these nodes; those for which that is new tell the others.
+  private mutating func setDeviceVotes(on casting: Set<Int>) {
+    nodes.divide { casting.contains($0) }
+    var changedExamples: Set<Int> = []
     for place in nodes.examples.map(\.own) {
       nodes.change(nodes.kinds(of: [place])) { node in
-        if node.setDeviceVote(votes.contains(place)) { speakers.insert(place) }
+        if node.setDeviceVote(casting.contains(place)) { changedExamples.insert(place) }
       }
     }
-    if speakers.isEmpty { return }
-    let speaking = Set(
-      nodes.places.filter { place in nodes[place].map { speakers.contains($0.own) } ?? false })
-    tellOthers { speaking.contains($0) }
-  }
-}
-
-/// The quorum state of a partition.
-public struct QuorumVerdict: Sendable, Hashable {
-  /// The nodes of the group, sorted by id.
-  public let nodes: [NodeID]
-
-  /// The quorate nodes of the group: all or none, unless a device votes for some of them only.
-  public let quorate: [NodeID]
-
-  /// The votes of the nodes in the group, and of the device if it votes for them.
-  public let votes: UInt32
-
-  /// The votes that the nodes expect in this state.
-  public let expectedVotes: UInt32
-
-  /// The votes needed for quorum.
-  public let quorum: UInt32
-
-  /// True if the device votes for the group.
-  public let hasDeviceVotes: Bool
-
-  /// True if the group waits until all nodes have been present at once.
-  public let waitsForAll: Bool
-
-  /// True if all nodes of the group are quorate.
-  public var isQuorate: Bool { !quorate.isEmpty && quorate.count == nodes.count }
-
-  /// True if some nodes of the group are quorate and others are not.
-  public var isDivided: Bool { !quorate.isEmpty && quorate.count < nodes.count }
-}
-
-// MARK: A cluster that runs
-
-extension QuorumCluster {
-  /// Makes the cluster as it is after it has loaded a change and the removed nodes are gone.
-  ///
-  /// Before the change the cluster ran with `old`. `state` is the report of one node from that
-  /// time; nil means that all nodes ran.
-  package init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
-    let running = QuorumSettings(old).withOptions(of: state?.quorum)
-    self.init(loading: QuorumSettings(new), over: running, seen: state)
-  }
-
-  /// Makes the same cluster from the settings that it loads, and those that it ran before.
-  init(loading after: QuorumSettings, over before: QuorumSettings, seen state: ClusterState?) {
-    self = state.map { QuorumCluster(before, seen: $0) } ?? .running(before)
-    let wereQuorate = before.members.indices.map { nodes[$0]?.isQuorate ?? false }
-    reload(after)
-    let staying = partition.map { $0.intersection(after.ids) }
-    if staying == partition { return }
-    form(staying)
-    nodes.divide { wereQuorate[$0] }
-    nodes.change { $0.hearLate(thatAllWereQuorate: wereQuorate[$0.own]) }
-  }
-
-  /// Makes a cluster in the state that one of its nodes reports.
-  ///
-  /// Assumes that all nodes were together once.
-  ///
-  /// Values that can differ from the settings are taken from the report, such as expected votes
-  /// that were set by hand or by `last_man_standing`. The device keeps its current vote, because
-  /// its server is not simulated.
-  init(_ settings: QuorumSettings, seen state: ClusterState) {
-    self = .running(settings)
-    device = nil
-    form([state.joinedIDs])
-    guard let seen = state.quorum else { return }
-    let isCasting = seen.totalVotes > settings.votes(of: state.joinedIDs)
-    nodes.change { $0.adopt(seen, deviceVotes: isCasting) }
-  }
-
-  /// Makes the same cluster for further failures, after each of which the device decides anew.
-  ///
-  /// A device that does not vote now never does.
-  init(_ settings: QuorumSettings, continuing state: ClusterState, hasDeviceVote: Bool) {
-    self = .running(settings)
-    form([state.joinedIDs])
-    if !hasDeviceVote { device = nil }
-    guard let seen = state.quorum else { return }
-    let isCasting = device != nil
-    nodes.change { node in
-      node.adopt(seen, deviceVotes: isCasting)
-      // The real nodes may have lost a tie that the simulated ones have won.
-      if !seen.isQuorate { node.isQuorate = false }
+    if changedExamples.isEmpty { return }
+    let changed = nodes.places.filter { place in
+      guard let example = nodes[place] else { return false }
+      return changedExamples.contains(example.own)
     }
-  }
-}
-
-extension Votequorum {
-  /// Receives the new expected votes a second time, in a message that was delayed until after the
-  /// loss of members.
-  ///
-  /// A reload closes the links to removed nodes, and the token can be lost on those links. The node
-  /// that started the reload then sends its message only in the next membership.
-  fileprivate mutating func hearLate(thatAllWereQuorate wereQuorate: Bool) {
-    if wereQuorate && rules.waitsForAll { setWaiting(false) }
-    receiveExpectedVotes(rules.expected)
-  }
-
-  fileprivate mutating func adopt(_ seen: ClusterState.QuorumState, deviceVotes: Bool) {
-    setFlag(.deviceVotes, deviceVotes)
-    if seen.isQuorate {
-      // The group is quorate, so treat it as the winner of any tie, whichever nodes it lost before.
-      previousMembers = members
-      lowest = members.first
-      highest = members.last
-    }
-    if rules.waitsForAll { setWaiting(!seen.isQuorate) }
-    expectOfMembers(seen.expectedVotes)
-    recalculate(allowDecrease: true, byCurrentNodes: false)
+    let speakers = Set(changed)
+    tellOthers { speakers.contains($0) }
   }
 }

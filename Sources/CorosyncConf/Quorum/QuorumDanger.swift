@@ -29,7 +29,7 @@ extension QuorumSettings {
     let running = QuorumCluster.running(self)
     if !running.hasQuorum { return running.verdicts.first.map { .neverQuorate($0) } }
     if let part = partWithOwnDevice { return .splitBrain(.init(part: part, history: .coldStart)) }
-    if let part = lastPart {
+    if let part = lastStandingPart {
       return .splitBrain(.init(part: part, history: .coldStart, isInARow: true))
     }
     // The search takes long for a list of more nodes than corosync can have as members.
@@ -49,10 +49,11 @@ extension QuorumSettings {
   private var partWithOwnDevice: [NodeID]? {
     guard deviceFault == .ofNodeVotes, !isWaitingForAll else { return nil }
     let needed = Int(QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0)))
+    // With the device's vote, the part needs one node less.
     let part = members.filter { $0.votes == 1 }.prefix(max(needed - 1, 0))
-    guard !part.isEmpty, part.count + 1 >= needed, Int(votesOfNodes) - part.count >= needed else {
-      return nil
-    }
+    let isPartQuorate = !part.isEmpty && part.count + 1 >= needed
+    let areOthersQuorate = Int(votesOfNodes) - part.count >= needed
+    guard isPartQuorate, areOthersQuorate else { return nil }
     return part.map(\.id)
   }
 
@@ -62,11 +63,12 @@ extension QuorumSettings {
   ///
   /// `last_man_standing` lowers the expected votes of the nodes that are left. The restarted nodes
   /// expect all votes, and have more than half of them. Only `wait_for_all` makes them wait.
-  private var lastPart: [NodeID]? {
+  private var lastStandingPart: [NodeID]? {
     guard isVoting, isLastManStandingInEffect, !isWaitingForAll, device == nil else { return nil }
     var cluster = QuorumCluster.running(self)
     var part = members.map(\.id).sorted()
     while part.count > 2 {
+      // As many nodes fail as a majority can spare.
       part.removeLast((part.count - 1) / 2)
       cluster.form([Set(part)])
       cluster.passWindow()
@@ -91,7 +93,8 @@ extension QuorumSettings {
     }
     let needed = QuorumCount.majority(of: VotequorumSettingsOfNode(self).expected)
     let most = QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0))
-    return most <= UInt32(UInt8.max) && 2 * needed > votesOfNodes
+    let quorumFitsEightBits = most <= UInt32(UInt8.max)
+    return quorumFitsEightBits && 2 * needed > votesOfNodes
   }
 
   /// A split into two quorate parts; nil if none is found.

@@ -56,7 +56,8 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     let written = QuorumSettings(old)
     let running = written.withOptions(of: state?.quorum)
     var wanted = QuorumSettings(new)
-    // An option that waits for a restart since an earlier change is no effect of this one.
+    // An earlier change of the tie breaker may still wait for a restart. That is not an effect of
+    // this change.
     if wanted.tieBreaker == written.tieBreaker { wanted.tieBreaker = running.tieBreaker }
     self.init(
       from: running, to: wanted,
@@ -76,29 +77,37 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     from old: QuorumSettings, to new: QuorumSettings, isDeviceDead: (before: Bool, after: Bool),
     offline: Set<NodeID>
   ) {
-    let isFollowed = max(old.members.count, new.members.count) <= Self.nodeLimit
-    before = State(old, isFollowed: isFollowed, isDeviceDead: isDeviceDead.before, offline: offline)
+    let isSimulated = max(old.members.count, new.members.count) <= Self.nodeLimit
+    before = State(
+      old, isSimulated: isSimulated, isDeviceDead: isDeviceDead.before, offline: offline)
     let isSame = old == new && isDeviceDead.before == isDeviceDead.after
     after =
       isSame
       ? before
-      : State(new, isFollowed: isFollowed, isDeviceDead: isDeviceDead.after, offline: offline)
-    guard isFollowed, old != new else {
-      isQuorateAfterReload = isFollowed ? before.survivedFailures != nil : nil
+      : State(new, isSimulated: isSimulated, isDeviceDead: isDeviceDead.after, offline: offline)
+    if !isSimulated {
+      isQuorateAfterReload = nil
       warning = nil
-      return
+    } else if old == new {
+      isQuorateAfterReload = before.survivedFailures != nil
+      warning = nil
+    } else {
+      let reload = Self.simulateReload(from: old, to: new)
+      isQuorateAfterReload = reload.isQuorate
+      warning = reload.warning
     }
+  }
+
+  private static func simulateReload(from old: QuorumSettings, to new: QuorumSettings)
+    -> (isQuorate: Bool, warning: String?)
+  {
     var cluster = QuorumCluster.running(old)
     let wasQuorate = cluster.hasQuorum || !old.isVoting
     cluster.reload(new)
     let isQuorate = cluster.hasQuorum || !old.isVoting
-    isQuorateAfterReload = isQuorate
-    if wasQuorate && !isQuorate {
-      let need = cluster.verdicts.first.map(Self.need) ?? ""
-      warning = "the running nodes lose quorum at the reload: \(need)"
-    } else {
-      warning = nil
-    }
+    guard wasQuorate, !isQuorate else { return (isQuorate, nil) }
+    let need = cluster.verdicts.first.map(Self.need) ?? ""
+    return (isQuorate, "the running nodes lose quorum at the reload: \(need)")
   }
 
   private static func need(_ verdict: QuorumVerdict) -> String {
@@ -121,9 +130,9 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
 }
 
 extension QuorumEffect.State: CustomStringConvertible {
-  /// Computes the state of a cluster, or only its votes if `isFollowed` is false.
+  /// Computes the state of a cluster, or only its votes if `isSimulated` is false.
   init(
-    _ settings: QuorumSettings, isFollowed: Bool, isDeviceDead: Bool = false,
+    _ settings: QuorumSettings, isSimulated: Bool, isDeviceDead: Bool = false,
     offline: Set<NodeID> = []
   ) {
     let count = settings.count
@@ -132,7 +141,7 @@ extension QuorumEffect.State: CustomStringConvertible {
     votes = count.votes
     expectedVotes = count.expectedVotes
     quorum = count.quorum
-    guard isFollowed else {
+    guard isSimulated else {
       survivedFailures = nil
       survivesSomeNode = false
       isExact = false
@@ -144,13 +153,19 @@ extension QuorumEffect.State: CustomStringConvertible {
     if online != settings.ids { cluster.form([online], device: isDeviceDead ? [] : nil) }
     var surveyor = QuorumSurveyor(cluster, roles: settings.roles(among: online))
     surveyor.isDeviceDead = isDeviceDead
-    if isVoting {
-      survivedFailures = canBeQuorate ? surveyor.survivedAtOnce() ?? 0 : nil
-    } else {
+    if !isVoting {
       survivedFailures = max(nodes - 1, 0)
+    } else if canBeQuorate {
+      survivedFailures = surveyor.survivedAtOnce() ?? 0
+    } else {
+      survivedFailures = nil
     }
     isExact = surveyor.isComplete
-    survivesSomeNode = isVoting ? cluster.hasQuorum && surveyor.survivesSomeNode() : nodes > 1
+    if isVoting {
+      survivesSomeNode = cluster.hasQuorum && surveyor.survivesSomeNode()
+    } else {
+      survivesSomeNode = nodes > 1
+    }
   }
 
   /// The state in words: `2 of 3 votes needed, 1 node can fail`.

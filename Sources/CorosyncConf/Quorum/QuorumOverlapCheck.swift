@@ -27,11 +27,7 @@ struct QuorumOverlapCheck {
     var after = QuorumSettings(new)
     // The tie breaker is only read at a start.
     after.tieBreaker = before.tieBreaker
-    guard before != after,
-      [before, after].allSatisfy({
-        $0.isVoting && $0.hasNodeList && !$0.isTwoNodeInEffect && !$0.count.isCut
-      })
-    else { return nil }
+    guard before != after, Self.needsMajority(before), Self.needsMajority(after) else { return nil }
     self.old = before
     self.new = after
     let staying = before.ids.intersection(after.ids)
@@ -40,13 +36,20 @@ struct QuorumOverlapCheck {
     // but several come from a prepared file, with which they may run already.
     let added = after.ids.subtracting(before.ids)
     let nodes = staying.union(members).union(added.count > 1 ? added : [])
-    let vote = cluster?.quorum?.device ?? (before.device == nil ? .missing : .cast)
+    let assumedVote: ClusterState.DeviceVote = before.device == nil ? .missing : .cast
+    let vote = cluster?.quorum?.device ?? assumedVote
     var present = Set(members.map(NodeOrDevice.node))
     if vote == .cast { present.insert(.device) }
     self.present = present
     var possible = nodes.sorted().map(NodeOrDevice.node)
     if before.device != nil || vote != .missing { possible.append(.device) }
     self.possible = possible
+  }
+
+  /// True if a part is quorate only with a majority of the votes of known nodes.
+  private static func needsMajority(_ settings: QuorumSettings) -> Bool {
+    guard settings.isVoting, settings.hasNodeList else { return false }
+    return !settings.isTwoNodeInEffect && !settings.count.isCut
   }
 
   /// Nodes that have quorum with the new file while others have it with the old one; nil if there
@@ -94,40 +97,54 @@ extension QuorumOverlapCheck {
     return votes
   }
 
-  /// Finds the part with quorum by `new` that weighs least by `old`; returns its nodes if the other
-  /// voters have quorum by `old`.
-  ///
-  /// This is a knapsack problem, which is small because the quorum has only eight bits.
+  /// Returns the nodes of a part that has quorum by `new` while the other voters have it by `old`.
   private static func jump(
     from old: QuorumSettings, to new: QuorumSettings, among voters: [NodeOrDevice]
   ) -> [NodeID]? {
     let old = VotesWithTieBreak(old)
     let new = VotesWithTieBreak(new)
+    guard let part = part(of: voters, quorateBy: new, lightestBy: old) else { return nil }
+    let others = voters.filter { !part.contains($0) }
+    guard old.hasQuorum(others) else { return nil }
+    var nodes: [NodeID] = []
+    for case .node(let id) in part { nodes.append(id) }
+    return nodes.sorted()
+  }
+
+  /// Returns the voters with quorum by `new` that weigh least by `old`; nil if none have quorum.
+  ///
+  /// This is a knapsack problem, which is small because the quorum has only eight bits.
+  private static func part(
+    of voters: [NodeOrDevice], quorateBy new: VotesWithTieBreak, lightestBy old: VotesWithTieBreak
+  ) -> Set<NodeOrDevice>? {
     let candidates = voters.filter { new[$0] > 0 }
-    // For each new weight, the least old weight of a part that reaches it.
-    var least: [Int?] = [0] + Array(repeating: nil, count: new.needed)
+    // For each new weight, the least old weight of a part that reaches it; nil if none does.
+    var leastCost: [Int?] = [0] + Array(repeating: nil, count: new.needed)
+    // For each candidate and new weight, whether the candidate has lowered that cost.
     var isTaken: [[Bool]] = []
     for voter in candidates {
       let gain = new[voter]
       let cost = old[voter]
-      var row = Array(repeating: false, count: least.count)
-      for weight in least.indices.reversed() {
-        guard let rest = least[max(weight - gain, 0)], rest + cost < least[weight] ?? .max
-        else { continue }
-        least[weight] = rest + cost
+      var row = Array(repeating: false, count: leastCost.count)
+      for weight in leastCost.indices.reversed() {
+        guard let costOfRest = leastCost[max(weight - gain, 0)] else { continue }
+        let costWithVoter = costOfRest + cost
+        if let costWithout = leastCost[weight], costWithout <= costWithVoter { continue }
+        leastCost[weight] = costWithVoter
         row[weight] = true
       }
       isTaken.append(row)
     }
-    guard least[new.needed] != nil else { return nil }
+    guard leastCost[new.needed] != nil else { return nil }
+
+    // Walks back through the candidates to collect those of the best part.
     var part = Set<NodeOrDevice>()
     var weight = new.needed
     for (voter, row) in zip(candidates, isTaken).reversed() where row[weight] {
       part.insert(voter)
       weight = max(weight - new[voter], 0)
     }
-    guard old.hasQuorum(voters.filter { !part.contains($0) }) else { return nil }
-    return part.compactMap { if case .node(let id) = $0 { id } else { nil } }.sorted()
+    return part
   }
 }
 
@@ -164,12 +181,16 @@ extension QuorumOverlapCheck {
     let goal = Self.votes(in: new)
     let voters = old.ids.union(new.ids).sorted().map(NodeOrDevice.node) + [.device]
     var path: [QuorumSettings] = []
-    for (isPresent, change) in [(true, 1), (false, -1), (true, -1), (false, 1)] {
+    let phases = [
+      (isPresent: true, change: 1), (isPresent: false, change: -1),
+      (isPresent: true, change: -1), (isPresent: false, change: 1),
+    ]
+    for (isPresent, change) in phases {
       for voter in voters where present.contains(voter) == isPresent {
         // Votes that wrap at 32 bits would make the path endless.
-        while (goal[voter, default: 0] - votes[voter, default: 0]).signum() == change,
-          path.count < 1024
-        {
+        while path.count < 1024 {
+          let missing = goal[voter, default: 0] - votes[voter, default: 0]
+          guard missing.signum() == change else { break }
           votes[voter, default: 0] += change
           path.append(settings(with: votes))
         }
@@ -191,8 +212,9 @@ extension QuorumOverlapCheck {
   }
 
   private func isUsable(_ stage: QuorumSettings) -> Bool {
-    stage.device?.votes != 0 && stage.deviceFault == old.deviceFault && stage.startFaults.isEmpty
-      && !stage.count.isCut && VotesWithTieBreak(stage).hasQuorum(present) && stage.danger == nil
+    let keepsDevice = stage.device?.votes != 0 && stage.deviceFault == old.deviceFault
+    guard keepsDevice, stage.startFaults.isEmpty, !stage.count.isCut else { return false }
+    return VotesWithTieBreak(stage).hasQuorum(present) && stage.danger == nil
   }
 }
 

@@ -12,8 +12,10 @@ extension QuorumSettings {
     }
     if members.isEmpty, let expected = quorum.expectedVotes?.value {
       let votes = max(quorum.votes?.value ?? 1, 1)
-      members = (0..<min(expected / votes, Self.madeUpLimit))
-        .map { QuorumMember(NodeID(rawValue: $0 + 1), label: "node \($0 + 1)", votes: votes) }
+      members = (0..<min(expected / votes, Self.madeUpLimit)).map { position in
+        let id = NodeID(rawValue: position + 1)
+        return QuorumMember(id, label: "node \(id)", votes: votes)
+      }
     }
     self.init(members: members)
     hasNodeList = !configuration.nodes.isEmpty
@@ -61,7 +63,7 @@ extension AutoTieBreaker {
     var rest = Substring(text)
     var numbers: [UInt32] = []
     while true {
-      rest = rest.drop { $0 == " " || ($0.isASCII && $0.isWhitespace) }
+      rest = rest.drop { $0.isASCII && $0.isWhitespace }
       let isNegative = rest.first == "-"
       if isNegative || rest.first == "+" { rest = rest.dropFirst() }
       let digits = rest.prefix { ("0"..."9").contains($0) }
@@ -80,8 +82,8 @@ extension QuorumDeviceSettings {
     let votes = device.votes.flatMap { $0.value == .max ? nil : $0.value }
     self.init(votes: votes, algorithm: isNet ? algorithm : nil)
     tieBreaker = device.net.tieBreaker.flatMap { DeviceTieBreaker($0.value) } ?? .lowest
-    keepsActivePartition = !["off", "no", "0"].contains(
-      device.net.keepsActivePartition?.value.lowercased())
+    let written = device.net.keepsActivePartition?.value.lowercased()
+    keepsActivePartition = !["off", "no", "0"].contains(written)
   }
 }
 
@@ -114,135 +116,5 @@ extension QuorumSettings {
     let isPair = hasNodeList && members.count == 2 && members.allSatisfy { $0.votes == 1 }
     let decidesTies = twoNode || tieBreaker != .off || device != nil
     return isVoting && isPair && !decidesTies && (expectedVotes ?? 2) == 2
-  }
-}
-
-// MARK: Votes
-
-/// The votes and the quorum that votequorum counts if all nodes and the device are present.
-public struct QuorumCount: Sendable, Hashable {
-  /// The votes of the nodes and the device.
-  public let votes: UInt32
-
-  /// The expected votes.
-  public let expectedVotes: UInt32
-
-  /// The votes needed for quorum, cut to eight bits as in the daemon.
-  public let quorum: UInt32
-
-  /// True if the votes needed for quorum do not fit into eight bits.
-  var isCut: Bool { Self.majority(of: expectedVotes) > UInt32(UInt8.max) }
-
-  /// The smallest number that is more than half of `votes`.
-  public static func majority(of votes: UInt32) -> UInt32 { (votes &+ 2) / 2 }
-}
-
-extension QuorumSettings {
-  /// The votes if all nodes and the device are present.
-  ///
-  /// Takes time linear in the number of nodes. For partitions, use ``QuorumCluster``.
-  public var count: QuorumCount {
-    let node = members.isEmpty ? nil : Votequorum(amongAllOf: self)
-    return QuorumCount(
-      votes: votesOfNodes &+ (votesOfDevice ?? 0), expectedVotes: node?.expected ?? 0,
-      quorum: node.map { UInt32($0.quorum) } ?? 0)
-  }
-
-  /// The sum of the nodes' votes, which wraps at 32 bits as in the daemon.
-  public var votesOfNodes: UInt32 { members.reduce(0) { $0 &+ $1.votes } }
-
-  /// True if the nodes have one vote on average, so that the daemon can compute the device's votes.
-  var hasOneVotePerNode: Bool { UInt32(clamping: members.count) == votesOfNodes }
-
-  /// The votes that the daemon computes for a device without `votes`; 0 if it computes none.
-  var deviceVotesAdded: UInt32 {
-    guard let device, device.votes == nil, expectedVotes == nil, hasOneVotePerNode, !members.isEmpty
-    else { return 0 }
-    return votesOfNodes &- 1
-  }
-
-  /// The votes of the device; nil if there is no device or the daemon can't compute its votes.
-  public var votesOfDevice: UInt32? {
-    guard let device else { return nil }
-    return device.votes ?? (deviceVotesAdded > 0 ? deviceVotesAdded : nil)
-  }
-}
-
-extension Votequorum {
-  /// Makes the first node of a cluster in which all nodes and the device are present.
-  fileprivate init(amongAllOf settings: QuorumSettings) {
-    self.init(own: 0, of: settings)
-    let expected = rules.expected
-    for (place, member) in settings.members.enumerated() {
-      update(place) { $0 = Peer(state: .member, votes: member.votes, expected: expected) }
-    }
-    setFlag(.deviceVotes, settings.device != nil && settings.deviceFault == nil)
-    recalculate(allowDecrease: true, byCurrentNodes: false)
-  }
-}
-
-// MARK: Faults
-
-/// Settings that corosync or corosync-qdevice refuses; the messages about them are in the rules.
-///
-/// Source: the daemon's `votequorum_readconfig`; corosync-qdevice(8).
-extension QuorumSettings {
-  /// A reason why corosync does not start with the settings.
-  ///
-  /// A reload still accepts such settings.
-  public enum StartFault: Sendable, Hashable {
-    /// An option that can't be used with a quorum device; the text is the name of its key.
-    case optionWithDevice(String)
-    /// `auto_tie_breaker` with `last_man_standing`, if the number of votes is odd and
-    /// `wait_for_all` is off.
-    case tieBreakerWithLastManStanding
-    /// The device has no `votes`, and the daemon can't compute them.
-    case deviceVotesMissing
-    /// The device's votes leave fewer than two of `expected_votes` for the nodes.
-    case deviceVotesTooHigh
-  }
-
-  /// All reasons why corosync does not start; empty if it does.
-  public var startFaults: [StartFault] {
-    guard isVoting else { return [] }
-    var faults: [StartFault] = []
-    if isTieBreakerOdd && lastManStanding { faults.append(.tieBreakerWithLastManStanding) }
-    guard let device else { return faults }
-    let options = [
-      ("two_node", twoNode), ("last_man_standing", lastManStanding),
-      ("auto_tie_breaker", effectiveTieBreaker != .off), ("allow_downscale", allowDownscale),
-    ]
-    for (name, isOn) in options where isOn { faults.append(.optionWithDevice(name)) }
-    if device.votes == nil, expectedVotes != nil || !hasOneVotePerNode {
-      faults.append(.deviceVotesMissing)
-    }
-    if let expectedVotes, let votes = device.votes, votes > 0,
-      Int32(bitPattern: expectedVotes &- votes) < 2
-    {
-      faults.append(.deviceVotesTooHigh)
-    }
-    return faults
-  }
-
-  /// The reason why corosync-qdevice never casts the device's votes.
-  enum DeviceFault: Hashable {
-    /// corosync-qdevice does not have the model or algorithm.
-    case unknown
-    /// The algorithm is ffsplit, but the device or a node does not have exactly one vote.
-    case ofDeviceVotes, ofNodeVotes
-    /// The algorithm is 2nodelms, but there are not exactly two nodes.
-    case ofNodeCount
-  }
-
-  /// The reason why the device's votes are never cast; nil if they are or if there is no device.
-  var deviceFault: DeviceFault? {
-    guard let device else { return nil }
-    switch device.algorithm {
-    case nil: return .unknown
-    case .ffsplit where device.votes != 1: return .ofDeviceVotes
-    case .ffsplit where members.contains { $0.votes != 1 }: return .ofNodeVotes
-    case .twoNodeLMS where members.count != 2: return .ofNodeCount
-    default: return nil
-    }
   }
 }

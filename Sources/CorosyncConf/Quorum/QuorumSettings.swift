@@ -146,7 +146,9 @@ extension QuorumSettings {
 
   /// The sum of the votes of the nodes with these ids, which wraps at 32 bits as in the daemon.
   public func votes(of ids: Set<NodeID>) -> UInt32 {
-    members.reduce(0) { ids.contains($1.id) ? $0 &+ $1.votes : $0 }
+    var sum: UInt32 = 0
+    for member in members where ids.contains(member.id) { sum &+= member.votes }
+    return sum
   }
 }
 

@@ -80,7 +80,8 @@ public struct QuorumSurvey: Sendable, Hashable {
 
   /// The most cases that are checked for one question.
   static func caseLimit(nodes: Int, roles: Int) -> Int {
-    min(max(1_000_000 / max(nodes * roles, 1), 20), 1000)
+    let workPerCase = max(nodes * roles, 1)
+    return min(max(1_000_000 / workPerCase, 20), 1000)
   }
 
   /// Checks the failures and splits of a cluster.
@@ -115,8 +116,9 @@ extension QuorumSurvey {
   /// The device stays available. Nil if the whole cluster is not quorate.
   public var survivedAtOnce: Int? {
     guard whole.isQuorate else { return nil }
-    let lost = failures.first { !$0.isDeviceLost && !$0.isSurvived }
-    return lost.map { $0.counts.reduce(0, +) - 1 } ?? lookedAt
+    let smallestLoss = failures.first { !$0.isDeviceLost && !$0.isSurvived }
+    guard let smallestLoss else { return lookedAt }
+    return smallestLoss.size - 1
   }
 
   /// The smallest failures that lose quorum, with one example of each kind.
@@ -130,79 +132,4 @@ extension QuorumSurvey {
 extension QuorumSurvey.Failure {
   /// The number of failed nodes, plus one if the device is lost.
   public var size: Int { counts.reduce(0, +) + (isDeviceLost ? 1 : 0) }
-}
-
-/// Nodes that are equal for quorum, so that it does not matter which of them fails.
-public struct QuorumRole: Sendable, Hashable {
-  /// The nodes, sorted by id.
-  public let nodes: [QuorumMember]
-
-  /// True if the nodes break ties for votequorum or for the device.
-  public let breaksTies: Bool
-
-  /// The votes of each single node.
-  public var votes: UInt32 { nodes.first?.votes ?? 0 }
-}
-
-extension QuorumSettings {
-  /// The nodes grouped by role; each node that breaks ties has a role of its own.
-  public var roles: [QuorumRole] { roles(among: ids) }
-
-  /// The ``roles`` if only these nodes are running.
-  func roles(among running: Set<NodeID>) -> [QuorumRole] {
-    let members = members.filter { running.contains($0.id) }
-    let special = tieBreakers(among: members)
-    let plain = Dictionary(grouping: members.filter { !special.contains($0.id) }, by: \.votes)
-    let alone = members.filter { special.contains($0.id) }.map {
-      QuorumRole(nodes: [$0], breaksTies: true)
-    }
-    return (alone + plain.values.map { QuorumRole(nodes: $0, breaksTies: false) })
-      .sorted { ($0.nodes.first?.id.rawValue ?? 0) < ($1.nodes.first?.id.rawValue ?? 0) }
-  }
-
-  private func tieBreakers(among members: [QuorumMember]) -> Set<NodeID> {
-    let lowest = members.prefix(1).map(\.id)
-    let highest = members.suffix(1).map(\.id)
-    let ids =
-      switch effectiveTieBreaker {
-      case .off: [] as [NodeID]
-      case .lowest: lowest
-      case .highest: highest
-      case .nodes(let list): list
-      }
-    guard let device, deviceFault == nil, device.algorithm != .test else { return Set(ids) }
-    return switch device.tieBreaker {
-    case .lowest: Set(ids + lowest)
-    case .highest: Set(ids + highest)
-    case .node(let id): Set(ids + [id])
-    }
-  }
-}
-
-/// A number of nodes for each role.
-struct NodeCountsByRole: Sendable, Hashable {
-  var counts: [Int]
-
-  /// The first nodes of each role, as many as ``counts`` says.
-  func nodes(of roles: [QuorumRole]) -> Set<NodeID> {
-    Set(zip(roles, counts).flatMap { $0.nodes.prefix($1).map(\.id) })
-  }
-
-  /// Returns all combinations with `total` nodes, but at most `limit` of them.
-  static func all(of roles: [QuorumRole], total: Int, limit: Int) -> [NodeCountsByRole] {
-    var partial: [(counts: [Int], left: Int)] = [([], total)]
-    var room = roles.reduce(0) { $0 + $1.nodes.count }
-    for role in roles {
-      room -= role.nodes.count
-      var next: [(counts: [Int], left: Int)] = []
-      for (counts, left) in partial {
-        let least = max(0, left - room)
-        let most = min(role.nodes.count, left)
-        guard least <= most, next.count < limit else { continue }
-        for count in least...most { next.append((counts + [count], left - count)) }
-      }
-      partial = next
-    }
-    return partial.prefix(limit).map { NodeCountsByRole(counts: $0.counts) }
-  }
 }

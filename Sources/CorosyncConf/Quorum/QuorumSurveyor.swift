@@ -1,3 +1,6 @@
+/// Answers the questions of a ``QuorumSurvey`` by simulating failures and splits.
+///
+/// A *kind* of failure or split is given by the number of nodes of each role that it takes.
 struct QuorumSurveyor {
   let settings: QuorumSettings
   let roles: [QuorumRole]
@@ -6,7 +9,11 @@ struct QuorumSurveyor {
   /// The running nodes.
   private let ids: Set<NodeID>
   private let count: Int
+
+  /// The most cases that are simulated for one question.
   private let limit: Int
+
+  /// False once a question has reached the ``limit``.
   private(set) var isComplete = true
 
   /// True if the quorum device is known to give no votes, so that no failure counts on it.
@@ -57,7 +64,8 @@ struct QuorumSurveyor {
   private func failure(_ kind: NodeCountsByRole, losesDevice: Bool) -> QuorumSurvey.Failure {
     let lost = kind.nodes(of: roles)
     var cluster = running
-    cluster.form([ids.subtracting(lost)], device: losesDevice || isDeviceDead ? [] : nil)
+    let isDeviceUnreachable = losesDevice || isDeviceDead
+    cluster.form([ids.subtracting(lost)], device: isDeviceUnreachable ? [] : nil)
     return QuorumSurvey.Failure(
       nodes: lost.sorted(), counts: kind.counts, isDeviceLost: losesDevice,
       verdict: cluster.verdicts.first)
@@ -70,8 +78,9 @@ struct QuorumSurveyor {
     for size in 1...(count / 2) {
       var seen: Set<NodeCountsByRole> = []
       for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
-        let mirrored = NodeCountsByRole(counts: zip(roles, kind.counts).map { $0.nodes.count - $1 })
-        guard !(2 * size == count && seen.contains(mirrored)) else { continue }
+        // An even split is the same as the one with its halves swapped.
+        let isEven = 2 * size == count
+        if isEven, seen.contains(complement(of: kind)) { continue }
         guard splits.count < limit else {
           isComplete = false
           return splits
@@ -81,6 +90,12 @@ struct QuorumSurveyor {
       }
     }
     return splits
+  }
+
+  /// Returns the numbers of the nodes that a kind leaves.
+  private func complement(of kind: NodeCountsByRole) -> NodeCountsByRole {
+    NodeCountsByRole(
+      counts: zip(roles, kind.counts).map { role, taken in role.nodes.count - taken })
   }
 
   private func split(_ kind: NodeCountsByRole) -> QuorumSurvey.Split {
@@ -148,6 +163,7 @@ struct QuorumSurveyor {
   /// Orders that lose the same number of nodes of each role are checked only once.
   mutating func survivedInARow() -> Int {
     guard running.hasQuorum else { return 0 }
+    // The clusters after `survived` failures, by the nodes that they have lost.
     var level = [NodeCountsByRole(counts: roles.map { _ in 0 }): running]
     var tried = 0
     for survived in 0..<max(count - 1, 0) {

@@ -17,6 +17,15 @@ struct SimulatedQnetd: Sendable {
     func group(of place: Int) -> [Int] { groups.first { $0.contains(place) } ?? [] }
   }
 
+  /// The answer of lms or 2nodelms to one node.
+  private enum Answer {
+    case vote
+    case noVote
+
+    /// No vote either, and the node still counts as new to the server.
+    case tooLate
+  }
+
   /// The nodes that were connected at the last decision.
   private(set) var connected: Set<Int> = []
 
@@ -24,7 +33,7 @@ struct SimulatedQnetd: Sendable {
   private var casting: Set<Int> = []
 
   /// lms and 2nodelms: the last answer to each node; missing for a node that is new to the server.
-  private var answers: [Int: Bool] = [:]
+  private var answers: [Int: Answer] = [:]
 
   /// ffsplit: the nodes of the partition that had the vote last.
   private var winners: Set<Int> = []
@@ -40,8 +49,8 @@ struct SimulatedQnetd: Sendable {
   /// Decides which nodes cast the device's votes now.
   mutating func votes(in view: ReportedMemberships) -> Set<Int> {
     loseConnections(in: view)
-    let asking = view.connected.intersection(
-      view.changed.union(view.connected.subtracting(connected)))
+    let newlyConnected = view.connected.subtracting(connected)
+    let asking = view.connected.intersection(view.changed).union(newlyConnected)
     connected = view.connected
     switch view.settings.algorithm {
     case .ffsplit:
@@ -57,8 +66,8 @@ struct SimulatedQnetd: Sendable {
           } else {
             twoNodeAnswer(to: place, in: view)
           }
-        if answer == true { casting.insert(place) } else { casting.remove(place) }
-        if let answer { answers[place] = answer }
+        if answer == .vote { casting.insert(place) } else { casting.remove(place) }
+        if answer != .tooLate { answers[place] = answer }
       }
     case .test: casting.formUnion(asking)
     case nil: casting = []
@@ -73,10 +82,13 @@ struct SimulatedQnetd: Sendable {
   private mutating func loseConnections(in view: ReportedMemberships) {
     for place in connected.subtracting(view.connected) {
       answers[place] = nil
-      switch view.settings.algorithm {
-      case .lms where view.waitsForAll && view.quorate.contains(place), .twoNodeLMS, .test: break
-      default: casting.remove(place)
-      }
+      let keepsVote =
+        switch view.settings.algorithm {
+        case .lms: view.waitsForAll && view.quorate.contains(place)
+        case .twoNodeLMS, .test: true
+        case .ffsplit, nil: false
+        }
+      if !keepsVote { casting.remove(place) }
     }
     for place in view.changed.subtracting(view.connected) { casting.remove(place) }
   }
@@ -85,36 +97,42 @@ struct SimulatedQnetd: Sendable {
 
   /// True if a node is new to the server, and another partition has the vote.
   private func isLate(_ place: Int, in view: ReportedMemberships) -> Bool {
+    guard answers[place] == nil else { return false }
     let group = Set(view.group(of: place))
-    return answers[place] == nil && answers.contains { $1 && !group.contains($0) }
+    return answers.contains { other, answer in answer == .vote && !group.contains(other) }
   }
 
-  /// The answer of lms to a node; nil for a refusal that the server does not remember.
-  private func lmsAnswer(to place: Int, in view: ReportedMemberships) -> Bool? {
+  private func lmsAnswer(to place: Int, in view: ReportedMemberships) -> Answer {
     let parts = view.groups.map { $0.filter(view.connected.contains) }.filter { !$0.isEmpty }
-    if parts.count == 1 { return true }
-    if isLate(place, in: view) { return nil }
-    let largest = parts.map(\.count).max() ?? 0
-    let leaders = parts.filter { $0.count == largest }
-    if leaders.count == 1 { return leaders[0].contains(place) }
+    if parts.count == 1 { return .vote }
+    if isLate(place, in: view) { return .tooLate }
+
+    let largestSize = parts.map(\.count).max() ?? 0
+    let largest = parts.filter { $0.count == largestSize }
+    if largest.count == 1 { return largest[0].contains(place) ? .vote : .noVote }
+
     let own = parts.first { $0.contains(place) } ?? []
-    return switch view.settings.tieBreaker {
-    case .lowest: view.connected.min().map(own.contains) ?? false
-    case .highest: view.connected.max().map(own.contains) ?? false
-    // The server compares the id with that of the asking node, so only this node gets the vote.
-    case .node(let id): view.ids[place] == id
-    }
+    let winsTie =
+      switch view.settings.tieBreaker {
+      case .lowest: view.connected.min().map(own.contains) ?? false
+      case .highest: view.connected.max().map(own.contains) ?? false
+      // The server compares the id with that of the asking node, so only this node gets the vote.
+      case .node(let id): view.ids[place] == id
+      }
+    return winsTie ? .vote : .noVote
   }
 
-  /// The answer of 2nodelms to a node; nil for a refusal that the server does not remember.
-  private func twoNodeAnswer(to place: Int, in view: ReportedMemberships) -> Bool? {
-    if isLate(place, in: view) { return nil }
-    if view.group(of: place).count == 2 || view.connected.count == 1 { return true }
-    return switch view.settings.tieBreaker {
-    case .lowest: place == view.connected.min()
-    case .highest: place == view.connected.max()
-    case .node(let id): view.ids[place] == id
-    }
+  private func twoNodeAnswer(to place: Int, in view: ReportedMemberships) -> Answer {
+    if isLate(place, in: view) { return .tooLate }
+    let hasNoRival = view.group(of: place).count == 2 || view.connected.count == 1
+    if hasNoRival { return .vote }
+    let winsTie =
+      switch view.settings.tieBreaker {
+      case .lowest: place == view.connected.min()
+      case .highest: place == view.connected.max()
+      case .node(let id): view.ids[place] == id
+      }
+    return winsTie ? .vote : .noVote
   }
 
   // MARK: ffsplit
@@ -127,22 +145,28 @@ struct SimulatedQnetd: Sendable {
       2 * group.count >= view.ids.count && group.contains(where: view.connected.contains)
     }
     // Only halves are ever compared, because a majority has no rival.
-    return candidates.dropFirst().reduce(candidates.first ?? []) { best, group in
-      let seen = group.filter(view.connected.contains)
-      let bestSeen = best.filter(view.connected.contains)
-      if seen.count != bestSeen.count { return seen.count > bestSeen.count ? group : best }
-      if view.settings.keepsActivePartition {
-        let had = seen.contains(where: winners.contains)
-        let bestHad = bestSeen.contains(where: winners.contains)
-        if had != bestHad { return had ? group : best }
-      }
-      let isPreferred =
-        switch view.settings.tieBreaker {
-        case .lowest: group.contains(0)
-        case .highest: group.contains(view.ids.count - 1)
-        case .node(let id): group.contains { view.ids[$0] == id }
-        }
-      return isPreferred ? group : best
+    var best = candidates.first ?? []
+    for group in candidates.dropFirst() where isPreferred(group, to: best, in: view) {
+      best = group
+    }
+    return best
+  }
+
+  /// True if ffsplit gives the vote to one half of the cluster rather than to the other.
+  private func isPreferred(_ half: [Int], to rival: [Int], in view: ReportedMemberships) -> Bool {
+    let clients = half.filter(view.connected.contains)
+    let rivalClients = rival.filter(view.connected.contains)
+    if clients.count != rivalClients.count { return clients.count > rivalClients.count }
+
+    if view.settings.keepsActivePartition {
+      let hadVote = clients.contains(where: winners.contains)
+      let rivalHadVote = rivalClients.contains(where: winners.contains)
+      if hadVote != rivalHadVote { return hadVote }
+    }
+    return switch view.settings.tieBreaker {
+    case .lowest: half.contains(0)
+    case .highest: half.contains(view.ids.count - 1)
+    case .node(let id): half.contains { view.ids[$0] == id }
     }
   }
 }

@@ -29,24 +29,24 @@ extension Votequorum {
       peer.votes = info.votes
       peer.state = isLeaving ? .leaving : .member
     }
+    // A node without quorum takes over the expected votes of a quorate one.
     let followsSender = !isQuorate && info.flags.contains(.quorate)
     if followsSender { expected = info.expected }
     let isTrusted = info.flags.contains(.quorate) || rules.tracksExpectedVotes
     let believed = isTrusted ? info.expected : expected
     update(index) { $0.expected = believed }
+    // last_man_standing works only if no node has more than one vote.
     if info.votes > 1 {
       lastManStanding = false
       isLastManTimerSet = false
     }
-    if before.state == .unknown || index == own || info.flags.contains(.first)
-      || before != peers[index]
-    {
+    let isNewNode = before.state == .unknown || info.flags.contains(.first)
+    if isNewNode || index == own || before != peers[index] {
       recalculate(allowDecrease: isLeaving || followsSender, byCurrentNodes: isLeaving)
     }
     let flags = peers[index].flags
-    if rules.waitsForAll && flags.contains(.quorate) && !flags.contains(.waiting) {
-      setWaiting(false)
-    }
+    let senderHasSeenAll = flags.contains(.quorate) && !flags.contains(.waiting)
+    if rules.waitsForAll, senderHasSeenAll { setWaiting(false) }
   }
 
   /// Receives the votes of the device in the message of a node.
@@ -94,7 +94,7 @@ extension Votequorum {
   mutating func reload(_ new: QuorumSettings, startedWith start: QuorumSettings) {
     var new = new.withStartOptions(of: start)
     // The device and `two_node` exclude each other; a registered device takes precedence.
-    if new.twoNode && new.device != nil && peers[own].flags.contains(.deviceVotes) {
+    if new.twoNode && new.device != nil && hasDeviceVotes {
       new.twoNode = false
     }
     rules = VotequorumSettingsOfNode(new, places: start.members, running: self)
@@ -112,6 +112,9 @@ extension Votequorum {
 /// The counting of votes.
 extension Votequorum {
   /// Counts the votes again, and decides if this node is quorate.
+  ///
+  /// With `allowDecrease`, the votes needed for quorum can fall. With `byCurrentNodes`, the number
+  /// of members becomes the expected votes.
   mutating func recalculate(allowDecrease: Bool, byCurrentNodes: Bool) {
     let all = present.votes &+ deviceVotes
     if all > expected { expected = all }
@@ -136,28 +139,23 @@ extension Votequorum {
     var limit = limit
     if rules.allowsDownscale && allowDecrease && limit > 0 { limit = max(barrier, limit) }
     let highest = limit > 0 ? limit : highestExpected()
-    let count = present.count + (peers[own].flags.contains(.deviceVotes) ? 1 : 0)
+    let count = present.count + (hasDeviceVotes ? 1 : 0)
     if rules.twoNode && count <= 2 { return 1 }
     let needed = max(QuorumCount.majority(of: highest), QuorumCount.majority(of: totalVotes))
     return allowDecrease ? needed : max(UInt32(quorum), needed)
   }
 
   private mutating func decide(_ votes: UInt32) {
-    if rules.waitsForAll && isWaiting {
+    if isWaitingForAll {
       guard votes == expected else { return }
       setWaiting(false)
     }
-    var quorate = UInt32(quorum) <= votes
-    if quorate {
+    let hasEnoughVotes = votes >= UInt32(quorum)
+    if hasEnoughVotes {
       lowest = peers.indices.first { $0 == own || peers[$0].state == .member }
       highest = peers.indices.last { $0 == own || peers[$0].state == .member }
     }
-    if rules.tieBreaker != .off, votes == expected / 2,
-      previousMembers.count - members.count < Int(quorum), winsTie
-    {
-      quorate = true
-    }
-    if peers[own].flags.contains(.masterWins), !quorate, seesMaster { quorate = true }
+    let quorate = hasEnoughVotes || winsEvenSplit(with: votes) || followsMaster
     isQuorate = quorate
     setFlag(.quorate, quorate)
     if rules.waitsForAll { setWaiting(!quorate) }
@@ -168,8 +166,20 @@ extension Votequorum {
     setFlag(.waiting, waiting)
   }
 
-  private var seesMaster: Bool {
-    peers.contains { $0.state == .member && $0.flags.isSuperset(of: [.masterWins, .deviceVotes]) }
+  /// True if `master_wins` makes this node quorate, because a member has the device's votes.
+  private var followsMaster: Bool {
+    guard peers[own].flags.contains(.masterWins) else { return false }
+    return peers.contains { peer in
+      peer.state == .member && peer.flags.isSuperset(of: [.masterWins, .deviceVotes])
+    }
+  }
+
+  /// True if `auto_tie_breaker` makes a partition with half of the expected votes quorate.
+  private func winsEvenSplit(with votes: UInt32) -> Bool {
+    guard rules.tieBreaker != .off, votes == expected / 2 else { return false }
+    let lostCount = previousMembers.count - members.count
+    let othersMayBeQuorate = lostCount >= Int(quorum)
+    return !othersMayBeQuorate && winsTie
   }
 
   /// True if the node that breaks ties is in this node's partition.
@@ -185,9 +195,11 @@ extension Votequorum {
   /// True if this partition has a node that comes earlier in `auto_tie_breaker_node` than every
   /// node that was just lost.
   private var winsTieByList: Bool {
-    guard let first = rules.listed.firstIndex(where: { $0.map(members.contains) ?? false })
-    else { return false }
-    return !rules.listed[..<first].contains { $0.map(previousMembers.contains) ?? false }
+    for case let place? in rules.listed {
+      if members.contains(place) { return true }
+      if previousMembers.contains(place) { return false }
+    }
+    return false
   }
 
   func isMember(_ index: Int?) -> Bool { index.map { peers[$0].state == .member } ?? false }

@@ -40,17 +40,31 @@ struct Votequorum: Sendable, Hashable {
   /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
   private(set) var present = MemberTotals()
+
+  /// The votes of the quorum device, whether it casts them or not.
   var deviceVotes: UInt32
   var isQuorate = false
+
+  /// The votes needed for quorum.
   var quorum: UInt8 = 0
+
+  /// The daemon's `wait_for_all_status`.
   var isWaiting: Bool
   var lastManStanding: Bool
   var isLastManTimerSet = false
+
+  /// The places of the lowest and the highest member when the votes were last enough for quorum.
   var lowest: Int?
   var highest: Int?
+
+  /// The places of the members, in ascending order, now and in the membership before.
   var members: [Int] = []
   var previousMembers: [Int] = []
+
+  /// The expected votes below which `allow_downscale` does not go.
   var barrier: UInt32
+
+  /// The highest expected votes so far, for `expected_votes_tracking`.
   var trackingBarrier: UInt32 = 0
 
   init(own: Int, of settings: QuorumSettings) {
@@ -92,10 +106,14 @@ struct Votequorum: Sendable, Hashable {
     return other
   }
 
+  /// True if the quorum device casts its votes on this node.
+  var hasDeviceVotes: Bool { peers[own].flags.contains(.deviceVotes) }
+
+  /// True if `wait_for_all` withholds quorum.
+  var isWaitingForAll: Bool { rules.waitsForAll && isWaiting }
+
   /// The votes that this node counts, with those of the device if it casts them.
-  var totalVotes: UInt32 {
-    peers[own].flags.contains(.deviceVotes) ? present.votes &+ deviceVotes : present.votes
-  }
+  var totalVotes: UInt32 { hasDeviceVotes ? present.votes &+ deviceVotes : present.votes }
 
   /// Changes the known state of a node, and keeps the sums in ``present`` up to date.
   mutating func update(_ index: Int, _ change: (inout Peer) -> Void) {
@@ -110,7 +128,8 @@ struct Votequorum: Sendable, Hashable {
 
   mutating func highestExpected() -> UInt32 {
     if let highest = present.highestExpected { return highest }
-    let highest = peers.reduce(0) { $1.state == .member ? max($0, $1.expected) : $0 }
+    var highest: UInt32 = 0
+    for peer in peers where peer.state == .member { highest = max(highest, peer.expected) }
     present.highestExpected = highest
     return highest
   }
@@ -136,38 +155,5 @@ struct Votequorum: Sendable, Hashable {
         highestExpected = highestExpected.map { max($0, new.expected) }
       }
     }
-  }
-}
-
-/// The rules that the votequorum of a node follows after it has read its configuration.
-///
-/// Source: the daemon's `votequorum_readconfig`.
-struct VotequorumSettingsOfNode: Sendable, Hashable {
-  let expected: UInt32
-  let deviceVotes: UInt32
-  let twoNode: Bool
-  let waitsForAll: Bool
-  let tieBreaker: AutoTieBreaker
-  let allowsDownscale: Bool
-  let tracksExpectedVotes: Bool
-
-  /// The places of the nodes in `auto_tie_breaker_node`; nil for an id that no node has.
-  let listed: [Int?]
-
-  /// Reads the settings at a start, or at a reload of a `running` node that started among `places`.
-  init(_ settings: QuorumSettings, places: [QuorumMember]? = nil, running: Votequorum? = nil) {
-    waitsForAll = settings.isWaitingForAll
-    allowsDownscale = settings.allowDownscale
-    tracksExpectedVotes = settings.expectedVotesTracking || settings.allowDownscale
-    twoNode = settings.isTwoNodeInEffect
-    tieBreaker = settings.effectiveTieBreaker
-    if case .nodes(let ids) = tieBreaker {
-      listed = ids.map { id in (places ?? settings.members).firstIndex { $0.id == id } }
-    } else {
-      listed = []
-    }
-    deviceVotes = settings.device == nil ? 0 : settings.votesOfDevice ?? running?.deviceVotes ?? 0
-    let written = tracksExpectedVotes ? running?.trackingBarrier ?? 0 : settings.expectedVotes ?? 0
-    expected = written != 0 ? written : settings.votesOfNodes &+ settings.deviceVotesAdded
   }
 }

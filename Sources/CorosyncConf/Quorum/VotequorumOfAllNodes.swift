@@ -19,6 +19,9 @@ struct VotequorumOfAllNodes: Sendable {
   /// The state of a node, taken from the example of its kind; nil for a node that does not run.
   subscript(place: Int) -> Votequorum? { kinds[place].map { examples[$0] } }
 
+  /// True if a node runs and is quorate.
+  func isQuorate(_ place: Int) -> Bool { self[place]?.isQuorate ?? false }
+
   /// The message that a node sends about itself.
   func info(of place: Int) -> Votequorum.NodeInfoMessage? { self[place]?.nodeInfo(at: place) }
 
@@ -39,6 +42,9 @@ struct VotequorumOfAllNodes: Sendable {
     for place in places { kinds[place] = examples.count }
     examples.append(example)
   }
+
+  /// Makes each running node a kind of its own.
+  mutating func simulateEachSeparately() { divide { place in place } }
 
   /// Splits each kind into new kinds, one for each value that `key` returns for its nodes.
   ///

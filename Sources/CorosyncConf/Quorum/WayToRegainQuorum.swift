@@ -24,7 +24,9 @@ package struct WayToRegainQuorum {
   ///
   /// `isWaiting` is true if `wait_for_all` withholds quorum until all expected votes are present.
   package func isBlockedByDevice(isWaiting: Bool) -> Bool {
-    uncastVotes > 0 && (isWaiting || votes <= uncastVotes)
+    guard uncastVotes > 0 else { return false }
+    let hasMajority = votes > uncastVotes
+    return isWaiting || !hasMajority
   }
 
   /// The command that lowers the expected votes.
