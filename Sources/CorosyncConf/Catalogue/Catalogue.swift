@@ -5,7 +5,7 @@
 public enum Catalogue {
   /// All keys, grouped by section; their order has no other meaning.
   public static let keys: [CatalogueKey] = tables.joined().enumerated()
-    .map { CatalogueKey($1, number: $0) }
+    .map { number, row in CatalogueKey(row, number: number) }
 
   private static var tables: [[CatalogueKeyTableRow]] {
     [
@@ -56,13 +56,19 @@ public enum Catalogue {
     var parts = cmapKey.split(separator: ".", omittingEmptySubsequences: false)
     switch (parts[0], parts.dropFirst().first) {
     case ("totem", "interface") where parts.count > 2 && parts[2].utf8.isNumber:
+      // totem.interface.LINK.NAME, or totem.interface.LINK.member.POSITION
       if parts.count == 3 { return ("totem.interface", "linknumber") }
       if parts.count == 5, parts[3] == "member", parts[4].utf8.isNumber { parts[4] = "memberaddr" }
       parts.remove(at: 2)
-    case ("nodelist", "node") where parts.count > 3 && parts[2].utf8.isNumber: parts.remove(at: 2)
+    case ("nodelist", "node") where parts.count > 3 && parts[2].utf8.isNumber:
+      // nodelist.node.POSITION.NAME
+      parts.remove(at: 2)
     case ("logging", "logger_subsys"), ("logging", "logging_daemon"):
+      // logging.logger_subsys.SUBSYSTEM.NAME, where SUBSYSTEM can have dots
       if parts.count > 3 { parts.removeSubrange(2..<parts.count - 1) }
-    case ("uidgid", "config") where parts.count == 4: parts = [parts[0], parts[2]]
+    case ("uidgid", "config") where parts.count == 4:
+      // uidgid.config.NAME.ID
+      parts = [parts[0], parts[2]]
     default: break
     }
     return (parts.dropLast().joined(separator: "."), String(parts[parts.count - 1]))
@@ -87,8 +93,8 @@ public enum Catalogue {
   /// A third of the letters of `name` can be wrong, missing, extra or swapped with the next one: at
   /// least one letter and at most three. A wrong case counts half. Removed keys are never proposed.
   public static func nearestKeys(to name: String, inSection path: String) -> [String] {
-    let candidates = keys.filter {
-      $0.section == path && !$0.isWildcard && !$0.isLegacy && $0.origin == .file
+    let candidates = keys.filter { key in
+      key.section == path && key.origin == .file && !key.isWildcard && !key.isLegacy
     }
     return nearest(to: name, in: candidates.flatMap { spellings(of: $0.name) })
   }
@@ -128,48 +134,14 @@ public enum Catalogue {
     let other = Array(right.lowercased().utf8)
     if one == other { return true }
     if one.count == other.count {
-      let wrong = zip(one, other).count { $0 != $1 }
+      let wrong = zip(one, other).count { letter, otherLetter in letter != otherLetter }
       let hasSwappedLetters = one.sorted() == other.sorted() && one.count > 3
       let hasOneWrongLetter = wrong == 1 && one.count > 5
       return hasSwappedLetters || hasOneWrongLetter
     }
     guard abs(one.count - other.count) == 1, min(one.count, other.count) > 3 else { return false }
     let (short, long) = one.count < other.count ? (one, other) : (other, one)
-    let start = zip(short, long).prefix { $0 == $1 }.count
-    return short[start...].elementsEqual(long[(start + 1)...])
+    let extraLetter = zip(short, long).prefix { $0 == $1 }.count
+    return short[extraLetter...].elementsEqual(long[(extraLetter + 1)...])
   }
-}
-
-/// Counts the typing mistakes between two names.
-enum EditDistance {
-  /// The cost of a letter that is wrong, missing, extra or swapped; a wrong case costs half.
-  static let unit = 2
-
-  /// The cost of turning `left` into `right`; nil if it is above `limit`.
-  static func between(_ left: [UInt8], _ right: [UInt8], limit: Int) -> Int? {
-    guard abs(left.count - right.count) * unit <= limit else { return nil }
-    var beforeLast: [Int] = []
-    var last = Array(stride(from: 0, through: right.count * unit, by: unit))
-    for row in left.indices {
-      var current = [(row + 1) * unit]
-      for column in right.indices {
-        var cost = min(last[column + 1], current[column]) + unit
-        cost = min(cost, last[column] + substitution(left[row], right[column]))
-        if row > 0, column > 0, left[row] == right[column - 1], left[row - 1] == right[column] {
-          cost = min(cost, beforeLast[column - 1] + unit)
-        }
-        current.append(cost)
-      }
-      guard current.contains(where: { $0 <= limit }) else { return nil }
-      beforeLast = last
-      last = current
-    }
-    return last[right.count] <= limit ? last[right.count] : nil
-  }
-
-  private static func substitution(_ left: UInt8, _ right: UInt8) -> Int {
-    if left == right { return 0 }
-    return left.lowercased == right.lowercased ? unit / 2 : unit
-  }
-
 }

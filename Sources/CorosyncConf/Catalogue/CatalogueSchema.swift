@@ -69,8 +69,8 @@ extension ByRelease {
   /// The values of older releases, oldest first; nil if the fact never changed.
   fileprivate func earlier(_ schema: (Value) -> some Encodable) -> [JSONObject]? {
     if changes.isEmpty { return nil }
-    return zip(values, changes).map {
-      ["before": $1.since.description, "value": schema($0)]
+    return zip(values, changes).map { value, nextChange in
+      ["before": nextChange.since.description, "value": schema(value)]
     }
   }
 }

@@ -87,14 +87,19 @@ private final class KnownKeysOfSection: Sendable {
 
   func key(_ name: Span<UInt8>, isOfNode: Bool) -> CatalogueKey? {
     if let number = names.number(of: name) { return keys[number] }
-    guard isOfNode else {
-      let isCommand = name.has("exec_") && name.count > 5
-      return isCommand ? (varying ?? any) : any
-    }
-    guard let ring = RingNumber(name), ring.magnitude <= UInt32.max else { return any }
-    if ring.isNegative, ring.magnitude != 0 { return any }
-    return varying ?? any
+    let fitsVaryingName = isOfNode ? Self.isAddress(name) : Self.isCommand(name)
+    if fitsVaryingName, let varying { return varying }
+    return any
   }
+
+  /// True for `ringX_addr` with a number that fits into 32 bits without a sign.
+  private static func isAddress(_ name: Span<UInt8>) -> Bool {
+    guard let ring = RingNumber(name), ring.magnitude <= UInt32.max else { return false }
+    return !ring.isNegative || ring.magnitude == 0
+  }
+
+  /// True for `exec_NAME`.
+  private static func isCommand(_ name: Span<UInt8>) -> Bool { name.has("exec_") && name.count > 5 }
 }
 
 extension SectionPathWithFacts {
@@ -137,75 +142,13 @@ extension Document {
         continue
       }
       // Most sections of a large file are nodes, one after another, which all have the same path.
-      let last = sections[index - 1]
-      let isSame = last.parent == parent && self[last.name] == self[section.name]
-      found.append(isSame ? found[index - 1] : found[parent].section(self[section.name]))
+      let previous = sections[index - 1]
+      if previous.parent == parent, self[previous.name] == self[section.name] {
+        found.append(found[index - 1])
+      } else {
+        found.append(found[parent].section(self[section.name]))
+      }
     }
     return found
-  }
-}
-
-/// The number in `ringX_addr`, read like sscanf(3) with `ring%u%s`.
-struct RingNumber {
-  /// The value of the digits, or the highest number if there are too many.
-  let magnitude: UInt64
-  let isNegative: Bool
-
-  /// Reads the name that starts at `start`; nil if it is not a `ringX_addr`.
-  init?(_ text: Span<UInt8>, from start: Int = 0) {
-    let end = text.count - 5
-    guard end - start > 4, text.has("ring", at: start), text.has("_addr", at: end) else {
-      return nil
-    }
-    isNegative = text[start + 4] == UInt8(ascii: "-")
-    let first = isNegative ? start + 5 : start + 4
-    var index = first
-    magnitude = text.number(at: &index)
-    if first == end || index < end { return nil }
-  }
-}
-
-/// A hash table of names and their numbers, with a lookup by bytes that makes no strings.
-final class NameToIndexTable: Sendable {
-  /// The numbers of the names, each at the place of its hash or behind it; negative if free.
-  private let slots: [Int]
-  private let names: [[UInt8]]
-
-  /// Numbers the names by their index; of equal names the first one counts.
-  init(_ names: [String]) {
-    self.names = names.map { Array($0.utf8) }
-    var size = 8
-    while size < 8 * names.count { size *= 2 }
-    var slots = Array(repeating: -1, count: size)
-    for (number, name) in self.names.enumerated() {
-      let place = Self.place(of: name.span, in: slots, self.names)
-      if slots[place] < 0 { slots[place] = number }
-    }
-    self.slots = slots
-  }
-
-  subscript(name: ArraySlice<UInt8>) -> Int? { number(of: name.span) }
-
-  subscript(name: String) -> Int? {
-    let bytes = name.utf8
-    return number(of: bytes.span)
-  }
-
-  func number(of name: Span<UInt8>) -> Int? {
-    let number = slots[Self.place(of: name, in: slots, names)]
-    return number < 0 ? nil : number
-  }
-
-  /// The slot of a name, or the free one that it would get; the hash is made of its last bytes.
-  private static func place(of name: Span<UInt8>, in slots: [Int], _ names: [[UInt8]]) -> Int {
-    let end = name.eight(at: max(0, name.count - 8))
-    let code = UInt64(truncatingIfNeeded: name.count).mixed(with: end)
-    var place = Int(truncatingIfNeeded: code) & (slots.count - 1)
-    while slots[place] >= 0 {
-      let known = names[slots[place]]
-      if known.span.order(to: name) == 0 { break }
-      place = (place + 1) & (slots.count - 1)
-    }
-    return place
   }
 }

@@ -18,7 +18,9 @@ extension Configuration {
   /// `directory` returns the working directory of a running daemon; nil for ``stateDirectory``.
   package func keyPath(from directory: () -> String?) -> String? {
     guard totem.crypto.isOn else { return nil }
-    return namedKeyPath(from: directory) ?? (totem.crypto.key == nil ? Self.usualKeyPath : nil)
+    if let path = namedKeyPath(from: directory) { return path }
+    let hasInlineKey = totem.crypto.key != nil
+    return hasInlineKey ? nil : Self.usualKeyPath
   }
 
   /// Returns `totem.keyfile` as a whole path, even if it is not in use; nil if it is not set.

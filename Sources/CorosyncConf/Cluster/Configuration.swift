@@ -1,5 +1,3 @@
-import Synchronization
-
 /// The meaning of a configuration file to the daemon, as typed values.
 ///
 /// All values come from the ``Projection``, the map that the daemon makes of the file, so repeated
@@ -52,11 +50,7 @@ public final class Configuration: Sendable {
     self.document = document
     self.projection = projection
     totem = Totem(projection)
-    var interfaces: [LinkNumber: Interface] = [:]
-    for case .interface(let number) in projection.instances.lazy.map(\.role) {
-      let link = LinkNumber(rawValue: number)
-      if interfaces[link] == nil { interfaces[link] = Interface(link, projection) }
-    }
+    let interfaces = Self.interfaces(in: projection)
     self.interfaces = interfaces
     let resolver = totem.transport == .knet ? nil : document.nodeResolver
     let nodes = Node.all(
@@ -64,17 +58,28 @@ public final class Configuration: Sendable {
     self.nodes = nodes
     quorum = Quorum(projection)
     addresses = nodes.flatMap(\.linkAddresses)
-    let used = addresses.reduce(0) { $0 | 1 << $1.link }
-    links = LinkNumber.all.filter { used & 1 << $0.rawValue != 0 }
-    let counts = nodes.first.map { $0.position == 0 && !$0.isUnfindable } ?? false
-    nodeListCounts = counts
+    let linkMask = addresses.reduce(0) { mask, address in mask | (1 << address.link) }
+    func hasAddresses(_ link: LinkNumber) -> Bool { linkMask & (1 << link.rawValue) != 0 }
+    links = LinkNumber.all.filter(hasAddresses)
+
+    let usesNodeList = nodes.first.map { $0.position == 0 && !$0.isUnfindable } ?? false
+    nodeListCounts = usesNodeList
+    let linksOfDaemon = LinkNumber.all.filter { link in
+      if usesNodeList, hasAddresses(link) { return true }
+      return interfaces[link]?.hasKeys == true
+    }
     timers = Timers(
-      totem: totem, interfaces: interfaces,
-      links: LinkNumber.all.filter { link in
-        let hasAddresses = counts && used & (1 << link.rawValue) != 0
-        return hasAddresses || interfaces[link]?.hasKeys == true
-      },
-      membersOfLink0: counts ? addresses.count { $0.link == 0 } : 0)
+      totem: totem, interfaces: interfaces, links: linksOfDaemon,
+      membersOfLink0: usesNodeList ? addresses.count { $0.link == 0 } : 0)
+  }
+
+  private static func interfaces(in projection: Projection) -> [LinkNumber: Interface] {
+    var interfaces: [LinkNumber: Interface] = [:]
+    for case .interface(let number) in projection.instances.lazy.map(\.role) {
+      let link = LinkNumber(rawValue: number)
+      if interfaces[link] == nil { interfaces[link] = Interface(link, projection) }
+    }
+    return interfaces
   }
 
   /// An index of the document's sections and keys, made when it is first used.
@@ -106,7 +111,10 @@ extension Configuration {
 
   /// Returns the nodes with one of these ids, in the order of the file.
   package func nodes(in ids: Set<NodeID>) -> [Node] {
-    nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
+    nodes.filter { node in
+      guard let id = node.id?.value else { return false }
+      return ids.contains(id)
+    }
   }
 
   /// Returns the nodes that have another id than these, in the order of the file.
@@ -155,13 +163,16 @@ extension Configuration {
   /// Keys that should no longer be used are left out.
   package var possiblePaths: [String] {
     let keys = Catalogue.keys.filter { $0.isForFiles && !$0.isSecret && !$0.section.isEmpty }
-    let sections = Dictionary(
-      uniqueKeysWithValues: Set(keys.map(\.section)).map { ($0, places(ofSection: $0)) })
-    return keys.flatMap { key in
-      Catalogue.spellings(of: key.name).flatMap { name in
-        (sections[key.section] ?? []).map { "\($0).\(name)" }
+    var sectionPaths: [String: [String]] = [:]
+    for section in Set(keys.map(\.section)) { sectionPaths[section] = places(ofSection: section) }
+
+    var paths: [String] = []
+    for key in keys {
+      for name in Catalogue.spellings(of: key.name) {
+        paths += sectionPaths[key.section, default: []].map { section in "\(section).\(name)" }
       }
     }
+    return paths
   }
 
   /// The path of each section that matches `names`, a path without selectors.
@@ -191,26 +202,12 @@ extension Configuration {
     }
     let crypto = totem.crypto
     if crypto.effectiveCipher != "none", crypto.effectiveHash != "none" { return nil }
-    let isOff = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
-    let isRefused = isOff || crypto.secauth.map { $0.value != "on" } ?? false
+    let namesNone = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
+    let isSecauthOff = crypto.secauth != nil && crypto.secauth?.value != "on"
+    let isRefused = namesNone || isSecauthOff
     let effect =
       isRefused ? "does not start with this file" : "always encrypts and would isolate that node"
     return "before upgrading a node to the next corosync, which \(effect), copy one authkey to all "
       + "nodes (corosync-keygen) and set \"crypto_cipher: aes256\" and \"crypto_hash: sha256\""
-  }
-}
-
-/// A value that is computed when it is first used, and then kept.
-final class LazyValue<Value: Sendable>: Sendable {
-  private let made = Mutex<Value?>(nil)
-
-  /// Returns the value, which `make` computes the first time.
-  func callAsFunction(_ make: () -> Value) -> Value {
-    made.withLock { made in
-      if let made { return made }
-      let value = make()
-      made = value
-      return value
-    }
   }
 }

@@ -28,8 +28,8 @@ public enum IPAddress: Sendable, Hashable {
   public init?(_ text: some StringProtocol) {
     var v4 = in_addr()
     var v6 = in6_addr()
-    let (hasNUL, hasZone) = text.withCString {
-      (strlen($0) < text.utf8.count, strchr($0, Int32(UInt8(ascii: "%"))) != nil)
+    let (hasNUL, hasZone) = text.withCString { characters in
+      (strlen(characters) < text.utf8.count, strchr(characters, Int32(UInt8(ascii: "%"))) != nil)
     }
     if hasNUL { return nil }
     if text.withCString({ inet_pton(AF_INET, $0, &v4) }) == 1 {
@@ -56,7 +56,8 @@ extension IPAddress: CustomStringConvertible {
   }
 
   private static func colons(_ number: UInt128) -> String {
-    if number >> 32 == 0xFFFF { return "::ffff:\(dotted(UInt32(truncatingIfNeeded: number)))" }
+    let isMappedIPv4 = number >> 32 == 0xFFFF
+    if isMappedIPv4 { return "::ffff:\(dotted(UInt32(truncatingIfNeeded: number)))" }
     let groups = (0..<8).map { UInt16(truncatingIfNeeded: number >> (16 * (7 - $0))) }
     let texts = groups.map { String($0, radix: 16) }
     guard let gap = longestZeros(in: groups) else { return texts.joined(separator: ":") }
@@ -114,8 +115,8 @@ extension IPAddress {
   /// True for an address that works on one network segment only and needs no configuration.
   package var isLinkLocal: Bool {
     switch self {
-    case .v4(let number): number >> 16 == 0xA9FE
-    case .v6(let number): number >> 118 == 0x3FA
+    case .v4(let number): number >> 16 == 0xA9FE  // 169.254.0.0/16
+    case .v6(let number): number >> 118 == 0x3FA  // fe80::/10
     }
   }
 
@@ -126,79 +127,26 @@ extension IPAddress {
     if isLinkLocal { return true }
     switch self {
     case .v4(let number):
-      return [
-        (0x0A00_0000, 8), (0xAC10_0000, 12), (0xC0A8_0000, 16), (0x6440_0000, 10),
-        (0xC000_0200, 24), (0xC633_6400, 24), (0xCB00_7100, 24),
-      ].contains { (network: UInt32, length: UInt32) in
-        (number ^ network) >> (32 - length) == 0
+      return Self.privateIPv4Networks.contains { network, length in
+        let hostBits = 32 - length
+        return number >> hostBits == network >> hostBits
       }
-    case .v6(let number): return number >> 121 == 0x7E || number >> 96 == 0x2001_0DB8
+    case .v6(let number):
+      let isUniqueLocal = number >> 121 == 0x7E  // fc00::/7
+      let isForDocumentation = number >> 96 == 0x2001_0DB8  // 2001:db8::/32
+      return isUniqueLocal || isForDocumentation
     }
   }
-}
 
-/// A network of addresses, such as `10.20.20.0/24` or `fd00:1::/64`.
-public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
-  /// The address of the network itself, with 0 in the host part.
-  public let address: IPAddress
-
-  /// The number of bits at the start that all addresses of the network share.
-  public let prefixLength: Int
-
-  /// Creates the network that contains an address; nil if the address has fewer bits than the
-  /// prefix.
-  public init?(containing address: IPAddress, prefixLength: Int) {
-    guard (0...address.width).contains(prefixLength) else { return nil }
-    self.prefixLength = prefixLength
-    self.address = address.withNumber(address.number & (.max << (address.width - prefixLength)))
-  }
-
-  /// Parses an address with a prefix length; nil if either is invalid.
-  ///
-  /// `10.20.20.5/24` is the network `10.20.20.0/24`.
-  public init?(_ text: some StringProtocol) {
-    let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
-    guard parts.count == 2, let address = IPAddress(parts[0]), !parts[0].contains("%"),
-      parts[1].utf8.allSatisfy(\.isDigit), let length = Int(parts[1])
-    else { return nil }
-    self.init(containing: address, prefixLength: length)
-  }
-
-  /// Parses an address with a prefix length; throws ``EditError`` with the text if it is not a
-  /// network.
-  public init(parsing text: String) throws(EditError) {
-    guard let network = IPNetwork(text) else {
-      throw .refused("\"\(redacted(text))\" is not a network such as 10.20.20.0/24")
-    }
-    self = network
-  }
-
-  public var description: String { "\(address)/\(prefixLength)" }
-
-  /// True if the network contains an address.
-  public func contains(_ other: IPAddress) -> Bool {
-    other.family == address.family && other.number & ~hosts == address.number
-  }
-
-  /// The host part of an address.
-  public func hostPart(of other: IPAddress) -> UInt128 { other.number & hosts }
-
-  /// The address with this host part; nil if the part needs more bits than the network has.
-  public func address(withHostPart part: UInt128) -> IPAddress? {
-    part & ~hosts == 0 ? address.withNumber(address.number | part) : nil
-  }
-
-  /// Words such as "the network's broadcast" for an address that no host of this network can have;
-  /// otherwise nil.
-  package func specialKind(of other: IPAddress) -> String? {
-    // A network with one or two addresses has no network address and no broadcast address.
-    guard contains(other), address.width - prefixLength > 1 else { return nil }
-    let part = hostPart(of: other)
-    if part == 0 { return "the network's own" }
-    return part == hosts && address.family == .v4 ? "the network's broadcast" : nil
-  }
-
-  private var hosts: UInt128 { ~(UInt128.max << (address.width - prefixLength)) }
+  private static let privateIPv4Networks: [(network: UInt32, length: UInt32)] = [
+    (0x0A00_0000, 8),  // 10.0.0.0
+    (0xAC10_0000, 12),  // 172.16.0.0
+    (0xC0A8_0000, 16),  // 192.168.0.0
+    (0x6440_0000, 10),  // 100.64.0.0
+    (0xC000_0200, 24),  // 192.0.2.0
+    (0xC633_6400, 24),  // 198.51.100.0
+    (0xCB00_7100, 24),  // 203.0.113.0
+  ]
 }
 
 extension IPAddress {
@@ -207,11 +155,5 @@ extension IPAddress {
     case .v4(let number): UInt128(number)
     case .v6(let number): number
     }
-  }
-
-  fileprivate var width: Int { family == .v4 ? 32 : 128 }
-
-  fileprivate func withNumber(_ number: UInt128) -> IPAddress {
-    family == .v4 ? .v4(UInt32(truncatingIfNeeded: number)) : .v6(number)
   }
 }

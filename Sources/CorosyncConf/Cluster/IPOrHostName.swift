@@ -49,8 +49,10 @@ enum IPOrHostName: Hashable, Sendable {
   /// Such a name has letters, digits, `-`, `_` and dots, and its last part is not all digits.
   private static func canBeName(_ text: String) -> Bool {
     let dot = UInt8(ascii: ".")
-    let last = text.utf8.reversed().drop { $0 == dot }.first { !$0.isDigit }
-    guard let last, last != dot else { return false }
+    let backwards = text.utf8.reversed().drop { $0 == dot }
+    guard let lastNonDigit = backwards.first(where: { !$0.isDigit }), lastNonDigit != dot else {
+      return false
+    }
     return text.utf8.count <= 255 && text.utf8.first != UInt8(ascii: "-")
       && HostNameValidator.hasUsableBytes(text)
   }
@@ -81,31 +83,5 @@ extension IPAddress {
   fileprivate func converted(to families: [Family]) -> IPAddress? {
     if families.contains(family) { return self }
     return unmapped == self ? nil : unmapped
-  }
-}
-
-/// Checks for the names of hosts.
-package enum HostNameValidator {
-  /// True if the text is a well-formed host name.
-  ///
-  /// Such a name has letters, digits and `_`, dots between its parts, and `-` inside a part. The
-  /// last part is not all digits.
-  static func isPlausible(_ text: String) -> Bool {
-    let labels = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    guard let last = labels.last, !last.allSatisfy(\.isDigit), text.utf8.count <= 253
-    else { return false }
-    return labels.allSatisfy { label in
-      !label.isEmpty && label.first != UInt8(ascii: "-") && label.last != UInt8(ascii: "-")
-        && label.allSatisfy(isOfLabel)
-    }
-  }
-
-  /// True if a text has only characters that names can have, in any order.
-  package static func hasUsableBytes(_ text: String) -> Bool { usableBytes.containsAll(text) }
-
-  private static let usableBytes = ByteSet { $0 == UInt8(ascii: ".") || isOfLabel($0) }
-
-  private static func isOfLabel(_ byte: UInt8) -> Bool {
-    byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
   }
 }

@@ -88,8 +88,8 @@ public final class LoggingDaemon: Sendable {
     let prefix = "logging.logging_daemon.\(name)." + (subsystem.map { "\($0)." } ?? "")
     self.name = name
     self.subsystem = subsystem
-    sources = ["name", "subsys"].compactMap {
-      CmapKey(prefix + $0).flatMap { projection[$0].text }
+    sources = ["name", "subsys"].compactMap { name in
+      CmapKey(prefix + name).flatMap { key in projection[key].text }
     }
     settings = LogSettings(projection, prefix: prefix)
   }

@@ -101,84 +101,44 @@ public final class Node: Sendable {
     isUnfindable = addresses.first?.link != 0 && name?.range == nil
   }
 
+  /// Consecutive entries of the map that belong to the node at one position.
+  private struct KeyRun {
+    let position: Int
+    var indices: Range<Int>
+  }
+
   /// The nodes in the daemon's map, by position.
   static func all(in projection: Projection, derivation: NodeIDDerivation?) -> [Node] {
     let keys = projection.entries(prefix: "nodelist.node.")
-    var nodes: [(position: Int, keys: Range<Int>)] = []
-    nodes.reserveCapacity(projection.instances.count)
-    for index in keys.indices {
-      guard case .node(let position, _) = keys[index].place else { continue }
-      if let last = nodes.last, last.position == position, last.keys.upperBound == index {
-        nodes[nodes.count - 1].keys = last.keys.lowerBound..<index + 1
-      } else {
-        nodes.append((position, index..<index + 1))
+    var runs = keyRuns(in: keys, expectedCount: projection.instances.count)
+    // The map sorts the positions as text.
+    runs.sort { $0.position < $1.position }
+    let hasOneRunPerNode = zip(runs, runs.dropFirst()).allSatisfy { $0.position < $1.position }
+    if hasOneRunPerNode {
+      return runs.map { run in
+        Node(position: run.position, keys[run.indices], derivation: derivation)
       }
     }
-    // The map sorts the positions as text.
-    nodes.sort { $0.position < $1.position }
-    let areDistinct = zip(nodes, nodes.dropFirst()).allSatisfy { $0.position < $1.position }
-    if areDistinct { return nodes.map { Node(position: $0, keys[$1], derivation: derivation) } }
     // A key that is written with dots can spell the same position in another way: 01 for 1.
-    return Dictionary(grouping: nodes, by: \.position).sorted { $0.key < $1.key }
-      .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...], derivation: derivation) }
-  }
-}
-
-/// An address of a node on a link, with its meaning to the daemon.
-final class NodeAddress: Sendable {
-  /// The number of the link, as the daemon reads it.
-  let link: UInt32
-
-  let text: Sourced<String>
-  let meaning: IPOrHostName
-
-  /// True if the address is easily misread: see ``IPOrHostName/read(_:)``.
-  let isOdd: Bool
-
-  var range: Range<Int> { text.range }
-  var value: String { text.value }
-  var linkNumber: LinkNumber { LinkNumber(rawValue: UInt8(truncatingIfNeeded: link)) }
-
-  /// A hash that all spellings of an address share; nil for a text that is not all ASCII.
-  var code: UInt64? {
-    guard case .address(let address) = meaning else { return value.caselessCode }
-    let number = address.unmapped.number
-    return UInt64(number >> 64).mixed(with: UInt64(truncatingIfNeeded: number))
+    let runsByPosition = Dictionary(grouping: runs, by: \.position).sorted { $0.key < $1.key }
+    return runsByPosition.map { position, runs in
+      let keysOfNode = runs.flatMap { keys[$0.indices] }
+      return Node(position: position, keysOfNode[...], derivation: derivation)
+    }
   }
 
-  init(_ link: UInt32, _ text: Sourced<String>) {
-    self.link = link
-    self.text = text
-    (meaning, isOdd) = IPOrHostName.read(text.value)
-  }
-}
-
-/// The addresses of a node as written, the lowest link first.
-public struct NodeAddresses: Sendable, Sequence {
-  let all: [NodeAddress]
-
-  /// The address on a link, as written in the file; nil if there is none.
-  public subscript(link: LinkNumber) -> Sourced<String>? {
-    all.first { $0.link == link.rawValue }?.text
-  }
-
-  /// The links on which the node has an address, lowest first.
-  public var keys: [LinkNumber] { all.map(\.linkNumber) }
-
-  /// The addresses as written in the file, the lowest link first.
-  public var values: [Sourced<String>] { all.map(\.text) }
-
-  /// The same as ``values``, without their places in the file.
-  package var texts: [String] { all.map(\.value) }
-
-  public func makeIterator() -> [(key: LinkNumber, value: Sourced<String>)].Iterator {
-    all.map { ($0.linkNumber, $0.text) }.makeIterator()
-  }
-
-  /// Returns the result of `transform` for each address, by link.
-  public func mapValues<Value>(
-    _ transform: (Sourced<String>) throws -> Value
-  ) rethrows -> [LinkNumber: Value] {
-    Dictionary(uniqueKeysWithValues: try all.map { ($0.linkNumber, try transform($0.text)) })
+  private static func keyRuns(in keys: ArraySlice<Projection.Entry>, expectedCount: Int) -> [KeyRun]
+  {
+    var runs: [KeyRun] = []
+    runs.reserveCapacity(expectedCount)
+    for index in keys.indices {
+      guard case .node(let position, _) = keys[index].place else { continue }
+      if let last = runs.last, last.position == position, last.indices.upperBound == index {
+        runs[runs.count - 1].indices = last.indices.lowerBound..<index + 1
+      } else {
+        runs.append(KeyRun(position: position, indices: index..<index + 1))
+      }
+    }
+    return runs
   }
 }

@@ -54,7 +54,9 @@ package struct NodeLocation: Sendable {
 
   /// All addresses at which some machine expects the node, those in use first.
   package var addresses: [IPAddress] {
-    (inUse + resolved.compactMap(\.self)).uniqued().filter { !(isName && $0.isLoopback) }
+    let all = (inUse + resolved.compactMap(\.self)).uniqued()
+    // A machine may resolve its own name to a loopback address, at which no other one reaches it.
+    return isName ? all.filter { !$0.isLoopback } : all
   }
 
   /// The first of the ``addresses`` that the node's machine has.

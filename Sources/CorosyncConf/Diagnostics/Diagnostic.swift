@@ -116,20 +116,31 @@ extension Diagnostic {
 extension Sequence<Diagnostic> {
   /// Returns the findings ordered by place; at the same place, errors come before warnings.
   public func sortedByPosition() -> [Diagnostic] {
-    sorted {
-      ($0.range.lowerBound, $0.range.upperBound, $0.severity, $0.rule.rawValue)
-        < ($1.range.lowerBound, $1.range.upperBound, $1.severity, $1.rule.rawValue)
-    }
+    sorted { $0.sortKey < $1.sortKey }
   }
 
   /// Separates the findings into new ones and those that an earlier content of the file has too.
   package func separated(known: [Diagnostic]) -> (new: [Diagnostic], old: [Diagnostic]) {
-    var counts = Dictionary(known.map { (FindingIdentity($0), 1) }, uniquingKeysWith: +)
-    return reduce(into: ([], [])) { result, finding in
-      counts[FindingIdentity(finding), default: 0] -= 1
-      let isNew = counts[FindingIdentity(finding), default: 0] < 0
-      if isNew { result.new.append(finding) } else { result.old.append(finding) }
+    // Each known finding accounts for only one equal finding.
+    var unmatched = Dictionary(known.map { (FindingIdentity($0), 1) }, uniquingKeysWith: +)
+    var new: [Diagnostic] = []
+    var old: [Diagnostic] = []
+    for finding in self {
+      let identity = FindingIdentity(finding)
+      if let count = unmatched[identity], count > 0 {
+        unmatched[identity] = count - 1
+        old.append(finding)
+      } else {
+        new.append(finding)
+      }
     }
+    return (new, old)
+  }
+}
+
+extension Diagnostic {
+  fileprivate var sortKey: (start: Int, end: Int, severity: Severity, rule: String) {
+    (range.lowerBound, range.upperBound, severity, rule.rawValue)
   }
 }
 

@@ -77,15 +77,20 @@ package enum TerminalEscaper {
     case ("\t", .unambiguous): "\\t"
     case ("\r", .unambiguous): "\\r"
     case ("\n", .unambiguous): "\\n"
-    // A character that looks like a space but isn't one.
-    case (_, .unambiguous)
-    where scalar != " " && scalar.properties.generalCategory == .spaceSeparator:
-      "\\u{\(String(scalar.value, radix: 16, uppercase: true))}"
+    case (_, .unambiguous) where looksLikeSpace(scalar): codePoint(of: scalar)
     case _ where isPrintable(scalar): nil
-    case (_, .unambiguous) where !scalar.isASCII:
-      "\\u{\(String(scalar.value, radix: 16, uppercase: true))}"
+    case (_, .unambiguous) where !scalar.isASCII: codePoint(of: scalar)
     default: hexadecimal(String(scalar).utf8)
     }
+  }
+
+  /// True for a character that looks like a space but isn't one.
+  private static func looksLikeSpace(_ scalar: Unicode.Scalar) -> Bool {
+    scalar != " " && scalar.properties.generalCategory == .spaceSeparator
+  }
+
+  private static func codePoint(of scalar: Unicode.Scalar) -> String {
+    "\\u{\(String(scalar.value, radix: 16, uppercase: true))}"
   }
 
   /// Returns true if a terminal displays a character and does nothing else with it.
@@ -113,33 +118,5 @@ private func width(_ scalar: Unicode.Scalar) -> Int {
     0xFF00...0xFF60, 0xFFE0...0xFFE6, 0x1F300...0x1FAFF, 0x20000...0x3FFFD:
     2
   default: 1
-  }
-}
-
-/// Escapes text for XML 1.0.
-package enum XMLText {
-  /// Returns the text escaped for use between tags and in attributes with double quotes.
-  ///
-  /// Characters that control a terminal become references such as `&#10;`. Characters that XML does
-  /// not allow become U+FFFD.
-  package static func escape(_ text: String) -> String {
-    var result = ""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "&": result += "&amp;"
-      case "<": result += "&lt;"
-      case ">": result += "&gt;"
-      case "\"": result += "&quot;"
-      case "\n", "\t", "\r": result += "&#\(scalar.value);"
-      case _ where !isAllowed(scalar.value): result += "\u{FFFD}"
-      case _ where !TerminalEscaper.isPrintable(scalar): result += "&#\(scalar.value);"
-      default: result.unicodeScalars.append(scalar)
-      }
-    }
-    return result
-  }
-
-  private static func isAllowed(_ value: UInt32) -> Bool {
-    value >= 0x20 && value != 0xFFFE && value != 0xFFFF
   }
 }

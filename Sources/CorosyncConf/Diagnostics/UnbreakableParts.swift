@@ -92,9 +92,9 @@ package struct UnbreakableParts {
 
   private func endOfOptions(from start: Int) -> Int {
     var end = start
-    while end + 1 < words.count, !words[end].endsClause,
-      words[end].isOption || words[end + 1].isOption
-    {
+    while end + 1 < words.count, !words[end].endsClause {
+      let isValueNext = words[end].isOption
+      guard isValueNext || words[end + 1].isOption else { break }
       end += 1
     }
     return end

@@ -189,24 +189,28 @@ public struct DocumentIndex: Sendable {
     let own = values(ofKey: path)
     if !own.isEmpty { return own }
     var found: [FoundValue] = []
-    var open = Array(sections(path).map { ($0, identified($0, as: path)) }.reversed())
-    while let (section, path) = open.popLast() {
-      let names = path.names
-      let lines = countingPairs(inSection: section) {
-        RepeatableKey(names: "\(names).\(document.text($0))") != nil
-      }
-      for line in lines {
-        let key = document.text(line.name)
-        found.append(FoundValue(path: path.appending(key), value: document[line.value]))
-      }
+    // A stack in place of recursion, with the next section of the file on top.
+    var pending = Array(sections(path).map { ($0, identified($0, as: path)) }.reversed())
+    while let (section, path) = pending.popLast() {
+      found += values(directlyIn: section, at: path)
       // The daemon refuses longer paths, and deeply nested sections must not create many long ones.
       for child in children[section].reversed()
       where document.sections[child].pathLength < Section.pathLimit {
         let childPath = path.appending(document.text(document.sections[child].name))
-        open.append((child, identified(child, as: childPath)))
+        pending.append((child, identified(child, as: childPath)))
       }
     }
     return found
+  }
+
+  private func values(directlyIn section: Int, at path: ConfigurationPath) -> [FoundValue] {
+    let names = path.names
+    let lines = countingPairs(inSection: section) { key in
+      RepeatableKey(names: "\(names).\(document.text(key))") != nil
+    }
+    return lines.map { line in
+      FoundValue(path: path.appending(document.text(line.name)), value: document[line.value])
+    }
   }
 
   /// The paths of the keys in all sections, in the order of the file.
@@ -232,10 +236,12 @@ public struct DocumentIndex: Sendable {
       return FoundValue(path: parent?.appending(key) ?? path, value: value)
     }
     // Merged sections have one value, the last one.
-    var last: [ConfigurationPath: Int] = [:]
-    for (index, value) in found.enumerated() { last[value.path] = index }
-    let distinct = found.indices.filter { last[found[$0].path] == $0 }.map { found[$0] }
-    return distinct.count == 1 ? [FoundValue(path: path, value: distinct[0].value)] : distinct
+    var lastIndex: [ConfigurationPath: Int] = [:]
+    for (index, value) in found.enumerated() { lastIndex[value.path] = index }
+    let distinct = lastIndex.values.sorted().map { found[$0] }
+    // A single value needs no selectors.
+    if distinct.count == 1 { return [FoundValue(path: path, value: distinct[0].value)] }
+    return distinct
   }
 
   /// The path of a section, with a selector if several sections can have this path.

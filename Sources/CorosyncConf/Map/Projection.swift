@@ -56,13 +56,13 @@ public struct Projection: Sendable {
     for (index, file) in uidgidFiles.enumerated() {
       let known = store.problems.count
       let source = Source.uidgidFile(index)
-      var reader = UidgidFileReader(
+      var fileReader = UidgidFileReader(
         document: file.document, source: source, users: users, store: store)
-      reader.run()
-      store = reader.store
-      refusal =
-        refusal
-        ?? Refusal.first(in: file.document, values: store.problems[known...], source: source)
+      fileReader.run()
+      store = fileReader.store
+      if refusal == nil {
+        refusal = Refusal.first(in: file.document, values: store.problems[known...], source: source)
+      }
     }
     release = document.release
     entries = store.sortedEntries()
@@ -71,13 +71,17 @@ public struct Projection: Sendable {
     instances = reader.instances
     firstRefusal = refusal
     sections = reader.sections
-    var singles = [Int32](repeating: -1, count: Catalogue.keys.count)
+    singles = Self.indicesOfCatalogueKeys(in: entries)
+  }
+
+  private static func indicesOfCatalogueKeys(in entries: [Entry]) -> [Int32] {
+    var indices = [Int32](repeating: -1, count: Catalogue.keys.count)
     for index in entries.indices {
       if case .single(let number) = entries[index].place {
-        singles[number] = Int32(clamping: index)
+        indices[number] = Int32(clamping: index)
       }
     }
-    self.singles = singles
+    return indices
   }
 
   /// The entry of a key; nil if the file does not set the key.

@@ -47,6 +47,7 @@ extension ProjectionBuilder {
 
   private mutating func storeLink(at brace: Int) {
     defer { link.free() }
+    // Up to 3.1.9 the closing brace of a subsection has already freed the values.
     if link.isFreed {
       report(.nestedInterface, at: brace)
       link.begin()
@@ -68,6 +69,7 @@ extension ProjectionBuilder {
       section: section, role: .interface(link: link.number))
     if instance != instances.last { instances.append(instance) }
     for member in link.memberSections {
+      // The numbers run backwards, from the last address to the first.
       let count = link.members.count
       let numbers = count - member.addresses.upperBound..<count - member.addresses.lowerBound
       instances.append(
@@ -94,6 +96,7 @@ extension ProjectionBuilder {
     let dot = UInt8(ascii: ".")
     let isCorosync = name.value.elementsEqual("corosync".utf8)
     let subsystem = logger.subsystem
+    // The keys of the daemon "corosync" count as those of `logging` or of a `logger_subsys`.
     var prefix = Array("logging.".utf8)
     if !isCorosync {
       prefix += Array("logging_daemon.".utf8) + name.value + [dot]
@@ -101,7 +104,8 @@ extension ProjectionBuilder {
       prefix += Array("logger_subsys.".utf8)
     }
     if let subsystem { prefix += subsystem.value + [dot] }
-    storeLogger(prefix: prefix, [subsystem, isCorosync ? nil : name].compactMap(\.self), at: brace)
+    let identifyingKeys = [subsystem, isCorosync ? nil : name].compactMap(\.self)
+    storeLogger(prefix: prefix, identifyingKeys, at: brace)
     note(.loggingDaemon(name: name.value, subsystem: subsystem?.value))
   }
 
@@ -129,120 +133,5 @@ extension ProjectionBuilder {
       report(.unstorableName, key: name, value: item.value, line: brace, range: item.origin.range)
       return
     }
-  }
-}
-
-/// The values of an open `interface` section, which are stored at its closing brace.
-struct InterfaceSectionBeingParsed {
-  /// The keys whose values are stored at the closing brace.
-  enum Field: String, CaseIterable {
-    case bindnetaddr, mcastaddr, broadcast, mcastport, ttl
-    case priority = "knet_link_priority"
-    case pingInterval = "knet_ping_interval"
-    case pingTimeout = "knet_ping_timeout"
-    case pingPrecision = "knet_ping_precision"
-    case pongCount = "knet_pong_count"
-    case transport = "knet_transport"
-
-    private static let all = allCases
-    private static let names = NameToIndexTable(all.map(\.rawValue))
-
-    init?(name: ArraySlice<UInt8>) {
-      guard let number = Self.names[name] else { return nil }
-      self = Self.all[number]
-    }
-
-    /// True if the daemon keeps the value in a signed integer.
-    ///
-    /// Large numbers become negative there, and the daemon stores no negative ones.
-    var isSigned: Bool {
-      switch self {
-      case .pingInterval, .pingTimeout, .pingPrecision, .pongCount: true
-      default: false
-      }
-    }
-  }
-
-  struct PendingValue {
-    let field: Field
-    let name: ArraySlice<UInt8>
-    let value: CmapValue
-    let origin: Projection.Origin
-  }
-
-  struct MemberAddress {
-    let value: [UInt8]
-    let origin: Projection.Origin
-  }
-
-  var number: UInt8 = 0
-
-  /// The values so far, at most one for each field.
-  private(set) var fields: [PendingValue] = []
-  var members: [MemberAddress] = []
-
-  /// The `member` sections, each with the indices of its addresses in ``members``.
-  var memberSections: [(section: Int, addresses: Range<Int>)] = []
-
-  private var transportIsFreed = false
-  private var membersAreFreed = false
-
-  /// True if the daemon would use freed memory at the next closing brace.
-  var isFreed: Bool { transportIsFreed || membersAreFreed }
-
-  /// Removes everything, as the daemon does at the start of a section.
-  mutating func begin() { self = InterfaceSectionBeingParsed() }
-
-  /// Replaces the value of a field; `held` is nil if the daemon drops the new value.
-  mutating func take(_ field: Field, _ held: PendingValue?) {
-    fields.removeAll { $0.field == field }
-    if let held { fields.append(held) }
-    if field == .transport { transportIsFreed = false }
-  }
-
-  /// Removes the strings and addresses, which the daemon frees at a closing brace; numbers stay.
-  mutating func free() {
-    transportIsFreed = fields.contains { $0.field == .transport }
-    membersAreFreed = membersAreFreed || !members.isEmpty
-    fields.removeAll { $0.value.type == .string }
-    members = []
-    memberSections = []
-  }
-}
-
-/// The values of an open `logger_subsys` or `logging_daemon` section, which are stored at its
-/// closing brace.
-struct LoggerSectionBeingParsed {
-  /// A key, without the path of its section, and its value.
-  struct KeyAndValue {
-    let key: [UInt8]
-    let value: [UInt8]
-    let origin: Projection.Origin
-    /// True if the daemon freed the item at an earlier closing brace.
-    var isFreed = false
-  }
-
-  var name: KeyAndValue?
-  var subsystem: KeyAndValue?
-  var items: [KeyAndValue] = []
-  private var itemsAreFreed = false
-
-  /// True if the daemon would use freed memory at the next closing brace.
-  var isFreed: Bool {
-    itemsAreFreed || name?.isFreed == true || subsystem?.isFreed == true
-  }
-
-  /// Removes everything, as the daemon does at the start of a section.
-  mutating func begin() { self = LoggerSectionBeingParsed() }
-
-  /// Marks everything as freed, as the daemon does at a closing brace.
-  ///
-  /// This matters up to 3.1.9, where the closing brace of a subsection frees the values before the
-  /// section ends.
-  mutating func free() {
-    name?.isFreed = true
-    subsystem?.isFreed = true
-    itemsAreFreed = itemsAreFreed || !items.isEmpty
-    items = []
   }
 }

@@ -82,16 +82,28 @@ struct ProjectionBuilder {
   private mutating func open(_ line: Line, _ index: Int) {
     let around = frame
     outerFrames.append(around)
-    let fits = around.home.map { self.fits(line.name, in: $0) } ?? false
-    let home = fits ? sections[line.section] : nil
-    let own = home?.handler
-    let handler = home == nil ? nil : own ?? around.handler
-    frame = OpenSection(
-      section: line.section, home: home, handler: handler,
-      rules: own?.valueRules ?? inheritedRules(handler), isOwn: own != nil,
-      owner: own == nil ? around.owner : line.section,
-      isInInterface: around.isInInterface || around.handler == .interface)
-    if own == nil { refuseSubsection(line, index) } else { begin() }
+    let isInInterface = around.isInInterface || around.handler == .interface
+
+    // A section whose path is too long is ignored, with all that is in it.
+    guard let outerHome = around.home, fits(line.name, in: outerHome) else {
+      frame = OpenSection(
+        section: line.section, home: nil, handler: nil, rules: nil, isOwn: false,
+        owner: around.owner, isInInterface: isInInterface)
+      return
+    }
+    let home = sections[line.section]
+    if let handler = home.handler {
+      frame = OpenSection(
+        section: line.section, home: home, handler: handler, rules: handler.valueRules, isOwn: true,
+        owner: line.section, isInInterface: isInInterface)
+      begin()
+    } else {
+      frame = OpenSection(
+        section: line.section, home: home, handler: around.handler,
+        rules: inheritedRules(around.handler), isOwn: false, owner: around.owner,
+        isInInterface: isInInterface)
+      refuseSubsection(line, index)
+    }
   }
 
   /// The value rules for a section that inherits `handler`.
@@ -113,7 +125,7 @@ struct ProjectionBuilder {
 
   /// Refuses a section inside `uidgid` or `member`, as the daemon does from 3.1.10 on.
   private mutating func refuseSubsection(_ line: Line, _ index: Int) {
-    guard release.separatesSubsections, frame.home != nil else { return }
+    guard release.separatesSubsections else { return }
     let kind: ValueProblem.Kind
     switch frame.handler {
     case .uidgid: kind = .uidgidSubsection
@@ -129,51 +141,6 @@ struct ProjectionBuilder {
   ) {
     store.report(
       ValueProblem(kind: kind, key: key, value: value, line: line, range: range, source: .main))
-  }
-}
-
-/// A key with its value, from one line.
-struct KeyValueLine {
-  /// The start of the key's full path: the section's path and a dot, or nothing at the top level.
-  let prefix: [UInt8]
-  let key: ArraySlice<UInt8>
-  let value: ArraySlice<UInt8>
-  let line: Int
-  let keyRange: Range<Int>
-  let valueRange: Range<Int>
-  let source: Projection.Source
-
-  init(
-    prefix: [UInt8], line: Line, index: Int, bytes: [UInt8],
-    source: Projection.Source = .main
-  ) {
-    self.prefix = prefix
-    key = bytes[line.name]
-    value = bytes[line.value]
-    self.line = index
-    keyRange = line.name
-    valueRange = line.value
-    self.source = source
-  }
-
-  var path: [UInt8] { prefix + key }
-
-  /// The full path without its first `count` bytes.
-  func path(behind count: Int) -> ArraySlice<UInt8> {
-    count == prefix.count ? key : path.dropFirst(count)
-  }
-
-  var origin: Projection.Origin {
-    Projection.Origin(line: line, range: valueRange, source: source)
-  }
-
-  /// Makes a problem of this item, about its value unless `isAboutKey` is true.
-  func problem(
-    _ kind: ValueProblem.Kind, key name: [UInt8], isAboutKey: Bool = false
-  ) -> ValueProblem {
-    ValueProblem(
-      kind: kind, key: name, value: Array(value), line: line,
-      range: isAboutKey ? keyRange : valueRange, source: source)
   }
 }
 

@@ -1,5 +1,3 @@
-import Glibc
-
 /// Turns the lines of a `uidgid.d` file into keys, as the daemon's `uidgid_config_parser_cb` does.
 struct UidgidFileReader {
   let document: Document
@@ -9,17 +7,19 @@ struct UidgidFileReader {
 
   mutating func run() {
     // The number of refused sections around the current line; the keys in them are ignored.
-    var refused = 0
+    var refusedDepth = 0
     for (index, line) in document.lines.enumerated() {
       switch line.kind {
+      case .open where refusedDepth > 0:
+        refusedDepth += 1
       case .open:
-        let isForeign = refused > 0 || !isAllowed(line)
-        if isForeign, refused == 0 { refuse(line, index) }
-        refused += isForeign ? 1 : 0
+        if isAllowed(line) { continue }
+        refuse(line, index)
+        refusedDepth = 1
       case .close:
-        refused = max(0, refused - 1)
+        refusedDepth = max(0, refusedDepth - 1)
       case .pair:
-        if refused == 0 { read(line, index) }
+        if refusedDepth == 0 { read(line, index) }
       case .blank, .comment, .invalid: break
       }
     }
@@ -48,7 +48,8 @@ struct UidgidFileReader {
       prefix: line.section == 0 ? [] : prefix, line: line, index: index, bytes: document.bytes,
       source: source)
     let path = item.path
-    item.storeAccess(path.starts(with: prefix) ? path.dropFirst(prefix.count) : [], users, &store)
+    let name = path.starts(with: prefix) ? path.dropFirst(prefix.count) : []
+    item.storeAccess(name, users, &store)
   }
 }
 
@@ -72,102 +73,18 @@ extension KeyValueLine {
     let number = ParsedCInteger(value)?.signed.flatMap { UInt32(exactly: $0) }
     let lookUp = isUser ? users.user : users.group
     let prefix = Array("uidgid.config.\(isUser ? "uid" : "gid").".utf8)
-    switch number.map({ .id($0) }) ?? lookUp(Array(value)) {
+    let answer: UserLookup.Answer = if let number { .id(number) } else { lookUp(Array(value)) }
+    switch answer {
     case .id(UInt32.max):
       store.report(problem(isUser ? .reservedUserID : .reservedGroupID, key: path))
     case .id(let id):
       _ = store.set(prefix, Array(id.description.utf8)[...], .uint8(1), origin)
-    case .missing,
-      .unchecked where value.isEmpty || value.count > Self.longestName:
-      if value.count > Self.longestName {
-        store.report(problem(.longName, key: path))
-      } else {
-        store.report(problem(isUser ? .unknownUser : .unknownGroup, key: path))
-      }
-    case .unchecked: store.addUnresolved(prefix, name: value, origin)
+    case _ where value.count > Self.longestName:
+      store.report(problem(.longName, key: path))
+    case .unchecked where !value.isEmpty:
+      store.addUnresolved(prefix, name: value, origin)
+    case .missing, .unchecked:
+      store.report(problem(isUser ? .unknownUser : .unknownGroup, key: path))
     }
   }
 }
-
-/// A lookup for the names of users and groups.
-///
-/// The daemon looks up the names in `uidgid` sections on its host while it reads the file.
-public struct UserLookup: Sendable {
-  /// The result of looking up a name.
-  public enum Answer: Sendable, Hashable {
-    /// The id of the user or group.
-    case id(UInt32)
-    /// The host does not have the name, so the daemon refuses the file.
-    case missing
-    /// The name was not looked up: it is accepted, but its key is missing in the map.
-    ///
-    /// Empty names and names of more than 440 bytes are still refused.
-    case unchecked
-  }
-
-  let user: @Sendable (_ name: [UInt8]) -> Answer
-  let group: @Sendable (_ name: [UInt8]) -> Answer
-
-  /// Creates a lookup from two functions that take the bytes of a name.
-  public init(
-    user: @escaping @Sendable (_ name: [UInt8]) -> Answer,
-    group: @escaping @Sendable (_ name: [UInt8]) -> Answer
-  ) {
-    self.user = user
-    self.group = group
-  }
-
-  /// A lookup that accepts every name, but finds no id.
-  public static let unchecked = UserLookup(user: { _ in .unchecked }, group: { _ in .unchecked })
-}
-
-#if Runtime
-extension UserLookup {
-  /// A lookup on this host with getpwnam_r(3) and getgrnam_r(3), as the daemon does it.
-  ///
-  /// Gives ``Answer/unchecked`` if the lookup fails. Without the package trait `Runtime` it accepts
-  /// every name, because a fully static program can't rely on the C library's lookups.
-  public static let system = UserLookup(
-    user: { name in
-      var record = passwd()
-      return answer(name) { name, buffer, size in
-        var found: UnsafeMutablePointer<passwd>?
-        let code = getpwnam_r(name, &record, buffer, size, &found)
-        return (code, found?.pointee.pw_uid)
-      }
-    },
-    group: { name in
-      var record = Glibc.group()
-      return answer(name) { name, buffer, size in
-        var found: UnsafeMutablePointer<Glibc.group>?
-        let code = getgrnam_r(name, &record, buffer, size, &found)
-        return (code, found?.pointee.gr_gid)
-      }
-    })
-
-  /// Calls `find` with a buffer that is doubled while it is too small, up to 1 MiB.
-  private static func answer(
-    _ name: [UInt8],
-    find: (UnsafePointer<CChar>, UnsafeMutablePointer<CChar>, Int) -> (Int32, UInt32?)
-  ) -> Answer {
-    let name = name.map { CChar(bitPattern: $0) } + [0]
-    var size = 1024
-    while size <= 1 << 20 {
-      var buffer = [CChar](repeating: 0, count: size)
-      let (code, id) = find(name, &buffer, size)
-      switch code {
-      case 0: return id.map { .id($0) } ?? .missing
-      case ERANGE: size *= 2
-      default: return .unchecked
-      }
-    }
-    return .unchecked
-  }
-}
-#else
-extension UserLookup {
-  /// A lookup that accepts every name, because a fully static program can't rely on the C library's
-  /// lookups.
-  public static let system = unchecked
-}
-#endif

@@ -52,8 +52,8 @@ package enum PacemakerCommand {
     let needed = wait + wait / 5
     let present = fencingTimeoutNames.filter { current[$0] != nil }
     let names = present.isEmpty ? [fencingTimeoutNames[0]] : present
-    return names.filter { current[$0] ?? defaultFencingTimeout < needed }
-      .map { set($0, to: "\(needed)") }
+    let tooShort = names.filter { current[$0, default: defaultFencingTimeout] < needed }
+    return tooShort.map { set($0, to: "\(needed)") }
   }
 
   private static func set(_ property: String, to value: String) -> ShellCommand {

@@ -16,11 +16,11 @@ package enum PvecmCommand {
 
   package static func accepts(clusterName name: String) -> Bool {
     let bytes = name.utf8
-    guard bytes.first?.isAlphanumeric == true, bytes.last?.isAlphanumeric == true else {
+    guard let first = bytes.first, let last = bytes.last, bytes.count <= clusterNameLimit else {
       return false
     }
-    return bytes.count <= clusterNameLimit
-      && bytes.allSatisfy { $0.isAlphanumeric || $0 == UInt8(ascii: "-") }
+    guard first.isAlphanumeric, last.isAlphanumeric else { return false }
+    return bytes.allSatisfy { $0.isAlphanumeric || $0 == UInt8(ascii: "-") }
   }
 
   /// Returns the commands that create a cluster, in order, each with the node on which it runs.

@@ -63,18 +63,23 @@ extension Span<UInt8> {
     let letters = word.utf8Start
     let length = word.utf8CodeUnitCount
     guard start >= 0, start + length <= count else { return false }
-    return withUnsafeBytes { $0.baseAddress.map { memcmp($0 + start, letters, length) } ?? 0 } == 0
+    return withUnsafeBytes { bytes in
+      guard let base = bytes.baseAddress else { return true }
+      return memcmp(base + start, letters, length) == 0
+    }
   }
 
   /// The eight bytes from `start` on as a number, the first one highest; 0 for those behind the end.
   @inline(__always)
   func eight(at start: Int) -> UInt64 {
     guard start < count else { return 0 }
-    guard count < 8 else {
+    if count >= 8 {
+      // Near the end, loads the last eight bytes and shifts out those before `start`.
       let first = Swift.min(start, count - 8)
       let number = bytes.unsafeLoadUnaligned(fromByteOffset: first, as: UInt64.self)
       return number.bigEndian &<< (8 &* (start &- first))
     }
+    // A text that is too short for one load is read byte by byte.
     var number: UInt64 = 0
     for index in indices { number = number << 8 | UInt64(self[index]) }
     return number &<< (8 &* (8 &- count &+ start))

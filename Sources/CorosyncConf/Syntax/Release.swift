@@ -32,8 +32,9 @@ public struct Release: Hashable, Sendable, Comparable, CustomStringConvertible {
       numbers.append(number)
     }
     guard let major = numbers.first else { return nil }
-    self.init(
-      major, numbers.count > 1 ? numbers[1] : 0, numbers.count > 2 ? numbers[2] : 0)
+    let minor = numbers.count > 1 ? numbers[1] : 0
+    let patch = numbers.count > 2 ? numbers[2] : 0
+    self.init(major, minor, patch)
   }
 
   /// The version that Debian 12 ships.
