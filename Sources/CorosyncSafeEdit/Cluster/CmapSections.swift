@@ -23,9 +23,9 @@ struct CmapSections {
     let keys = map.keys.sorted()
     for key in keys where !key.hasPrefix("uidgid.") {
       if let file, file.projection[key] == nil, own.isFilledIn(key) { continue }
-      guard let value = own.isMade(key) ? file?.projection.value(key) : map[key],
-        let dot = key.description.lastIndex(of: ".")
-      else { continue }
+      // The daemon has overwritten the keys that it sets itself.
+      let value = own.isMade(key) ? file?.projection.value(key) : map[key]
+      guard let value, let dot = key.description.lastIndex(of: ".") else { continue }
       let name = String(key.description[key.description.index(after: dot)...])
       pairs[String(key.description[..<dot]), default: []].append((name, value))
     }

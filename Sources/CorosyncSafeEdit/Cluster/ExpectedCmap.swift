@@ -34,10 +34,8 @@ struct ExpectedCmap {
     // A starting daemon overwrites these keys with its own addresses in the node list.
     let overwritten = Set(
       new.links.map { link -> CmapKey in "totem.interface.\(link).bindnetaddr" })
-    for entry in new.projection.entries
-    where Self.sections.contains(where: { entry.key.hasPrefix($0) })
-      && !overwritten.contains(entry.key) && entry.key != Self.lastRingNumber
-    {
+    for entry in new.projection.entries where Self.isInAny(Self.sections, entry.key) {
+      if overwritten.contains(entry.key) || entry.key == Self.lastRingNumber { continue }
       if Catalogue.key(for: entry.key)?.effect(in: release) == .restartWithNotice {
         atStart[entry.key] = entry.value
       } else {
@@ -47,7 +45,11 @@ struct ExpectedCmap {
     self.present = present
     self.atStart = atStart
     let gone = Set(old.projection.entries.map(\.key)).subtracting(new.projection.entries.map(\.key))
-    absent = gone.filter { key in Self.cleared.contains { key.hasPrefix($0) } }
+    absent = gone.filter { Self.isInAny(Self.cleared, $0) }
+  }
+
+  private static func isInAny(_ sections: [String], _ key: CmapKey) -> Bool {
+    sections.contains { key.hasPrefix($0) }
   }
 
   /// Returns the differences between the daemon's map and these keys.
@@ -79,9 +81,9 @@ struct ExpectedCmap {
   func surplus(in map: [CmapKey: CmapValue]) -> [CmapKey] {
     let own = DaemonCreatedKeyFilter(map)
     return map.keys.filter { key in
-      present[key] == nil && atStart[key] == nil && !key.hasPrefix("uidgid.")
-        && Self.cleared.contains { key.hasPrefix($0) }
-        && !own.isMade(key) && !own.isFilledIn(key)
+      guard Self.isInAny(Self.cleared, key), !key.hasPrefix("uidgid.") else { return false }
+      let isInFile = present[key] != nil || atStart[key] != nil
+      return !isInFile && !own.isMade(key) && !own.isFilledIn(key)
     }.sorted()
   }
 }
@@ -90,47 +92,5 @@ extension ClusterRuntime {
   /// Returns the failure if the daemon could not apply all of the last file; empty if it could.
   func notApplied(within limit: Duration) throws(RuntimeError) -> [Verification.Failure] {
     try reloadErrorMessage(within: limit).map { [.notApplied($0)] } ?? []
-  }
-}
-
-/// Tells the keys that a daemon created itself from the keys that came from its file.
-struct DaemonCreatedKeyFilter {
-  /// The lowest nodeid that a daemon derives from an IPv4 address: 1.0.0.0.
-  private static let lowestDerivedID: UInt64 = 1 << 24
-
-  private let map: [CmapKey: CmapValue]
-  private let transport: CmapValue?
-
-  init(_ map: [CmapKey: CmapValue]) {
-    self.map = map
-    transport = map["totem.transport"]
-  }
-
-  /// True if the daemon or another program sets the key, whatever the file says.
-  func isMade(_ key: CmapKey) -> Bool {
-    isOfInterface(key, ["bindnetaddr"]) || key == ExpectedCmap.lastRingNumber
-      || [.daemon, .map].contains(Catalogue.key(for: key)?.origin)
-  }
-
-  /// True if the daemon sets the key when the file does not have it.
-  func isFilledIn(_ key: CmapKey) -> Bool {
-    // The daemon records here which resources it watches.
-    if key.hasPrefix("resources.") { return true }
-    return switch transport {
-    case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isDerivedNodeID(key)
-    case .text("udpu")?: isDerivedNodeID(key)
-    default: false
-    }
-  }
-
-  private func isOfInterface(_ key: CmapKey, _ names: [String]) -> Bool {
-    key.hasPrefix("totem.interface.") && names.contains { key.description.hasSuffix(".\($0)") }
-  }
-
-  private func isDerivedNodeID(_ key: CmapKey) -> Bool {
-    guard key.hasPrefix("nodelist.node."), key.description.hasSuffix(".nodeid") else {
-      return false
-    }
-    return map[key]?.unsigned.map { $0 >= Self.lowestDerivedID } ?? true
   }
 }

@@ -35,26 +35,42 @@ package struct ExpectedVotesPreflight {
     let isWaiting = !status.isQuorate && status.flags.contains(.waitForAll)
     let isBlocked = !status.isQuorate && status.rescue.isBlockedByDevice(isWaiting: isWaiting)
     advice = isBlocked ? Self.adviceOnDevice(status.rescue, names.list(members.sorted())) : []
-    let total = status.totalVotes
-    let effectOfTooMany = status.isQuorate ? "quorum would be lost" : "that changes nothing"
-    let refusal: String? =
-      if isBlocked {
-        "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
-          + "device, which is not voting, so no value restores quorum"
-      } else if isWaiting, votes > total {
-        "wait_for_all withholds quorum until all expected votes are present, and the "
-          + "running members have \(total)"
-      } else if votes < total {
-        "the running members have \(counted(total, "vote")), and expected votes can't be lower"
-      } else if needed > total {
-        "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
-          + effectOfTooMany
-      } else { nil }
-    objections =
-      (refusal.map { [Objection(message: $0)] } ?? [])
-      + Self.objections(
-        ofAbsentFrom: members, settings, manager: status.isQuorate ? nil : manager)
+    let refusal = Self.refusal(
+      of: votes, needed: needed, status, isWaiting: isWaiting, isBlockedByDevice: isBlocked)
+    // With quorum, the resource manager has already acted on the absent nodes.
+    let forcible = Self.objections(
+      ofAbsentFrom: members, settings, manager: status.isQuorate ? nil : manager)
+    if let refusal {
+      objections = [Objection(message: refusal)] + forcible
+    } else {
+      objections = forcible
+    }
     plan = Self.plan(votes, needed: needed, away: away.map { names.name($0) }, status)
+  }
+
+  /// Returns the reason why a number of expected votes is impossible or useless; nil if it is not.
+  private static func refusal(
+    of votes: UInt32, needed: UInt32, _ status: QuorumStatus, isWaiting: Bool,
+    isBlockedByDevice: Bool
+  ) -> String? {
+    let total = status.totalVotes
+    if isBlockedByDevice {
+      return "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
+        + "device, which is not voting, so no value restores quorum"
+    }
+    if isWaiting, votes > total {
+      return "wait_for_all withholds quorum until all expected votes are present, and the "
+        + "running members have \(total)"
+    }
+    if votes < total {
+      return "the running members have \(counted(total, "vote")), and expected votes can't be lower"
+    }
+    if needed > total {
+      let effect = status.isQuorate ? "quorum would be lost" : "that changes nothing"
+      return "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
+        + effect
+    }
+    return nil
   }
 
   /// Returns the objections for the nodes that are not members; `--force` overrides all of them.

@@ -24,10 +24,13 @@ package enum LeftoverDevice {
   static func unregister(from daemon: (any ClusterRuntime)?) throws(RuntimeError) -> Bool {
     #if Runtime
     let limit = LocalDaemonProcess.askLimit
-    guard let cluster = daemon as? LocalCluster, let status = try cluster.runningQuorum(),
-      isRegistered(in: status), !status.flags.contains(.deviceAlive),
-      try cluster.value(of: "quorum.device.model", within: limit) == nil
-    else { return false }
+    guard let cluster = daemon as? LocalCluster, let status = try cluster.runningQuorum() else {
+      return false
+    }
+    let isDead = isRegistered(in: status) && !status.flags.contains(.deviceAlive)
+    guard isDead else { return false }
+    let isConfigured = try cluster.value(of: "quorum.device.model", within: limit) != nil
+    if isConfigured { return false }
     return try cluster.daemon.unregisterDevice(named: name, within: limit)
     #else
     return false

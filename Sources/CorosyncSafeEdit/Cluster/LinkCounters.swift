@@ -58,27 +58,36 @@ extension LocalCluster {
     var all: [LinkCounters] = []
     for node in Set(nodes).sorted() where node.rawValue != local {
       for link in (try? links(to: node, until: deadline)) ?? [] {
-        func count(_ name: String) -> UInt64? {
-          CmapKey(bytes: "stats.knet.node\(node).link\(link.number).\(name)".utf8).flatMap {
-            try? daemon.value(of: $0, in: .statistics, within: deadline.remaining)?.unsigned
-          }
-        }
-        // The link may have been removed just now.
-        guard let sent = count("tx_ping_packets"), let pongs = count("rx_pong_packets"),
-          let pings = count("rx_ping_packets"), let downs = count("down_count"),
-          // A ping is counted again for each attempt that an error on the socket made necessary.
-          let retries = count("tx_ping_retries")
-        else { continue }
-        all.append(
-          LinkCounters(
-            link: link, latency: link.isConnected ? count("latency_ave") : nil,
-            mtu: link.isConnected ? count("mtu") : nil, pingsSent: sent - min(sent, retries),
-            pongsReceived: pongs,
-            // A link begins in the state "down", which is counted.
-            pingsReceived: pings, timesDown: max(downs, 1) - 1))
+        if let counters = counters(of: link, to: node, until: deadline) { all.append(counters) }
       }
     }
     return all
+  }
+
+  /// Returns nil if a counter is missing, because the link may have been removed just now.
+  private func counters(
+    of link: ClusterState.Link, to node: NodeID, until deadline: ContinuousClock.Instant
+  ) -> LinkCounters? {
+    func count(_ name: String) -> UInt64? {
+      let path = "stats.knet.node\(node).link\(link.number).\(name)"
+      guard let key = CmapKey(bytes: path.utf8) else { return nil }
+      return try? daemon.value(of: key, in: .statistics, within: deadline.remaining)?.unsigned
+    }
+    guard let sent = count("tx_ping_packets"), let pongs = count("rx_pong_packets"),
+      let pings = count("rx_ping_packets"), let downs = count("down_count"),
+      let retries = count("tx_ping_retries")
+    else { return nil }
+
+    var counters = LinkCounters(link: link, pongsReceived: pongs, pingsReceived: pings)
+    // A ping is counted again for each attempt that an error on the socket made necessary.
+    counters.pingsSent = sent - min(sent, retries)
+    // A link begins in the state "down", which is counted.
+    counters.timesDown = max(downs, 1) - 1
+    if link.isConnected {
+      counters.latency = count("latency_ave")
+      counters.mtu = count("mtu")
+    }
+    return counters
   }
 }
 #endif

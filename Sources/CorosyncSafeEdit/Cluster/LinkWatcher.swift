@@ -153,17 +153,19 @@ final class LinkWatcher {
   /// is not needed if a node is offline, because the second look follows anyway.
   private func awaitSlowAnswers() {
     var awaited = probes.compactMap(\.self)
-    if !awaited.allSatisfy(\.hasAnswer), isNodeOffline { awaited.removeAll { !$0.hasAnswer } }
+    let hasSilentPath = !awaited.allSatisfy(\.hasAnswer)
+    if hasSilentPath, isNodeOffline { awaited.removeAll { !$0.hasAnswer } }
     let deadline = ContinuousClock.now + .milliseconds(1500)
     while awaited.contains(where: \.isWaiting), ContinuousClock.now < deadline { rest() }
   }
 
-  /// False also if corosync does not answer at once.
+  /// True if a peer is not a member; false if all are, or if corosync does not answer at once.
   private var isNodeOffline: Bool {
     guard let state = try? cluster.state(within: .milliseconds(300)) else { return false }
     return !state.joinedIDs.isSuperset(of: paths.map { NodeID(rawValue: $0.peer) })
   }
 
+  /// Waits for one ping interval, notes whether corosync is stalled, and collects the answers.
   private func rest() {
     cluster.rest(for: pingInterval)
     switch process.flatMap(ProcessStatus.init)?.halt {
@@ -221,7 +223,7 @@ final class LinkWatcher {
     let untested = silent.compactMap { paths[$0].remote }.filter { !deadAddresses.contains($0) }
     let answering = ReachabilityProbe.answering(untested, within: .milliseconds(500))
     for index in silent {
-      paths[index].answersTCP = paths[index].remote.map(answering.contains) == true
+      paths[index].answersTCP = paths[index].remote.map(answering.contains) ?? false
     }
   }
 

@@ -50,13 +50,20 @@ extension PathSample {
 
   /// True if corosync's packets pass in both directions.
   var works: Bool {
-    isToldByDaemon ? isConnected && (pongsReceived > 0 || pingsSent < 2) : isAnswered
+    guard isToldByDaemon else { return isAnswered }
+    // The pong for a single ping may still be on its way.
+    let lacksPongs = pingsSent >= 2 && pongsReceived <= 0
+    return isConnected && !lacksPongs
   }
 
   /// The time for an answer in milliseconds; nil if it is not known.
   ///
   /// corosync's average covers half an hour and more, so it counts only if it is very high.
-  var latency: Double? { echo?.latency ?? averageLatency.flatMap { $0 > 50 ? $0 : nil } }
+  var latency: Double? {
+    if let measured = echo?.latency { return measured }
+    guard let averageLatency, averageLatency > 50 else { return nil }
+    return averageLatency
+  }
 
   /// True if the other machine answers packets that are not corosync's.
   var isAnswered: Bool { answersTCP || (echo?.answered ?? 0) > 0 }
@@ -80,7 +87,8 @@ extension PathSample {
   /// Many firewalls limit the rate of pings. So a high loss counts only if corosync has one too.
   var scatteredLoss: Int? {
     guard let echo else { return nil }
-    let isScattered = echo.gaps >= 3 || (echo.gaps == 2 && echo.lost >= 10)
+    let hasTwoLongGaps = echo.gaps == 2 && echo.lost >= 10
+    let isScattered = echo.gaps >= 3 || hasTwoLongGaps
     let isCredible = echo.lost * 2 <= echo.sent || pingsLost > 0 || !works
     guard isScattered, isCredible else { return nil }
     return max(1, echo.lost * 100 / max(1, echo.sent))
@@ -103,7 +111,8 @@ extension Configuration {
   /// longer token timeout than the default.
   func latencyLimit(isProxmox: Bool) -> Double {
     let token = projection["totem.token"]?.value.unsigned ?? 0
-    return isProxmox || token <= 3000 ? 5 : Double(token) / 200
+    let mayBeSpread = !isProxmox && token > 3000
+    return mayBeSpread ? Double(token) / 200 : 5
   }
 }
 

@@ -70,12 +70,11 @@ public enum Preflight {
 
   private static func quorum(
     _ configuration: Configuration, _ state: ClusterState, _ host: HostReader?, isNeeded: Bool
-  )
-    -> Finding?
-  {
+  ) -> Finding? {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     var advice = "to find the cause: \(here: "corosync-edit doctor")"
     let absent = configuration.nodes(awayFrom: state).flatMap(\.addresses.texts)
+    // An absent node that answers may be in another partition, so lower votes are not advised then.
     if isNeeded, host?.isAnyAnswering(absent) != true {
       let (condition, command) = ExpectedVotesPreflight.advice(
         for: state, configuration, manager: host?.resourceManager())
@@ -129,7 +128,8 @@ public enum Preflight {
     -> [LinkNumber]
   {
     let moved = live.links(movedIn: candidate)
-    return live.links == candidate.links && moved.count < live.links.count ? moved : []
+    let hasUnmovedLink = live.links.contains { !moved.contains($0) }
+    return live.links == candidate.links && hasUnmovedLink ? moved : []
   }
 
   private static func links(
@@ -138,9 +138,9 @@ public enum Preflight {
   ) -> Finding? {
     let joined = state.joinedIDs
     let down = state.links.filter { link in
-      !link.isConnected && joined.contains(link.peer)
-        && configuration.links.contains(link.number) && !replaced.contains(link.number)
-        && staying[link.peer]?.addresses[link.number] != nil
+      guard !link.isConnected, joined.contains(link.peer) else { return false }
+      let isKept = staying[link.peer]?.addresses[link.number] != nil
+      return isKept && configuration.links.contains(link.number) && !replaced.contains(link.number)
     }
     if down.isEmpty { return nil }
     let names = down.map { "link \($0.number) to \(configuration.label(of: $0.peer))" }
@@ -179,7 +179,7 @@ extension Configuration {
 
   /// Returns the node with this name or nodeid; nil if there is none.
   func node(nameOrID text: String) -> Node? {
-    nodes.first { $0.name?.value == text || $0.id.map { "\($0.value)" } == text }
+    nodes.first { node in node.name?.value == text || node.id?.value.description == text }
   }
 
   /// Returns the nodes that are not members, in the order of the file, without nodes that have no

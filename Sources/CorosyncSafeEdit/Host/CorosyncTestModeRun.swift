@@ -70,9 +70,9 @@ enum CorosyncTestModeRun {
 
   /// Returns the reason why the daemon ended, from its output; nil if there is none.
   static func reason(in output: String) -> String? {
-    output.split(whereSeparator: \.isNewline).map { DaemonLogLine($0) }
-      .last { !$0.isExit && !$0.text.isEmpty }
-      .map { String($0.text).replacing("/dev/stdin:", with: "line ") }
+    let lines = output.split(whereSeparator: \.isNewline).map { DaemonLogLine($0) }
+    guard let reason = lines.last(where: { !$0.isExit && !$0.text.isEmpty }) else { return nil }
+    return String(reason.text).replacing("/dev/stdin:", with: "line ")
   }
 
   /// Returns the content as an open file without a name.

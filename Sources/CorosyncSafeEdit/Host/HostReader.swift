@@ -92,24 +92,7 @@ extension HostReader {
       users: .system, resolver: .system,
       uidgidFiles: { UidgidFolderReader(beside: file).files(for: $0) },
       keyFile: { content(ofKeyFile: $0) },
-      machine: {
-        guard let node = node() else { return nil }
-        var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
-        machine.hostName = hostName()
-        let files = WorkloadFileReader()
-        let pacemaker = PacemakerFacts.read(in: files)
-        let ha = ProxmoxHAState(in: files)
-        machine.namesInPacemaker = pacemaker?.runningNames
-        machine.timeoutsInPacemaker = pacemaker?.timeouts
-        machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
-        let sbd = SBDSettings(in: files)
-        machine.watchdog = HAWatchdog(ha, sbd)
-        machine.hasSBDDisk = sbd?.hasDisk == true
-        machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
-        machine.dlm = DLMState(in: files)
-        machine.workloadReadFailures = files.failures
-        return machine
-      },
+      machine: { node().map(facts(ofNode:)) },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
       deviceStatus: { try? QdeviceStatusReader.status() },
       hasChangedSinceDaemonStart: { LocalDaemonProcess.find()?.startedWithFile(at: $0) != true },
@@ -117,6 +100,25 @@ extension HostReader {
       isVolatile: { VolatilePathCheck().isVolatile($0) },
       resourceManager: { Workloads.manager(in: WorkloadFileReader()) },
       isAnyAnswering: { ReachabilityProbe.isAnyAnswering($0, within: .seconds(1)) })
+  }
+
+  /// Reads the addresses of this machine, and what runs on top of its corosync.
+  private static func facts(ofNode node: NodeID) -> HostFacts.Machine {
+    var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
+    machine.hostName = hostName()
+    let files = WorkloadFileReader()
+    let pacemaker = PacemakerFacts.read(in: files)
+    let ha = ProxmoxHAState(in: files)
+    machine.namesInPacemaker = pacemaker?.runningNames
+    machine.timeoutsInPacemaker = pacemaker?.timeouts
+    machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
+    let sbd = SBDSettings(in: files)
+    machine.watchdog = HAWatchdog(ha, sbd)
+    machine.hasSBDDisk = sbd?.hasDisk == true
+    machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
+    machine.dlm = DLMState(in: files)
+    machine.workloadReadFailures = files.failures
+    return machine
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
@@ -138,11 +140,11 @@ extension RuleOptions.Machine {
   /// Returns the facts about this machine if its corosync starts with the file at `path`; else nil.
   package static func here(startingWith path: String) -> RuleOptions.Machine? {
     let files = BoundedFileSystem()
-    guard path != "-", isInstalled("corosync"), let file = try? files.resolve(FilePath(path)),
-      file == "/etc/pve/corosync.conf"
-        || file == (try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)))
-    else { return nil }
-    return here
+    guard path != "-", isInstalled("corosync") else { return nil }
+    guard let file = try? files.resolve(FilePath(path)) else { return nil }
+    if file == "/etc/pve/corosync.conf" { return here }
+    let defaultFile = try? files.resolve(FilePath(LocalDaemonProcess.defaultFile))
+    return file == defaultFile ? here : nil
   }
 
   /// The facts about this machine.

@@ -51,6 +51,7 @@ struct JobFolder: Sendable {
 
   /// Returns the job that the folder has, or that has left its mark in `configuration`.
   func unfinishedJob(besides configuration: Configuration?) throws -> UnfinishedJob? {
+    // The record of a repair counts only while the repair runs.
     guard let record = try record(), !record.isOfRepair || hasRunner else {
       return UnfinishedJob(keyRenewalIn: configuration)
     }

@@ -47,8 +47,8 @@ package struct LocalDaemonProcess: Sendable {
   /// True if the daemon uses the file, or if one runs whose file this user can't find out.
   static func mayUse(_ store: ConfigurationStore, _ daemon: LocalDaemonProcess?) -> Bool {
     if let daemon { return daemon.uses(store) }
-    return [defaultFile, Pmxcfs().root.appending("corosync.conf").string]
-      .contains(store.file.realPath.string) && DaemonProcess.isHidden()
+    let usualFiles = [defaultFile, Pmxcfs().root.appending("corosync.conf").string]
+    return usualFiles.contains(store.file.realPath.string) && DaemonProcess.isHidden()
   }
 
   /// True if the daemon reads this file itself.

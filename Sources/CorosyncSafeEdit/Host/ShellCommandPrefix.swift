@@ -60,16 +60,24 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
     let rest = String(text.dropFirst(name.count + 1))
     let command: ShellCommand = "\(program ?? name) \(ShellCommand(stringLiteral: rest))"
     guard Self.commandsWithSSH.contains(where: rest.hasPrefix) else { return command }
+    let all = addingSourceNode(of: rest, to: targets).sorted { $0.key < $1.key }
+    return command.appending(all.flatMap { node, target in ["--ssh", "\(node)=\(target)"] })
+  }
+
+  /// Adds a target for the node after `--from`, with the same login as the other targets.
+  ///
+  /// Advice can tell the user to fetch from this node on another one. The user had no reason to
+  /// give a target for this node, but the other node needs one.
+  private func addingSourceNode(of arguments: String, to targets: [String: SSHTarget])
+    -> [String: SSHTarget]
+  {
+    let source = arguments.split(separator: " ").drop { $0 != "--from" }.dropFirst().first
+    guard let node = source.map(String.init), targets[node] == nil else { return targets }
+    let isHostName = node != "NODE" && UInt32(node) == nil
+    guard isHostName, let user = targets.values.compactMap(\.user).min() else { return targets }
     var targets = targets
-    // The user gave no target for this node, which another node reaches with the same login.
-    let source = rest.split(separator: " ").drop { $0 != "--from" }.dropFirst().first
-    if let node = source.map(String.init), targets[node] == nil, node != "NODE",
-      UInt32(node) == nil, let user = targets.values.compactMap(\.user).min()
-    {
-      targets[node] = SSHTarget("\(user)@\(node)")
-    }
-    return command.appending(
-      targets.sorted { $0.key < $1.key }.flatMap { ["--ssh", "\($0.key)=\($0.value)"] })
+    targets[node] = SSHTarget("\(user)@\(node)")
+    return targets
   }
 }
 
@@ -86,21 +94,20 @@ extension ShellCommand {
     var parts = [(text: "", hasSyntax: false)]
     var quote: Character?
     var rest = description[...]
-    while !rest.isEmpty {
+    while let character = rest.first {
       if quote == nil, rest.hasPrefix(" && ") {
         rest.removeFirst(4)
         parts.append(("", false))
         continue
       }
-      let length = rest.first == "\\" && quote != "'" ? 2 : 1
-      if let character = rest.first, length == 1 {
-        if character == quote {
-          quote = nil
-        } else if quote == nil {
-          if "'\"".contains(character) { quote = character }
-          if "|&;<>*?$`".contains(character) { parts[parts.count - 1].hasSyntax = true }
-        }
+      let escapesNext = character == "\\" && quote != "'"
+      if character == quote {
+        quote = nil
+      } else if quote == nil {
+        if "'\"".contains(character) { quote = character }
+        if "|&;<>*?$`".contains(character) { parts[parts.count - 1].hasSyntax = true }
       }
+      let length = escapesNext ? 2 : 1
       parts[parts.count - 1].text += rest.prefix(length)
       rest = rest.dropFirst(length)
     }

@@ -32,26 +32,30 @@ struct LinkWeakness: Hashable {
       (label: node.label, endpoints: node.id.flatMap { endpoints[$0.value] } ?? [])
     }
     return Kind.allCases.flatMap { kind in
-      let found = machines.flatMap { label, own -> [Observation] in
+      let observations = machines.flatMap { label, own -> [Observation] in
         let routes = RoutesOfNode(own, in: file)
-        func observations(_ texts: [String]) -> [Observation] {
-          texts.map { Observation(node: label, text: $0) }
-        }
+        let texts: [String]
         switch kind {
-        case .sharedNIC: return observations(routes.sharedNICs)
-        case .discouragedBond: return observations(isProxmox ? routes.discouragedBonds : [])
-        case .degradedBond: return observations(routes.degradedBonds)
+        case .sharedNIC: texts = routes.sharedNICs
+        case .discouragedBond: texts = isProxmox ? routes.discouragedBonds : []
+        case .degradedBond: texts = routes.degradedBonds
         case .transientAddress:
-          return own.filter { links.contains(LinkNumber(rawValue: $0.link)) }
-            .compactMap { Observation(node: label, transienceOf: $0) }
+          let judged = own.filter { links.contains(LinkNumber(rawValue: $0.link)) }
+          return judged.compactMap { Observation(node: label, transienceOf: $0) }
         }
+        return texts.map { Observation(node: label, text: $0) }
       }
-      let byText = Dictionary(grouping: found, by: \.text)
-      return found.uniqued(on: \.text).map { first in
-        let nodes = byText[first.text, default: []].map(\.node)
-        let specific = nodes.count == 1 ? first.textForOneNode : nil
-        return LinkWeakness(kind: kind, nodes: nodes, text: specific ?? first.text)
-      }
+      return merging(observations, of: kind)
+    }
+  }
+
+  /// Returns one weakness for each different text, with all nodes that have it.
+  private static func merging(_ observations: [Observation], of kind: Kind) -> [LinkWeakness] {
+    let byText = Dictionary(grouping: observations, by: \.text)
+    return observations.uniqued(on: \.text).map { first in
+      let nodes = byText[first.text, default: []].map(\.node)
+      let specific = nodes.count == 1 ? first.textForOneNode : nil
+      return LinkWeakness(kind: kind, nodes: nodes, text: specific ?? first.text)
     }
   }
 }
@@ -101,8 +105,13 @@ private struct RoutesOfNode {
     self.endpoints = endpoints
     self.file = file
     let hasAllLinks = Set(endpoints.map(\.link)) == Set(file.links.map(\.rawValue))
-    let reached = hasAllLinks ? endpoints.first?.routes.keys.sorted() ?? [] : []
-    peers = reached.filter { peer in endpoints.allSatisfy { $0.routes[peer] != nil } }
+    guard hasAllLinks, let first = endpoints.first else {
+      peers = []
+      return
+    }
+    peers = first.routes.keys.sorted().filter { peer in
+      endpoints.allSatisfy { $0.routes[peer] != nil }
+    }
   }
 
   private func routes(to peer: UInt32) -> [LinkEndpoint.Route] {

@@ -32,11 +32,11 @@ struct NewLinkTrial {
     now: ClusterState?, isProxmox: Bool
   ) {
     #if Runtime
-    guard let before, cluster is LocalCluster, configuration.totem.transport == .knet,
-      !Set(configuration.links).isSubset(of: before.links.map(\.number)),
-      let links = now?.links,
-      links.contains(where: { !$0.isConnected || before.isNew($0) })
-    else { return nil }
+    guard let before, let now, cluster is LocalCluster else { return nil }
+    let addsLink = !Set(configuration.links).isSubset(of: before.links.map(\.number))
+    guard configuration.totem.transport == .knet, addsLink else { return nil }
+    let hasUnprovenPath = now.links.contains { !$0.isConnected || before.isNew($0) }
+    guard hasUnprovenPath else { return nil }
     let watch = LinkWatcher(configuration, from: before.localNode).watch {
       before.isNew($0) && $0.works
     }

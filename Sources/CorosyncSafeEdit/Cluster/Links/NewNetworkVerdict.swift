@@ -14,7 +14,10 @@ struct NewNetworkVerdict {
   private let endpoints: [NodeID: [LinkEndpoint]]
   private let configuration: Configuration
 
-  /// On the `rehearsed` paths, a probe counts only if it explains a silence.
+  /// Keeps the probes that count.
+  ///
+  /// The `rehearsed` paths were tested with UDP too, which says more than a ping. Their probes count
+  /// only if they explain a silence: no route, or no neighbor.
   init(
     probes: [Probe], rehearsed: Set<NewPath> = [], endpoints: [NodeID: [LinkEndpoint]] = [:],
     configuration: Configuration
@@ -33,8 +36,8 @@ struct NewNetworkVerdict {
     probesByLink.flatMap { probes in
       let failed = failures(among: probes)
       let tested = pairs(of: probes.filter { $0.result != .untested }).union(rehearsed.map(\.pair))
-      return FaultyPairs.explaining(pairs(of: failed), among: tested).compactMap {
-        fault in
+      let faults = FaultyPairs.explaining(pairs(of: failed), among: tested)
+      return faults.compactMap { fault -> Objection? in
         let own = failed.filter { fault.pairs.contains($0.path.pair) }
         let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
         return clearest.map { objection(to: fault, shownBy: $0, detours: detours(of: own)) }
@@ -64,8 +67,8 @@ struct NewNetworkVerdict {
   }
 
   private var probesByLink: [[Probe]] {
-    probes.map(\.path.link).uniqued().sorted().map { link in probes.filter { $0.path.link == link }
-    }
+    let links = probes.map(\.path.link).uniqued().sorted()
+    return links.map { link in probes.filter { $0.path.link == link } }
   }
 
   private func pairs(of probes: [Probe]) -> Set<FaultyPairs.Pair> { Set(probes.map(\.path.pair)) }
@@ -75,7 +78,7 @@ struct NewNetworkVerdict {
     return RouteDetours(on: silent.map(\.path), endpoints, in: configuration)
   }
 
-  /// An answer has passed in both directions.
+  /// Returns the pairs with an answered probe, which has passed in both directions.
   private func workingPairs(among probes: [Probe]) -> Set<FaultyPairs.Pair> {
     pairs(of: probes.filter { $0.result == .answered })
   }

@@ -35,7 +35,7 @@ struct PlannedLinks {
   /// The links that some step sets up, in the order of their numbers; at least one.
   let started: [PlannedLink]
 
-  /// Returns nil if the contents that lead away from `live` set up no link.
+  /// `contents` are the files of the steps of a change; returns nil if none of them sets up a link.
   init?(
     from live: Configuration, through contents: [Configuration], in state: ClusterState,
     resolver: Resolver?
@@ -44,7 +44,7 @@ struct PlannedLinks {
     let touched = Set(contents.flatMap(\.links)).filter { link in
       contents.contains { !$0.hasSame(link, as: live, for: members) }
     }
-    // Most changes end here, and so wait for no lookup.
+    // Most changes touch no link, and should not wait for the name lookups below.
     if touched.isEmpty { return nil }
 
     func links(in file: Configuration, isLive: Bool) -> [PlannedLink] {
@@ -66,11 +66,19 @@ struct PlannedLinks {
     self.members = members.sorted()
     self.running = running
     final = planned.last ?? []
-    // Of links that differ only in other nodes, the last one stands for all.
-    started = planned.reversed().joined().uniqued { $0.among(members) }
-      .filter { link in !running.contains { $0.among(members) == link.among(members) } }
-      .sorted { $0.number < $1.number }
+    started = Self.newLinks(in: planned, besides: running, between: members)
     if started.isEmpty { return nil }
+  }
+
+  /// Returns the links of all steps that don't run between the members yet, by number.
+  private static func newLinks(
+    in steps: [[PlannedLink]], besides running: [PlannedLink], between members: Set<NodeID>
+  ) -> [PlannedLink] {
+    // If links differ only in nodes that are not members, that of the last step stands for all.
+    let distinct = steps.reversed().joined().uniqued { $0.among(members) }
+    let runningBetweenMembers = running.map { $0.among(members) }
+    let new = distinct.filter { !runningBetweenMembers.contains($0.among(members)) }
+    return new.sorted { $0.number < $1.number }
   }
 
   /// The addresses on all links after the change.

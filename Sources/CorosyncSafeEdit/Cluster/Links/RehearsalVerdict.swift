@@ -95,12 +95,13 @@ struct RehearsalVerdict {
     }
   }
 
+  /// Returns the objections to the silent paths of a link: a wrong route, or else a closed port.
   private func silence(of link: PlannedLink, _ paths: [Path]) -> [Objection] {
     let silent = paths.filter { results.isSilent($0.udp) }
     if silent.isEmpty { return [] }
     let working = results.workingEnds
     let detoured = paths.filter { $0.hasNewAddresses && detours(on: [$0]) != nil }
-    // A node that reaches another one through a detour is meant to have it.
+    // If a detour works for one path of a node, the detours of that node count as intended.
     let intended = Set(detoured.filter { working.contains($0.addresses.ends) }.map(\.from))
     let misrouted = detoured.filter { results.isSilent($0.udp) && !intended.contains($0.from) }
     let explained = Set(misrouted.map(\.pair))
@@ -175,7 +176,10 @@ struct RehearsalVerdict {
 
   private func place(of paths: [Path]) -> String {
     let ids = links.members.map(\.rawValue)
-    let all = ids.flatMap { near in ids.filter { $0 > near }.map { far in Set([near, far]) } }
-    return FaultyPairs.place(of: Set(paths.map(\.pair)), among: Set(all), in: configuration)
+    var allPairs: Set<FaultyPairs.Pair> = []
+    for near in ids {
+      for far in ids where far > near { allPairs.insert([near, far]) }
+    }
+    return FaultyPairs.place(of: Set(paths.map(\.pair)), among: allPairs, in: configuration)
   }
 }

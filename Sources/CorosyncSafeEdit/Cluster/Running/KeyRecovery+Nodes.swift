@@ -18,7 +18,8 @@ extension KeyRecovery {
       where node?.addresses[LinkNumber(rawValue: link)] == nil {
         values["\(prefix).ring\(link)_addr"] = address
       }
-      if let votes = seen.votes, votes != node?.votes?.value ?? 1 {
+      let writtenVotes = node?.voteCount ?? 1
+      if let votes = seen.votes, votes != writtenVotes {
         values["\(prefix).quorum_votes"] = "\(votes)"
       }
       corrections.append(Correction(values))
@@ -28,8 +29,8 @@ extension KeyRecovery {
 
   private func nodeWithoutID(at addresses: [UInt8: String]) -> Node? {
     file.nodes.first { node in
-      (node.id == nil || node.hasDerivedID)
-        && node.addresses.texts.contains(where: addresses.values.contains)
+      let hasWrittenID = node.id != nil && !node.hasDerivedID
+      return !hasWrittenID && node.addresses.texts.contains(where: addresses.values.contains)
     }
   }
 
@@ -40,14 +41,18 @@ extension KeyRecovery {
 
   /// No key shows the priorities in use, but the active link has the highest one.
   private var linkChoice: [Correction] {
-    guard let active = observed.activeLinks, (file.totem.linkMode?.value ?? "passive") == "passive"
-    else { return [] }
+    let mode = file.totem.linkMode?.value ?? "passive"
+    guard let active = observed.activeLinks, mode == "passive" else { return [] }
     guard active.count == 1, let link = active.first.map(LinkNumber.init(rawValue:)) else {
       return [Correction(["totem.link_mode": "active"], standingFor: .linkMode)]
     }
     let priority = file.priority(of: link)
-    // Of two links with the same priority, knet takes the one with the lower number.
-    let preferred = file.links.filter { (file.priority(of: $0), link) > (priority, $0) }
+    let preferred = file.links.filter { other in
+      let otherPriority = file.priority(of: other)
+      // Of two links with the same priority, knet takes the one with the lower number.
+      if otherPriority == priority { return other < link }
+      return otherPriority > priority
+    }
     guard let highest = preferred.map(file.priority(of:)).max() else { return [] }
     return [Correction("totem.interface.\(link).knet_link_priority", min(highest + 1, 255))]
   }

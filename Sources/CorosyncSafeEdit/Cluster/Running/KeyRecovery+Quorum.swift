@@ -36,7 +36,7 @@ extension KeyRecovery {
 
   /// The keys of corosync-qdevice that don't have their defaults.
   var device: [Correction] {
-    guard observed.quorum?.deviceVotes ?? 0 > 0 else { return [] }
+    guard observed.hasQuorumDevice else { return [] }
     if observed.device.isEmpty { return unknownDevice }
     return observed.device.compactMap { name, value in
       let key: CmapKey = "quorum.device.\(name)"
@@ -45,15 +45,16 @@ extension KeyRecovery {
       let isCustomary = name == "net.algorithm" && file.quorum.device == nil
       guard file.projection[key] == nil, isCustomary || usual != .literal(value) else { return nil }
       // The commands of the heuristics are not reported.
-      let lacksCommands =
-        name == "heuristics.mode" && file.quorum.device?.heuristics.commands.isEmpty != false
+      let commands = file.quorum.device?.heuristics.commands ?? [:]
+      let lacksCommands = name == "heuristics.mode" && commands.isEmpty
       return Correction([key: value], standingFor: lacksCommands ? .device : nil)
     }
   }
 
   private var unknownDevice: [Correction] {
     let written = file.quorum.device
-    guard written?.model.value ?? "net" == "net", written?.net.host == nil else { return [] }
+    let model = written?.model.value ?? "net"
+    guard model == "net", written?.net.host == nil else { return [] }
     let standIns: [CmapKey: String] = [
       "quorum.device.model": "net", "quorum.device.net.host": MissingSetting.placeholder,
     ]

@@ -20,16 +20,24 @@ extension KeyRecovery {
     let base = Int(file.timers.token.rawValue) - surcharge
     let nodesAboveTwo = file.nodes.count { $0.addresses[.lowest] != nil } - 2
     let hasToken = map["totem.token"] != nil
-    // People raise the token, and lower the coefficient.
+    // People raise the token and lower the coefficient, so a lower sum points to the coefficient.
     let isLikelyCoefficient = hasToken || sum < base + surcharge
-    if map["totem.token_coefficient"] == nil, isLikelyCoefficient, nodesAboveTwo > 0, sum >= base,
-      (sum - base).isMultiple(of: nodesAboveTwo)
+    let lacksCoefficient = map["totem.token_coefficient"] == nil
+    if lacksCoefficient, isLikelyCoefficient,
+      let coefficient = Self.coefficient(raising: base, to: sum, nodesAboveTwo: nodesAboveTwo)
     {
-      return [Correction("totem.token_coefficient", (sum - base) / nodesAboveTwo)]
+      return [Correction("totem.token_coefficient", coefficient)]
     }
     if hasToken { return [] }
     if sum > surcharge { return [Correction("totem.token", sum - surcharge)] }
     return [Correction(["totem.token": "\(sum)", "totem.token_coefficient": "0"])]
+  }
+
+  /// Returns the `token_coefficient` that turns a `token` into `sum`; nil if no whole number does.
+  private static func coefficient(raising token: Int, to sum: Int, nodesAboveTwo: Int) -> Int? {
+    guard nodesAboveTwo > 0, sum >= token else { return nil }
+    let added = sum - token
+    return added.isMultiple(of: nodesAboveTwo) ? added / nodesAboveTwo : nil
   }
 
   var retransmits: [Correction] { totemKeys { $0 == "token_retransmits_before_loss_const" } }

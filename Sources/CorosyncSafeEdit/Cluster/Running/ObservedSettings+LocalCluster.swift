@@ -26,7 +26,7 @@ extension ObservedSettings {
       nodes[member.id.rawValue]?.votes = votes?.count
     }
     // If corosync-qdevice does not answer, its settings count as missing.
-    if quorum?.deviceVotes ?? 0 > 0, let status = try? QdeviceStatusReader.status() {
+    if hasQuorumDevice, let status = try? QdeviceStatusReader.status() {
       device = status.settings
     }
     guard usesKnet == true else { return addOwnAddress(in: state) }
@@ -63,7 +63,9 @@ extension ObservedSettings {
     protection = total.protection
     if total.usedLinks?.count == 1 { activeLinks = total.usedLinks }
     let deadline = ContinuousClock.now + Self.watchLimit
-    while protection == nil || total.hasChoiceOfLinks && activeLinks == nil, .now < deadline {
+    while .now < deadline {
+      let lacksActiveLinks = total.hasChoiceOfLinks && activeLinks == nil
+      guard protection == nil || lacksActiveLinks else { break }
       cluster.rest(for: .milliseconds(100))
       let recent = try cluster.traffic(from: local, within: limit).since(total)
       protection = protection ?? recent.protection

@@ -56,6 +56,9 @@ struct ObservedSettings: Codable, Hashable, Sendable {
 
   /// The links that carry the traffic to a node while all of several links are connected.
   var activeLinks: Set<UInt8>?
+
+  /// True if votequorum counts the votes of a quorum device.
+  var hasQuorumDevice: Bool { (quorum?.deviceVotes ?? 0) > 0 }
 }
 
 extension ObservedSettings {
@@ -82,10 +85,12 @@ extension ObservedSettings {
   /// Notes the addresses at both ends of links, for the nodes that are known.
   mutating func addAddresses(of links: [ClusterState.Link], from local: NodeID) {
     for link in links {
-      for case (let id, let address?) in [
-        (local, link.localAddress), (link.peer, link.remoteAddress),
-      ] {
-        nodes[id.rawValue]?.addresses[link.number.rawValue] = address.description
+      let number = link.number.rawValue
+      if let address = link.localAddress {
+        nodes[local.rawValue]?.addresses[number] = address.description
+      }
+      if let address = link.remoteAddress {
+        nodes[link.peer.rawValue]?.addresses[number] = address.description
       }
     }
   }

@@ -61,12 +61,16 @@ struct Reconstruction: Sendable {
   /// Returns the rebuilt file with the missing settings of a file that the user has written; nil if
   /// that file lacks some of them too.
   func completing(_ rebuilt: Configuration, by wanted: Configuration) -> Configuration? {
-    guard missing.allSatisfy({ $0.isDecided(by: wanted) }),
-      let file = try? missing.reduce(rebuilt, { try $1.supplied(to: $0, by: wanted) })
-    else { return nil }
+    guard missing.allSatisfy({ $0.isDecided(by: wanted) }) else { return nil }
+    var file = rebuilt
+    for setting in missing {
+      guard let supplied = try? setting.supplied(to: file, by: wanted) else { return nil }
+      file = supplied
+    }
     // If the user has changed nothing else, the user's layout and comments are kept.
-    return (file.changes(to: wanted).isEmpty ? wanted : file).withVersion(rebuilt.version)
-      .flatMap { $0.isUsable ? $0 : nil }
+    if file.changes(to: wanted).isEmpty { file = wanted }
+    guard let completed = file.withVersion(rebuilt.version), completed.isUsable else { return nil }
+    return completed
   }
 
   private static func shortened(_ items: [String]) -> String {

@@ -28,8 +28,8 @@ struct RunningConfiguration {
   /// True if the daemon has refused its last reload, so that keys may be missing.
   let isDamaged: Bool
 
-  /// What the daemon of a damaged map is seen to use; nil for an intact map, and from earlier
-  /// programs.
+  /// What the daemon of a damaged map is seen to use; nil for an intact map, and if an older
+  /// version of this program has sent the keys.
   let observed: ObservedSettings?
 
   private let map: [CmapKey: CmapValue]
@@ -46,7 +46,11 @@ struct RunningConfiguration {
     if map[Self.positionKey] == nil {
       // A daemon also lacks the key if its file does not list its own node.
       let status = try daemon.value(of: "config.reload_status", within: limit)
-      isDamaged = status.map { $0 != Self.accepted } ?? !keys.nodes.isEmpty
+      if let status {
+        isDamaged = status != Self.accepted
+      } else {
+        isDamaged = !keys.nodes.isEmpty
+      }
     } else {
       isDamaged = false
     }
@@ -89,7 +93,9 @@ struct RunningConfiguration {
   /// Returns the ``configuration`` for a comparison with a file; see ``CmapSections``.
   func configuration(besides file: Configuration) -> Configuration {
     let isLoaded =
-      if isDamaged { match(file) == .exact } else {
+      if isDamaged {
+        match(file) == .exact
+      } else {
         ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty
       }
     // The file is preferred, because the map has no layout.
@@ -105,7 +111,8 @@ struct RunningConfiguration {
     guard expected.surplus(in: map).allSatisfy({ $0 == versionKey }) else { return .different }
     let differences = differences(of: file, from: map)
     if differences.isEmpty { return .exact }
-    return isDamaged && differences.allSatisfy { map[$0] == nil } ? .incomplete : .different
+    let areOnlyDeleted = differences.allSatisfy { map[$0] == nil }
+    return isDamaged && areOnlyDeleted ? .incomplete : .different
   }
 
   private static func differences(of file: Configuration, from map: [CmapKey: CmapValue])
@@ -128,7 +135,8 @@ extension RunningConfiguration {
   func rebuiltFile(like edited: Configuration) -> (Configuration, Reconstruction?)? {
     guard isDamaged else {
       let file = Configuration.rebuilt(from: map, like: edited, mayReorderNodes: false)
-      return file.flatMap { $0.isUsable ? ($0, nil) : nil }
+      guard let file, file.isUsable else { return nil }
+      return (file, nil)
     }
     // A damaged map needs a reload anyway, which gives the nodes their new positions.
     guard let recovered,

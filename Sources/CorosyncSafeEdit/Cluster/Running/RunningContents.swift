@@ -88,7 +88,8 @@ struct RunningContents {
   private mutating func add(_ content: Content) {
     let index = all.firstIndex { other in
       if other.file.runsLike(content.file, isExact: true) { return true }
-      // A daemon with a damaged map agrees with a better file, even if it can't name that itself.
+      // A file that was rebuilt from a damaged map may lack keys. Its daemons count for a file with
+      // better evidence, unless they contradict it.
       return content.reconstruction != nil && content.daemons.allSatisfy { $0.mayRun(other.file) }
     }
     if let index { all[index].daemons += content.daemons } else { all.append(content) }
@@ -166,7 +167,8 @@ extension RunningContents {
   /// Returns the file of a partition with this number of members; nil if there is none.
   func winner(among memberCount: Int) -> Winner? {
     let factions = factions
-    if let majority = factions.first(where: { factions.count == 1 || $0.size * 2 > memberCount }) {
+    if factions.count == 1 { return .majority(factions[0].newest) }
+    if let majority = factions.first(where: { $0.size * 2 > memberCount }) {
       return .majority(majority.newest)
     }
     let largest = factions.map(\.size).max()
@@ -203,7 +205,7 @@ extension RunningDaemon {
     file.version == version && keys.match(file) != .different
   }
 
-  /// Returns a file that has exactly the keys of an intact map, as almost always one has.
+  /// Returns a file that has exactly the keys of an intact map; this is the usual case.
   fileprivate func startedFile(among files: [Configuration]) -> Configuration? {
     if keys.isDamaged { return nil }
     return files.first { mayRun($0) && keys.hasStarted(with: $0) }
@@ -223,8 +225,12 @@ extension RunningDaemon {
     exact.prefer(where: keys.hasStarted)
     if let file = exact.first { return file }
     guard let own = file else { return nil }
-    // A file with more keys than the map is what ran before, if the refused file lacks just these.
-    return possible.first { keys.hasAllKeys(of: $0, apartFrom: own) } ?? (hasLoadedFile ? own : nil)
+    // A refused reload deletes the keys that the refused file lacks. So a file that has just these
+    // keys more than the map is the one that ran before.
+    if let earlier = possible.first(where: { keys.hasAllKeys(of: $0, apartFrom: own) }) {
+      return earlier
+    }
+    return hasLoadedFile ? own : nil
   }
 
   fileprivate func rebuiltContent(like edited: Configuration?, _ names: [NodeID: String])

@@ -53,7 +53,7 @@ package struct ShownPlan: Sendable, Equatable {
     init(
       _ titles: [String], _ fate: Fate, doneIndices: Set<Int>, going direction: SeriesDirection
     ) {
-      let all = titles.enumerated().map { Step(number: $0 + 1, title: $1) }
+      let all = titles.enumerated().map { index, title in Step(number: index + 1, title: title) }
       let done = all.filter { doneIndices.contains($0.number - 1) }
       let open = all.filter { !doneIndices.contains($0.number - 1) }
       switch direction {

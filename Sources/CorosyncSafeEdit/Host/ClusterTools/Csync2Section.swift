@@ -47,7 +47,9 @@ struct Csync2Section {
         && pathAndParents.contains { fnmatch(pattern.text, $0.string, flags) == 0 }
     }
     let forName = patterns.last { fnmatch($0.text, file.lastComponent?.string ?? "", 0) == 0 }
-    return forPath?.includes == true && forName?.includes != false
+    let isIncludedByPath = forPath?.includes ?? false
+    let isExcludedByName = forName?.includes == false
+    return isIncludedByPath && !isExcludedByName
   }
 
   private mutating func add(_ statement: Statement, _ prefixes: [String: String]) {
@@ -55,8 +57,8 @@ struct Csync2Section {
     switch statement.first {
     case "host":
       // The name of an interface follows an at sign, which may stand between blanks.
-      let entries = values.joined(separator: " ").replacing(/\s?@\s?/, with: "@").split(
-        separator: " ")
+      let list = values.joined(separator: " ").replacing(/\s?@\s?/, with: "@")
+      let entries = list.split(separator: " ")
       hosts += entries.map { host in String(host.prefix { $0 != "@" }) }
     case "key": keyFile = values.first
     case "include": patterns += values.map { (Self.expanding($0, prefixes), true) }
@@ -87,8 +89,8 @@ struct Csync2Section {
     for statement in statements {
       if statement.first == "prefix" { current = statement.last }
       guard statement.first == "on", let current, paths[current] == nil else { continue }
-      let parts = statement.dropFirst().joined().split(separator: ":", maxSplits: 1).map(
-        String.init)
+      let hostsAndPath = statement.dropFirst().joined()
+      let parts = hostsAndPath.split(separator: ":", maxSplits: 1).map(String.init)
       guard parts.count == 2, fnmatch(parts[0], hostName.lowercased(), 0) == 0 else { continue }
       paths[current] = withoutTrailingSlashes(parts[1])
     }

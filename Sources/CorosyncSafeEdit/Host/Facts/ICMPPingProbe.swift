@@ -42,6 +42,7 @@ final class ICMPPingProbe {
     if !isDead || calls.isMultiple(of: 10) { send(size: PacketSize.small) }
   }
 
+  /// True if none of the last ten small pings was answered.
   private var isDead: Bool {
     let last = pings.lazy.reversed().filter { $0.size == PacketSize.small }.prefix(10)
     return last.count == 10 && last.allSatisfy { $0.roundTrip == nil }
@@ -63,13 +64,20 @@ final class ICMPPingProbe {
     for _ in 0..<4 * pings.count {
       let count = recv(socket.descriptor, &buffer, buffer.count, 0)
       if count < 0, errno == EAGAIN { return }
-      let start = isIPv6 ? 0 : Int(buffer[0] & 0x0F) * 4
-      guard count >= start + 8, buffer[start] == (isIPv6 ? 129 : 0), number(at: start + 4) == id
-      else { continue }
-      let index = Int(number(at: start + 6))
+      guard let index = sequenceNumberOfReply(length: count) else { continue }
       guard index < pings.count, pings[index].roundTrip == nil else { continue }
       pings[index].roundTrip = max(0, socket.timeOfLastPacket - pings[index].sent)
     }
+  }
+
+  /// Returns nil unless the packet in the buffer is an echo reply to this probe.
+  private func sequenceNumberOfReply(length: Int) -> Int? {
+    // Only with IPv4 does the packet begin with the IP header.
+    let start = isIPv6 ? 0 : Int(buffer[0] & 0x0F) * 4
+    let echoReply: UInt8 = isIPv6 ? 129 : 0
+    guard length >= start + 8, buffer[start] == echoReply else { return nil }
+    guard number(at: start + 4) == id else { return nil }
+    return Int(number(at: start + 6))
   }
 
   /// True if the last small ping has no answer yet.
@@ -84,30 +92,45 @@ final class ICMPPingProbe {
     let times = small.compactMap(\.self).sorted()
     let largest = routeMTU
     let passed = pings.filter { $0.roundTrip != nil }.map(\.size).max() ?? 0
-    let isBigLost = passed < largest && pings.count { $0.size == largest } >= 4
+    let areLargeLost = passed < largest && pings.count { $0.size == largest } >= 4
+    let doSmallPass = times.count * 2 > small.count
+    let median = times.isEmpty ? nil : times[times.count / 2]
     return ICMPPingStatistics(
-      sent: small.count, answered: times.count,
-      gaps: zip(small, small.dropFirst()).count { $0 == nil && $1 != nil }
-        - (small.first == .some(nil) && !times.isEmpty ? 1 : 0),
-      latency: times.isEmpty ? nil : times[times.count / 2] * 1000,
-      lostSize: isBigLost && times.count * 2 > small.count ? largest : nil, passedSize: passed,
-      refusal: refusal)
+      sent: small.count, answered: times.count, gaps: Self.gaps(in: small),
+      latency: median.map { $0 * 1000 }, lostSize: areLargeLost && doSmallPass ? largest : nil,
+      passedSize: passed, refusal: refusal)
+  }
+
+  /// Returns the number of runs of lost pings that have an answer both before and after them.
+  private static func gaps(in roundTrips: [Double?]) -> Int {
+    let fromFirstAnswer = roundTrips.drop { $0 == nil }
+    return zip(fromFirstAnswer, fromFirstAnswer.dropFirst()).count { ping, next in
+      ping == nil && next != nil
+    }
   }
 
   var routeMTU: Int { socket.routeMTU }
 
-  private func send(size: Int) {
-    guard pings.count < Int(UInt16.max) else { return }
-    var packet = [UInt8](repeating: 0, count: size - (isIPv6 ? 40 : 20))
-    let type = UInt16(isIPv6 ? 128 : 8) << 8
-    let index = UInt16(pings.count)
+  /// Returns an echo request that makes a packet of `size` bytes with the IP header.
+  private func echoRequest(size: Int, sequenceNumber: UInt16) -> [UInt8] {
+    let ipHeaderSize = isIPv6 ? 40 : 20
+    let typeAndCode = UInt16(isIPv6 ? 128 : 8) << 8
     // All other bytes are 0. For IPv6 the kernel replaces the checksum.
-    var sum = UInt32(type) + UInt32(id) + UInt32(index)
-    while sum > 0xFFFF { sum = sum & 0xFFFF + sum >> 16 }
-    for (place, word) in [type, ~UInt16(sum), id, index].enumerated() {
+    var sum = UInt32(typeAndCode) + UInt32(id) + UInt32(sequenceNumber)
+    while sum > 0xFFFF { sum = (sum & 0xFFFF) + (sum >> 16) }
+    let checksum = ~UInt16(sum)
+
+    var packet = [UInt8](repeating: 0, count: size - ipHeaderSize)
+    for (place, word) in [typeAndCode, checksum, id, sequenceNumber].enumerated() {
       packet[2 * place] = UInt8(word >> 8)
       packet[2 * place + 1] = UInt8(word & 0xFF)
     }
+    return packet
+  }
+
+  private func send(size: Int) {
+    guard pings.count < Int(UInt16.max) else { return }
+    let packet = echoRequest(size: size, sequenceNumber: UInt16(pings.count))
     let time = LocalDateTime.now.seconds
     if !socket.send(packet) {
       if errno == EMSGSIZE { return }

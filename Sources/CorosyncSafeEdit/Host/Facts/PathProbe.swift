@@ -58,7 +58,8 @@ struct PathProbe {
   init(_ ends: [Ends]) {
     let interfaces = NetworkInterface.indexed().keyed(by: \.index)
     var resolutions: [Origin: NeighborResolution] = [:]
-    // The prefix does not tell: a route can lead out of it, or to a neighbor that is outside of it.
+    // Only the route shows whether an address is a neighbor. An address in the same subnet can be
+    // behind a router, and one in another subnet can be on the same segment.
     func neighbors(from local: IPAddress, to remote: IPAddress) -> NeighborResolution? {
       guard let route = KernelRoute(from: local, to: remote), route.isDirect,
         let interface = interfaces[route.interfaceIndex]?.interface
@@ -95,8 +96,9 @@ struct PathProbe {
   private func sendPings() {
     for round in 0..<Self.rounds.silent {
       let waiting = waiting
+      if waiting.isEmpty { return }
       let areResolved = waiting.allSatisfy(\.isResolved)
-      if waiting.isEmpty || areResolved && round >= Self.rounds.resolved { return }
+      if areResolved, round >= Self.rounds.resolved { return }
       for path in waiting {
         path.ping.send()
         // The kernel does not ask for a neighbor that it remembers.

@@ -60,16 +60,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     // The file is only read if a request for its status succeeds.
     do throws(FileSystemError) {
       let status = try files.status(at: "/etc/pve/corosync.conf")
-      let file = isMounted ? try? FileReader.readInTime("/etc/pve/corosync.conf") : nil
-      state.file = file.map { Data($0) }
-      let members = file == nil ? nil : ProxmoxMembers.here()
-      state.offlineNodes = members?.offlineNodes
-      state.nodeName = members?.nodename
-      // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
-      state.isStandalone = members?.knowsCluster == false && status.isWritableByOwner
-      let name = String(hostName().prefix { $0 != "." })
-      state.address = members?.address(of: name)
-      state.lacksOwnDirectory = files.isMissing(FilePath("/etc/pve/nodes/\(name)"))
+      state.readDetails(in: files, isWritable: status.isWritableByOwner)
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
       if isMounted, error.errno == .noSuchFileOrDirectory {
@@ -78,6 +69,26 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     }
     return state
   }
+
+  /// Reads the shared file, and what pmxcfs reports about the members.
+  private mutating func readDetails(in files: BoundedFileSystem, isWritable: Bool) {
+    var members: ProxmoxMembers?
+    if isMounted, let bytes = try? FileReader.readInTime("/etc/pve/corosync.conf") {
+      file = Data(bytes)
+      members = ProxmoxMembers.here()
+    }
+    offlineNodes = members?.offlineNodes
+    nodeName = members?.nodename
+    let knowsNoCluster = members?.knowsCluster == false
+    // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
+    isStandalone = knowsNoCluster && isWritable
+    let name = String(hostName().prefix { $0 != "." })
+    address = members?.address(of: name)
+    lacksOwnDirectory = files.isMissing(FilePath("/etc/pve/nodes/\(name)"))
+  }
+
+  /// True if pmxcfs reports that it has not joined the cluster; false if it reports nothing.
+  private static var isReportedOutside: Bool { ProxmoxMembers.here()?.hasJoined == false }
 
   /// True if this machine has a pmxcfs that hangs, or has ended and left its mount behind.
   static var isDeadHere: Bool {
@@ -92,13 +103,12 @@ struct PmxcfsState: Codable, Sendable, Hashable {
 
   /// Sets ``failsToJoin``, after waiting for pmxcfs; `isQuorate` asks this node's corosync.
   mutating func awaitJoin(isQuorate: () -> Bool) {
-    func isOutside() -> Bool { ProxmoxMembers.here()?.hasJoined == false }
-    guard absence == nil, isOutside(), isQuorate() else { return }
+    guard absence == nil, Self.isReportedOutside, isQuorate() else { return }
     let clock = SystemClock()
     var notice = LongWaitNotice(from: clock.uptime())
     let hasJoined = clock.poll(every: .milliseconds(250), within: Self.joinLimit) { () -> Bool? in
       notice.tell(at: clock.uptime(), ["pmxcfs"])
-      return isOutside() ? nil : true
+      return Self.isReportedOutside ? nil : true
     }
     failsToJoin = hasJoined == nil && isQuorate()
   }
@@ -108,15 +118,15 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// `corosync` asks this node's daemon. Without quorum there is nothing to wait for.
   /// Returns false if the wait times out, and `/etc/pve` is still read-only.
   static func awaitSynchronization(with corosync: () -> ClusterState?) -> Bool {
-    guard ProxmoxMembers.here()?.hasJoined == false, var state = here() else { return true }
+    guard isReportedOutside, var state = here() else { return true }
     state.awaitJoin { corosync()?.quorum?.isQuorate == true }
     if state.absence == .notJoined {
       // Without a cluster_name, pmxcfs works but never reports a cluster.
       let status = try? BoundedFileSystem().status(at: "/etc/pve/corosync.conf")
       return status?.isWritableByOwner == true
     }
-    guard ProxmoxMembers.here()?.hasJoined == true, let loadedVersion = corosync()?.loadedVersion
-    else { return true }
+    let hasJoined = ProxmoxMembers.here()?.hasJoined ?? false
+    guard hasJoined, let loadedVersion = corosync()?.loadedVersion else { return true }
     // pmxcfs reports that it has joined a moment before it has the changes that it missed.
     _ = SystemClock().poll(every: .milliseconds(100), within: .seconds(2)) { () -> Bool? in
       let version = here()?.file.flatMap { ProxmoxVersion(firstIn: Array($0))?.value } ?? 0

@@ -17,27 +17,37 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
     let rehearsal = RehearsalLock.inode
     let sockets = tables.flatMap { Self.sockets(in: $0, at: ports, on: addresses) }
     // The sockets of corosync are quick to find; a search of all processes takes long.
-    let table = ProcessTable()
     let own = socketsOfCorosync
     // If corosync has a port, the other sockets there have not kept it out.
     let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
     let foreign = sockets.filter { !bound.contains($0.port) }
     if foreign.isEmpty { return [] }
-    let wanted = Set(foreign.map(\.inode) + [rehearsal].compactMap(\.self))
+
+    let table = ProcessTable()
+    let holders = holders(of: Set(foreign.map(\.inode) + [rehearsal].compactMap(\.self)), in: table)
+    let rehearser = rehearsal.flatMap { holders[$0] }
+    let stillOpen = Set(tables.flatMap(Self.sockets(in:)).map(\.inode))
+    var programs: [ProgramOnPort] = []
+    for socket in foreign where stillOpen.contains(socket.inode) {
+      let holder = holders[socket.inode]
+      // A rehearsal frees the ports within seconds.
+      if holder != nil, holder == rehearser { continue }
+      let program = holder.flatMap(table.name)
+      if program == "corosync" { continue }
+      programs.append(ProgramOnPort(port: socket.port, process: holder, program: program))
+    }
+    return programs
+  }
+
+  /// Searches all processes for those that have some sockets open; returns their ids by inode.
+  private static func holders(of inodes: Set<UInt64>, in table: ProcessTable) -> [UInt64: Int32] {
     var holders: [UInt64: Int32] = [:]
     for process in table.processIDs() {
-      for inode in table.sockets(of: process) where wanted.contains(inode) {
+      for inode in table.sockets(of: process) where inodes.contains(inode) {
         holders[inode] = process
       }
     }
-    // A rehearsal frees the ports within seconds.
-    let rehearser = rehearsal.flatMap { holders[$0] }
-    let stillOpen = Set(tables.flatMap(Self.sockets(in:)).map(\.inode))
-    return foreign.filter { stillOpen.contains($0.inode) }.compactMap { socket -> ProgramOnPort? in
-      let holder = holders[socket.inode]
-      if holder != nil, holder == rehearser { return nil }
-      return ProgramOnPort(port: socket.port, process: holder, program: holder.flatMap(table.name))
-    }.filter { $0.program != "corosync" }
+    return holders
   }
 
   /// The UDP ports that the running corosync has bound.
@@ -66,11 +76,11 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
   static func sockets(
     in table: String, at ports: [Int], on addresses: [IPAddress]
   ) -> [(port: Int, inode: UInt64)] {
-    sockets(in: table)
-      .filter {
-        ports.contains($0.port) && ($0.address.isUnspecified || addresses.contains($0.address))
-      }
-      .map { ($0.port, $0.inode) }
+    let blocking = sockets(in: table).filter { socket in
+      let coversAddress = socket.address.isUnspecified || addresses.contains(socket.address)
+      return coversAddress && ports.contains(socket.port)
+    }
+    return blocking.map { ($0.port, $0.inode) }
   }
 
   private static func sockets(in table: String) -> [(address: IPAddress, port: Int, inode: UInt64)]

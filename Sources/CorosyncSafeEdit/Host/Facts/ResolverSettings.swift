@@ -17,7 +17,8 @@ struct ResolverSettings {
     let mayBeMadeUp =
       answer.addresses.count > 1 || answer.addresses.contains { $0.isLinkLocal || $0.isLoopback }
     let isOwn = name.lowercased() == hostName.lowercased()
-    guard answer == .noSuchName || isOwn && mayBeMadeUp else { return false }
+    let mayBeOfMyhostname = isOwn && mayBeMadeUp
+    guard answer == .noSuchName || mayBeOfMyhostname else { return false }
     return hasSourceAfterDNS && !isInHostsFile(name)
   }
 

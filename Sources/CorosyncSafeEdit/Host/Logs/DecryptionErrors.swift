@@ -11,7 +11,9 @@ struct DecryptionErrors: Codable, Hashable, Sendable {
 
   /// True if packets from an address may be among them.
   func include(_ sender: IPAddress) -> Bool {
-    count > 0 && (senders.isEmpty || senders.contains { IPAddress($0) == sender })
+    guard count > 0 else { return false }
+    let areSendersUnknown = senders.isEmpty
+    return areSendersUnknown || senders.contains { IPAddress($0) == sender }
   }
 }
 

@@ -57,16 +57,29 @@ extension LocalDateTime {
     let moment: LocalDateTime? =
       switch text {
       case "today": Self(day: now.parts, time: "0:0")
-      case "yesterday": Self(day: Self(seconds: now.seconds - 86400).parts, time: "0:0")
+      case "yesterday": Self(day: now.dayBefore.parts, time: "0:0")
       case _ where text.hasPrefix("@"): UInt32(text.dropFirst()).map { Self(seconds: Double($0)) }
       default:
-        Self.duration(text).map { Self(seconds: now.seconds - $0) } ?? Self(date: text[...])
-          ?? [now, Self(seconds: now.seconds - 86400)]
-          .compactMap { Self(day: $0.parts, time: text[...]) }.first { $0 <= now }
+        Self(ago: text, now: now) ?? Self(date: text[...]) ?? Self(lastTime: text[...], now: now)
       }
     guard let moment, moment <= now else { return nil }
     self = moment
   }
+
+  /// Reads a time span such as `30m` as the moment that long before `now`.
+  private init?(ago text: String, now: LocalDateTime) {
+    guard let duration = Self.duration(text) else { return nil }
+    self.init(seconds: now.seconds - duration)
+  }
+
+  /// Reads a time of day as today's, or as yesterday's if today's is still to come.
+  private init?(lastTime text: Substring, now: LocalDateTime) {
+    let candidates = [now, now.dayBefore].compactMap { Self(day: $0.parts, time: text) }
+    guard let last = candidates.first(where: { $0 <= now }) else { return nil }
+    self = last
+  }
+
+  private var dayBefore: LocalDateTime { LocalDateTime(seconds: seconds - 86400) }
 
   /// Reads the time at the start of a line of a log; nil if it has none.
   ///
@@ -74,19 +87,34 @@ extension LocalDateTime {
   init?(startOf line: Substring, now: LocalDateTime) {
     let words = line.split(separator: " ", maxSplits: 3)
     guard words.count > 3 else { return nil }
-    guard let month = Self.months.firstIndex(of: words[0]), let day = Int32(words[1]) else {
-      let number = words[0].first?.isNumber == true ? Double(words[0]) : nil
-      // The log is of this machine, so its time zone is that of this machine.
-      let date = words[0].prefix(19) + words[0].dropFirst(19).prefix { $0 == "." || $0.isNumber }
-      guard let time = number.map({ Self(seconds: $0) }) ?? Self(date: date) else { return nil }
-      self = time
-      return
+    if let month = Self.months.firstIndex(of: words[0]), let day = Int32(words[1]) {
+      self.init(month: Int32(month), day: day, time: words[2], now: now)
+    } else {
+      self.init(timestamp: words[0])
     }
+  }
+
+  /// Reads the time of syslog, which has no year: a date in the future is one of last year.
+  private init?(month: Int32, day: Int32, time: Substring, now: LocalDateTime) {
     var parts = now.parts
-    if (Int32(month), day &- 1) > (parts.tm_mon, parts.tm_mday) { parts.tm_year -= 1 }
-    parts.tm_mon = Int32(month)
+    // The next day of the same month is tolerated.
+    let isInFuture = (month, day &- 1) > (parts.tm_mon, parts.tm_mday)
+    if isInFuture { parts.tm_year -= 1 }
+    parts.tm_mon = month
     parts.tm_mday = day
-    self.init(day: parts, time: words[2])
+    self.init(day: parts, time: time)
+  }
+
+  /// Reads the seconds since 1970, or a date and time of ISO 8601.
+  private init?(timestamp word: Substring) {
+    if let first = word.first, first.isNumber, let seconds = Double(word) {
+      self.init(seconds: seconds)
+    } else {
+      // The offset from UTC is ignored: the log is of this machine, and so has its time zone.
+      let wholeSeconds = word.prefix(19)
+      let fraction = word.dropFirst(19).prefix { $0 == "." || $0.isNumber }
+      self.init(date: wholeSeconds + fraction)
+    }
   }
 
   private static let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"
@@ -118,10 +146,11 @@ extension LocalDateTime {
   /// Reads `04:05` or `04:05:06.25` as a time of a day.
   private init?(day: tm, time: Substring) {
     let fields = time.split(separator: ":")
-    guard (2...3).contains(fields.count), (1...31).contains(day.tm_mday),
-      let hour = UInt8(fields[0]), hour < 24, let minute = UInt8(fields[1]), minute < 60,
-      let second = fields.count == 3 ? Double(fields[2]) : 0, (0..<61).contains(second)
-    else { return nil }
+    guard (2...3).contains(fields.count), (1...31).contains(day.tm_mday) else { return nil }
+    guard let hour = UInt8(fields[0]), hour < 24 else { return nil }
+    guard let minute = UInt8(fields[1]), minute < 60 else { return nil }
+    let second = fields.count == 3 ? Double(fields[2]) : 0
+    guard let second, (0..<61).contains(second) else { return nil }
     var parts = day
     parts.tm_hour = Int32(hour)
     parts.tm_min = Int32(minute)

@@ -72,27 +72,41 @@ extension LogEvent {
     otherSigns + NICLogLine.carrierLossTexts.map { ($0, "kernel", .cardDown) }
 
   private static let otherSigns: [Sign] = [
-    ("Retransmit List: ", "TOTEM", .retransmits), (" is down", "link: host: ", .linkDown),
-    (" is up", "rx: host: ", .linkUp), ("Token has not been received", "TOTEM", .tokenLate),
-    ("A processor failed", "TOTEM", .tokenLost), ("Sync left[", "QUORUM", .membersLeft),
+    ("Retransmit List: ", "TOTEM", .retransmits),
+    (" is down", "link: host: ", .linkDown),
+    (" is up", "rx: host: ", .linkUp),
+    ("Token has not been received", "TOTEM", .tokenLate),
+    ("A processor failed", "TOTEM", .tokenLost),
+    ("Sync left[", "QUORUM", .membersLeft),
     ("Failed to receive the leave message", "TOTEM", .tokenLost),
-    ("Sync joined[", "QUORUM", .membersJoined), ("non-primary component", "QUORUM", .quorumLost),
-    ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
-    ("Node was shut down by a signal", "MAIN", .stop), (olderFileText, "CMAP", .stop),
+    ("Sync joined[", "QUORUM", .membersJoined),
+    ("non-primary component", "QUORUM", .quorumLost),
+    ("was not scheduled", "MAIN", .pause),
+    (" starting up", "Corosync Cluster Engine", .start),
+    ("Node was shut down by a signal", "MAIN", .stop),
+    (olderFileText, "CMAP", .stop),
     // Not "exiting normally", which "corosync -t" logs too.
     ("Unloading all Corosync service engines", "SERV", .stop),
-    ("Engine exiting with status", "MAIN", .crash), ("shut down by sysadmin", "CFG", .peerStop),
-    ("Config reload requested", "CFG", .reload), (killText, "CFG", .crash),
+    ("Engine exiting with status", "MAIN", .crash),
+    ("shut down by sysadmin", "CFG", .peerStop),
+    ("Config reload requested", "CFG", .reload),
+    (killText, "CFG", .crash),
     ("possible MTU misconfiguration", "KNET", .bigFramesLost),
     ("corosync.service: Main process exited", "systemd", .crash),
-    ("Startup finished in", "systemd[1]", .boot), ("Linux version ", "kernel", .boot),
+    ("Startup finished in", "systemd[1]", .boot),
+    ("Linux version ", "kernel", .boot),
     ("System is rebooting", "systemd", .shutdown),
     ("System is powering down", "systemd", .shutdown),
-    ("Detected Hardware Unit Hang", "kernel", .cardHang), ("Tx Unit Hang", "kernel", .cardHang),
-    ("NETDEV WATCHDOG", "kernel", .cardHang), ("Killed process ", "kernel", .outOfMemory),
-    ("soft lockup", "kernel", .kernelStall), ("detected stall", "kernel", .kernelStall),
-    ("watchdog expired", "watchdog-mux", .watchdog), ("Rebooting system", "sbd", .watchdog),
-    ("node lost quorum", "pmxcfs", .quorumLost), (" was terminated (", "Peer ", .fenced),
+    ("Detected Hardware Unit Hang", "kernel", .cardHang),
+    ("Tx Unit Hang", "kernel", .cardHang),
+    ("NETDEV WATCHDOG", "kernel", .cardHang),
+    ("Killed process ", "kernel", .outOfMemory),
+    ("soft lockup", "kernel", .kernelStall),
+    ("detected stall", "kernel", .kernelStall),
+    ("watchdog expired", "watchdog-mux", .watchdog),
+    ("Rebooting system", "sbd", .watchdog),
+    ("node lost quorum", "pmxcfs", .quorumLost),
+    (" was terminated (", "Peer ", .fenced),
     (fenceDecisionText, "Cluster node ", .fenceRequest),
     (" wants to fence (", "Client ", .fenceRequest),
     ("waiting for quorum device", "VOTEQ", .devicePoll),
@@ -115,12 +129,7 @@ extension LogEvent {
     case .membersLeft, .membersJoined:
       nodes = line.text(after: sign.text).split(separator: " ").compactMap { UInt32($0) }
     case .peerStop: nodes = [UInt32(line.word(after: "Node "))].compactMap(\.self)
-    case .pause:
-      amount = Double(UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0) / 1000
-      // The message has the time in milliseconds, even if the log has whole seconds.
-      let exactEnd = Double(UInt64(line.text(after: "(@").prefix { $0 != ")" }) ?? 0) / 1000
-      if abs(exactEnd - self.time) < 1 { self.time = exactEnd }
-      self.time -= amount
+    case .pause: readPause(in: line)
     case .crash where sign.text == Self.killText:
       nodes = [UInt32(line.word(after: sign.text).prefix { $0 != ":" })].compactMap(\.self)
     case .crash: name = Self.ending(in: line)
@@ -148,6 +157,17 @@ extension LogEvent {
       reason = "requested by \(client.prefix(32))"
     default: break
     }
+  }
+
+  /// Reads the length of a pause, and moves the time from its end to its beginning.
+  private mutating func readPause(in line: String) {
+    let lengthInMilliseconds = UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0
+    amount = Double(lengthInMilliseconds) / 1000
+    // The message has the time in milliseconds, even if the log has whole seconds.
+    let endInMilliseconds = UInt64(line.text(after: "(@").prefix { $0 != ")" }) ?? 0
+    let exactEnd = Double(endInMilliseconds) / 1000
+    if abs(exactEnd - time) < 1 { time = exactEnd }
+    time -= amount
   }
 
   /// Returns the way in which corosync ended, such as `SIGSEGV` or `status 8`.

@@ -63,10 +63,11 @@ extension MachineEventLog {
     func events(in lines: [String]) -> [LogEvent] {
       lines.compactMap { LogEvent(line: $0, now: now) }
     }
-    // corosync may write each line to both.
-    let both = events(in: system.filter { $0.contains(" corosync[") }).map(\.time)
-    let first = both.min() ?? .infinity
-    let last = both.max() ?? .infinity
+    // corosync may write each line to both logs, so its file counts only outside of the time for
+    // which the system's log has its lines.
+    let timesInSystemLog = events(in: system.filter { $0.contains(" corosync[") }).map(\.time)
+    let first = timesInSystemLog.min() ?? .infinity
+    let last = timesInSystemLog.max() ?? .infinity
     let own = events(in: file).filter { $0.time < first - 1 || $0.time > last + 1 }
     self.init(isCut: max(system.count, file.count) >= LogExcerpt.lineLimit)
     let all = Self.markingUncleanRestarts(in: events(in: system) + own)
@@ -91,24 +92,27 @@ extension MachineEventLog {
     events = merged.suffix(Self.eventLimit)
   }
 
+  /// The state of corosync, as far as the events so far show it.
+  private enum DaemonState { case unknown, running, stopped }
+
   /// Adds a ``LogEvent/Kind/uncleanRestart`` before each start of a corosync that had not ended.
   private static func markingUncleanRestarts(in events: [LogEvent]) -> [LogEvent] {
     var marked: [LogEvent] = []
-    // Nil until the log shows it: a start at the beginning of a log proves nothing.
-    var isRunning: Bool?
+    // A start at the beginning of a log says nothing about the run before it.
+    var daemon = DaemonState.unknown
     var lastStart = -Double.infinity
     for event in events.sorted(by: { $0.time < $1.time }) {
       switch event.kind {
       case .start:
         // Under systemd, a line can reach the journal both by syslog and by the error output.
         let isRepeatedLine = marked.last?.kind == .start && event.time - lastStart < 1
-        if isRunning == true, !isRepeatedLine {
+        if daemon == .running, !isRepeatedLine {
           marked.append(LogEvent(time: event.time, kind: .uncleanRestart))
         }
-        isRunning = true
+        daemon = .running
         lastStart = event.time
-      case .stop, .crash, .shutdown: isRunning = false
-      default: if isRunning == nil, event.kind.showsRunningDaemon { isRunning = true }
+      case .stop, .crash, .shutdown: daemon = .stopped
+      default: if daemon == .unknown, event.kind.showsRunningDaemon { daemon = .running }
       }
       marked.append(event)
     }

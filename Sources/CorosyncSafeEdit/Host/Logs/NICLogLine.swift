@@ -42,10 +42,11 @@ struct NICLogLine {
 
   private var memberOfBond: (bond: Substring, name: Substring)? {
     guard text.contains(Self.bondText) else { return nil }
-    let current = /([^ :]+): \(slave ([^ )]+)\)/
-    let ofOlderKernels = /([^ :]+): link status definitely down for [a-z ]*interface ([^ ,]+)/
+    let current = /(?<bond>[^ :]+): \(slave (?<name>[^ )]+)\)/
+    let ofOlderKernels =
+      /(?<bond>[^ :]+): link status definitely down for [a-z ]*interface (?<name>[^ ,]+)/
     let match = text.firstMatch(of: current) ?? text.firstMatch(of: ofOlderKernels)
-    return match.map { (bond: $0.1, name: $0.2) }
+    return match.map { (bond: $0.bond, name: $0.name) }
   }
 
   /// The name in the prefix "DRIVER ADDRESS NAME:", which may be any that the user has chosen.
@@ -59,6 +60,7 @@ struct NICLogLine {
       return true
     }
     // biosdevname has names such as p2p1.
-    return word.hasPrefix("p") && word.dropFirst().first?.isNumber == true
+    guard word.hasPrefix("p"), let slot = word.dropFirst().first else { return false }
+    return slot.isNumber
   }
 }

@@ -43,10 +43,13 @@ extension AssignedAddress {
 
   init?(_ message: NetlinkMessage) {
     let attributes = message.body.dropFirst(Self.headerSize).attributes(Attribute.self)
-    guard message.kind == .address, let length: UInt8 = message.body.number(at: 1),
-      let flags: UInt8 = message.body.number(at: 2), let index: UInt32 = message.body.number(at: 4),
-      let address = (attributes[.local] ?? attributes[.address])?.address
+    guard message.kind == .address else { return nil }
+    // The fields ifa_prefixlen, ifa_flags and ifa_index of the header.
+    guard let length: UInt8 = message.body.number(at: 1),
+      let flags: UInt8 = message.body.number(at: 2),
+      let index: UInt32 = message.body.number(at: 4)
     else { return nil }
+    guard let address = (attributes[.local] ?? attributes[.address])?.address else { return nil }
     let lifetime: Lifetime =
       if address.family == .v6, flags & Self.isTemporary != 0 {
         .temporary

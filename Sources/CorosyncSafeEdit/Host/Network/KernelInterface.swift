@@ -60,10 +60,14 @@ struct KernelInterface {
 
   init?(_ message: NetlinkMessage) {
     let attributes = message.body.dropFirst(Self.headerSize).attributes(Attribute.self)
-    guard message.kind == .link, let index: UInt32 = message.body.number(at: 4),
-      let flags: UInt32 = message.body.number(at: 8), let name = attributes[.name]?.text,
-      let mtu: UInt32 = attributes[.mtu]?.number()
+    guard message.kind == .link else { return nil }
+    // The fields ifi_index and ifi_flags of the header.
+    guard let index: UInt32 = message.body.number(at: 4),
+      let flags: UInt32 = message.body.number(at: 8)
     else { return nil }
+    guard let name = attributes[.name]?.text, let mtu: UInt32 = attributes[.mtu]?.number() else {
+      return nil
+    }
     self.index = index
     self.name = name
     self.mtu = Int(mtu)

@@ -32,14 +32,18 @@ package struct FinishedSeparation {
     let files = state.fileSystem
     // The backup also outlasts a rollback and a later join, but both leave these files.
     let filesOfMember = [Pmxcfs().nodeCopy, FilePath(Configuration.usualKeyPath)]
-    guard pmxcfs?.standsAlone == true, filesOfMember.allSatisfy(files.isMissing) else { return nil }
+    guard let pmxcfs, pmxcfs.standsAlone, filesOfMember.allSatisfy(files.isMissing) else {
+      return nil
+    }
     let openJob = Result { try JobFolder(in: state, clock: SystemClock()).record() }
     guard case .success(nil) = openJob else { return nil }
 
     let directory = Self.backups(in: state)
     let names = ((try? files.names(in: directory)) ?? []).map(\.string).sorted()
-    let backup = names.filter { $0.hasSuffix(Self.backupSuffix) }.map { directory.appending($0) }
-      .last { (try? files.status(at: $0.appending(Self.databaseCopy))) != nil }
+    let backups = names.filter { $0.hasSuffix(Self.backupSuffix) }.map { directory.appending($0) }
+    let backup = backups.last { backup in
+      (try? files.status(at: backup.appending(Self.databaseCopy))) != nil
+    }
     guard let backup else { return nil }
     self.backup = backup
   }

@@ -15,9 +15,9 @@ struct ProxmoxGuest: Codable, Hashable, Sendable, CustomStringConvertible {
 
   static func all(of node: String, in files: WorkloadFileReader) -> [ProxmoxGuest] {
     Kind.allCases.flatMap { kind in
-      files.names(in: kind.directory(of: node)).filter { $0.hasSuffix(".conf") }
-        .compactMap { UInt32($0.prefix(while: { $0 != "." })) }.uniqued().sorted()
-        .map { ProxmoxGuest(kind: kind, id: $0) }
+      let names = files.names(in: kind.directory(of: node)).filter { $0.hasSuffix(".conf") }
+      let ids = names.compactMap { name in UInt32(name.prefix { $0 != "." }) }
+      return ids.uniqued().sorted().map { ProxmoxGuest(kind: kind, id: $0) }
     }
   }
 

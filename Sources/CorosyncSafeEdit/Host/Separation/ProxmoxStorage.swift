@@ -34,11 +34,13 @@ struct ProxmoxStorage {
   func staysInCluster(without node: String) -> Bool {
     let isMarked = section.properties["shared"] != nil && section.flag("shared") != false
     guard isMarked || Self.sharedTypes.contains(section.type) else { return false }
-    return Set(nodes) != [node]
+    let isOnlyOfLeavingNode = Set(nodes) == [node]
+    return !isOnlyOfLeavingNode
   }
 
   func isEnabled(on node: String) -> Bool {
-    section.flag("disable") != true && section.applies(to: node)
+    let isDisabled = section.flag("disable") ?? false
+    return !isDisabled && section.applies(to: node)
   }
 
   /// The directories in which a node sees the files or block devices of the storage.

@@ -3,7 +3,8 @@ import CorosyncStore
 
 /// What a node of Proxmox VE shares with its cluster, and would go on using if it stood alone.
 ///
-/// The optional properties, apart from ``pmxcfs``, are nil if an earlier program has read the facts.
+/// The optional properties, apart from ``pmxcfs``, are nil if an older version of this program
+/// has read the facts.
 ///
 /// Sources: `Config.pm`, `CRM.pm` and `watchdog-mux.c` of pve-ha-manager.
 struct SeparationFacts: Codable, Hashable, Sendable {
@@ -72,8 +73,10 @@ extension SeparationFacts {
       ProxmoxSection.all(in: "/etc/pve/\(name)", files)
     }
     let storages = StoragesOfLeavingNode(sections("storage.cfg"), node: node)
-    sharedStorages = storages.shared.filter { $0.isEnabled(on: node) }.map {
-      Storage(id: $0.section.id, type: $0.section.type, nodes: $0.nodes, content: $0.content)
+    sharedStorages = storages.shared.filter { $0.isEnabled(on: node) }.map { storage in
+      Storage(
+        id: storage.section.id, type: storage.section.type, nodes: storage.nodes,
+        content: storage.content)
     }
     let directories = DirectoryMappings(of: node, in: files)
     guests = ProxmoxGuest.all(of: node, in: files).map { guest in
@@ -83,19 +86,16 @@ extension SeparationFacts {
     readHA(sections("ha/resources.cfg"), of: node, in: files)
 
     replicationJobs = sections("replication.cfg").map(\.id)
-    backupJobs = sections("jobs.cfg").filter { job in
-      job.type == "vzdump" && job.flag("enabled") != false && job.properties["node"] ?? node == node
-    }.map(\.id)
+    backupJobs = sections("jobs.cfg").filter { Self.isBackup($0, on: node) }.map(\.id)
     cronBackupCount = files.lines(of: "/etc/pve/vzdump.cron").count { Self.isBackup($0, on: node) }
     sdnZones = sections("sdn/zones.cfg").filter { $0.applies(to: node) }.map(\.id)
 
     otherDirectories = files.names(in: "/etc/pve/nodes").filter { $0 != node }
     guestsOfOtherDirectories = Dictionary(
       keepingFirst: otherDirectories.map { ($0, ProxmoxGuest.all(of: $0, in: files)) })
-    let comments = files.lines(of: "/etc/pve/priv/authorized_keys")
-      .compactMap { $0.split(separator: " ").last }
-    nodesWithSSHKey = comments.filter { $0.hasPrefix("root@") }.map { String($0.dropFirst(5)) }
-      .filter { $0 == node || otherDirectories.contains($0) }.uniqued()
+    nodesWithSSHKey = Self.hostsWithRootKey(in: files).filter { host in
+      host == node || otherDirectories.contains(host)
+    }
     readFailures = files.failures
   }
 
@@ -118,11 +118,34 @@ extension SeparationFacts {
     isWatchdogOpen = files.exists("/run/watchdog-mux.active")
   }
 
+  /// Returns the hosts that the comments `root@HOST` in the shared `authorized_keys` name.
+  private static func hostsWithRootKey(in files: WorkloadFileReader) -> [String] {
+    var hosts: [String] = []
+    for line in files.lines(of: "/etc/pve/priv/authorized_keys") {
+      guard let comment = line.split(separator: " ").last, comment.hasPrefix("root@") else {
+        continue
+      }
+      hosts.append(String(comment.dropFirst("root@".count)))
+    }
+    return hosts.uniqued()
+  }
+
+  /// Returns true if a section of `jobs.cfg` is an enabled backup job that runs on the node.
+  private static func isBackup(_ job: ProxmoxSection, on node: String) -> Bool {
+    let isEnabled = job.flag("enabled") ?? true
+    guard job.type == "vzdump", isEnabled else { return false }
+    guard let onlyNode = job.properties["node"] else { return true }
+    return onlyNode == node
+  }
+
   /// Returns true if a line of `vzdump.cron` is an enabled job that runs on the node.
   private static func isBackup(_ line: Substring, on node: String) -> Bool {
     let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
-    let chosenNode = words.drop { $0 != "--node" }.dropFirst().first
-    return words.contains("vzdump") && chosenNode ?? node == node
+    guard words.contains("vzdump") else { return false }
+    guard let onlyNode = words.drop(while: { $0 != "--node" }).dropFirst().first else {
+      return true
+    }
+    return onlyNode == node
   }
 
   /// A daemon that is stopped counts too, because it starts with the machine.

@@ -118,22 +118,23 @@ extension PacemakerFacts {
   /// Reads the content of `cib.xml`.
   init(isRunning: Bool, configuration: [UInt8]) {
     self.isRunning = isRunning
-    var isHead = true
-    var isAddress = false
+    // A CIB has the cluster properties first, then the nodes, and then the resources.
+    var isBeforeResources = true
+    var isInAddressResource = false
     var addresses: [String] = []
     for element in PacemakerXMLElement.all(in: configuration) {
       switch element.name {
-      case "/nodes": isHead = false
-      case "node" where isHead:
+      case "/nodes": isBeforeResources = false
+      case "node" where isBeforeResources:
         if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
-      case "nvpair" where isHead && element["name"] == "cluster-name":
+      case "nvpair" where isBeforeResources && element["name"] == "cluster-name":
         clusterName = element["value"]
       case "crm_config", "crm_config/": timeouts = [:]
       // The agents IPaddr, IPaddr2 and IPv6addr.
-      case "primitive": isAddress = element["type"]?.hasPrefix("IP") == true
-      case "nvpair" where isAddress && ["ip", "ipv6addr"].contains(element["name"]):
+      case "primitive": isInAddressResource = element["type"]?.hasPrefix("IP") == true
+      case "nvpair" where isInAddressResource && ["ip", "ipv6addr"].contains(element["name"]):
         addresses.append(element["value"] ?? "")
-      case "nvpair" where isHead: readTimeout(element)
+      case "nvpair" where isBeforeResources: readTimeout(element)
       default: break
       }
     }

@@ -34,9 +34,9 @@ struct PacemakerNodeAttribute: Codable, Sendable, Hashable {
       case "/node", "/node_state": owner = nil
       case "utilization", "instance_attributes": isUtilization = element.name == "utilization"
       case "nvpair":
-        guard let owner, let node = owner["uname"], let name = element["name"],
-          let value = element["value"], !value.isEmpty, !ofOneRun.contains(name)
-        else { continue }
+        guard let owner, let node = owner["uname"] else { continue }
+        guard let name = element["name"], !ofOneRun.contains(name) else { continue }
+        guard let value = element["value"], !value.isEmpty else { continue }
         let key = Key(
           node: node, name: name, isTransient: owner.name == "node_state",
           isUtilization: isUtilization, isRemote: owner["remote_node"] == "true")

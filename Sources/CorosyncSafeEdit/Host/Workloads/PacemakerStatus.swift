@@ -40,11 +40,12 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
-    ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
+    for option in ["--output-as=xml", "--as-xml"] {
       var program = ExternalProgram("crm_mon", [option], limit: 20)
       program.outputLimit = 1 << 26
-      return program.successfulRun().map { PacemakerStatus(xml: $0.output) }
-    }.first { _ in true }
+      if let result = program.successfulRun() { return PacemakerStatus(xml: result.output) }
+    }
+    return nil
   }
 
   init(xml: [UInt8]) {
@@ -55,7 +56,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
       case "clone": isInClone = !element.isEmpty
       case "/clone": isInClone = false
       case "resource": resource = element
-      // The place on which the last resource runs.
+      // Inside a resource, such an element names the node on which the resource runs.
       case "node" where element["cached"] != nil:
         if let resource { add(resource, on: element["name"] ?? "", isInClone: isInClone) }
       case "current_dc": controller = element["name"]

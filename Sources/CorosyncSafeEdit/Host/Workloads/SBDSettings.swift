@@ -20,7 +20,8 @@ struct SBDSettings {
     guard marks.contains(where: files.exists) else { return nil }
     let values = files.variables(in: Self.paths)
     let options = values["SBD_OPTS"] ?? ""
-    let namesDisk = values["SBD_DEVICE"]?.contains("/") == true || options.contains(/-d\s*\//)
+    let device = values["SBD_DEVICE"] ?? ""
+    let namesDisk = device.contains("/") || options.contains(/-d\s*\//)
     let option = options.firstMatch(of: /(?:^|\s)-1\s*(?<seconds>\d+)/).map { String($0.seconds) }
     let timeout = option ?? values["SBD_WATCHDOG_TIMEOUT"] ?? ""
     let seconds = Self.seconds(in: timeout)
@@ -29,7 +30,11 @@ struct SBDSettings {
     }
     let written = seconds ?? Self.defaultSeconds
     let isUnread = Self.haveChangedSinceStart(in: files)
-    hasDisk = namesDisk && (!isUnread || Self.watchesDisk(in: files))
+    if namesDisk, isUnread {
+      hasDisk = Self.watchesDisk(in: files)
+    } else {
+      hasDisk = namesDisk
+    }
     if isUnread, written > Self.defaultSeconds {
       watchdog = HAWatchdog(.sbd, seconds: Self.defaultSeconds, secondsAfterRestart: written)
     } else {

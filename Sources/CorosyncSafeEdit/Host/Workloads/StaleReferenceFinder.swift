@@ -29,7 +29,9 @@ package struct StaleReferenceFinder {
     func isOld(_ word: Substring) -> Bool {
       // A name can stand with a priority or a domain, or in a section of Ceph: `mon.NAME`.
       word.split(separator: ":").contains { part in
-        part != name && (part.prefix { $0 != "." } == short || part.hasSuffix(".\(old)"))
+        if part == name { return false }
+        let isOldHost = part.prefix { $0 != "." } == short
+        return isOldHost || part.hasSuffix(".\(old)")
       }
     }
     func hasOldName(_ place: Place) -> Bool {
@@ -74,9 +76,10 @@ package struct StaleReferenceFinder {
       return moves.filter { words.contains(where: $0.isOutdated) }
     }
     let managed = found(in: Self.pmxcfsMembers).map { escaped($0.node) }
-    // On Proxmox VE, the address of a node may be only in its own hosts file.
     let outdated = places.filter { place in
-      !found(in: place.path).isEmpty || place.path == Self.hostsFile && !managed.isEmpty
+      if !found(in: place.path).isEmpty { return true }
+      // On Proxmox VE, the address of a node may be only in its own hosts file.
+      return place.path == Self.hostsFile && !managed.isEmpty
     }
     var tasks = outdated.map { "update \($0.subject): \(escaped($0.path))" }
     if !managed.isEmpty {
@@ -103,17 +106,21 @@ package struct StaleReferenceFinder {
     }
   }
 
+  private var firewallFiles: [String] {
+    var paths = ["/etc/pve/firewall/cluster.fw"]
+    for node in files.names(in: "/etc/pve/nodes") { paths.append("/etc/pve/nodes/\(node)/host.fw") }
+    for zone in files.names(in: "/etc/firewalld/zones") where zone.hasSuffix(".xml") {
+      paths.append("/etc/firewalld/zones/\(zone)")
+    }
+    return paths + [
+      "/etc/nftables.conf", "/etc/sysconfig/nftables.conf", "/etc/sysconfig/iptables",
+      "/etc/iptables/rules.v4", "/etc/iptables/rules.v6", "/etc/ufw/user.rules",
+      "/etc/ufw/user6.rules",
+    ]
+  }
+
   private var places: [Place] {
-    let firewall =
-      ["/etc/pve/firewall/cluster.fw"]
-      + files.names(in: "/etc/pve/nodes").map { "/etc/pve/nodes/\($0)/host.fw" }
-      + files.names(in: "/etc/firewalld/zones").filter { $0.hasSuffix(".xml") }
-      .map { "/etc/firewalld/zones/\($0)" }
-      + [
-        "/etc/nftables.conf", "/etc/sysconfig/nftables.conf", "/etc/sysconfig/iptables",
-        "/etc/iptables/rules.v4", "/etc/iptables/rules.v6", "/etc/ufw/user.rules",
-        "/etc/ufw/user6.rules",
-      ]
+    let firewall = firewallFiles
     // On Proxmox VE the usual path is a link into /etc/pve, which would bypass the time limit.
     let isShared = files.exists("/etc/pve/ceph.conf") || PmxcfsProbe.hangs(at: Pmxcfs().root)
     let ceph = isShared ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
@@ -139,8 +146,12 @@ package struct StaleReferenceFinder {
   /// Returns the names, addresses and networks in a file, without comments.
   private func words(in path: String) -> [Substring] {
     files.lines(of: path).flatMap { line in
-      line.prefix { $0 != "#" }.split { !$0.isLetter && !$0.isNumber && !".:/-_".contains($0) }
+      line.prefix { $0 != "#" }.split { !Self.isOfWord($0) }
     }
+  }
+
+  private static func isOfWord(_ character: Character) -> Bool {
+    character.isLetter || character.isNumber || ".:/-_".contains(character)
   }
 
   private var unreadableFiles: [String] { files.failures.map { "check by hand: \($0)" } }

@@ -139,7 +139,8 @@ extension Workloads {
     guard let own = watchdog?.seconds, let longest = fenced.compactMap(\.watchdog?.seconds).max(),
       own > longest
     else { return nil }
-    if fenced.contains(where: { $0.watchdog?.secondsAfterRestart ?? 0 >= own }) {
+    let timeoutsAfterRestart = fenced.compactMap(\.watchdog?.secondsAfterRestart)
+    if timeoutsAfterRestart.contains(where: { $0 >= own }) {
       return Objection(
         forcedBy: CheckID.sbdMissing,
         "SBD_WATCHDOG_TIMEOUT is \(own) s, but the members' sbd may still run with a shorter one, "

@@ -95,6 +95,7 @@ struct IfupdownFilter {
     var started: Set<Substring> = []
     while let name = pending.popLast().map(withoutLabel) {
       guard started.insert(name).inserted else { continue }
+      // A VLAN such as `eno1.10` starts its parent.
       if let dot = name.lastIndex(of: "."), Self.isValidName(name) { pending.append(name[..<dot]) }
       for stanza in byInterface[name] ?? [] {
         pending += stanza.options.filter(Self.mayStartInterface).joined()
@@ -126,8 +127,9 @@ struct IfupdownFilter {
   private static func computesNames(_ stanza: Stanza) -> Bool {
     if stanza.keyword == "mapping" || stanza.keyword == "rename" { return true }
     if stanza.head.contains("inherits") { return true }
-    return stanza.isStartLine
-      && !stanza.words.joined().map(withoutLabel).dropFirst().allSatisfy(isValidName)
+    guard stanza.isStartLine else { return false }
+    let names = stanza.words.joined().dropFirst().map(withoutLabel)
+    return !names.allSatisfy(isValidName)
   }
 
   private static func isValidName(_ name: Substring) -> Bool {

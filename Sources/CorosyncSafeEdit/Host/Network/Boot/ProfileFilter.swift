@@ -60,7 +60,7 @@ struct ProfileFilter {
     }
   }
 
-  /// The directory, if there is a file for each NIC: that of another NIC is no place for an address.
+  /// The place in which to configure an address: the directory if each NIC has its own file.
   private var place: String {
     let fixed = pattern.components.prefix { !$0.string.contains("*") }
     return FilePath(root: pattern.root, fixed).string
@@ -76,6 +76,7 @@ struct ProfileFilter {
     let startingPorts = profiles.filter { file, settings in
       reasonInName(of: file) == nil && reason(in: settings) == nil
     }
+    // A port that starts at boot brings up its bridge or bond, even if that is disabled.
     let controllers = Set(startingPorts.flatMap { $0.settings.values(of: Self.controllerKeys) })
     return profiles.map { file, settings in
       let startsWithPort = !controllers.isDisjoint(with: settings.values(of: Self.nameKeys))

@@ -122,11 +122,12 @@ final class RehearsalSockets: RunningRehearsal {
   // MARK: Sending
 
   private func sendRequests(on path: UDPPath, _ state: inout State) {
-    guard let socket = state.sockets[path.localEnd], var log = state.paths[path],
-      let local = IPAddress(path.local), let remote = IPAddress(path.remote),
-      let mtu = Self.routeMTU(from: local, to: remote)
-    else { return }
-    let headers = (remote.family == .v4 ? 20 : 40) + 8
+    guard let socket = state.sockets[path.localEnd], var log = state.paths[path] else { return }
+    guard let local = IPAddress(path.local), let remote = IPAddress(path.remote) else { return }
+    guard let mtu = Self.routeMTU(from: local, to: remote) else { return }
+    let ipHeader = remote.family == .v4 ? 20 : 40
+    let udpHeader = 8
+    let headers = ipHeader + udpHeader
     for size in log.nextSizes(routeMTU: mtu) {
       let padding = [UInt8](repeating: 0, count: size - headers - RehearsalDatagram.size)
       let number = log.recordRequest(size: size, at: LocalDateTime.now.seconds)
@@ -166,10 +167,10 @@ final class RehearsalSockets: RunningRehearsal {
   }
 
   private func receive(at end: UDPPath.End, _ socket: Socket) {
-    guard let received = socket.receive(upTo: RehearsalDatagram.size),
-      let sender = received.sender, sender.port == end.port,
-      let datagram = RehearsalDatagram(received.bytes), datagram.token == token
-    else { return }
+    guard let received = socket.receive(upTo: RehearsalDatagram.size) else { return }
+    // Both ends of a link use the same port, and all nodes of a rehearsal the same token.
+    guard let sender = received.sender, sender.port == end.port else { return }
+    guard let datagram = RehearsalDatagram(received.bytes), datagram.token == token else { return }
     let path = UDPPath(local: end.address, remote: "\(sender.address)", port: end.port)
     let arrival = socket.timeOfLastPacket
     switch datagram.kind {

@@ -63,12 +63,14 @@ struct RehearsedPath {
   var isMeasured: Bool {
     guard let latency = measured.latency, hasPassedMTU, !isCountingLoss else { return false }
     // The first round trips include neighbor resolution, so a slow path gets more of them.
-    return answers >= (latency < 1 ? 3 : 20)
+    let neededAnswers = latency < 1 ? 3 : 20
+    return answers >= neededAnswers
   }
 
   private var hasPassedMTU: Bool { measured.passedSize >= routeMTU }
   private var sentAtMTU: Int { requests.count { $0.size == routeMTU } }
 
+  /// For each small request, in order, whether it was answered.
   private var smallAnswers: [Bool] {
     requests.filter { $0.size == PacketSize.small }.map(\.isAnswered)
   }
