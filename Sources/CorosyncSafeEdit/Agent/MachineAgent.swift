@@ -325,7 +325,8 @@ extension MachineAgent {
     // Only the sender knows what the user has forced, so it must check any content that the cluster
     // has never run: that of a new cluster, of a restart with a change, and of a moved network.
     var options = EditOptions()
-    options.forced = EditOptions.checksWaivedForRollback.subtracting(["hard-links"])
+    options.waiveChecksForRollback()
+    options.forcedChecks.remove(.hardLinks)
     let editor = try live(LocalDaemonProcess.defaultFile).editor(options)
     try editor.leaveToOthers()
     do {

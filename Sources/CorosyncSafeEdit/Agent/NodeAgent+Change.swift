@@ -26,15 +26,15 @@ extension NodeAgent {
     defer { lock.release() }
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }
     try keep(staging.series, under: lock)
+    let perChange = PerChangeOptions(sent: staging.forced)
     let held = try store.stage(
       new.document.bytes, wayBack: rollback.document.bytes, over: snapshot, as: change, id: id,
-      under: lock, allowingHardLinks: staging.forced.contains("hard-links"))
+      under: lock, allowingHardLinks: perChange.forced.contains(.hardLinks))
     // The deadline is in the past until the user is asked, so the guards undo a change that the
     // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
-    let loader = editor.context.with(PerChangeOptions(sent: staging.forced)).loader(
-      cluster: cluster)
+    let loader = editor.context.with(perChange).loader(cluster: cluster)
     staged = RecordedChange(
       held: held, loader: loader, options: editor.options, watcher: watcher, old: old, new: new,
       rollback: rollback, before: before, starter: NodeID(rawValue: staging.starter),

@@ -251,7 +251,7 @@ package final class NodeAgent {
     -> SafeEditor
   {
     var options = EditOptions()
-    options.forced = Set(forced)
+    options.encodedChecks = Set(forced)
     options.proofLimit = timeLimit
     return live.editor(options)
   }
@@ -360,13 +360,14 @@ extension NodeAgent {
       return [objection]
     }
 
+    let forced = editor.perChange.forcedByCaller
     let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
       .objections(comparedWith: candidate.hostNames ?? [:])
-      .filter { !$0.isOverridden(by: candidate.forced) }
+      .filter { !forced.overrides($0) }
     if !ofNames.isEmpty { return ofNames }
 
     func daemonObjection(to bytes: [UInt8]) -> Objection? {
-      if candidate.forced.contains(CorosyncTestModeRun.name) { return nil }
+      if forced.contains(.daemonRefuses) { return nil }
       return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }

@@ -15,7 +15,7 @@ struct ChangeRecovery: UsesEditContext {
       results.append(try recover(entry, isKeeping: isKeeping))
     }
     // Another member may still wait for offline nodes, although this one has closed the change.
-    if results.isEmpty, perChange.forced.contains(Preflight.Check.members.rawValue) {
+    if results.isEmpty, perChange.forced.contains(.members) {
       _ = try recoverOnAllNodes()
     }
     for id in try rethrowing(discardPartialEntries()) { observer.report(.discarded(id)) }
@@ -283,7 +283,7 @@ extension ChangeRecovery {
   /// If the user has overridden the check of the members, it is the state as it is.
   private func expectedState(_ entry: JournalEntry) throws(SafeEditError) -> ClusterState? {
     let state = try clusterState()
-    let isForced = perChange.forced.contains(Preflight.Check.members.rawValue)
+    let isForced = perChange.forced.contains(.members)
     return isForced ? state : state?.expecting(entry.change.members ?? [])
   }
 }

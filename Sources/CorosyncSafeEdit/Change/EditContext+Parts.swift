@@ -27,7 +27,7 @@ extension EditContext {
     OpenChangeWait(
       localNode: localNode, members: members, observer: observer,
       limit: options.lockLimit + options.proofLimit,
-      excusesOfflineNodes: perChange.forcedByCaller.contains(Preflight.Check.members.rawValue),
+      excusesOfflineNodes: perChange.forcedByCaller.contains(.members),
       acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
       isDryRun: options.isDryRun)
   }
@@ -59,7 +59,7 @@ extension EditContext {
   }
 
   var nameLookupCheck: NameLookupCheck {
-    NameLookupCheck(localNode: localNode, reach: options.reach, forced: perChange.forced)
+    NameLookupCheck(localNode: localNode, reach: options.reach, perChange: perChange)
   }
 
   func copies(highestOfOthers: UInt64 = 0) -> ProxmoxFileCopies {

@@ -52,7 +52,9 @@ final class EditContext: ReadsLocalNode, Sendable {
   }
 
   /// Returns this context with more checks that don't apply.
-  func waiving(_ checks: Set<String>) -> EditContext { adjusting { $0.waived.formUnion(checks) } }
+  func waiving(_ checks: Set<CheckName>) -> EditContext {
+    adjusting { $0.waived.formUnion(checks) }
+  }
 
   /// Returns this context with another daemon that loads new contents; nil for none.
   func loaded(by cluster: (any ClusterRuntime)?) -> EditContext {

@@ -77,6 +77,9 @@ public struct EditOptions: Sendable {
   /// It travels with the options so that ``SafeEditor/options`` can be handed to a second editor.
   package var nodeSetup = NodeSetup()
 
+  /// The checks that have run for the job or the move to which all changes with these options belong.
+  var alreadyChecked: AlreadyChecked = []
+
   /// Creates the default options, which override no checks.
   public init() {}
 
@@ -115,25 +118,53 @@ public struct EditOptions: Sendable {
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
+    let others: Set<CheckName> = [
+      .base, .hardLinks, .daemonRefuses, .linkQuality, .knetMTUTooHigh, .knetMTUUnmeasured,
+      .slowNameLookup,
+    ]
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.CheckID.allCases.map(\.rawValue))
       .union(SeparationCheck.allCases.map(\.rawValue))
-      .union(Preflight.Check.allCases.map(\.rawValue)).union(
-        ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName, KnetMTUCheck.name]
-      ).union([KnetMTUCheck.unmeasuredName, ReloadPause.checkName])
+      .union(Preflight.Check.allCases.map(\.rawValue))
+      .union(others.rawValues)
+  }
+}
+
+// MARK: Forced checks
+
+extension EditOptions {
+  /// The names in ``forced``.
+  var forcedChecks: Set<CheckName> {
+    get { Set(rawValues: forced) }
+    set { forced = newValue.rawValues }
+  }
+
+  /// ``forced`` and ``alreadyChecked`` as one set of names, which is how messages and records hold
+  /// them.
+  var encodedChecks: Set<String> {
+    get { forced.union(alreadyChecked.encodedNames) }
+    set {
+      alreadyChecked = AlreadyChecked(among: newValue)
+      forced = newValue.subtracting(alreadyChecked.encodedNames)
+    }
   }
 
   /// The checks that do not apply to a rollback, because the cluster has run its content before.
   ///
   /// What remains are those about the present state, without which a rollback could split the
   /// cluster, cut a node off, or never reach the nodes.
-  static let checksWaivedForRollback =
-    forcibleNames.union([ReloadPause.waiver, LinkPreflight.waiver])
-    .subtracting(["quorum", "members", "version", "base", "config-version-shadowed"])
-    .subtracting(hazardsOfRollback.map(\.rawValue))
+  static let checksWaivedForRollback = Set<CheckName>(rawValues: forcibleNames)
+    .subtracting([.quorum, .members, .version, .base, .configVersionShadowed])
+    .subtracting(hazardsOfRollback.map { CheckName($0) })
 
   private static let hazardsOfRollback: [Hazard.ID] = [
     .quorumLost, .memberRemoved, .localNodeRemoved, .workingLinkRemoved, .lastLinkRemoved,
     .lastLinkOfNodeRemoved, .allLinksReplaced, .keyFileUnusable, .addressNotHere,
   ]
+
+  /// Turns off the checks that do not apply to a rollback.
+  mutating func waiveChecksForRollback() {
+    forcedChecks.formUnion(Self.checksWaivedForRollback)
+    alreadyChecked = .all
+  }
 }

@@ -8,9 +8,6 @@ struct ReloadPause {
   /// The name with which `--force` overrides the check.
   static let checkName = "slow-name-lookup"
 
-  /// The name that skips the whole check, for work that has begun; `--force` does not accept it.
-  static let waiver = "name-lookups-checked"
-
   /// The share of the token timeout from which corosync itself warns of a pause.
   ///
   /// Source: the daemon's `timer_function_scheduler_timeout`.

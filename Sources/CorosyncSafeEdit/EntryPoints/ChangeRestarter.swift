@@ -15,7 +15,7 @@ struct ChangeRestarter {
         instead: "make the change first, and restart when it is final")
     }
     options.unifiesFiles = false
-    options.forced.formUnion(request.waivedChecks)
+    options.forcedChecks.formUnion(request.waivedChecks)
     let store = context.store
     // On Proxmox VE the file in use depends on whether corosync runs.
     let path = store.isOfProxmox ? nil : store.file.path.string

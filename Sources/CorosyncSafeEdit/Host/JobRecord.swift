@@ -55,7 +55,7 @@ struct JobRecord: Codable, Hashable, Sendable {
   let command: String
   let machines: [Participant]
 
-  /// The checks that the user has overridden for the job.
+  /// The checks that the user has overridden for the job, and those that it need not repeat.
   let forced: Set<String>
 
   /// True once the job can no longer be undone.

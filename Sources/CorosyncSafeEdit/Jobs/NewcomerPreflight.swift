@@ -13,7 +13,7 @@ package struct NewcomerPreflight {
 
   private let machine: ReachedMachine
   private let name: String
-  private let forced: Set<String>
+  private let forced: Set<CheckName>
 
   /// The problems; those that only follow from the first one are left out.
   package private(set) var findings: [Objection] = []
@@ -36,7 +36,7 @@ package struct NewcomerPreflight {
   ) {
     self.machine = machine
     self.name = name
-    self.forced = forced
+    self.forced = Set(rawValues: forced)
     let report = machine.report
     let isStarted = service != nil
     if !report.hasCorosync || service?.isInstalled == false {
@@ -86,7 +86,7 @@ package struct NewcomerPreflight {
 
   /// Adds what the machine lacks to start with a file.
   private mutating func addRequirements(of file: Configuration) {
-    let plugins = machine.report.missingPlugins(for: file).filter { !$0.isOverridden(by: forced) }
+    let plugins = machine.report.missingPlugins(for: file).filter { !forced.overrides($0) }
     findings += plugins.map { $0.on(name) }
     guard let log = file.logging.settings.logFile?.value,
       let directory = NewConfiguration.logDirectories.first(where: { log.hasPrefix($0 + "/") }),
@@ -142,7 +142,7 @@ package struct NewcomerPreflight {
 
   private mutating func addAddresses(_ addresses: [String]) {
     let own = machine.report.addresses.compactMap { IPAddress($0) }
-    if own.isEmpty || forced.contains(Self.addressNotHere) { return }
+    if own.isEmpty || forced.contains(.addressNotHere) { return }
     let missing = addresses.filter { text in
       IPAddress(text).map { !own.contains($0) } ?? false
     }

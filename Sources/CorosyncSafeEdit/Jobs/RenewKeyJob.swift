@@ -33,6 +33,8 @@ struct RenewKeyJob: Job {
 
   /// The file before the job, with the temporary key file, and after the job.
   let contents: [Data]
+
+  /// The names of the checks that don't apply to the changes of the file.
   let forced: Set<String>
 
   /// The checksums of the former key files; only a node that has one of them gets the new key.
@@ -44,7 +46,9 @@ struct RenewKeyJob: Job {
   var steps: [any JobStep] {
     [
       WriteTemporaryKey(job: self),
-      ChangeFile(title: "use the new key", contents: Array(contents.prefix(2)), forced: forced),
+      ChangeFile(
+        title: "use the new key", contents: Array(contents.prefix(2)),
+        forced: Set(rawValues: forced)),
     ]
   }
 
@@ -52,7 +56,8 @@ struct RenewKeyJob: Job {
     [
       ReplaceOldKey(job: self),
       ChangeFile(
-        title: "read the key from its usual file", contents: contents.suffix(2), forced: forced),
+        title: "read the key from its usual file", contents: contents.suffix(2),
+        forced: Set(rawValues: forced)),
       RemoveTemporaryKey(job: self),
     ]
   }
@@ -100,15 +105,14 @@ extension RenewKeyJob {
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
     let keys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: keys, context)
-    var forced = Set(Hazard.ID.harmlessTogether.map(\.rawValue))
-      .union(ShortTimers.checksWaivedAtEnd)
+    var forced = CheckName.harmlessTogether.union(ShortTimers.checksWaivedAtEnd)
     if !away.isEmpty, !editor.store.backend.distributes {
-      forced.insert(Preflight.Check.members.rawValue)
+      forced.insert(.members)
     }
     let job = RenewKeyJob(
       path: key.path, place: key.place,
       contents: try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit)),
-      forced: forced, formerKeys: keys,
+      forced: forced.rawValues, formerKeys: keys,
       recipients: Set(away.filter { $0.obstacle == nil }.map(\.node.label)))
     let names = context.members.map { escaped($0.name) }
     var shown = ShownPlan()
@@ -142,9 +146,9 @@ extension RenewKeyJob {
   private static func check(
     _ live: Configuration, _ state: ClusterState, _ editor: SafeEditor
   ) throws(SafeEditError) {
-    let forced = editor.options.forced
+    let forced = editor.options.forcedChecks
     // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
-    if state.quorum?.isQuorate == false, !forced.contains(Preflight.Check.quorum.rawValue) {
+    if state.quorum?.isQuorate == false, !forced.contains(.quorum) {
       throw .impossible(
         "the cluster is not quorate, and other nodes may use a different key",
         instead: "to find the cause: \(here: "corosync-edit doctor")")

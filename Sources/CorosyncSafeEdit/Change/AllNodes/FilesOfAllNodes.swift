@@ -91,10 +91,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     // Every node would repeat these objections.
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
-    let forced = perChange.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
-      .union([RuleID.rollbackNeedsQuorum.rawValue])
+    let forced = perChange.forced.union(CheckName.harmlessTogether).union([.rollbackNeedsQuorum])
     let candidate = CandidateForNode(
-      bytes: Data(edit.bytes), forced: forced.sorted(),
+      bytes: Data(edit.bytes), forced: perChange.encoded(forced).sorted(),
       intermediateContents: edit.intermediateContents.map { Data($0) },
       hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses,
       runningFile: localNode.runningFile.map { Data($0) })

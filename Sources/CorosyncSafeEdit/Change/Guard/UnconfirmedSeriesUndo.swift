@@ -29,7 +29,7 @@ struct UnconfirmedSeriesUndo {
     guard let series = try? live.editor(options).openSeries().first,
       series.plan.purpose == step.purpose
     else { return nil }
-    options.forced = series.plan.checksWaivedIfUnconfirmed
+    options.forcedChecks = series.plan.checksWaivedIfUnconfirmed
     editor = live.editor(options)
     purpose = step.purpose
   }

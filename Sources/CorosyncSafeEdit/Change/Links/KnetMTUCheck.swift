@@ -5,12 +5,6 @@ import CorosyncConf
 /// With that key knet does not discover the path MTU. Small packets still pass, so the verification
 /// of a reload would succeed.
 struct KnetMTUCheck {
-  /// The name with which `--force` overrides the check.
-  static let name = "knet-mtu-too-high"
-
-  /// The name with which `--force` accepts a size that could not be measured.
-  static let unmeasuredName = "knet-mtu-unmeasured"
-
   /// The size that an Ethernet network carries without being configured for it.
   private static let standardSize = 1500
 
@@ -25,7 +19,7 @@ struct KnetMTUCheck {
 
   /// Returns nil if neither the size nor the paths are new, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
-    guard !perChange.forced.contains(Self.name), let state = edit.state,
+    guard !perChange.forced.contains(.knetMTUTooHigh), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
     func paths(besidesRunning isOnlyNew: Bool) -> [NewPath] {
@@ -37,7 +31,7 @@ struct KnetMTUCheck {
     self.paths = paths(besidesRunning: size == former)
     if self.paths.isEmpty { return nil }
     let needsMeasurement =
-      size > Self.standardSize && !perChange.forced.contains(Self.unmeasuredName)
+      size > Self.standardSize && !perChange.forced.contains(.knetMTUUnmeasured)
     unproven = needsMeasurement ? Set(paths(besidesRunning: size <= former)) : []
     self.size = size
     configuration = edit.candidate
@@ -97,7 +91,7 @@ struct KnetMTUCheck {
         "knet_mtu \(size) could not be tested on link \(link) \(place): no ping is answered"
       guard unproven.isDisjoint(with: open) else {
         throw refusal(
-          Self.unmeasuredName, message,
+          .knetMTUUnmeasured, message,
           advice: "allow pings (ICMP echo) between the nodes in the firewall, or leave knet_mtu "
             + "unset for path MTU discovery",
           risk: "if a switch drops packets of that size, large messages are lost")
@@ -114,17 +108,17 @@ struct KnetMTUCheck {
     }
     guard let (path, mtu) = narrowest else { return }
     throw refusal(
-      Self.name,
+      .knetMTUTooHigh,
       "knet_mtu is \(size), but link \(path.link) from \(configuration.label(of: path.from)) to "
         + "\(configuration.label(of: path.to)) carries only \(mtu) bytes",
       advice: "use at most \(mtu), or leave knet_mtu unset for path MTU discovery",
       risk: "large messages are lost, and a restarted node can't rejoin")
   }
 
-  private func refusal(_ id: String, _ message: String, advice: String, risk: String)
+  private func refusal(_ check: CheckName, _ message: String, advice: String, risk: String)
     -> SafeEditError
   {
-    var objection = Objection(id: id, message: message, advice: advice, isForcible: true)
+    var objection = Objection(forcedBy: check, message, advice: advice)
     objection.risk = risk
     return .objected([objection])
   }

@@ -12,9 +12,6 @@ struct LinkPreflight: UsesEditContext {
 
   private typealias Endpoints = [NodeID: [LinkEndpoint]]
 
-  /// The name that marks work which has begun, and whose links were checked then.
-  static let waiver = "links-checked"
-
   let context: EditContext
   private let file: Configuration
   private let probes: NewNetworkCheck?
@@ -29,9 +26,8 @@ struct LinkPreflight: UsesEditContext {
   /// Returns nil if there is nothing to check.
   init?(of edit: PreparedEdit, _ context: EditContext) {
     // A series was checked as a whole, and its rollback must not depend on the network.
-    guard context.perChange.role.step == nil, !context.perChange.forced.contains(Self.waiver) else {
-      return nil
-    }
+    guard context.perChange.role.step == nil else { return nil }
+    if context.perChange.alreadyChecked.contains(.links) { return nil }
     self.context = context
     file = edit.candidate
     probes = NewNetworkCheck(of: edit, context.options, context.perChange)
@@ -130,7 +126,7 @@ struct LinkPreflight: UsesEditContext {
 
   /// Returns objections as warnings; throws those that the user has not overridden.
   private func overriding(_ objections: [Objection]) throws(SafeEditError) -> [String] {
-    let standing = objections.filter { !$0.isOverridden(by: perChange.forced) }
+    let standing = objections.filter { !perChange.forced.overrides($0) }
     guard standing.isEmpty else { throw .objected(standing) }
     return objections.map(\.description)
   }

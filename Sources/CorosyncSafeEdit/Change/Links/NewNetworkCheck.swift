@@ -10,7 +10,7 @@ struct NewNetworkCheck {
 
   /// Returns nil if the change has no new addresses, or if the user overrides the check.
   init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
-    guard !perChange.forced.contains(Preflight.Check.links.rawValue),
+    guard !perChange.forced.contains(.links),
       let state = edit.state
     else { return nil }
     paths =

@@ -207,7 +207,7 @@ struct ContentLoader: ReadsLocalNode {
     }
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
     let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
-    let acceptsFaults = perChange.forced.contains(NewLinkTrial.checkName)
+    let acceptsFaults = perChange.forced.contains(.linkQuality)
     var problems = failures.map {
       LoadProblem($0, in: configuration, explanation: trial?.explanation(of: $0) ?? "")
     }
@@ -238,7 +238,7 @@ struct ContentLoader: ReadsLocalNode {
   /// This loader for a reload or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
     var loader = self
-    loader.perChange.waived.insert(NewLinkTrial.checkName)
+    loader.perChange.waived.insert(.linkQuality)
     return loader
   }
 

@@ -7,7 +7,7 @@ struct MemberHostCheck {
   /// Asks nodes for their states; nil without ssh.
   var reports: (([Node]) -> [Result<MachineState, UnreachableNode>])?
   let hazardRules: HazardRuleSet
-  let forced: Set<String>
+  let forced: Set<CheckName>
 
   /// Throws the objections of the other members; returns a warning about what was not checked.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
@@ -39,6 +39,6 @@ struct MemberHostCheck {
     let ids: Set<Hazard.ID> = [.nodeIdentityChanged, .knetPluginMissing]
     return HazardRuleSet(hazardRules.rules.filter { !ids.isDisjoint(with: $0.ids) })
       .hazards(of: HazardSubject(from: edit.live, to: edit.candidate, host: host))
-      .map { Objection($0).on(node.label) }.filter { !$0.isOverridden(by: forced) }
+      .map { Objection($0).on(node.label) }.filter { !forced.overrides($0) }
   }
 }

@@ -68,7 +68,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
-        allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: !isGood)
+        allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !isGood)
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))

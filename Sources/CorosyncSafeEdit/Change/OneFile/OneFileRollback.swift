@@ -237,7 +237,7 @@ struct OneFileRollback: UsesEditContext {
     ).inJob(entry.change.job)
     return try store.write(
       content.document.bytes, over: snapshot, as: change, under: lock,
-      allowingHardLinks: perChange.forced.contains("hard-links"), keepingBackup: true)
+      allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: true)
   }
 }
 

@@ -10,7 +10,7 @@ struct OtherNodesPreflight: ReadsLocalNode {
   let copies: ProxmoxFileCopies
   let keys: KeyFileComparer
   let hazardRules: HazardRuleSet
-  let forced: Set<String>
+  let forced: Set<CheckName>
   let leavesOthers: Bool
 
   /// The newer copies that other nodes would keep in place of the shared file.
@@ -67,7 +67,7 @@ struct OtherNodesPreflight: ReadsLocalNode {
     let subject = HazardSubject(
       from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))
     return Plan(subject, rules: HazardRuleSet(rules)).hazards
-      .filter { !forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
+      .filter { !forced.contains(CheckName($0.id)) }.map { Objection($0).on(node.label) }
   }
 
   private static let missingAddress: Hazard.ID = .addressNotHere

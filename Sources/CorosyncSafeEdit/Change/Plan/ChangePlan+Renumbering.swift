@@ -15,7 +15,7 @@ extension ChangePlan {
         instead: "make it without --confirm-within")
     }
     if let objection = renumbering.objectionToRestartingRivals,
-      !objection.isOverridden(by: options.perChange.forcedByCaller)
+      !options.perChange.forcedByCaller.overrides(objection)
     {
       throw .objected([objection])
     }

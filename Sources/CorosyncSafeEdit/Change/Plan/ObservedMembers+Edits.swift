@@ -38,8 +38,10 @@ extension ObservedMembers {
   /// Makes the confirmed change, now that the files are what the cluster runs.
   private func write(_ edit: PreparedEdit, over file: Configuration) -> FileOutcome {
     // Nobody is asked again, so the change must be as safe as the user was told.
-    let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
-      .waiving([ReloadPause.waiver])
+    let context = context.adjusting { perChange in
+      perChange.needsOwnCopies = edit.delivery.promisesRollback
+      perChange.alreadyChecked.insert(.nameLookups)
+    }
     let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
     do {
       return try UnattendedChange(context: context, methods: methods.subtracting(.restart))

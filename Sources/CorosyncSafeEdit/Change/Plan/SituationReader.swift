@@ -100,7 +100,7 @@ extension SituationReader {
   private func read(from running: RunningFile) throws(SafeEditError) -> Reading {
     let transition = try Transition(
       from: running, by: request, store.journal,
-      forcesVersion: perChange.forcedByCaller.contains(Preflight.Check.version.rawValue),
+      forcesVersion: perChange.forcedByCaller.contains(.version),
       replacesAll: perChange.acceptsDifferentFiles)
     let planning = preparation(for: transition)
     let situation: Situation
@@ -121,7 +121,7 @@ extension SituationReader {
     perChange.usedVersion = transition.usedVersion
     // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
     if transition.completion?.isWholeChange == true {
-      perChange.waived.insert(Preflight.Check.members.rawValue)
+      perChange.waived.insert(.members)
     }
     return ChangePreparation(context: planning.with(perChange))
   }

@@ -61,7 +61,7 @@ struct ChangePreparation: UsesEditContext {
     // contains.
     let running = try running(besides: live)
     let takesOtherVersion =
-      request.setsVersion || perChange.forced.contains("version") || running.runsLike(candidate)
+      request.setsVersion || perChange.forced.contains(.version) || running.runsLike(candidate)
     return contentCheck.check(
       candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
       accepting: takesOtherVersion ? [.version] : [])
@@ -141,7 +141,7 @@ struct ChangePreparation: UsesEditContext {
       guard own.index.pair(.configVersion) != nil else { return candidate }
       return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
     }
-    if !perChange.forced.contains("base") {
+    if !perChange.forced.contains(.base) {
       try OutdatedBaseCheck(localNode: localNode).refuse(candidate, base: base, live, snapshot)
     }
     return candidate

@@ -8,7 +8,7 @@ struct NameLookupCheck: ReadsLocalNode {
 
   /// Nil if the other members can't be asked.
   let reach: NodeReach?
-  let forced: Set<String>
+  let perChange: PerChangeOptions
 
   /// Throws if a member can't resolve the contents that it will load, or takes too long for that.
   ///
@@ -19,7 +19,7 @@ struct NameLookupCheck: ReadsLocalNode {
     let rollback = hasRollback ? [running] : []
     let request = NameLookups.Request(for: rollback + contents)
     let needLookups = running.nodes.filter { mayNeedLookups($0, for: request) }
-    guard !needLookups.isEmpty, !forced.contains(ReloadPause.waiver),
+    guard !needLookups.isEmpty, !perChange.alreadyChecked.contains(.nameLookups),
       let last = contents.last, let state = try clusterState()
     else { return [] }
 
@@ -32,7 +32,7 @@ struct NameLookupCheck: ReadsLocalNode {
     let objections = members.flatMap { member in
       let pause = ReloadPause(of: member, loading: contents, over: running)
       return [pause?.objection(hosts), objection(toUnknownNamesOf: member, in: contents, hosts)]
-        .compactMap(\.self).filter { !$0.isOverridden(by: forced) }
+        .compactMap(\.self).filter { !perChange.forced.overrides($0) }
     }
     guard objections.isEmpty else { throw .objected(objections) }
 

@@ -57,7 +57,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       hazards: plan.hazards.filter { isRefused($0, state) && (cluster != nil || $0.concernsStart) },
       preflight: preflight.filter {
         !accepting.contains($0.check)
-          && !($0.isForcible && perChange.forced.contains($0.check.rawValue))
+          && !($0.isForcible && perChange.forced.contains(CheckName($0.check)))
       })
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
@@ -140,7 +140,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
 
   private func isRefused(_ finding: Diagnostic) -> Bool {
     finding.severity == .error
-      && (Objections.isNeverForced(finding) || !perChange.forced.contains(finding.rule.rawValue))
+      && (Objections.isNeverForced(finding) || !perChange.forced.contains(CheckName(finding.rule)))
   }
 
   /// True if the daemons can't load the candidate because of an error that the current file has
@@ -149,7 +149,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     guard cluster != nil, finding.severity == .error else { return false }
     if Objections.isNeverForced(finding) { return true }
     return rules.stage(of: finding.rule) == .reload
-      && !perChange.forced.contains(finding.rule.rawValue)
+      && !perChange.forced.contains(CheckName(finding.rule))
   }
 
   /// True if a hazard is an objection; the user can't override those that a reload refuses.
@@ -160,7 +160,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     case .refusedByReload: true
     case .accepted where hazard.remedy == .simultaneousReload && members.changesAllNodes(state):
       false
-    case .accepted: !perChange.forced.contains(hazard.id.rawValue)
+    case .accepted: !perChange.forced.contains(CheckName(hazard.id))
     case .notice: false
     }
   }

@@ -11,9 +11,9 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
 
   /// Nil if the other members can't be asked.
   let reach: NodeReach?
-  let forced: Set<String>
+  let forced: Set<CheckName>
 
-  private static let name = Preflight.Check.members.rawValue
+  private static let name = CheckName.members.rawValue
 
   /// Throws the objections to a change after which these nodes remain; returns warnings.
   func run(keeping staying: Set<NodeID>) throws(SafeEditError) -> [String] {
@@ -33,7 +33,7 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
           to: fault, on: member, worksHere: found.faults[local] == nil, working: working.first)
       }
     }
-    guard objections.allSatisfy({ $0.isOverridden(by: forced) }) else {
+    guard objections.allSatisfy(forced.overrides) else {
       throw .objected(objections)
     }
     let unchecked = found.failure.map { "could not check if each pmxcfs is in the cluster: \($0)" }

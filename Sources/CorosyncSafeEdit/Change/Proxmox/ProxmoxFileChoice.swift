@@ -10,7 +10,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   let localNode: LocalNode
   let members: OtherMemberReader
   let wait: OpenChangeWait
-  let forced: Set<String>
+  let forced: Set<CheckName>
 
   /// The reason why a change has to go through the shared file.
   struct Obstacle {
@@ -21,7 +21,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   }
 
   /// The overridden checks after which the shared file could not follow the copies.
-  private static let needSharedFile: Set = [RuleID.quorumLost.rawValue, "config-version-shadowed"]
+  private static let needSharedFile: Set<CheckName> = [.quorumLost, .configVersionShadowed]
 
   /// Returns the reason why the copies can't be changed; nil if nothing is in the way.
   func obstacle() throws(SafeEditError) -> Obstacle? {
@@ -36,7 +36,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
     }
     let views = try wait.states(of: group)
     members.reach?.keep(group)
-    if let name = forced.intersection(Self.needSharedFile).min() {
+    if let name = forced.intersection(Self.needSharedFile).min()?.rawValue {
       return Obstacle(reason: Objection(id: name, message: "the check \(name) is overridden"))
     }
     let live = try liveConfiguration()

@@ -122,12 +122,12 @@ struct SeriesStepLoop: UsesEditContext {
     // The user confirms the series as a whole, and so only its last step.
     if step.isUndone || step.number < step.count { perChange.confirmWithin = nil }
     if step.isUndone {
-      perChange.waived.formUnion(EditOptions.checksWaivedForRollback)
+      perChange.waiveChecksForRollback()
       // A link that no longer works must not prevent the others from being restored.
       perChange.acceptsDeadLinks = true
     }
     if try lacksOnlyNodesThatComeOrGo() {
-      perChange.waived.insert(Preflight.Check.members.rawValue)
+      perChange.waived.insert(.members)
     }
     return perChange
   }
@@ -209,7 +209,7 @@ extension ChangeSeries.Plan {
   ///
   /// The user can't be asked to go on without an offline node. That node keeps the last content but
   /// one, so the others wait for it only if they would have no link in common with it any more.
-  var checksWaivedIfUnconfirmed: Set<String> {
+  var checksWaivedIfUnconfirmed: Set<CheckName> {
     let first = Configuration(Document(contents[0]))
     let kept = Configuration(Document(contents[titles.count - 1]))
     let sharesLink = first.links.contains { link in
@@ -218,6 +218,6 @@ extension ChangeSeries.Plan {
           node.addresses[link]?.value == kept.node(node.id?.value)?.addresses[link]?.value
         }
     }
-    return sharesLink ? [Preflight.Check.members.rawValue] : []
+    return sharesLink ? [.members] : []
   }
 }

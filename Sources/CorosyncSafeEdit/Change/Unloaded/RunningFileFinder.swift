@@ -90,7 +90,7 @@ struct RunningFileFinder: UsesEditContext {
     let contents = contents(of: files.members ?? [here.daemon], files.candidates)
     guard !contents.all.isEmpty else {
       let isOnlyFile = here.runsFile && files.contents.count == 1
-      if isOnlyFile || perChange.forced.contains(Preflight.Check.version.rawValue) { return nil }
+      if isOnlyFile || perChange.forced.contains(.version) { return nil }
       throw .objected([Self.lossOfRunningFile(here)])
     }
     let running = RunningFile(files, contents, isVerified: isVerified)

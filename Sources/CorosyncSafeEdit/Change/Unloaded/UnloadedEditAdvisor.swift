@@ -81,6 +81,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
     // The advice has none of the options of the command that prints it.
     var options = options
     options.forced = []
+    options.alreadyChecked = []
     options.confirmWithin = nil
     let context = context.forNewChange(as: .command, options: options)
     let completion = try Completion(of: running, by: edit.file)
@@ -182,7 +183,7 @@ extension SafeEditor {
 
   /// Throws if this node's file has an edit that a job would load along with its own change.
   func refuseUnloadedEdit() throws(SafeEditError) {
-    guard !perChange.forcedByCaller.contains(Preflight.Check.version.rawValue),
+    guard !perChange.forcedByCaller.contains(.version),
       let running = try RunningFileFinder(context: context).find(asksAll: false),
       let edit = running.ownEdit
     else { return }

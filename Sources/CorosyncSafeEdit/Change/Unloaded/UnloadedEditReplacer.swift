@@ -151,5 +151,5 @@ struct UnloadedEditReplacer: UsesEditContext {
     try shared.replace(snapshot, with: bytes, as: .ofReplacedEdit, keepingBackup: true)
   }
 
-  private var allowsHardLinks: Bool { perChange.forced.contains("hard-links") }
+  private var allowsHardLinks: Bool { perChange.forced.contains(.hardLinks) }
 }

@@ -53,7 +53,7 @@ struct MoveAdvisor {
         return step.appending(
           "--restart", risk: "quorum is lost while corosync restarts on all nodes")
       } catch {
-        let names = Set(error.reasons.map(\.id))
+        let names = Set<CheckName>(rawValues: error.reasons.map(\.id))
         guard error.reasons.allSatisfy(\.isForcible), !names.isSubset(of: request.forced) else {
           throw .objected(error.reasons.map { $0.prefixed("the move has to wait") })
         }
@@ -75,7 +75,7 @@ struct MoveAdvisor {
     }
     let renumbering = plan.renumbering
     if let objection = renumbering.objectionToRestartingRivals,
-      !objection.isOverridden(by: request.forced)
+      !request.forced.overrides(objection)
     {
       throw .objected([objection])
     }

@@ -15,7 +15,7 @@ struct RenumberingPlan {
     var former: Configuration?
 
     /// The names of the checks that the user overrides.
-    var forced: Set<String> = []
+    var forced: Set<CheckName> = []
 
     /// True if the change is to be rolled back unless it is confirmed.
     var isTimed = false
@@ -23,7 +23,7 @@ struct RenumberingPlan {
     /// False if corosync is stopped here, and the command may change this node's file alone.
     var hasDaemon = true
 
-    fileprivate var leavesNodesOut: Bool { forced.contains(Preflight.Check.members.rawValue) }
+    fileprivate var leavesNodesOut: Bool { forced.contains(.members) }
   }
 
   private let request: Request
@@ -128,7 +128,7 @@ struct RenumberingPlan {
     guard nodes.objections(to: file).isEmpty else { return false }
     if nodes.areAllApart {
       // A single node with quorum, or one whose user does without it, can make the change itself.
-      let needsOthers = kept == nil && !request.forced.contains(Preflight.Check.quorum.rawValue)
+      let needsOthers = kept == nil && !request.forced.contains(.quorum)
       if nodes.absent.isEmpty || needsOthers { return true }
     }
     // The host names have their new addresses, and no daemon is left that uses the old ones.

@@ -22,7 +22,10 @@ struct RepairGoal {
   var restartsAll = false
 
   /// The names of the objections that the user overrides.
-  var forced: Set<String> = []
+  var forced: Set<CheckName> = []
+
+  /// The checks that have run when the move began that the repair finishes.
+  var alreadyChecked: AlreadyChecked = []
 
   /// True if the user has asked for something that restarts every daemon.
   var startsCold: Bool { restartsAll || file != nil && member == nil }
@@ -111,7 +114,7 @@ struct RepairPlanner {
       plan.obstacles[member] = cause
       return
     }
-    if !goal.startsCold, !goal.forced.contains(Preflight.Check.members.rawValue) {
+    if !goal.startsCold, !goal.forced.contains(.members) {
       plan.obstacles = survey.outsidersThatMustBeAsked(for: target)
       guard plan.obstacles.isEmpty else { return }
     }
@@ -166,9 +169,9 @@ struct RepairPlanner {
     if target.working == nil { plan.objections += lossOfEncryption(with: chosen.file) }
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
     // Whoever allows resources to stop must still learn which ones will.
-    let allowedStops = goal.forced.intersection([Workloads.CheckID.resourcesDisrupted.rawValue])
-    plan.warnings += plan.objections.filter { $0.isOverridden(by: allowedStops) }.map(\.description)
-    plan.objections.removeAll { $0.isOverridden(by: goal.forced) }
+    let allowedStops = goal.forced.intersection([.resourcesDisrupted])
+    plan.warnings += plan.objections.filter(allowedStops.overrides).map(\.description)
+    plan.objections.removeAll(where: goal.forced.overrides)
   }
 
   /// Returns what the differences between the files on disk don't show, because daemons run a file

@@ -112,7 +112,7 @@ struct RepairRisks {
     let reloads =
       plan.machines.contains { $0.daemon == .reload } || !plan.mayReloadKey.isEmpty
       || plan.sharedFile != nil
-    guard reloads, let working = target.working, !goal.forced.contains(ReloadPause.waiver) else {
+    guard reloads, let working = target.working, !goal.alreadyChecked.contains(.nameLookups) else {
       return
     }
     let staying = working.machines.filter { plan[$0.label]?.daemon != .restart }

@@ -19,13 +19,13 @@ struct RepairableMachines {
 
   private var file: Configuration { target.file }
 
-  init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<String>) {
+  init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<CheckName>) {
     self.target = target
     self.key = key
     // A corosync that does not answer may have quorum, just like one that ssh does not reach.
     let silent = survey.machines.filter { $0.state.isRunning && $0.running == nil }
     let absent = survey.absentNodes(of: file) + silent.compactMap { $0.node(in: target.file) }
-    if target.working == nil, !forced.contains(Preflight.Check.members.rawValue),
+    if target.working == nil, !forced.contains(.members),
       QuorumSettings(file).canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true)
     {
       possibleCluster = absent.map { escaped($0.label) }

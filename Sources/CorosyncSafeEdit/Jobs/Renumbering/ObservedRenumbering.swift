@@ -74,7 +74,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     guard let renumbering = situation.renumbering else { return LinkPreflight.Findings() }
     let check = RenumberedPathCheck(
       former: situation.edit.live, file: file, renumbering: renumbering, survey: survey)
-    if !perChange.forcedByCaller.contains(Preflight.Check.links.rawValue) {
+    if !perChange.forcedByCaller.contains(.links) {
       let objections = check.objections(surveyor)
       guard objections.isEmpty else { throw .objected(objections) }
     }
@@ -167,12 +167,14 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   private func askMember(to task: MemberChange.Task) -> MemberChange.Progress {
     let request = situation.request
     // Until the last step, an offline node may be listed with an address that another one has taken.
-    let forced = perChange.forcedByCaller.subtracting([Preflight.Check.quorum.rawValue])
-      .union([Preflight.Check.members.rawValue, "duplicate-address"])
+    let forced = perChange.forcedByCaller.subtracting([.quorum]).union([
+      .members, .duplicateAddress,
+    ])
     let disputed = situation.renumbering?.disputedNodes.map(\.rawValue).sorted() ?? []
     let change = MemberChange(
       task: task, content: move.wanted, base: Data(situation.edit.snapshot.bytes),
-      command: request.command, user: request.user, login: request.login, forced: forced,
+      command: request.command, user: request.user, login: request.login,
+      forced: perChange.encoded(forced),
       targets: runner.reach.targets.mapValues(\.description),
       proofSeconds: Int(options.proofLimit.components.seconds),
       disputedNodes: disputed.isEmpty ? nil : disputed)

@@ -6,7 +6,7 @@ extension SafeEditor {
   /// Carries out the task of a ``MemberChange`` on this node's partition.
   func perform(_ change: MemberChange) -> MemberChange.Progress {
     var options = options
-    options.forced = change.forced
+    options.encodedChecks = change.forced
     options.isDryRun = false
     var request = EditRequest(
       .candidate(Array(change.content), base: Array(change.base)), command: change.command,
@@ -30,7 +30,7 @@ extension SafeEditor {
       case .step(let number):
         observer.allowsStep = { $0.number <= number }
         // The move has begun, and was checked as a whole.
-        options.forced.formUnion([ReloadPause.waiver, LinkPreflight.waiver])
+        options.alreadyChecked = .all
       }
       let context = context.forNewChange(as: .repairStep, options: options).with(observer: observer)
       var progress = MemberChange.Progress(

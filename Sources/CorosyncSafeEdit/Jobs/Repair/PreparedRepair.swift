@@ -71,7 +71,8 @@ package struct PreparedRepair {
     } catch {
       throw .objected([error])
     }
-    self.goal.forced = runner.options.forced
+    self.goal.forced = runner.options.forcedChecks
+    self.goal.alreadyChecked = runner.options.alreadyChecked
     self.goal.choice = goal.file == nil ? surveyor.named : goal.member ?? surveyor.here
     diagnosis = Diagnosis(survey, self.goal, named: surveyor.here)
     let refused = testFile()
@@ -103,7 +104,7 @@ package struct PreparedRepair {
   /// Runs `corosync -t` where corosync will load the file; returns the refusals that rule the repair
   /// out, and notes the others.
   private mutating func testFile() -> [Objection] {
-    guard let target = plan.target, !goal.forced.contains(CorosyncTestModeRun.name) else {
+    guard let target = plan.target, !goal.forced.contains(.daemonRefuses) else {
       return []
     }
     // corosync reads the key file in its test, so a machine that has none can't be tested.
@@ -222,7 +223,8 @@ package struct PreparedRepair {
 
   /// Diagnoses the cluster anew, after waiting for nodes that the repair has enabled to join.
   private func finalDiagnosis() throws(Objection) -> Diagnosis {
-    let goal = RepairGoal(choice: plan.target?.source, forced: goal.forced)
+    let goal = RepairGoal(
+      choice: plan.target?.source, forced: goal.forced, alreadyChecked: goal.alreadyChecked)
     let clock = runner.machine.clock
     let deadline = clock.uptime() + Surveyor.settleLimit
     while true {

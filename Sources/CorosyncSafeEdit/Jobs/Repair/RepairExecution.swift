@@ -58,7 +58,7 @@ final class RepairExecution {
       subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
-      forced: runner.options.forced, isPastReturn: true, logins: runner.reach.loginsToRecord)
+      forced: runner.options.encodedChecks, isPastReturn: true, logins: runner.reach.loginsToRecord)
     copies = "\(runner.machine.clock.now().compact)-\(id)"
   }
 

@@ -165,7 +165,7 @@ private struct RestartPlanner {
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
     let editor = try context.editor { options in
       options.hazardRules = options.hazardRules.besidesReload
-      options.forced.formUnion(Hazard.ID.harmlessTogether.map(\.rawValue))
+      options.forcedChecks.formUnion(CheckName.harmlessTogether)
     }
     guard !editor.store.isOfProxmox else {
       throw StepFailure(

@@ -29,8 +29,8 @@ final class JobContext {
   /// True if an earlier program has worked on the job.
   var isResumed = false
 
-  /// The checks that were overridden when the job began.
-  var forced: Set<String> = []
+  /// The ``EditOptions/encodedChecks`` with which an earlier program began the job.
+  var checksInRecord: Set<String> = []
 
   /// The services that this program has started anew.
   var restarted: Set<SystemService> = []
@@ -68,14 +68,17 @@ final class JobContext {
   /// False if the members' file is known to be as it was before the job.
   var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
 
+  /// The checks that the user has overridden, now or when the job began.
+  private var forced: Set<CheckName> { Set(rawValues: checksInRecord.union(runner.options.forced)) }
+
   /// True if the user has overridden a check, now or when the job began.
   func isForced(_ check: some RawRepresentable<String>) -> Bool {
-    forced.union(runner.options.forced).contains(check.rawValue)
+    forced.contains(CheckName(check))
   }
 
   /// Throws those of the objections that the user has not overridden.
   func refuse(_ objections: [Objection]) throws(StepFailure) {
-    let left = objections.filter { !$0.isOverridden(by: forced.union(runner.options.forced)) }
+    let left = objections.filter { !forced.overrides($0) }
     if !left.isEmpty { throw StepFailure(left) }
   }
 
@@ -89,10 +92,10 @@ final class JobContext {
   {
     var options = runner.options
     options.confirmWithin = nil
-    options.forced.formUnion(forced)
-    if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
+    options.encodedChecks.formUnion(checksInRecord)
+    if isRollingBack { options.waiveChecksForRollback() }
     // ``checkNameLookups(of:)`` has checked the job as a whole.
-    options.forced.insert(ReloadPause.waiver)
+    options.alreadyChecked.insert(.nameLookups)
     adjust(&options)
     let observer = ConfirmedObserver(
       base: runner.observer, isInterruptible: isInterruptible,
@@ -161,7 +164,8 @@ final class JobContext {
 
   private func nameLookupCheck() throws(StepFailure) -> NameLookupCheck {
     NameLookupCheck(
-      localNode: try editor().localNode, reach: runner.reach, forced: runner.options.forced)
+      localNode: try editor().localNode, reach: runner.reach,
+      perChange: PerChangeOptions(runner.options))
   }
 
   /// Adds a change to ``changes``; throws if it has failed.

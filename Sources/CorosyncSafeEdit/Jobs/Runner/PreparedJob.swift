@@ -48,7 +48,7 @@ package struct PreparedJob: PreparedWork {
     self.context = context
     self.direction = direction
     context.machines = record.machines
-    context.forced = record.forced
+    context.checksInRecord = record.forced
     context.isResumed = true
     context.runner.reach.logins.recall(record.logins)
   }
@@ -193,7 +193,7 @@ package struct PreparedJob: PreparedWork {
   ) throws(StepFailure) {
     // Without the machine that joins or leaves, a job can only be rolled back.
     let dispensable = lost.map(\.machine).filter { $0.isMember || direction == .back }
-    if context.isResumed, context.runner.options.forced.contains(Preflight.Check.members.rawValue) {
+    if context.isResumed, context.runner.options.forcedChecks.contains(.members) {
       context.machines.removeAll(where: dispensable.contains)
     }
     let needed = lost.filter { context.machines.contains($0.machine) }

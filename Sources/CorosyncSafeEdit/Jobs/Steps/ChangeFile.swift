@@ -10,7 +10,7 @@ struct ChangeFile: JobStep {
   let contents: [Data]
 
   /// The checks that don't apply to these changes.
-  var forced: Set<String> = []
+  var forced: Set<CheckName> = []
 
   /// True if the members undo the last change unless ``ConfirmChangeStep`` follows in time.
   var isGuarded = false
@@ -41,7 +41,7 @@ struct ChangeFile: JobStep {
       let waits = isGuarded && isLast && !isUndo && state.joined.count > 1
       // The contents on the way forward have the short timers that a new encryption needs.
       let editor = try context.editor(managesShortTimers: isUndo) { options in
-        options.forced.formUnion(forced)
+        options.forcedChecks.formUnion(forced)
         options.confirmWithin = waits ? Self.patience(context) : nil
       }
       let request = context.runner.request(.operations([operation]))
@@ -70,7 +70,7 @@ struct ChangeFile: JobStep {
       }
     }
     guard context.mayHaveChangedFile else { return }
-    let editor = try context.editor { $0.forced.formUnion(forced) }
+    let editor = try context.editor { $0.forcedChecks.formUnion(forced) }
     _ = try refusing(editor.recover())
     try refusing(editor.context.openChangeWait.runOnAllMembers())
     // A change of votes takes steps by itself.
