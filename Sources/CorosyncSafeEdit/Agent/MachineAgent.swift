@@ -1,5 +1,5 @@
-package import CorosyncConf
-package import CorosyncStore
+import CorosyncConf
+import CorosyncStore
 import FoundationEssentials
 package import SystemPackage
 
@@ -7,10 +7,10 @@ package import SystemPackage
 ///
 /// It keeps nothing in memory: all that a later program needs is in the ``JobFolder``.
 package struct MachineAgent {
-  private let machine: any JobMachineEnvironment
-  private let state: StateDirectory
-  private var files: any FileSystem { state.fileSystem }
-  private var folder: JobFolder { JobFolder(in: state, clock: machine.clock) }
+  let machine: any JobMachineEnvironment
+  let state: StateDirectory
+  var files: any FileSystem { state.fileSystem }
+  var folder: JobFolder { JobFolder(in: state, clock: machine.clock) }
 
   init(on machine: any JobMachineEnvironment, state: FilePath?) throws(StoreError) {
     self.machine = machine
@@ -40,6 +40,7 @@ package struct MachineAgent {
     }
   }
 
+  /// Returns nil if the task is done, and has nothing to report.
   private func answer(to task: NodeTask) throws -> NodeAnswer? {
     switch task {
     case .join(let new):
@@ -48,18 +49,23 @@ package struct MachineAgent {
     case .leave: return .done(doubts: try putFilesAside())
     case .machine(.look(_, _, onlyTurn: true), _): return TurnLock.isHeld(in: state) ? .busy : nil
     case .machine(let task, _) where task.takesLong: return try perform(task)
-    case .machine(let task, let run):
-      let isRecord = if case .record = task { true } else { false }
-      return try folder.exclusively(makingFolder: isRecord) {
-        if case .closeRecord(let id) = task, try folder.record()?.id != id { return nil }
-        if let run { try require(run) }
-        if case .service(.corosync, .stop) = task, let job = try folder.record() {
-          PlannedStopLog(in: state).add(job.command, at: machine.clock.now())
-        }
-        if case .service(.corosync, .start) = task { machine.network.awaitEndOfRehearsal() }
-        return try perform(task)
-      }
+    case .machine(let task, let run): return try performExclusively(task, of: run)
     default: throw NodeRefusal("it was asked as a machine, not as a node")
+    }
+  }
+
+  /// Carries out a task under the lock of the job folder, so that no program takes over meanwhile.
+  private func performExclusively(_ task: MachineTask, of run: JobRecord.Run?) throws -> NodeAnswer?
+  {
+    let writesRecord = if case .record = task { true } else { false }
+    return try folder.exclusively(makingFolder: writesRecord) {
+      if case .closeRecord(let id) = task, try folder.record()?.id != id { return nil }
+      if let run { try require(run) }
+      if case .service(.corosync, .stop) = task, let job = try folder.record() {
+        PlannedStopLog(in: state).add(job.command, at: machine.clock.now())
+      }
+      if case .service(.corosync, .start) = task { machine.network.awaitEndOfRehearsal() }
+      return try perform(task)
     }
   }
 
@@ -76,25 +82,12 @@ package struct MachineAgent {
   private func perform(_ task: MachineTask) throws -> NodeAnswer? {
     switch task {
     case .look(let services, let keys, _): return .machine(try look(services, keys))
-    case .record(let record, let replaced):
-      if let own = try folder.record(), own.id != replaced || own.id == record.id {
-        try require(record.run)
-      } else {
-        try folder.clear()
-      }
-      try folder.write(record)
-    case .closeRecord:
-      // An undo that was killed has left this file if the job was finished instead.
-      if (try? folder.replacedFiles()) != nil {
-        try files.removeWhole(files.temporary(for: configurationPath))
-      }
-      // A repair may have brought the file to the end of a series.
-      if try folder.record()?.repair != nil { try? live().closeEndedSeries() }
-      try folder.clear()
+    case .record(let record, let replaced): try write(record, replacing: replaced)
+    case .closeRecord: try closeRecord()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
     case .unregisterDevice:
-      return .output(try JSONEncoder().encode(LeftoverDevice.unregister(from: machine.daemon)))
+      return try json(LeftoverDevice.unregister(from: machine.daemon))
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
     case .repair(let task):
       return .output(try MachineRepairer(machine: machine, state: state).perform(task))
@@ -102,28 +95,28 @@ package struct MachineAgent {
       return .output(try MachineSeparator(machine: machine, state: state).perform(task))
     case .putPacemakerSnapshot(let snapshot): try folder.write(snapshot)
     case .readPacemakerSnapshot:
-      return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))
+      return try json(folder.pacemakerSnapshot())
     case .examine(let logAge):
       let answer = DoctorMachineState(state: machine.examine(logAge: logAge))
-      return .output(try JSONEncoder().encode(answer))
+      return try json(answer)
     case .changeMembers(let change):
       // The step goes on if its command is killed, and the next command has to wait for it.
       let turn = try? TurnLock(in: state)
       defer { withExtendedLifetime(turn) {} }
       let editor = try live().editor(change.options(reachingFrom: machine))
-      return .output(try JSONEncoder().encode(editor.perform(change)))
-    case .awaitPmxcfs: return .output(try JSONEncoder().encode(machine.awaitPmxcfs()))
+      return try json(editor.perform(change))
+    case .awaitPmxcfs: return try json(machine.awaitPmxcfs())
     case .lookUp(let request):
       guard let resolver = machine.resolver else { throw NodeRefusal("it can't look up names") }
-      return .output(try JSONEncoder().encode(NameLookups(answering: request, by: resolver)))
-    case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
+      return try json(NameLookups(answering: request, by: resolver))
+    case .readWorkloads: return try json(machine.workloads())
     case .readEndpoints(let requests):
-      return .output(try JSONEncoder().encode(machine.network.endpoints(for: requests)))
+      return try json(machine.network.endpoints(for: requests))
     case .readDependents:
       let units = try DependentUnits(state: machine.state(of:))
-      return .output(try JSONEncoder().encode(units))
+      return try json(units)
     case .readPendingRestart:
-      return .output(try JSONEncoder().encode(live().editor().possiblyPendingRestart()))
+      return try json(live().editor().possiblyPendingRestart())
     case .checkFile(let file): try check(Array(file))
     case .readKey(let path):
       guard let key = try files.contentIfPresent(of: FilePath(path)) else {
@@ -142,12 +135,38 @@ package struct MachineAgent {
     return nil
   }
 
-  private func live(_ path: String? = nil) throws(StoreError) -> StoreAndDaemon {
+  private func json(_ value: some Encodable) throws -> NodeAnswer {
+    .output(try JSONEncoder().encode(value))
+  }
+
+  /// Writes the record of a job; `replaced` is the id of another job whose record may be dropped.
+  private func write(_ record: JobRecord, replacing replaced: String?) throws {
+    let ownID = try folder.record()?.id
+    let dropsOtherJob = ownID == replaced && ownID != record.id
+    if ownID == nil || dropsOtherJob {
+      try folder.clear()
+    } else {
+      try require(record.run)
+    }
+    try folder.write(record)
+  }
+
+  private func closeRecord() throws {
+    // If a rollback was killed and the job was then finished, its temporary file is still there.
+    if (try? folder.replacedFiles()) != nil {
+      try files.removeWhole(files.temporary(for: configurationPath))
+    }
+    // A repair may have brought the file to the end of a series.
+    if try folder.record()?.repair != nil { try? live().closeEndedSeries() }
+    try folder.clear()
+  }
+
+  func live(_ path: String? = nil) throws(StoreError) -> StoreAndDaemon {
     try machine.live(path: path, state: state.path, command: NodeAgent.command)
   }
 
   /// The path of `corosync.conf`, without symbolic links if the file exists.
-  private var configurationPath: FilePath {
+  var configurationPath: FilePath {
     get throws {
       let path = FilePath(LocalDaemonProcess.defaultFile)
       return try resolveIfPresent(path) ?? path
@@ -155,12 +174,12 @@ package struct MachineAgent {
   }
 
   /// Returns a path without symbolic links; nil only if the file does not exist.
-  private func resolveIfPresent(_ path: FilePath) throws -> FilePath? {
+  func resolveIfPresent(_ path: FilePath) throws -> FilePath? {
     try tolerating(.noSuchFileOrDirectory, try files.resolve(path))
   }
 
   /// Returns the basic facts of the machine; throws if its file exists but can't be read.
-  private func stateWithFile() throws -> MachineState {
+  func stateWithFile() throws -> MachineState {
     let state = machine.report()
     if let fault = state.fileFault { throw NodeRefusal(fault) }
     return state
@@ -185,7 +204,7 @@ package struct MachineAgent {
     for path in keys {
       checksums[path] = try files.contentIfPresent(of: FilePath(path)).map { Checksum($0).text }
     }
-    // A change that ends between the two looks must not hide that the report is out of date.
+    // The journal is read before the report. If a change ends in between, it still counts as open.
     var hadOpenChange = true
     var journalFault: String?
     do {
@@ -219,140 +238,17 @@ package struct MachineAgent {
 
   private func dropNewKeys(of place: String) throws {
     let directory = FilePath(place).removingLastComponent()
-    let paths = try files.names(in: directory).map { name in
-      directory.appending(name.extension == "part" ? name.stem : name.string).string
-    }.filter { TemporaryKeyFilePath(path: $0)?.place == place }
+    var paths: [String] = []
+    for name in try files.names(in: directory) {
+      // A key that was only partly written has the extension "part".
+      let keyName = name.extension == "part" ? name.stem : name.string
+      let path = directory.appending(keyName).string
+      if TemporaryKeyFilePath(path: path)?.place == place { paths.append(path) }
+    }
     if paths.isEmpty { return }
     guard try !hasOpenChange(), try stateWithFile().configuration?.namesNewKeyFile != true else {
       throw NodeRefusal("it may still need the new key file")
     }
     for path in paths { try files.removeWhole(FilePath(path)) }
-  }
-}
-
-// MARK: The files of a cluster
-
-extension MachineAgent {
-  /// Writes the key file that a configuration uses, by default readable only for its owner.
-  ///
-  /// Returns its path; nil if the configuration uses no key or if the file already holds this key.
-  /// Throws if it holds another key.
-  @discardableResult
-  package static func put(
-    key: [UInt8], for configuration: Configuration, access: FileAccess? = nil,
-    in files: any FileSystem = BoundedFileSystem()
-  ) throws -> String? {
-    guard let path = configuration.pathForReceivedKey, try !holds(key, path, files) else {
-      return nil
-    }
-    try files.putKey(key, at: FilePath(path), access: access)
-    return path
-  }
-
-  /// Returns true if a file holds this key, and false if there is none; throws if it holds another.
-  private static func holds(_ key: [UInt8], _ path: String, _ files: any FileSystem) throws -> Bool
-  {
-    guard let own = try files.contentIfPresent(of: FilePath(path)) else { return false }
-    guard own == key else {
-      throw NodeRefusal("\(escaped(path)) holds a different key; move it away first")
-    }
-    return true
-  }
-
-  private func replaceFiles(with new: FilesForNewcomer) throws -> [String] {
-    let path = FilePath(LocalDaemonProcess.defaultFile)
-    var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
-    try folder.write(replaced)
-    if let aside = try machine.putPacemakerAside(), replaced.pacemakerFolder == nil {
-      replaced.pacemakerFolder = aside
-      try folder.write(replaced)
-    }
-    return try take(new)
-  }
-
-  private func formerFiles(at path: FilePath, besides new: FilesForNewcomer) throws
-    -> JobFolder.ReplacedFiles
-  {
-    let file = Configuration(Document(Array(new.configuration)))
-    var keyPath = new.key == nil ? file.keyPath : file.pathForReceivedKey
-    if let path = keyPath, try Self.holds(Array(new.key ?? Data()), path, files) { keyPath = nil }
-    return JobFolder.ReplacedFiles(
-      configuration: try files.contentIfPresent(of: path).map { Data($0) },
-      permissions: try resolveIfPresent(path).map { try files.status(at: $0).permissions } ?? 0o644,
-      newKey: keyPath)
-  }
-
-  private func restoreFiles() throws {
-    guard let replaced = try folder.replacedFiles() else { return }
-    if machine.report().isRunning { try machine.perform(.stop, .corosync) }
-    let path = try configurationPath
-    if let bytes = replaced.configuration.map({ Array($0) }) {
-      // A change that was cut short would otherwise be finished later.
-      _ = try? live(path.string).editor().recover(isKeeping: true)
-      if try files.contentIfPresent(of: path) != bytes {
-        try files.putWhole(bytes, at: path, permissions: replaced.permissions)
-      }
-    } else {
-      try files.removeWhole(path)
-    }
-    if let key = replaced.newKey { try files.removeWhole(FilePath(key)) }
-    if let aside = replaced.pacemakerFolder { try machine.restorePacemaker(from: aside) }
-    try folder.removeReplacedFiles()
-  }
-
-  /// Writes the files of a cluster if no corosync runs; returns warnings.
-  private func take(_ new: FilesForNewcomer) throws -> [String] {
-    guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
-    let bytes = Array(new.configuration)
-    let configuration = Configuration(Document(bytes))
-    let hasKey = configuration.totem.crypto.key != nil
-    if let key = new.key {
-      try Self.put(key: Array(key), for: configuration, access: new.keyAccess?.here, in: files)
-    }
-    let ofMember = new.configurationAccess?.here
-    let access = hasKey ? ofMember?.forSecret : ofMember
-    guard let path = try resolveIfPresent(FilePath(LocalDaemonProcess.defaultFile)) else {
-      try files.putWhole(
-        bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644,
-        access: access)
-      return []
-    }
-    if let access {
-      try files.setAccess(access, at: path)
-    } else if hasKey {
-      try files.makePrivate(path)
-    }
-    // Only the sender knows what the user has forced, so it must check any content that the cluster
-    // has never run: that of a new cluster, of a restart with a change, and of a moved network.
-    var options = EditOptions()
-    options.waiveChecksForRollback()
-    options.forcedChecks.remove(.hardLinks)
-    let editor = try live(LocalDaemonProcess.defaultFile).editor(options)
-    try editor.leaveToOthers()
-    do {
-      let request = EditRequest(.copy(bytes), command: new.command, user: state.user)
-      return try editor.applyUnattended(request).warnings
-    } catch {
-      throw error.reasons.first ?? Objection(error)
-    }
-  }
-
-  /// Renames the configuration and its key file, so that corosync can't start; returns the new
-  /// paths.
-  private func putFilesAside() throws -> [String] {
-    let report = try stateWithFile()
-    guard !report.isRunning else { throw NodeRefusal("corosync runs there") }
-    guard let file = try resolveIfPresent(FilePath(report.path)) else { return [] }
-    return try [report.configuration?.keyPath, file.string].compactMap(\.self).compactMap { path in
-      try putAside(path) { name throws(FileSystemError) in try files.place(FilePath(path), at: name)
-      }
-    }
-  }
-}
-
-extension Configuration {
-  /// The path for a key that a member has sent, which it does only if its corosync uses one.
-  fileprivate var pathForReceivedKey: String? {
-    keyPath ?? Configuration(Document(document.bytes, release: .next)).keyPath
   }
 }

@@ -99,7 +99,9 @@ extension NodeAgent {
     let loader = isRollback ? staged.loader.acceptingDeadLinks : staged.loader
     var losses: [LoadProblem] = []
     let load = try loader.verify(content, over: former, before: before) { state in
-      if (try? self.channel.hasInput()) != false { return "given up" }
+      // A new request, or a broken connection, means that nobody waits for this answer any more.
+      let isAwaited = (try? self.channel.hasInput()) == false
+      guard isAwaited else { return "given up" }
       if isRollback { return nil }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
@@ -134,9 +136,13 @@ extension NodeAgent {
   private func loggedFault(_ staged: RecordedChange) -> String? {
     // While the encryption changes, a slow node can't read some packets of the others.
     let encryptsAnew = staged.old.encryptsDifferently(than: staged.new)
-    return staged.log().lazy.filter { !encryptsAnew || !$0.contains("crypto") }.compactMap { text in
-      self.advice(text).map { "its corosync reports \"\(redacted(text))\"; hint: \($0)" }
-    }.first
+    for text in staged.log() {
+      if encryptsAnew, text.contains("crypto") { continue }
+      if let hint = advice(text) {
+        return "its corosync reports \"\(redacted(text))\"; hint: \(hint)"
+      }
+    }
+    return nil
   }
 
   func commit(_ staged: RecordedChange) throws {
@@ -185,7 +191,9 @@ extension NodeAgent {
       throw NodeRefusal("it has no change \(id)")
     }
     let start = clock.now()
-    if try entry.isOpen || decision == .back && reopen(entry) {
+    var isOpen = entry.isOpen
+    if !isOpen, decision == .back { isOpen = try reopen(entry) }
+    if isOpen {
       try watch(over: id)
       try journal.leave(decision, for: id)
       let isRead = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
@@ -208,16 +216,16 @@ extension NodeAgent {
   private func reopen(_ entry: JournalEntry) throws -> Bool {
     // If all nodes were known to keep the change, a member that has the rollback's `config_version`
     // got it from an edit by hand.
-    guard
-      entry.stage != .verified || entry.isClosedAlone
-        || store.journal.wasClosedWithoutOfflineNodes(entry.id)
-    else { return false }
+    if entry.stage == .verified, !entry.isClosedAlone {
+      guard store.journal.wasClosedWithoutOfflineNodes(entry.id) else { return false }
+    }
     let journal = store.journal
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }
     let rule = GuardRule(entry, file: content, state)
-    // pmxcfs can bring the rollback content to a node without a reload.
-    guard rule.isGivenUp, content != .wayBack || rule.own != .wayBack else { return false }
+    // pmxcfs can bring the rollback content to a node without a reload, so the file is no proof.
+    let isRolledBackHere = content == .wayBack && rule.own == .wayBack
+    guard rule.isGivenUp, !isRolledBackHere else { return false }
     let lock = try store.lock(waiting: .seconds(5))
     defer { lock.release() }
     // After a later change, the same `config_version` can mean another content.

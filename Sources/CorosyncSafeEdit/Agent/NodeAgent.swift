@@ -44,7 +44,9 @@ package final class NodeAgent {
   let advice: MessageAdvice
   var snapshot: Snapshot?
 
-  /// True if this agent has recorded a series, whose program may be cut off before it ends that.
+  /// True if this agent has recorded a series.
+  ///
+  /// The program that runs the series may be cut off before it asks to close that record.
   var hasKeptSeries = false
   var staged: RecordedChange?
   var rehearsal: (any RunningRehearsal)?
@@ -115,8 +117,9 @@ package final class NodeAgent {
       } catch {
         answer = .refused("\(error)")
       }
-      guard (try? channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))) != nil
-      else {
+      do {
+        try channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))
+      } catch {
         break
       }
     }
@@ -131,11 +134,13 @@ package final class NodeAgent {
   private func handOver(_ staged: RecordedChange) {
     staged.held.release()
     let isTaken = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
-      let entry = try? live.store.journal.entry(staged.held.entry.id)
-      return entry?.isOpen == true && entry?.process.command == Self.command ? nil : true
+      guard let entry = try? live.store.journal.entry(staged.held.entry.id) else { return true }
+      let isStillOurs = entry.isOpen && entry.process.command == Self.command
+      return isStillOurs ? nil : true
     }
     staged.watcher.dismiss()
-    // That guard may be stopped, and a watchdog does not wait for it.
+    // If the guard has not taken over, it may be suspended. A watchdog would not wait for it, so
+    // another guard is started.
     if isTaken == nil { try? watch(over: staged.held.entry.id) }
   }
 
@@ -144,7 +149,8 @@ package final class NodeAgent {
   private func next() -> NodeTaskEnvelope? {
     let limit = (staged?.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
-    // The last vote of a lost quorum device counts for a while, so patience runs from the split.
+    // After a split, the last vote of a quorum device still counts for a while. So the time without
+    // quorum is counted from the last moment at which all members were there.
     var lastWhole = clock.uptime()
     while clock.uptime() < deadline {
       do {
@@ -160,9 +166,9 @@ package final class NodeAgent {
       guard state.joining(of: staged.starter) == staged.before.joining(of: staged.starter) else {
         return nil
       }
-      let hasLostQuorum =
-        state.quorum?.isQuorate == false && staged.before.quorum?.isQuorate != false
-      if hasLostQuorum {
+      let lackedQuorum = staged.before.quorum?.isQuorate == false
+      let lacksQuorum = state.quorum?.isQuorate == false
+      if lacksQuorum, !lackedQuorum {
         if clock.uptime() - lastWhole >= TimeBudget.patienceWithoutQuorum { return nil }
       } else if staged.before.joinedIDs.isSubset(of: state.joinedIDs) {
         lastWhole = clock.uptime()
@@ -254,124 +260,5 @@ package final class NodeAgent {
     options.encodedChecks = Set(forced)
     options.proofLimit = timeLimit
     return live.editor(options)
-  }
-}
-
-// MARK: Before anything is written
-
-extension NodeAgent {
-  private func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
-    let editor = live.editor()
-    let open = try editor.openEntries().first(where: \.isOfAllNodes)
-    if let open, !isDryRun {
-      try watch(over: open.id)
-    } else if !isDryRun {
-      try ChangeRecovery(context: editor.context)
-        .finishOpenChanges()
-    }
-    let snapshot = try store.read()
-    self.snapshot = snapshot
-    let entries = try live.store.journal.list().entries
-
-    return NodeFileAndOpenChanges(
-      file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
-      keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
-      nextNumber: (entries.first?.id.number ?? 0) + 1,
-      highestVersion: live.store.highestRollbackVersion(among: entries),
-      open: try open.map { try describe($0) }, series: try openSeries(),
-      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses)
-  }
-
-  /// Starts a guard for a change on which no program is working, for example after a restart of the
-  /// machine.
-  func watch(over id: EntryID) throws {
-    let journal = live.store.journal
-    guard
-      try !journal.isHeldByLivingProcess(id)
-        || live.stoppedHolder(of: id) != nil
-    else { return }
-    let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
-    _ = watcher.isRunning(within: .seconds(5))
-    watcher.dismiss()
-  }
-
-  private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
-    let content = try live.store.liveContent(of: entry).content
-    let state = try cluster.state(within: LocalDaemonProcess.askLimit)
-    let rule = content.map { GuardRule(entry, file: $0, state) }
-    let action = rule?.action
-    let offline = entry.change.members?.filter { !state.joinedIDs.contains(NodeID(rawValue: $0)) }
-    // A node that has recorded the change as final waits for no decision.
-    let seconds = entry.stage == .stands ? nil : entry.secondsToConfirm(at: clock.now())
-    let update = SharedFileUpdate(store: live.store)
-    let isShared = content.map { !update.isDue(for: $0, of: entry) } ?? false
-    return NodeOpenChange(
-      entry: entry.id.description, secondsForWord: seconds,
-      isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
-      isAtRest: isShared && (action == .commit || action == .end), process: entry.process.id,
-      offlineNodes: rule?.waitsOnlyForOfflineNodes == true ? offline : nil,
-      isSharedFileDue: !isShared)
-  }
-
-  /// Returns the objections of this machine, its links and its daemon to a content.
-  ///
-  /// The content itself has already been checked.
-  private func check(_ candidate: CandidateForNode) throws -> NodeAnswer {
-    var editor = editor(forcing: candidate.forced)
-    if let running = candidate.runningFile {
-      editor = SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
-    }
-    func prepare() throws(SafeEditError) -> PreparedEdit {
-      let base = try editor.readFile().bytes
-      let content = EditRequest.Content.candidate(Array(candidate.bytes), base: base)
-      return try editor.prepare(EditRequest(content, command: "", user: 0))
-    }
-    var edit = try prepare()
-    if edit.objections.preflight.contains(where: { $0.check == .version }) {
-      editor.context.awaitOwnPmxcfs()
-      edit = try prepare()
-    }
-    if edit.objections.preflight.contains(where: { $0.check == .links }) {
-      ChangePreparation(context: editor.context).waitForLinks()
-      edit = try prepare()
-    }
-    return .objections(
-      try objections(to: edit, candidate, editor),
-      keyFile: editor.options.host?.keyDigest(of: edit.candidate))
-  }
-
-  /// Returns the objections of the first check that has any, since later ones often only repeat them.
-  private func objections(
-    to edit: PreparedEdit, _ candidate: CandidateForNode, _ editor: SafeEditor
-  ) throws(SafeEditError) -> [Objection] {
-    let steps = (candidate.intermediateContents ?? []).map { Array($0) }
-    let found = (steps.isEmpty ? edit : edit.inSteps).objections
-    var preflight = found.preflight
-    // A daemon that was restarted since a host name has changed does not see that its link moves.
-    if !preflight.isEmpty, let first = steps.first, let state = edit.state {
-      let ofStep = Preflight.findings(
-        live: edit.live, candidate: editor.configuration(first), in: state)
-      if !ofStep.map(\.check).contains(.links) { preflight.removeAll { $0.check == .links } }
-    }
-    let ofCluster =
-      found.hazards.independent(of: []).map { Objection($0) } + preflight.map { Objection($0) }
-    if !ofCluster.isEmpty { return ofCluster }
-    if let objection = try RunningIPVersionCheck(localNode: editor.localNode).objection(to: edit) {
-      return [objection]
-    }
-
-    let forced = editor.perChange.forcedByCaller
-    let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
-      .objections(comparedWith: candidate.hostNames ?? [:])
-      .filter { !forced.overrides($0) }
-    if !ofNames.isEmpty { return ofNames }
-
-    func daemonObjection(to bytes: [UInt8]) -> Objection? {
-      if forced.contains(.daemonRefuses) { return nil }
-      return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
-    }
-    if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
-    return IntermediateFileCheck(check: editor.context.contentCheck)
-      .objections(to: steps, of: edit, daemonObjection: daemonObjection)
   }
 }

@@ -65,9 +65,7 @@ struct ChangeRecovery: UsesEditContext {
   ) throws(SafeEditError) -> Recovery {
     if entry.concernsCluster { try requireAskableDaemon() }
     let needsAllNodes = isKeeping ? try waitsForOfflineNodes(entry) : entry.isOfAllNodes
-    if needsAllNodes,
-      try recoverOnAllNodes(withoutOfflineNodes: isKeeping)
-    {
+    if needsAllNodes, try recoverOnAllNodes(withoutOfflineNodes: isKeeping) {
       return Recovery(entry: entry, result: try rethrowing(store.journal.entry(entry.id)).result)
     }
     guard let held = try rethrowing(store.journal.hold(entry.id)) else {
@@ -108,13 +106,9 @@ struct ChangeRecovery: UsesEditContext {
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
   func recoverOnAllNodes(withoutOfflineNodes: Bool = false) throws(SafeEditError) -> Bool {
-    guard
-      let (group, missing) = try context.members
-        .connectEvenIfAlone(in: clusterState()),
+    guard let (group, missing) = try context.members.connectEvenIfAlone(in: clusterState()),
       missing.isEmpty
-    else {
-      return false
-    }
+    else { return false }
     var wait = context.openChangeWait
     if withoutOfflineNodes { wait.excusesOfflineNodes = true }
     _ = try wait.states(of: group)
@@ -157,11 +151,12 @@ struct ChangeRecovery: UsesEditContext {
   private func finishOrUndo(
     _ held: HeldEntry, _ live: LiveFile, isKeeping: Bool, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
+    guard isKeeping else { return try finishOrUndo(held, live, &warnings) }
     let isVerifiable = cluster != nil || !held.entry.concernsCluster
     var reasons: [String] = []
-    if isVerifiable || !isKeeping {
+    if isVerifiable {
       let result = try finishOrUndo(held, live, &warnings)
-      if result.isFinal || !isKeeping { return result }
+      if result.isFinal { return result }
       reasons = result.reasons
     }
     held.record(.abandoned, note: "closed without verification", &warnings)
@@ -229,21 +224,26 @@ extension ChangeRecovery {
       return .verified
     }
     let back: OneFileRollback.Outcome
-    if !unverified.isRollback {
-      observer.report(.rollingBack(load.reasons))
-      back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
-    } else if unverified.isExact || rollback.isShared(held.entry)
-      || rollback.isShared(unverified.root)
-    {
-      // The content that was undone has failed before, so it is not restored.
-      return .failed(reasons: load.reasons)
-    } else {
+    if unverified.isRollback {
+      // The content that was undone has failed before, so it is not restored. Only the exact old
+      // bytes are left to try, and only while no other node has a higher `config_version`.
+      if unverified.isExact || hasReachedOthers(unverified) {
+        return .failed(reasons: load.reasons)
+      }
       back = rollback.replaceWithExact(
         held, .init(old: unverified.original, new: contents.new, before: contents.before),
         undoing: unverified.root, .now(cluster), &warnings)
+    } else {
+      observer.report(.rollingBack(load.reasons))
+      back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
     }
     guard back.reasons.isEmpty else { return .failed(reasons: load.reasons + back.reasons) }
     return .rolledBack(reasons: load.reasons)
+  }
+
+  /// True if other nodes are known to have the content of a change, or of the one that it undoes.
+  private func hasReachedOthers(_ change: ChangeToRecover) -> Bool {
+    rollback.hasReachedOthers(change.held.entry) || rollback.hasReachedOthers(change.root)
   }
 
   /// Reloads again if a rollback changes the ping timers.
@@ -283,8 +283,8 @@ extension ChangeRecovery {
   /// If the user has overridden the check of the members, it is the state as it is.
   private func expectedState(_ entry: JournalEntry) throws(SafeEditError) -> ClusterState? {
     let state = try clusterState()
-    let isForced = perChange.forced.contains(.members)
-    return isForced ? state : state?.expecting(entry.change.members ?? [])
+    if perChange.forced.contains(.members) { return state }
+    return state?.expecting(entry.change.members ?? [])
   }
 }
 
@@ -299,27 +299,31 @@ extension ChangeRecovery {
   private func waitForStart(
     _ unverified: ChangeToRecover, _ warnings: inout [String]
   ) -> Recovery.Result {
-    let held = unverified.held
+    if store.backend.distributes {
+      return .waiting(unverified.isRollback ? .old : .new, unseenVersion: nil)
+    }
     let root = unverified.root
-    let isRollback = unverified.isRollback
-    if store.backend.distributes { return .waiting(isRollback ? .old : .new, unseenVersion: nil) }
-    let isFollowed = rollback.isShared(held.entry) || rollback.isShared(root)
-    // The first recovery reports no `unseenVersion`, because corosync has not started with the old
-    // content yet.
-    let unseenVersion = isRollback && !isFollowed ? root.unseenVersion : nil
-    let waiting = Recovery.Result.waiting(.old, unseenVersion: unseenVersion)
-    if unverified.isExact || isRollback && isFollowed { return waiting }
+    let isFollowed = hasReachedOthers(unverified)
     let contents = OneFileRollback.Contents(
       old: unverified.original, new: unverified.live, before: nil)
-    let back =
-      if isRollback {
-        rollback.replaceWithExact(held, contents, undoing: root, .atStart, &warnings)
-      } else {
-        rollback.write(
-          rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil), contents,
-          undoing: root, .atStart, &warnings)
-      }
-    return back.undo == nil ? .failed(reasons: back.reasons) : waiting
+
+    guard unverified.isRollback else {
+      // The first recovery reports no `unseenVersion`, because corosync has not started with the old
+      // content yet.
+      let waiting = Recovery.Result.waiting(.old, unseenVersion: nil)
+      if unverified.isExact { return waiting }
+      let content = rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil)
+      let back = rollback.write(content, contents, undoing: root, .atStart, &warnings)
+      return back.isWritten ? waiting : .failed(reasons: back.reasons)
+    }
+
+    // The file has a rollback content, which stays if other nodes need its `config_version`.
+    if isFollowed { return .waiting(.old, unseenVersion: nil) }
+    let waiting = Recovery.Result.waiting(.old, unseenVersion: root.unseenVersion)
+    if unverified.isExact { return waiting }
+    let back = rollback.replaceWithExact(
+      unverified.held, contents, undoing: root, .atStart, &warnings)
+    return back.isWritten ? waiting : .failed(reasons: back.reasons)
   }
 }
 
@@ -333,8 +337,10 @@ private struct ChangeToRecover {
   /// The content before the user's change.
   let original: Configuration
 
+  /// The content before this change.
   let former: Configuration
 
+  /// The content that the file has now.
   let live: Configuration
 
   var isRollback: Bool { held.entry.change.undoes != nil }
@@ -356,13 +362,16 @@ private struct ChangeToRecover {
 extension JournalEntry {
   /// True if a daemon may have loaded the new content.
   var mayBeLoaded: Bool {
-    concernsCluster && (stage == .reloaded || stage == .followed)
+    guard concernsCluster else { return false }
+    return stage == .reloaded || stage == .followed
   }
 
   /// The new content's `config_version` if other members may run it without this node knowing; else
   /// nil.
   fileprivate var unseenVersion: UInt64? {
-    mayBeLoaded && change.members?.count != 1 ? change.newVersion.flatMap { UInt64($0) } : nil
+    let wasOnlyMember = change.members?.count == 1
+    guard mayBeLoaded, !wasOnlyMember else { return nil }
+    return change.newVersion.flatMap { UInt64($0) }
   }
 
   /// The result of a change that another program completed.

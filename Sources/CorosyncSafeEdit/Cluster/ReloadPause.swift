@@ -50,8 +50,10 @@ struct ReloadPause {
   ///
   /// Without the host name of its machine, only the names in `ringX_addr` count.
   static func longestHarmless(for file: Configuration, on hostName: String? = nil) -> Duration {
-    let searches = hostName.map { LocalNodeSearch.isNeeded(on: $0, among: file.nodeIdentifiers) }
-    return file.hasHostNames || searches == true ? .milliseconds(file.timers.token.rawValue) : .zero
+    let searchesOwnNode =
+      hostName.map { LocalNodeSearch.isNeeded(on: $0, among: file.nodeIdentifiers) } ?? false
+    let makesLookups = file.hasHostNames || searchesOwnNode
+    return makesLookups ? .milliseconds(file.timers.token.rawValue) : .zero
   }
 
   /// True if a logged pause has begun with a reload; both are in seconds, to which logs round.
@@ -68,9 +70,13 @@ struct ReloadPause {
     !unanswered.isEmpty || isOpenEnded || duration > tokenTimeout * Self.dangerousShare
   }
 
-  /// True if a lookup belongs into `/etc/hosts`; all others together take at most half of the timeout.
+  /// True if a lookup is so slow that its name should be added to `/etc/hosts`.
+  ///
+  /// The lookups that are not slow take at most half of the token timeout together.
   private func isSlow(_ lookup: Duration) -> Bool {
-    lookup >= Resolver.usualTimeLimit || lookup * 2 * (names.count + search.count) > tokenTimeout
+    if lookup >= Resolver.usualTimeLimit { return true }
+    let timeIfAllWereAsSlow = lookup * (names.count + search.count)
+    return timeIfAllWereAsSlow * 2 > tokenTimeout
   }
 
   private var slowNames: [String] {

@@ -61,6 +61,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     if isCurrent { return draft.isUnchanged ? .unchanged(draft) : .asExpected }
     let edit = try preparation.prepare(request, above: usedVersion)
     guard edit.isUnchanged else { return .revised(edit) }
+    // This node has the content already. If another one lacks it, a new version brings it there.
     if contents == [Data(edit.bytes)] { return .unchanged(edit) }
     let raise = try raisingVersion(of: edit, above: usedVersion)
     return .revised(try preparation.prepare(raise, above: usedVersion))
@@ -90,6 +91,14 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       .refuse(edit, of: store)
     // Every node would repeat these objections.
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
+    try checkOnEachNode(edit)
+    guard let findings = try LinkPreflight(of: edit, context)?.run(on: group) else { return [] }
+    edit.newLinks = findings.links
+    return findings.warnings
+  }
+
+  /// Lets each node check the change; throws their objections, or if their key files differ.
+  private func checkOnEachNode(_ edit: PreparedEdit) throws(SafeEditError) {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = perChange.forced.union(CheckName.harmlessTogether).union([.rollbackNeedsQuorum])
     let candidate = CandidateForNode(
@@ -98,7 +107,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses,
       runningFile: localNode.runningFile.map { Data($0) })
     var all: [Objection] = []
-    var keyFile: String??
+    var keyFiles: Set<String?> = []
     // `corosync -t` resolves the host names of each content.
     let lookups = ReloadPause.longestHarmless(for: edit.candidate) * max(1, edit.steps.count)
     let limit = Duration.seconds(30 + 5 * edit.steps.count) + lookups
@@ -106,16 +115,14 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       guard case .objections(let objections, let key) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
       }
-      guard key == keyFile ?? key else {
+      keyFiles.insert(key)
+      let hasSameKeyAsOthers = keyFiles.count == 1
+      guard hasSameKeyAsOthers else {
         throw .nodeRefused(node.label, reason: KeyFileComparer.otherKey)
       }
-      keyFile = key
       all += objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
-    guard let findings = try LinkPreflight(of: edit, context)?.run(on: group) else { return [] }
-    edit.newLinks = findings.links
-    return findings.warnings
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {

@@ -35,8 +35,10 @@ struct UnconfirmedSeriesUndo {
   }
 
   private var series: ChangeSeries? {
-    let open = try? editor.openSeries().first
-    return open.flatMap { $0.plan.purpose == purpose ? $0 : nil }
+    guard let open = try? editor.openSeries().first, open.plan.purpose == purpose else {
+      return nil
+    }
+    return open
   }
 
   /// True if a step of the series is unfinished on this node, or if the journal can't be read.
@@ -49,7 +51,7 @@ struct UnconfirmedSeriesUndo {
   func undo() {
     let start = editor.clock.uptime()
     var position: Int?
-    var since = start
+    var lastProgress = start
     while editor.clock.uptime() - start < Self.limit {
       // The undo of the first step can still be rolled back. So look at it before the series.
       let isStepOpen = isStepOpen
@@ -58,12 +60,12 @@ struct UnconfirmedSeriesUndo {
         editor.clock.sleep(for: .seconds(5))
         continue
       }
-      let now = try? editor.position(in: series)
-      if now != position {
-        position = now
-        since = editor.clock.uptime()
+      let newPosition = try? editor.position(in: series)
+      if newPosition != position {
+        position = newPosition
+        lastProgress = editor.clock.uptime()
       }
-      if editor.clock.uptime() - since >= Self.patience * turn(in: series) {
+      if editor.clock.uptime() - lastProgress >= Self.patience * turn(in: series) {
         editor.context.clusterComparison.waitForRest()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }
@@ -89,10 +91,12 @@ extension SafeEditor {
       .prefix { $0.change.seriesStep?.purpose == series.plan.purpose }
     // The entries are newest first, so the steps that were undone precede the unconfirmed one.
     guard let last = steps.first(where: { $0.change.seriesStep?.isUndone == false }),
-      last.deadline != nil, last.stage == .rolledBack || last.stage == .prepared
+      let deadline = last.deadline
     else { return nil }
-    let latest = steps.first?.id.time ?? last.id.time
-    let rollbackStart = max(latest, last.deadline ?? latest)
+    let isRolledBackOrAboutTo = last.stage == .rolledBack || last.stage == .prepared
+    guard isRolledBackOrAboutTo else { return nil }
+    let latestStep = steps.first ?? last
+    let rollbackStart = max(latestStep.id.time, deadline)
     let isGivenUp =
       .seconds(rollbackStart.seconds(until: clock.now())) > UnconfirmedSeriesUndo.limit
     return isGivenUp ? nil : series.plan.purpose

@@ -22,17 +22,20 @@ struct KnetMTUCheck {
     guard !perChange.forced.contains(.knetMTUTooHigh), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
-    func paths(besidesRunning isOnlyNew: Bool) -> [NewPath] {
-      NewPath.all(
-        from: isOnlyNew ? edit.live : nil, to: edit.candidate, in: state,
-        resolver: options.host?.resolver)
+    /// Returns the paths that are not in a file; all paths if that is nil.
+    func paths(notIn file: Configuration?) -> [NewPath] {
+      NewPath.all(from: file, to: edit.candidate, in: state, resolver: options.host?.resolver)
     }
-    let former = edit.live.knetMTU ?? 0
-    self.paths = paths(besidesRunning: size == former)
+    // Another size concerns all paths, and the same size only the new ones.
+    let formerSize = edit.live.knetMTU ?? 0
+    self.paths = paths(notIn: size == formerSize ? edit.live : nil)
     if self.paths.isEmpty { return nil }
-    let needsMeasurement =
-      size > Self.standardSize && !perChange.forced.contains(.knetMTUUnmeasured)
-    unproven = needsMeasurement ? Set(paths(besidesRunning: size <= former)) : []
+    if size > Self.standardSize, !perChange.forced.contains(.knetMTUUnmeasured) {
+      // The running paths have carried packets of the former size.
+      unproven = Set(paths(notIn: size <= formerSize ? edit.live : nil))
+    } else {
+      unproven = []
+    }
     self.size = size
     configuration = edit.candidate
   }
@@ -103,8 +106,9 @@ struct KnetMTUCheck {
 
   private func refuseNarrowestPath(among measurements: [Measurement]) throws(SafeEditError) {
     var narrowest: (path: NewPath, mtu: Int)?
-    for case (let path, .tooNarrow(let mtu)) in measurements where mtu < narrowest?.mtu ?? .max {
-      narrowest = (path, mtu)
+    for case (let path, .tooNarrow(let mtu)) in measurements {
+      let smallestMTU = narrowest?.mtu ?? .max
+      if mtu < smallestMTU { narrowest = (path, mtu) }
     }
     guard let (path, mtu) = narrowest else { return }
     throw refusal(

@@ -37,9 +37,13 @@ struct LinkPreflight: UsesEditContext {
         from: edit.live, through: edit.intermediateContents.map(configuration) + [file], in: state,
         resolver: options.host?.resolver)
       let kept = file.links
-      if links == nil, !edit.live.links.allSatisfy(kept.contains) {
-        let ofNodes = state.addressesInUse.filter { edit.candidate.nodeIDs.contains($0.key) }
-        remainingAddresses = ofNodes.mapValues { $0.filter { kept.contains($0.key) } }
+      let removesLinks = !edit.live.links.allSatisfy(kept.contains)
+      if links == nil, removesLinks {
+        let ofNodes = state.addressesInUse.filter { node, _ in edit.candidate.nodeIDs.contains(node)
+        }
+        remainingAddresses = ofNodes.mapValues { addresses in
+          addresses.filter { link, _ in kept.contains(link) }
+        }
       }
     }
     if links == nil, remainingAddresses == nil, probes == nil, packetSize == nil { return nil }
@@ -61,7 +65,8 @@ struct LinkPreflight: UsesEditContext {
       links: links, quality: quality, packetSize: file.knetMTU, group: group)
     results = try rehearsal.run()
 
-    // A missing route or neighbor explains a silence better than a closed port does.
+    // If a path got no answer, the probes come first: a missing route or neighbor explains that
+    // better than a closed port does.
     var warnings = try probes?.run(on: group, completing: &results) ?? []
     let verdict = RehearsalVerdict(
       links: links, results: results, quality: quality, configuration: file,

@@ -35,10 +35,11 @@ struct LinkRehearsal {
       throw error
     }
 
-    // Silence proves nothing if a node has closed its sockets early.
+    // If a node has closed its sockets early, the lack of answers on its paths proves nothing.
     let wereOpen = try nodes.values(Bool.self) { _ in .rehearsal(.close) }
-    for path in possible where wereOpen[path.from] != true || wereOpen[path.to] != true {
-      results.paths[path.udp] = nil
+    for path in possible {
+      let wereBothEndsOpen = [path.from, path.to].allSatisfy { wereOpen[$0] == true }
+      if !wereBothEndsOpen { results.paths[path.udp] = nil }
     }
     if possible.contains(where: { isSlow($0, in: results) }) {
       results.runningLatencies = try runningLatencies(on: nodes)
@@ -46,6 +47,8 @@ struct LinkRehearsal {
     return results
   }
 
+  /// Lets the nodes open their sockets.
+  ///
   /// The node with the lowest id comes first, so that one of two rehearsals gets all locks.
   private func bind(_ paths: [PlannedLinks.Path], on nodes: [NodeConnection]) throws(SafeEditError)
     -> [UDPPath.End: RehearsalSockets.Binding]
@@ -56,7 +59,7 @@ struct LinkRehearsal {
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       let answers = try Array(part).values(type(of: bindings), waiting: Self.lockLimit) { node in
         let own = paths.filter { $0.from == node }
-        // The loss of a running network must not keep a cluster from leaving it.
+        // Packet loss counts only on new addresses, so that a cluster can leave a lossy network.
         let request = RehearsalSockets.Request(
           token: token, paths: own.map(\.udp), packetSize: packetSize,
           countedPaths: Set(own.filter(\.hasNewAddresses).map(\.udp)))
@@ -78,16 +81,19 @@ struct LinkRehearsal {
     return Dictionary(keepingFirst: answers.values.joined().map { ($0.key, $0.value) })
   }
 
+  /// True if the result of a path is bad, so that it is measured a second time.
   private func isSuspect(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
     guard let result = results.paths[path.udp], result.latency != nil else { return true }
+    guard path.hasNewAddresses else { return false }
     let lacksLargePackets = result.lostSize != nil || result.passedSize <= PacketSize.small
     // A socket may have overflowed after its own node had answered.
     let seemsLossy = results.loss(on: path.udp)?.isHeavy == true
-    return path.hasNewAddresses && (lacksLargePackets || seemsLossy)
+    return lacksLargePackets || seemsLossy
   }
 
   private func isSlow(_ path: PlannedLinks.Path, in results: RehearsalResults) -> Bool {
-    path.hasNewAddresses && results.latency(of: path.udp) ?? 0 > quality.latencyLimit
+    let latency = results.latency(of: path.udp) ?? 0
+    return path.hasNewAddresses && latency > quality.latencyLimit
   }
 
   private func runningLatencies(on nodes: [NodeConnection]) throws(SafeEditError)
@@ -98,28 +104,6 @@ struct LinkRehearsal {
       peers.map { peer, latency in (Set([node.rawValue, peer]), latency) }
     }
     return Dictionary(latencies, uniquingKeysWith: min)
-  }
-}
-
-extension [NodeConnection] {
-  /// Gives each node its own task at the same time, and decodes the JSON of the answers.
-  ///
-  /// `waiting` is the time for which the task itself may wait.
-  func values<Value: Decodable>(
-    _: Value.Type, waiting: Duration = .zero, of task: (NodeID) -> NodeTask
-  ) throws(SafeEditError) -> [NodeID: Value] {
-    for connection in self { connection.ask(task(connection.node)) }
-    var values: [NodeID: Value] = [:]
-    for connection in self {
-      let answer = connection.answer(within: ChangeOfAllNodes.stepLimit + waiting)
-      guard case .output(let json) = answer,
-        let value = try? JSONReader.decode(Value.self, from: json)
-      else {
-        throw .nodeRefused(connection.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
-      }
-      values[connection.node] = value
-    }
-    return values
   }
 }
 

@@ -27,6 +27,7 @@ package struct LinkReport: Sendable {
       func text(of names: Set<String>) -> String {
         names.sorted().map { tunnels.contains($0) ? "\($0) (tunnel)" : $0 }.joined(separator: ", ")
       }
+      // The holders have the address, and the packets leave through the exits.
       let holders = Set(interfaces)
       let exits = tunnels.union(nics)
       guard !exits.isEmpty, exits.isDisjoint(with: holders) else {

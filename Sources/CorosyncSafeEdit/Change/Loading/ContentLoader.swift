@@ -39,7 +39,8 @@ struct ContentLoader: ReadsLocalNode {
     if let failure, !failure.isSent { held.record(stage, &warnings) }
     let loadTime = clock.uptime()
     var unrecorded: [String] = []
-    let result = (isJustWritten ? self : acceptingBadLinks).verify(
+    let loader = isJustWritten ? self : acceptingBadLinks
+    let result = loader.verify(
       after: failure, of: configuration, over: former, before: before
     ) { state in
       // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
@@ -107,7 +108,7 @@ struct ContentLoader: ReadsLocalNode {
       let later = result.later
       result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
       result.later = result.later ?? later
-      result.warnings += [failure?.reason].compactMap(\.self)
+      if let failure { result.warnings.append(failure.reason) }
       result.warnings += try oldPings(verified)
       return result
     } catch {
@@ -126,7 +127,7 @@ struct ContentLoader: ReadsLocalNode {
     let version = configuration.configVersion ?? 0
     if isJustWritten {
       let isLoaded = try? cluster.wait(within: min(localNode.timeLimit, .seconds(5))) { state in
-        state.joined.allSatisfy { ($0.configVersion ?? 0) >= version }
+        state.versionsOfMembers.allSatisfy { $0 >= version }
       }
       if isLoaded == true { return nil }
     }
@@ -169,63 +170,92 @@ struct ContentLoader: ReadsLocalNode {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     whenSeen: (ClusterState) -> String?
   ) throws(RuntimeError) -> ContentLoadResult {
-    let version = configuration.configVersion ?? 0
-    observer.report(.proving(version: version))
-    let expected = ExpectedCmap(reloading: configuration, over: former)
+    observer.report(.proving(version: configuration.version))
+    let wait = try waitUntilRunning(configuration, over: former, before: before, whenSeen: whenSeen)
+    return result(of: wait, for: configuration, before: before)
+  }
+
+  /// What was seen last while the cluster loaded a content.
+  private struct Wait {
     var failures: [Verification.Failure] = []
-    var last: ClusterState?
-    var end: String?
+    var lastState: ClusterState?
+
+    /// The reason why the caller has ended the wait early; nil if it has not.
+    var reasonToStop: String?
+  }
+
+  /// Waits until no failure is left, the caller stops the wait, or the time is over.
+  private func waitUntilRunning(
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?,
+    whenSeen: (ClusterState) -> String?
+  ) throws(RuntimeError) -> Wait {
+    let version = configuration.version
+    let expected = ExpectedCmap(reloading: configuration, over: former)
+    var wait = Wait()
     /// The time since which all remaining failures are dead links that the change accepts.
     var restingSince: Duration?
     var announcer = WaitAnnouncer(to: observer)
     _ = try cluster.wait(within: localNode.timeLimit) { (state) throws(RuntimeError) in
-      last = state
-      end = whenSeen(state)
-      if end != nil { return true }
-      failures = Verification.failures(
+      wait.lastState = state
+      wait.reasonToStop = whenSeen(state)
+      if wait.reasonToStop != nil { return true }
+      wait.failures = Verification.failures(
         of: configuration, version: version, in: state, before: before
       ).filter { !isForced($0) }
       announcer?.announce(
-        AwaitedState(failures, of: configuration, version: version)
+        AwaitedState(wait.failures, of: configuration, version: version)
           ?? AwaitedState(checksOf: configuration, before: before, on: nil))
       // The whole map is read last, because this takes many calls.
-      if failures.allSatisfy(isDispensable) {
-        failures += try expected.failures(on: cluster, within: localNode.timeLimit)
+      if wait.failures.allSatisfy(isDispensable) {
+        wait.failures += try expected.failures(on: cluster, within: localNode.timeLimit)
       }
-      guard failures.allSatisfy(isDispensable) else {
+      guard wait.failures.allSatisfy(isDispensable) else {
         restingSince = nil
         return false
       }
       let start = restingSince ?? clock.uptime()
       restingSince = start
-      return failures.isEmpty || clock.uptime() - start > configuration.timeToConnect
+      return wait.failures.isEmpty || clock.uptime() - start > configuration.timeToConnect
     }
-    let deadLinks = end == nil ? failures.filter(isDispensable) : []
-    failures.removeAll(where: isDispensable)
-    let outdated = last.map {
-      Verification(version: version, failures: failures).outdated(besides: $0.localNode)
+    return wait
+  }
+
+  /// Tries the new links, and sorts all that is wrong after a wait into problems and warnings.
+  private func result(of wait: Wait, for configuration: Configuration, before: ClusterState?)
+    -> ContentLoadResult
+  {
+    let failures = wait.failures.filter { !isDispensable($0) }
+    let outdatedNodes = wait.lastState.map { state in
+      Verification(version: configuration.version, failures: failures)
+        .outdated(besides: state.localNode)
     }
-    let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
-    let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
-    let acceptsFaults = perChange.forced.contains(.linkQuality)
-    var problems = failures.map {
-      LoadProblem($0, in: configuration, explanation: trial?.explanation(of: $0) ?? "")
-    }
-    var warnings = deadLinks.map { LoadProblem($0, in: configuration) }
-    let linkFaults = trial?.faults ?? []
-    if acceptsFaults {
-      warnings += linkFaults
+    let copyFaults = copies.faultsOfOthers(besides: configuration, of: Set(outdatedNodes ?? []))
+      .faults
+
+    var problems: [LoadProblem]
+    var warnings: [LoadProblem] = []
+    if let reason = wait.reasonToStop {
+      problems = [LoadProblem(reason)]
     } else {
-      problems += linkFaults.map { $0.advising(NewLinkTrial.override) }
+      let trial = trial(of: configuration, before: before, now: wait.lastState)
+      problems = failures.map { failure in
+        LoadProblem(failure, in: configuration, explanation: trial?.explanation(of: failure) ?? "")
+      }
+      warnings = wait.failures.filter(isDispensable).map { LoadProblem($0, in: configuration) }
+      let linkFaults = trial?.faults ?? []
+      if perChange.forced.contains(.linkQuality) {
+        warnings += linkFaults
+      } else {
+        problems += linkFaults.map { $0.advising(NewLinkTrial.override) }
+      }
     }
-    if let end { problems = [LoadProblem(end)] }
-    problems += faults.map { LoadProblem($0.reason) }
-    if last?.quorum?.isQuorate == false {
+    problems += copyFaults.map { LoadProblem($0.reason) }
+    if wait.lastState?.quorum?.isQuorate == false {
       warnings.append(LoadProblem("the cluster is not quorate"))
     }
     return ContentLoadResult(
-      reasons: problems.map(\.message), keptVersions: faults.map(\.version),
-      warnings: warnings.map(\.message), state: last, facts: (problems, warnings))
+      reasons: problems.map(\.message), keptVersions: copyFaults.map(\.version),
+      warnings: warnings.map(\.message), state: wait.lastState, facts: (problems, warnings))
   }
 
   /// This loader for a rollback, which restores the file but can't repair a dead network.
@@ -251,6 +281,7 @@ struct ContentLoader: ReadsLocalNode {
       of: configuration, on: cluster, before: before, now: now, isProxmox: store.isOfProxmox)
   }
 
+  /// True for a dead link if the change accepts those.
   private func isDispensable(_ failure: Verification.Failure) -> Bool {
     failure.isDeadLink && perChange.acceptsDeadLinks
   }

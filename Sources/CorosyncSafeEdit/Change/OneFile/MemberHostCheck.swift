@@ -20,7 +20,9 @@ struct MemberHostCheck {
     guard addsPlugins || renames else { return [] }
 
     let states = reports?(members).map { try? $0.get() } ?? members.map { _ in nil }
-    let objections = zip(members, states).flatMap { self.objections(to: edit, of: $0, $1) }
+    let objections = zip(members, states).flatMap { member, state in
+      self.objections(to: edit, of: member, state)
+    }
     guard objections.isEmpty else { throw .objected(objections) }
     let unchecked = zip(members, states).filter { _, state in state == nil }
     guard addsPlugins, !unchecked.isEmpty else { return [] }
@@ -37,8 +39,8 @@ struct MemberHostCheck {
     var host = HostFacts(machine: machine)
     host.knetPlugins = state?.knetPlugins
     let ids: Set<Hazard.ID> = [.nodeIdentityChanged, .knetPluginMissing]
-    return HazardRuleSet(hazardRules.rules.filter { !ids.isDisjoint(with: $0.ids) })
-      .hazards(of: HazardSubject(from: edit.live, to: edit.candidate, host: host))
-      .map { Objection($0).on(node.label) }.filter { !forced.overrides($0) }
+    let rules = HazardRuleSet(hazardRules.rules.filter { !ids.isDisjoint(with: $0.ids) })
+    let hazards = rules.hazards(of: HazardSubject(from: edit.live, to: edit.candidate, host: host))
+    return hazards.map { Objection($0).on(node.label) }.filter { !forced.overrides($0) }
   }
 }

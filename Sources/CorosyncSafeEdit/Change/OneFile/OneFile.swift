@@ -21,12 +21,12 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     // An offline node may have rolled back an earlier change, and its version must stay unique.
-    guard let state = draft.state, !draft.live.nodes(awayFrom: state).isEmpty,
-      case let used = try rethrowing(store.highestRollbackVersion(among: store.entries())),
-      draft.candidate.configVersion ?? 0 <= used
-    else { return .asExpected }
-    return .revised(
-      try ChangePreparation(context: context).prepare(request, above: used))
+    guard let state = draft.state, !draft.live.nodes(awayFrom: state).isEmpty else {
+      return .asExpected
+    }
+    let usedVersion = try rethrowing(store.highestRollbackVersion(among: store.entries()))
+    if draft.candidate.version > usedVersion { return .asExpected }
+    return .revised(try ChangePreparation(context: context).prepare(request, above: usedVersion))
   }
 
   func announce(_ edit: PreparedEdit) {}
@@ -51,7 +51,7 @@ struct OneFile: FilesToChange, UsesEditContext {
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
-    let isGood = try isKnownToWork(edit)
+    let becomesBackup = try isKnownToWork(edit)
     let change = Change(
       command: request.command, oldVersion: edit.live.versionText,
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
@@ -68,7 +68,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
-        allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !isGood)
+        allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !becomesBackup)
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))
@@ -93,12 +93,10 @@ struct OneFile: FilesToChange, UsesEditContext {
     guard store.backend.distributes else { return true }
     if try rethrowing(store.hasChange(ofJob: role.job)) { return false }
     let version = edit.live.configVersion
-    guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
-      return false
-    }
+    let members = edit.state?.joined ?? []
+    guard members.allSatisfy({ $0.configVersion == version }) else { return false }
     let records = context.seriesRecords
-    return try records.open().first.map { (series) throws(SafeEditError) in
-      try records.position(in: series) == 0
-    } ?? true
+    guard let series = try records.open().first else { return true }
+    return try records.position(in: series) == 0
   }
 }

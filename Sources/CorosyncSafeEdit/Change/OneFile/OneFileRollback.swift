@@ -62,6 +62,8 @@ struct OneFileRollback: UsesEditContext {
 
     /// The journal entry of the rollback; nil if nothing was written.
     var undo: HeldEntry?
+
+    var isWritten: Bool { undo != nil }
   }
 
   /// The time at which the daemons load a restored content.
@@ -104,11 +106,14 @@ struct OneFileRollback: UsesEditContext {
     let now = try? cluster.state(within: .seconds(2))
     let loadedBy = nodesThatLoaded(contents.new, root, in: now)
     let content = content(of: contents, after: loadedBy, in: now, above: kept)
-    let first = write(
-      content, contents, undoing: root, now == nil ? .atStart : .now(cluster), &warnings)
-    guard !first.reasons.isEmpty, now != nil, loadedBy == .unseen, let undo = first.undo,
-      !isShared(undo.entry)
-    else { return first }
+    let loading: WhenToLoad = now == nil ? .atStart : .now(cluster)
+    let first = write(content, contents, undoing: root, loading, &warnings)
+    guard !first.reasons.isEmpty, let undo = first.undo else { return first }
+
+    // The rollback has failed. If its `config_version` was raised only as a precaution, and no other
+    // node has loaded it, the others still have the exact old bytes.
+    let wasRaisedAsPrecaution = now != nil && loadedBy == .unseen
+    guard wasRaisedAsPrecaution, !hasReachedOthers(undo.entry) else { return first }
     let again = Contents(old: contents.old, new: content, before: contents.before)
     return replaceWithExact(undo, again, undoing: root, .now(cluster), &warnings)
   }
@@ -131,14 +136,14 @@ struct OneFileRollback: UsesEditContext {
   private func nodesThatLoaded(
     _ new: Configuration, _ entry: JournalEntry, in state: ClusterState?
   ) -> WhoLoadedNewContent {
-    if isShared(entry) || state?.isFollowed(new) == true { return .others }
+    if hasReachedOthers(entry) || state?.isFollowed(new) == true { return .others }
     guard entry.mayBeLoaded else { return .nobody }
     guard let state, state.loadedVersion == new.configVersion else { return .unseen }
     return .thisNode
   }
 
   /// True if other nodes are known to have the content of a change, in the file or in a copy of it.
-  func isShared(_ entry: JournalEntry) -> Bool {
+  func hasReachedOthers(_ entry: JournalEntry) -> Bool {
     entry.stage == .followed || store.backend.distributes
   }
 
@@ -150,7 +155,7 @@ struct OneFileRollback: UsesEditContext {
     _ warnings: inout [String]
   ) -> Outcome {
     let second = write(contents.old, contents, undoing: root, loading, &warnings)
-    if second.undo != nil {
+    if second.isWritten {
       undo.record(.abandoned, note: "it was replaced by the exact old content", &warnings)
     }
     return second

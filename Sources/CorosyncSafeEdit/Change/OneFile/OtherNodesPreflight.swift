@@ -47,7 +47,9 @@ struct OtherNodesPreflight: ReadsLocalNode {
     let others = state.joinedIDs.subtracting([state.localNode])
     let moved = edit.candidate.nodes(in: others).filter { node in
       let former = edit.live.node(node.id?.value)
-      return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
+      return node.addresses.contains { link, address in
+        address.value != former?.addresses[link]?.value
+      }
     }
     let withoutKey = try keys.requireSameKeys(for: edit.candidate, in: state, by: reach)
     let (found, withoutAddresses) = zip(moved, reports(moved, reach)).map { node, report in

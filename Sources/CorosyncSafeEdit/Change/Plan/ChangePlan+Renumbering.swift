@@ -21,8 +21,11 @@ extension ChangePlan {
     }
     var edit = situation.edit
     let restartsAll =
-      renumbering.members.isEmpty
-      ? !methods.isEmpty : methods.contains(.restart) && edit.plan.needsFullStop
+      if renumbering.members.isEmpty {
+        !methods.isEmpty
+      } else {
+        methods.contains(.restart) && edit.plan.needsFullStop
+      }
     if restartsAll {
       return ChangePlan(edit: edit.asColdStart, phases: [.rejoin(renumbering.nodes)])
     }

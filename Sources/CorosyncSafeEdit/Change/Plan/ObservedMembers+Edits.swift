@@ -49,7 +49,7 @@ extension ObservedMembers {
     } catch {
       // The files no longer have the edit, so "nothing was written" would be wrong.
       let state = try? clusterState()
-      let runsFile = state?.joined.allSatisfy { $0.configVersion ?? 0 == file.version } == true
+      let runsFile = state?.versionsOfMembers.allSatisfy { $0 == file.version } == true
       let reasons = error.reasons.map(\.description)
       observer.report(.rollingBack(reasons))
       return .single(

@@ -48,8 +48,9 @@ struct SituationReader: UsesEditContext {
   private func suggestsOtherFile(_ result: Result<Situation, SafeEditError>) -> Bool {
     switch result {
     case .success(let situation) where situation.work == .nothing:
-      return !store.backend.distributes && context.members.changesAllNodes(situation.edit.state)
-        && !finder.isVerifiedOnAllNodes(situation.edit.live)
+      let hasFileOnEachNode =
+        !store.backend.distributes && context.members.changesAllNodes(situation.edit.state)
+      return hasFileOnEachNode && !finder.isVerifiedOnAllNodes(situation.edit.live)
     case .success(let situation):
       guard situation.edit.objections.concernCluster else { return false }
     case .failure(let error):
@@ -72,8 +73,9 @@ extension SituationReader {
     let othersMayLackFile = situation.filesMayDiffer && !store.backend.distributes
     if situation.edit.isUnchanged, !othersMayLackFile {
       let version = situation.edit.live.version
-      let members = situation.edit.state?.joined ?? []
-      situation.work = members.allSatisfy { $0.configVersion ?? 0 == version } ? .nothing : .reload
+      let runningVersions = situation.edit.state?.versionsOfMembers ?? []
+      let isLoaded = runningVersions.allSatisfy { $0 == version }
+      situation.work = isLoaded ? .nothing : .reload
     }
     return situation
   }
@@ -81,14 +83,16 @@ extension SituationReader {
   /// Returns a request that also removes the short timers which the same change has left; nil if
   /// it has left none.
   private func removingLeftoverTimers(from live: Configuration) -> EditRequest? {
-    guard cluster != nil, role.managesShortTimers, perChange.confirmWithin == nil,
-      case .operations(let operations) = request.content,
+    let mayChangeTimers =
+      cluster != nil && role.managesShortTimers && perChange.confirmWithin == nil
+    guard mayChangeTimers, case .operations(let operations) = request.content,
       let interrupted = InterruptedEncryptionChange(leaving: live, in: store),
       let wanted = try? interrupted.before.document.applying(operations)
     else { return nil }
     let timers = ShortTimers(insteadOf: Configuration(wanted))
-    guard timers.isOnlyDifference(in: interrupted.after) || interrupted.command == request.command
-    else { return nil }
+    let isSameChange =
+      timers.isOnlyDifference(in: interrupted.after) || interrupted.command == request.command
+    guard isSameChange else { return nil }
     return request.with(.operations(timers.ending(in: live) + operations))
   }
 }
@@ -128,7 +132,8 @@ extension SituationReader {
 
   private func situation(of transition: Transition) throws(SafeEditError) -> Situation {
     let preparation = preparation(for: transition)
-    let completion = try transition.completion?.check(in: context.with(preparation.perChange))
+    let warningOfCompletion = try transition.completion?.check(
+      in: context.with(preparation.perChange))
     var edit: PreparedEdit
     do {
       edit = try preparation.prepareAfterOpenChanges(transition.request)
@@ -143,8 +148,8 @@ extension SituationReader {
         .refusal(of: edit, for: transition.obstacles, ifForced: effectOfForce(besides: running))
     }
     edit.replacedEdits = transition.replaced
-    edit.rebuildWarnings =
-      (running.reconstruction?.warnings ?? []) + [completion].compactMap(\.self)
+    edit.rebuildWarnings = running.reconstruction?.warnings ?? []
+    if let warningOfCompletion { edit.rebuildWarnings.append(warningOfCompletion) }
     return Situation(request: transition.request, edit: edit, transition: transition)
   }
 
@@ -153,10 +158,15 @@ extension SituationReader {
     guard
       let forced = try? Transition(
         from: running, by: request, store.journal, forcesVersion: true, replacesAll: false),
-      forced.obstacles.isEmpty, let situation = try? situation(of: forced),
-      (try? ChangePlan(for: situation, allowing: methods, context.planOptions)) != nil
+      forced.obstacles.isEmpty
     else { return nil }
-    return forced.replaced.first(where: \.isOwn)?.isDiscarded == true ? .discards : .applies
+    do {
+      _ = try ChangePlan(for: situation(of: forced), allowing: methods, context.planOptions)
+    } catch {
+      return nil
+    }
+    let ownEdit = forced.replaced.first(where: \.isOwn)
+    return ownEdit?.isDiscarded == true ? .discards : .applies
   }
 }
 

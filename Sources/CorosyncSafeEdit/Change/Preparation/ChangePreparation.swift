@@ -42,6 +42,14 @@ struct ChangePreparation: UsesEditContext {
     }
     let isLonger = candidate.document.lines.count > raw.lines.count
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
+    return try check(candidate, of: request, over: live, snapshot, state, addedLine: addedLine)
+  }
+
+  /// Finds the objections to a new content, compared with what the daemons run.
+  private func check(
+    _ candidate: Configuration, of request: EditRequest, over live: Configuration,
+    _ snapshot: Snapshot, _ state: ClusterState?, addedLine: Int?
+  ) throws(SafeEditError) -> PreparedEdit {
     var contentCheck = context.contentCheck
     contentCheck.disputedNodes = request.disputedNodes
     // A request that sets the version starts from the file, which may have an unloaded edit.
@@ -130,12 +138,11 @@ struct ChangePreparation: UsesEditContext {
   ) throws(SafeEditError) -> Document {
     let own = Configuration(candidate)
     // A file that is taken from node to node must bring its version, which all nodes need.
-    let bringsVersion =
-      role == .age && options.leavesOthers && own.configVersion ?? 0 > live.configVersion ?? 0
-    if role != .content, !bringsVersion, own.linesBesidesVersion == live.linesBesidesVersion,
-      live.configVersion != nil || live.index.pair(.configVersion) == nil
-    {
-      return live.document
+    let bringsVersion = role == .age && options.leavesOthers && own.version > live.version
+    let versionMatters = role == .content || bringsVersion
+    if !versionMatters, own.linesBesidesVersion == live.linesBesidesVersion {
+      let hasUnreadableVersion = live.configVersion == nil && live.index.pair(.configVersion) != nil
+      if !hasUnreadableVersion { return live.document }
     }
     if role == .ignored {
       guard own.index.pair(.configVersion) != nil else { return candidate }
@@ -167,7 +174,8 @@ struct ChangePreparation: UsesEditContext {
       }
       return document
     }
-    // A running cluster tells its version, and the rules refuse a line that it can't load.
+    // Without a daemon, only the file shows which version is in use, so that must be readable. A
+    // running cluster reports its version, and the rules refuse a line that it can't load.
     if state == nil {
       // 0 stands for a version that the caller leaves to this program.
       let corrected = own == 0 ? nil : own

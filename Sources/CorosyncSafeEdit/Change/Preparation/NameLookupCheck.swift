@@ -19,11 +19,10 @@ struct NameLookupCheck: ReadsLocalNode {
     let rollback = hasRollback ? [running] : []
     let request = NameLookups.Request(for: rollback + contents)
     let needLookups = running.nodes.filter { mayNeedLookups($0, for: request) }
-    guard !needLookups.isEmpty, !perChange.alreadyChecked.contains(.nameLookups),
-      let last = contents.last, let state = try clusterState()
-    else { return [] }
+    if needLookups.isEmpty || perChange.alreadyChecked.contains(.nameLookups) { return [] }
+    guard let last = contents.last, let state = try clusterState() else { return [] }
 
-    // A node that leaves may be the one whose lookups are slow.
+    // Nodes that the change removes are not asked: slow lookups may be why they are removed.
     let staying = state.joinedIDs.intersection(last.nodeIDs)
     let nodes = running.nodes(in: staying.intersection(needLookups.compactMap { $0.id?.value }))
     let members = ask(nodes, request, from: state.localNode)
@@ -36,20 +35,26 @@ struct NameLookupCheck: ReadsLocalNode {
     }
     guard objections.isEmpty else { throw .objected(objections) }
 
-    var warnings = members.compactMap { member in
+    let risksOfRollback = members.compactMap { member in
       ReloadPause(of: member, loading: rollback, over: last).map { pause in
         "\(escaped(member.place.name)) is at risk if this change is rolled back: \(pause.problem)"
       }
     }
-    let withoutRollback = NameLookups.Request(for: contents)
+    return risksOfRollback + warnings(aboutUnasked: nodes, besides: members, loading: contents)
+  }
+
+  /// Returns a warning if some of the nodes have to look up names, and could not be asked.
+  private func warnings(
+    aboutUnasked nodes: [Node], besides asked: [MemberLookups], loading contents: [Configuration]
+  ) -> [String] {
+    let request = NameLookups.Request(for: contents)
     let unasked = nodes.filter { node in
-      !members.contains { $0.node == node.id?.value } && mayNeedLookups(node, for: withoutRollback)
+      let wasAsked = asked.contains { $0.node == node.id?.value }
+      return !wasAsked && mayNeedLookups(node, for: request)
     }
-    if !unasked.isEmpty {
-      let names = list(unasked.map { escaped($0.label) })
-      warnings.append("could not check how long it takes to resolve host names on \(names)")
-    }
-    return warnings
+    if unasked.isEmpty { return [] }
+    let names = list(unasked.map { escaped($0.label) })
+    return ["could not check how long it takes to resolve host names on \(names)"]
   }
 
   /// False if a node's corosync makes no lookups, so that the node need not be asked.

@@ -10,7 +10,7 @@ extension PreparedEdit {
     let laterReloads = max(steps.count - 1, 0) + (usesShortTimers ? 1 : 0)
     if laterReloads == 0 { return first }
     // A higher number was typed by the user, or skips one that some node has used.
-    let isNextNumber = first > 0 && first - 1 == live.configVersion ?? 0
+    let isNextNumber = first > 0 && first - 1 == live.version
     let (last, isTooHigh) = first.addingReportingOverflow(UInt64(laterReloads))
     return isNextNumber && !isTooHigh ? last : nil
   }

@@ -90,7 +90,8 @@ public struct PreparedEdit: Sendable {
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
     let ids = Hazard.ID.harmlessTogether.union([.encryptionSwitchedOff])
-    return (state?.joined.count ?? 0) > 1 && plan.hazards.contains { ids.contains($0.id) }
+    let memberCount = state?.joined.count ?? 0
+    return memberCount > 1 && plan.hazards.contains { ids.contains($0.id) }
   }
 
   /// The change without the objections that don't apply if it is made in steps.

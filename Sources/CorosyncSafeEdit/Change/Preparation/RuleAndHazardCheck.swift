@@ -40,29 +40,35 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes
-    let preflight =
-      subject.cluster.map {
-        Preflight.findings(
-          live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum, host: host
-        )
-        .filter { $0.check != .version || !plansFromRunningFile }
-        .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
-      } ?? []
+    let preflight = failedChecks(
+      of: subject.cluster, from: live, to: candidate, needsQuorum: needsQuorum)
     let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
     // A series was checked as a whole, and each of its steps must remain possible to undo.
-    let unreadable =
-      isWritten && perChange.role.series == nil ? unreadableForProxmox(new, old, over: live) : []
+    let mustBeReadable = isWritten && perChange.role.series == nil
+    let unreadable = mustBeReadable ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
       findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
-      hazards: plan.hazards.filter { isRefused($0, state) && (cluster != nil || $0.concernsStart) },
-      preflight: preflight.filter {
-        !accepting.contains($0.check)
-          && !($0.isForcible && perChange.forced.contains(CheckName($0.check)))
-      })
+      hazards: plan.hazards.filter { isRefused($0, state) && canHappen($0) },
+      preflight: preflight.filter { !accepting.contains($0.check) && !isOverridden($0) })
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
       addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
+  }
+
+  /// Returns the checks that the running cluster fails, even overridden ones; empty without one.
+  private func failedChecks(
+    of state: ClusterState?, from live: Configuration, to candidate: Configuration,
+    needsQuorum: Bool
+  ) -> [Preflight.Finding] {
+    guard let state else { return [] }
+    let findings = Preflight.findings(
+      live: live, candidate: candidate, in: state, needsQuorum: needsQuorum, host: host)
+    return findings.compactMap { finding in
+      guard finding.check == .version else { return finding }
+      // A change that is planned from the running file replaces the file that was not loaded.
+      return plansFromRunningFile ? nil : advisingToLoad(finding, live)
+    }
   }
 
   /// Returns a change with the content of its last step, which has a higher `config_version`.
@@ -101,9 +107,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   ) -> [Diagnostic] {
     let added = new.filter(\.isUnreadableForProxmox)
     let kept = old.filter(\.isUnreadableForProxmox)
-    if added.isEmpty, kept.isEmpty || kept.count < live.linesUnreadableForProxmox.count {
-      return []
-    }
+    if added.isEmpty, kept.isEmpty { return [] }
+    let onlyRepairs = added.isEmpty && kept.count < live.linesUnreadableForProxmox.count
+    if onlyRepairs { return [] }
     return added + kept
   }
 
@@ -132,15 +138,22 @@ struct RuleAndHazardCheck: ReadsLocalNode {
 
   /// Returns a configuration in which the names of users and groups are looked up.
   private func resolvingUsers(in configuration: Configuration) -> Configuration {
-    host.map {
-      Configuration(
-        configuration.document, projection: Projection(configuration.document, users: $0.users))
-    } ?? configuration
+    guard let host else { return configuration }
+    let projection = Projection(configuration.document, users: host.users)
+    return Configuration(configuration.document, projection: projection)
   }
 
+  private func isOverridden(_ finding: Preflight.Finding) -> Bool {
+    finding.isForcible && perChange.forced.contains(CheckName(finding.check))
+  }
+
+  /// False for the hazards of a reload if no daemon runs.
+  private func canHappen(_ hazard: Hazard) -> Bool { cluster != nil || hazard.concernsStart }
+
   private func isRefused(_ finding: Diagnostic) -> Bool {
-    finding.severity == .error
-      && (Objections.isNeverForced(finding) || !perChange.forced.contains(CheckName(finding.rule)))
+    guard finding.severity == .error else { return false }
+    if Objections.isNeverForced(finding) { return true }
+    return !perChange.forced.contains(CheckName(finding.rule))
   }
 
   /// True if the daemons can't load the candidate because of an error that the current file has

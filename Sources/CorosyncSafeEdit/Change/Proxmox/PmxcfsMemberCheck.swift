@@ -36,8 +36,11 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     guard objections.allSatisfy(forced.overrides) else {
       throw .objected(objections)
     }
-    let unchecked = found.failure.map { "could not check if each pmxcfs is in the cluster: \($0)" }
-    return objections.map(\.description) + [unchecked].compactMap(\.self)
+    var warnings = objections.map(\.description)
+    if let failure = found.failure {
+      warnings.append("could not check if each pmxcfs is in the cluster: \(failure)")
+    }
+    return warnings
   }
 
   private static func objection(

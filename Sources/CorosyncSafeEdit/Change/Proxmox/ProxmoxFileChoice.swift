@@ -46,9 +46,8 @@ struct ProxmoxFileChoice: ReadsLocalNode {
     }
     if plansFromRunningFile { return nil }
     let bytes = live.document.bytes
-    guard let (node, _) = zip(group, views).first(where: { !$1.file.elementsEqual(bytes) }) else {
-      return nil
-    }
+    let firstDifferent = zip(group, views).first { _, view in !view.file.elementsEqual(bytes) }
+    guard let (node, _) = firstDifferent else { return nil }
     let message = "the local copy on \(escaped(node.label)) differs from the shared file"
     return Obstacle(reason: Objection(message: message), isDifferentCopy: true)
   }
@@ -56,7 +55,7 @@ struct ProxmoxFileChoice: ReadsLocalNode {
   /// Waits for at most ten seconds until a member has left; returns true if one has.
   private func hasLostMember(since state: ClusterState?) -> Bool {
     let members = state?.joinedIDs ?? []
-    return (try? cluster?.wait(within: .seconds(10)) { !members.isSubset(of: $0.joinedIDs) })
-      == true
+    let hasLeft = try? cluster?.wait(within: .seconds(10)) { !members.isSubset(of: $0.joinedIDs) }
+    return hasLeft == true
   }
 }

@@ -2,30 +2,6 @@ import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
-/// A problem of the file that this node's daemon reads in place of the shared one.
-struct ProxmoxCopyFault {
-  /// The name of the node.
-  let node: String
-
-  /// The problem, as one clause.
-  let reason: String
-
-  /// The solution, as one clause.
-  let advice: String
-
-  /// The `config_version` that Proxmox VE finds in the copy; 0 if it finds none.
-  let version: UInt64
-
-  /// The content of the copy; nil if it is missing.
-  let copy: [UInt8]?
-
-  /// True if the copy has a higher `config_version` than the shared file, so the node keeps the
-  /// copy.
-  var isNewer = false
-
-  var message: String { "\(reason); \(advice)" }
-}
-
 /// The copies of the shared file that the daemons read on Proxmox VE.
 ///
 /// The file system replaces a copy only if the new content's `config_version` is at least as high
@@ -46,9 +22,9 @@ struct ProxmoxFileCopies: ReadsLocalNode {
   /// systems.
   func versions(in contents: [Configuration]) throws(SafeEditError) -> [UInt64] {
     guard store.isOfProxmox else { return [] }
-    let copy = try rethrowing(store.counterpart())
-    return (contents.map(\.document.bytes) + [copy].compactMap(\.self))
-      .compactMap { ProxmoxVersion(firstIn: $0)?.value } + [highestOfOthers]
+    var files = contents.map(\.document.bytes)
+    if let copy = try rethrowing(store.counterpart()) { files.append(copy) }
+    return files.compactMap { ProxmoxVersion(firstIn: $0)?.value } + [highestOfOthers]
   }
 
   /// Returns each `config_version` that `contents`, the members or the copies of the file have.
@@ -86,8 +62,9 @@ struct ProxmoxFileCopies: ReadsLocalNode {
   ///
   /// If Proxmox VE finds another number before the real `config_version`, that number may have to
   /// be raised too.
-  func readableByProxmox(_ configuration: Configuration, above found: [UInt64]) -> Configuration {
-    guard let version = configuration.configVersion, let highest = found.max(),
+  func readableByProxmox(_ configuration: Configuration, above versions: [UInt64]) -> Configuration
+  {
+    guard let version = configuration.configVersion, let highest = versions.max(),
       let found = ProxmoxVersion(firstIn: configuration.document.bytes), found.value < highest
     else { return configuration }
     var bytes = configuration.document.bytes
@@ -201,9 +178,10 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return }
     let live = try store.read().bytes
     guard let bytes = try store.nodeCopy(), bytes != live,
-      let version = ProxmoxVersion(firstIn: bytes)?.value,
-      version >= ProxmoxVersion(firstIn: live)?.value ?? 0
+      let version = ProxmoxVersion(firstIn: bytes)?.value
     else { return }
+    let sharedVersion = ProxmoxVersion(firstIn: live)?.value ?? 0
+    guard version >= sharedVersion else { return }
     let kept = try save(bytes, version, beside: path)
     observer.report(.nodeCopyKept(version: version, as: kept))
   }

@@ -34,13 +34,17 @@ struct SharedFileUpdate {
     let isLaterStep =
       try store.hasChange(ofJob: entry.change.job, besides: entry.id)
       || entry.change.seriesStep?.isFirst == false
-    // The backup holds the content from before the command, or one that no node has taken.
+    // The backup should hold the content from before the command. So it is not replaced at a later
+    // step, nor with the new content of a change that is being rolled back.
     return try write(
       store.journal.content(content, of: entry), as: entry.id, waiting: limit,
       replaces: known.contains, keepsBackup: { isLaterStep || $0 == known.last })
   }
 
-  /// Writes bytes like a recorded content; the closures are asked about the present content.
+  /// Writes any bytes in the same way.
+  ///
+  /// Both closures get the present content of the shared file. `replaces` says if it may be
+  /// replaced, and `keepsBackup` if the existing backup stays as it is.
   func write(
     _ bytes: [UInt8], as id: EntryID, waiting limit: Duration, replaces: ([UInt8]) -> Bool,
     keepsBackup: ([UInt8]) -> Bool

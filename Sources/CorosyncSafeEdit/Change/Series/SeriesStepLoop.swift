@@ -22,8 +22,10 @@ struct SeriesStepLoop: UsesEditContext {
     let plan = held.series.plan
     var position = start
     var outcomes: [EditOutcome] = []
+    let isTimed = direction == .onward && waitsForConfirmation && perChange.confirmWithin != nil
+    /// Returns the outcome of the series at the present position.
     func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
-      let isTimed = direction == .onward && waitsForConfirmation && perChange.confirmWithin != nil
+      // The guards undo a series only if its last step waits for a confirmation.
       let isCancelled = isTimed && position > 0 && ending.leavesNothingToGuards
       return SeriesOutcome(
         plan, at: position, ending, of: localNode, steps: outcomes,
@@ -32,12 +34,7 @@ struct SeriesStepLoop: UsesEditContext {
     let goal = direction == .back ? 0 : plan.titles.count
     while position != goal {
       let next = direction == .back ? position - 1 : position + 1
-      let number = max(position, next)
-      var step = SeriesStep(number: number, of: plan.titles, isUndone: direction == .back)
-      // A caller that does not wait treats the steps as one change, and rolls all of them back.
-      step.canPause = waitsForConfirmation
-      step.isPartOfJob = role.job != nil
-      step.temporaryLinks = plan.temporaryLinks(at: position)
+      let step = seriesStep(from: position, to: next, canPause: waitsForConfirmation)
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
@@ -79,6 +76,18 @@ struct SeriesStepLoop: UsesEditContext {
       return outcome(.failed(failure))
     }
     return outcome(.completed, warnings)
+  }
+
+  /// Describes the step between two neighboring positions for the observer.
+  ///
+  /// `canPause` is false for a caller that treats the steps as one change, and rolls all of them back.
+  private func seriesStep(from position: Int, to next: Int, canPause: Bool) -> SeriesStep {
+    let plan = held.series.plan
+    var step = SeriesStep(number: max(position, next), of: plan.titles, isUndone: next < position)
+    step.canPause = canPause
+    step.isPartOfJob = role.job != nil
+    step.temporaryLinks = plan.temporaryLinks(at: position)
+    return step
   }
 
   /// A step that the user has interrupted has neither failed nor succeeded.
@@ -213,10 +222,11 @@ extension ChangeSeries.Plan {
     let first = Configuration(Document(contents[0]))
     let kept = Configuration(Document(contents[titles.count - 1]))
     let sharesLink = first.links.contains { link in
-      first.port(of: link) == kept.port(of: link)
-        && first.nodes(in: kept.nodeIDs).allSatisfy { node in
-          node.addresses[link]?.value == kept.node(node.id?.value)?.addresses[link]?.value
-        }
+      guard first.port(of: link) == kept.port(of: link) else { return false }
+      return first.nodes(in: kept.nodeIDs).allSatisfy { node in
+        let keptNode = kept.node(node.id?.value)
+        return node.addresses[link]?.value == keptNode?.addresses[link]?.value
+      }
     }
     return sharesLink ? [.members] : []
   }

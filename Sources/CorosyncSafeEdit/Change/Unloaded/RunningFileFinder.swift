@@ -26,8 +26,11 @@ struct RunningFileFinder: UsesEditContext {
 
     /// True if all members run the `config_version` of this node.
     var hasCommonVersion: Bool {
-      state.joined.allSatisfy { $0.configVersion ?? 0 == state.loadedVersion ?? 0 }
+      let ownVersion = state.loadedVersion ?? 0
+      return state.versionsOfMembers.allSatisfy { $0 == ownVersion }
     }
+
+    var hasSignOfEdit: Bool { !runsFile || !hasCommonVersion }
   }
 
   /// Returns nil if there is nothing to do before a change, or if no file has a majority.
@@ -35,7 +38,7 @@ struct RunningFileFinder: UsesEditContext {
   /// Unless `asksAll` is true, the other members are asked only if this node has a sign of an edit.
   /// Throws if the running file can't be established.
   func find(asksAll: Bool) throws(SafeEditError) -> RunningFile? {
-    guard let first = try lookHere(), asksAll || !(first.runsFile && first.hasCommonVersion) else {
+    guard let first = try lookHere(), asksAll || first.hasSignOfEdit else {
       return nil
     }
     // The change of another program looks like an edit until it is finished.
@@ -48,12 +51,12 @@ struct RunningFileFinder: UsesEditContext {
       guard let here = try lookHere() else { return nil }
       let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
       guard let files = try read(besides: here, membersIn: nodelist) else { return nil }
+      guard let members = files.members else { return try runningFile(in: files, here) }
       // The nodes can't be read at one moment, but two equal readings show that nothing has moved.
-      let isSettled =
-        previous?.files.isSame(as: files) == true && previous?.members == here.state.joined
-      if files.members == nil || isSettled { return try runningFile(in: files, here) }
+      if let previous, previous.files.isSame(as: files), previous.members == here.state.joined {
+        return try runningFile(in: files, here)
+      }
       previous = (files, here.state.joined)
-      let members = files.members ?? []
       running = contents(of: members, files.candidates).winner(among: members.count)?.content.file
     }
     throw .outrun(tries: SingleChange.tries)
@@ -69,9 +72,9 @@ struct RunningFileFinder: UsesEditContext {
   /// With an unchanged `config_version`, only the other members can tell. They are asked if another
   /// program has written the file since corosync started.
   func runsOwnEdit() throws(SafeEditError) -> Bool {
-    guard !store.backend.distributes, !isVerifiedOnAllNodes(try liveConfiguration()),
-      localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) != false
-    else { return false }
+    if store.backend.distributes { return false }
+    if isVerifiedOnAllNodes(try liveConfiguration()) { return false }
+    if isFileUntouchedSinceStart { return false }
     return try find(asksAll: true)?.ownEdit != nil
   }
 
@@ -94,7 +97,8 @@ struct RunningFileFinder: UsesEditContext {
       throw .objected([Self.lossOfRunningFile(here)])
     }
     let running = RunningFile(files, contents, isVerified: isVerified)
-    return isAlone && running?.ownEdit == nil ? nil : running
+    if isAlone, running?.ownEdit == nil { return nil }
+    return running
   }
 
   private func contents(of daemons: [RunningDaemon], _ onDisk: [Configuration]) -> RunningContents {
@@ -121,7 +125,8 @@ extension RunningFileFinder {
     guard let cluster, let state = try clusterState() else { return nil }
     let file = try liveConfiguration()
     let keys = try runningKeys(of: cluster)
-    let runsFile = file.version == state.loadedVersion ?? 0 && hasLoaded(keys, file)
+    let loadedVersion = state.loadedVersion ?? 0
+    let runsFile = file.version == loadedVersion && hasLoaded(keys, file)
     return Here(file: file, state: state, keys: keys, runsFile: runsFile)
   }
 
@@ -129,18 +134,24 @@ extension RunningFileFinder {
   /// were set through cmap.
   private func hasLoaded(_ keys: RunningConfiguration, _ file: Configuration) -> Bool {
     // A reload that is refused for an invalid file cuts the map down to the keys of that file.
-    if keys.match(file) == .exact, !keys.isDamaged || file.startFault == nil { return true }
-    if isVerifiedOnAllNodes(file) { return true }
-    guard store.backend.distributes else {
-      return localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) == false
+    if keys.match(file) == .exact {
+      let isCutDown = keys.isDamaged && file.startFault != nil
+      if !isCutDown { return true }
     }
+    if isVerifiedOnAllNodes(file) { return true }
+    guard store.backend.distributes else { return isFileUntouchedSinceStart }
     // pmxcfs starts a reload whenever it writes the local copy.
     return !keys.isDamaged && file.isUsable && (try? store.nodeCopy()) == file.document.bytes
   }
 
+  /// True if it is known that nobody has written the file since corosync started.
+  private var isFileUntouchedSinceStart: Bool {
+    localNode.host?.hasChangedSinceDaemonStart(store.file.realPath.string) == false
+  }
+
   /// Gives the daemons time to load a shared file that another node has just written.
   private func waitForSharedFile(after here: Here) {
-    let isAhead = here.state.joined.contains { $0.configVersion ?? 0 < here.file.version }
+    let isAhead = here.state.versionsOfMembers.contains { $0 < here.file.version }
     // A damaged map shows that the daemons have already refused the file.
     guard isAhead, !here.keys.isDamaged, here.file.isUsable else { return }
     ChangePreparation(context: context).waitForOtherNode(here.file)
@@ -228,13 +239,16 @@ extension RunningFileFinder {
     _ nodelist: Configuration, _ state: ClusterState
   ) throws(SafeEditError) -> [(label: String, file: Configuration)] {
     guard store.backend.distributes else { return [] }
-    let own = (
-      nodelist.node(state.localNode)?.label ?? "this node", try rethrowing(store.nodeCopy())
-    )
-    let others = context.copies()
-      .faultsOfOthers(besides: nodelist, of: state.joinedIDs.subtracting([state.localNode]))
-      .faults.map { ($0.node, $0.copy) }
-    return ([own] + others).compactMap { label, bytes in bytes.map { (label, configuration($0)) } }
+    var copies: [(label: String, file: Configuration)] = []
+    if let bytes = try rethrowing(store.nodeCopy()) {
+      let label = nodelist.node(state.localNode)?.label ?? "this node"
+      copies.append((label, configuration(bytes)))
+    }
+    let others = state.joinedIDs.subtracting([state.localNode])
+    for fault in context.copies().faultsOfOthers(besides: nodelist, of: others).faults {
+      if let bytes = fault.copy { copies.append((fault.node, configuration(bytes))) }
+    }
+    return copies
   }
 }
 

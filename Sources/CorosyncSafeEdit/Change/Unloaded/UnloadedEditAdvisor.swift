@@ -53,18 +53,20 @@ struct UnloadedEditAdvisor: UsesEditContext {
     } catch .refused(let refused) {
       let objections = refused.inBestWay.objections
       if let finding = objections.findings.first {
-        let line = edit.file.document.position(of: finding.range.lowerBound).line
-        return .wrong("line \(line): \(finding.message)", correction: correction)
+        return .wrong(describe(finding, in: edit), correction: correction)
       }
       if let finding = objections.preflight.first { return .blocked(finding.message) }
       let hazard = objections.independentHazards.first
       return .wrong(hazard?.message ?? "it is refused", correction: correction)
     } catch {
-      let fault = edit.file.startFault.map { finding in
-        "line \(edit.file.document.position(of: finding.range.lowerBound).line): \(finding.message)"
-      }
+      let fault = edit.file.startFault.map { describe($0, in: edit) }
       return .wrong(fault ?? error.reasons[0].message, correction: correction)
     }
+  }
+
+  private func describe(_ finding: Diagnostic, in edit: UnloadedEdit) -> String {
+    let line = edit.file.document.position(of: finding.range.lowerBound).line
+    return "line \(line): \(finding.message)"
   }
 
   /// Returns the edit for which `apply` refuses the shared file; `sync` replaces all other edits.
@@ -112,8 +114,10 @@ struct UnloadedEditAdvisor: UsesEditContext {
 
   private func command(toApply edit: UnloadedEdit, _ methods: ChangeMethods) -> ShellCommand {
     let isOnlyEdit = running.edits.count { $0.file.isUsable && !$0.isOutdated } == 1
+    let isOwnFileEverywhere = edit.isOwn && edit.isEverywhere && isOnlyEdit
+    let isOnlyInSharedFile = edit.nodes.isEmpty
     let command: ShellCommand =
-      if edit.isOwn && edit.isEverywhere && isOnlyEdit || edit.nodes.isEmpty {
+      if isOwnFileEverywhere || isOnlyInSharedFile {
         withOptions("corosync-edit apply \(store.file.path.string)")
       } else {
         "corosync-edit sync --from \(edit.nodes[0])"
@@ -132,62 +136,5 @@ struct UnloadedEditAdvisor: UsesEditContext {
 
   private func line(_ command: ShellCommand) -> ShellCommand {
     ShellCommandPrefix.here.line(command)
-  }
-}
-
-extension SafeEditor {
-  /// Returns the edits on the members' disks that the cluster has not loaded, each with advice.
-  ///
-  /// The result is also empty if an unfinished change explains the differences. Unless `asksAll` is
-  /// true, it is empty if this node runs its file.
-  package func unloadedEdits(asksAll: Bool = true) throws(SafeEditError) -> [UnloadedEdit] {
-    guard try !hasUnfinishedWork(), let running = try silentFinder.find(asksAll: asksAll) else {
-      return []
-    }
-    return advisedEdits(besides: running)
-  }
-
-  /// Returns the same for a running file that was found without this editor.
-  func unloadedEdits(besides running: RunningFile) throws(SafeEditError) -> [UnloadedEdit] {
-    try hasUnfinishedWork() ? [] : advisedEdits(besides: running)
-  }
-
-  /// Returns the file to edit in place of the one on disk, and the reason; nil to edit that one.
-  ///
-  /// This is the running file as far as it could be rebuilt, if only the user can complete it.
-  package func fileToComplete() throws(SafeEditError) -> (bytes: [UInt8], reason: String)? {
-    // Almost always this node's daemon settles the question, without ssh.
-    guard try silentFinder.ownContent()?.isComplete == false, try !hasUnfinishedWork(),
-      let incomplete = try silentFinder.find(asksAll: true)?.incomplete
-    else { return nil }
-    return (incomplete.draft.document.bytes, incomplete.problem)
-  }
-
-  /// A finder that neither finishes open changes nor reports progress.
-  var silentFinder: RunningFileFinder {
-    var options = options
-    options.isDryRun = true
-    return RunningFileFinder(
-      context: context.with(options: options, observer: SilentObserver()))
-  }
-
-  private func hasUnfinishedWork() throws(SafeEditError) -> Bool {
-    if try !rethrowing(store.openEntries()).isEmpty { return true }
-    return try unfinishedJob() != nil
-  }
-
-  private func advisedEdits(besides running: RunningFile) -> [UnloadedEdit] {
-    let advisor = UnloadedEditAdvisor(context: silentFinder.context, running: running)
-    return running.edits.filter { !$0.isOutdated }.map(advisor.advised)
-  }
-
-  /// Throws if this node's file has an edit that a job would load along with its own change.
-  func refuseUnloadedEdit() throws(SafeEditError) {
-    guard !perChange.forcedByCaller.contains(.version),
-      let running = try RunningFileFinder(context: context).find(asksAll: false),
-      let edit = running.ownEdit
-    else { return }
-    let advised = UnloadedEditAdvisor(context: context, running: running).advised(edit)
-    throw .objected([Objection(advised.finding)])
   }
 }

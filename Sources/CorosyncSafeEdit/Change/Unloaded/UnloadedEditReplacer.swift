@@ -122,7 +122,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
     defer { options.reach?.keep(group) }
-    var replaced = 0
+    var hasReplacedAny = false
     for node in group {
       guard let edit = edits[node.node] else { continue }
       node.ask(
@@ -130,10 +130,11 @@ struct UnloadedEditReplacer: UsesEditContext {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard answer.isDone else {
         let reason = answer.refusal ?? NodeAnswer.busyMessage
-        if replaced == 0, !node.isBroken { throw .nodeRefused(node.label, reason: reason) }
+        // A node whose connection broke may have replaced its file.
+        if !hasReplacedAny, !node.isBroken { throw .nodeRefused(node.label, reason: reason) }
         return ["\(escaped(node.label)): its file could not be replaced: \(reason)"]
       }
-      replaced += 1
+      hasReplacedAny = true
     }
     return []
   }

@@ -1,0 +1,131 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+
+/// The requests that come before anything is written.
+extension NodeAgent {
+  func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
+    let editor = live.editor()
+    let open = try editor.openEntries().first(where: \.isOfAllNodes)
+    if !isDryRun {
+      if let open {
+        try watch(over: open.id)
+      } else {
+        try ChangeRecovery(context: editor.context).finishOpenChanges()
+      }
+    }
+    let snapshot = try store.read()
+    self.snapshot = snapshot
+    let entries = try live.store.journal.list().entries
+
+    return NodeFileAndOpenChanges(
+      file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
+      keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
+      nextNumber: (entries.first?.id.number ?? 0) + 1,
+      highestVersion: live.store.highestRollbackVersion(among: entries),
+      open: try open.map { try describe($0) }, series: try openSeries(),
+      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses)
+  }
+
+  /// Starts a guard for a change on which no program is working, for example after a restart of the
+  /// machine.
+  func watch(over id: EntryID) throws {
+    let journal = live.store.journal
+    guard
+      try !journal.isHeldByLivingProcess(id)
+        || live.stoppedHolder(of: id) != nil
+    else { return }
+    let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
+    _ = watcher.isRunning(within: .seconds(5))
+    watcher.dismiss()
+  }
+
+  private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
+    let content = try live.store.liveContent(of: entry).content
+    let state = try cluster.state(within: LocalDaemonProcess.askLimit)
+    let rule = content.map { GuardRule(entry, file: $0, state) }
+    let action = rule?.action
+    let offline = entry.change.members?.filter { !state.joinedIDs.contains(NodeID(rawValue: $0)) }
+    // A node that has recorded the change as final waits for no decision.
+    let seconds = entry.stage == .stands ? nil : entry.secondsToConfirm(at: clock.now())
+    let update = SharedFileUpdate(store: live.store)
+    let isSharedFileDue = content.map { update.isDue(for: $0, of: entry) } ?? true
+    let isDecided = action == .commit || action == .end
+    return NodeOpenChange(
+      entry: entry.id.description, secondsForWord: seconds,
+      isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
+      isAtRest: isDecided && !isSharedFileDue, process: entry.process.id,
+      offlineNodes: rule?.waitsOnlyForOfflineNodes == true ? offline : nil,
+      isSharedFileDue: isSharedFileDue)
+  }
+
+  /// Returns the objections of this machine, its links and its daemon to a content.
+  ///
+  /// The content itself has already been checked.
+  func check(_ candidate: CandidateForNode) throws -> NodeAnswer {
+    var editor = editor(forcing: candidate.forced)
+    if let running = candidate.runningFile {
+      editor = SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
+    }
+    func prepare() throws(SafeEditError) -> PreparedEdit {
+      let base = try editor.readFile().bytes
+      let content = EditRequest.Content.candidate(Array(candidate.bytes), base: base)
+      return try editor.prepare(EditRequest(content, command: "", user: 0))
+    }
+    var edit = try prepare()
+    if edit.objections.preflight.contains(where: { $0.check == .version }) {
+      editor.context.awaitOwnPmxcfs()
+      edit = try prepare()
+    }
+    if edit.objections.preflight.contains(where: { $0.check == .links }) {
+      ChangePreparation(context: editor.context).waitForLinks()
+      edit = try prepare()
+    }
+    return .objections(
+      try objections(to: edit, candidate, editor),
+      keyFile: editor.options.host?.keyDigest(of: edit.candidate))
+  }
+
+  /// Returns the objections of the first check that has any, since later ones often only repeat them.
+  private func objections(
+    to edit: PreparedEdit, _ candidate: CandidateForNode, _ editor: SafeEditor
+  ) throws(SafeEditError) -> [Objection] {
+    let steps = (candidate.intermediateContents ?? []).map { Array($0) }
+    let ofCluster = objectionsOfCluster(to: edit, through: steps, editor)
+    if !ofCluster.isEmpty { return ofCluster }
+    if let objection = try RunningIPVersionCheck(localNode: editor.localNode).objection(to: edit) {
+      return [objection]
+    }
+
+    let forced = editor.perChange.forcedByCaller
+    let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
+      .objections(comparedWith: candidate.hostNames ?? [:])
+      .filter { !forced.overrides($0) }
+    if !ofNames.isEmpty { return ofNames }
+
+    func daemonObjection(to bytes: [UInt8]) -> Objection? {
+      if forced.contains(.daemonRefuses) { return nil }
+      return live.machine.objection(to: bytes, in: store.journal.directory, advice: advice)
+    }
+    if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
+    return IntermediateFileCheck(check: editor.context.contentCheck)
+      .objections(to: steps, of: edit, daemonObjection: daemonObjection)
+  }
+
+  /// Returns the hazards and the failed checks of the cluster; `steps` is empty for a single reload.
+  private func objectionsOfCluster(
+    to edit: PreparedEdit, through steps: [[UInt8]], _ editor: SafeEditor
+  ) -> [Objection] {
+    let found = (steps.isEmpty ? edit : edit.inSteps).objections
+    var preflight = found.preflight
+    // If this daemon was restarted after a host name got a new address, it does not see that the
+    // change moves the dead link. So a dead link counts only if the first step objects to it too.
+    if !preflight.isEmpty, let first = steps.first, let state = edit.state {
+      let ofStep = Preflight.findings(
+        live: edit.live, candidate: editor.configuration(first), in: state)
+      if !ofStep.map(\.check).contains(.links) { preflight.removeAll { $0.check == .links } }
+    }
+    return found.hazards.independent(of: []).map { Objection($0) } + preflight.map { Objection($0) }
+  }
+}
