@@ -37,7 +37,8 @@ struct ChangeRestarter {
       plan.edit.restart = job.shownPlan
       return job
     }
-    if plan.phases.last == .restart || plan.phases.last == .stopAll, !plan.edit.isUnchanged {
+    let endsWithRestart = plan.phases.last == .restart || plan.phases.last == .stopAll
+    if endsWithRestart, !plan.edit.isUnchanged {
       let job = try runner.prepare(.restart(after: plan.edit))
       if job.hasWork { plan.edit.restart = job.shownPlan }
     }

@@ -89,14 +89,15 @@ extension JoinClusterJob {
     guard old.isAway(from: state) else {
       throw StepFailure("\(escaped(name)) is a member; first stop corosync on the old machine")
     }
-    let places = old.addresses.mapValues(\.value).merging(addresses) { $1 }
+    let places = old.addresses.mapValues(\.value).merging(addresses) { _, new in new }
     let addition = AddNode(
       name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true
     ).knowing(NetworkInterface.networks())
     // Corosync can't change the address of a node that it has loaded, so the old node is removed
     // first.
     let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }
-    let operations: [any EditOperation] = live.hasNode(name, at: places) ? [] : removal + [addition]
+    let isListedAlready = live.hasNode(name, at: places)
+    let operations: [any EditOperation] = isListedAlready ? [] : removal + [addition]
     var plan = try plan(joining: name, to: live, state, by: operations, context)
     let moved = operations.count > 1 ? "; its node is removed and added again" : ""
     plan.shown.changes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
@@ -148,8 +149,9 @@ extension JoinClusterJob {
       .map { Participant($0, isMember: false) }
     let members = live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) }
     try context.reach(newcomer)
-    if let edit = change?.edit, case let missing = context.connect(members), !missing.isEmpty {
-      throw StepFailure(refused: .unreachable(missing, edit))
+    if let edit = change?.edit {
+      let missing = context.connect(members)
+      guard missing.isEmpty else { throw StepFailure(refused: .unreachable(missing, edit)) }
     }
     try context.reach(members + newcomer)
     var plan = try plan(documents, newcomer: name, cluster: live, context)
@@ -186,36 +188,18 @@ extension JoinClusterJob {
       former: ServiceStatesBeforeJob(stopping: states))
     try context.refuse(job.objections(to: states, joining: cluster, context))
     var shown = ShownPlan()
-    for (participant, state) in states {
-      let name = participant.name
-      if state.runs(cluster) { continue }
-      if state.isRunning {
-        shown.notes.append(
-          "\(escaped(name)) runs \(state.clusterText), which will be stopped first")
-      }
-      if state.runs(as: participant, of: cluster) { job.runsAsNewNode = true }
-      if state.pacemaker != nil { shown.notes.append(PacemakerFacts.announcement(for: name)) }
-    }
+    job.planReplacement(ofDaemonsOn: states, by: cluster, &shown)
     let members = try context.states(of: context.members, services: ServicesAtBoot.candidates)
     let boot = newcomer == nil ? nil : ServicesAtBoot(for: states, like: members)
     job.servicesAtBoot = boot?.services
     let names = list(context.outsiders.map { escaped($0.name) })
     shown.changes.append("\(names): install the file and the key")
-    if boot?.services.contains(.corosync) != false {
+    // A new cluster has no members to copy from, and always enables corosync.
+    let enablesCorosync = boot?.services.contains(.corosync) ?? true
+    if enablesCorosync {
       shown.changes.append("\(names): enable corosync at boot")
     }
-    let isCarried = members.contains { $0.state[.pacemaker].isRunning }
-    // In a new cluster, the job only starts again what it has stopped.
-    let wanted = states.filter { newcomer == nil ? $0.state[.pacemaker].isRunning : isCarried }
-    for (machine, state) in wanted {
-      let name = escaped(machine.name)
-      if state[.pacemaker].isInstalled {
-        job.pacemakers = (job.pacemakers ?? []) + [machine.name]
-        shown.changes.append("\(name): install the cluster's key for Pacemaker")
-      } else {
-        shown.warn(["the members run Pacemaker, but it is not installed on \(name)"])
-      }
-    }
+    job.planPacemaker(on: states, like: members, &shown)
     shown.notes += states.compactMap { boot?.note(for: $0) }
     let enablesPacemaker = boot?.services.contains(.pacemaker) == true
     try context.requireSBD(
@@ -224,6 +208,40 @@ extension JoinClusterJob {
       shown.warn(weaknessesOfNewMachines(in: file, context).map(\.message))
     }
     return JobPlan(job: job, shown: shown)
+  }
+
+  /// Notes what becomes of the corosync and the Pacemaker that the new machines have now.
+  private mutating func planReplacement(
+    ofDaemonsOn states: [ParticipantState], by cluster: Configuration, _ shown: inout ShownPlan
+  ) {
+    for (participant, state) in states where !state.runs(cluster) {
+      let name = participant.name
+      if state.isRunning {
+        shown.notes.append(
+          "\(escaped(name)) runs \(state.clusterText), which will be stopped first")
+      }
+      if state.runs(as: participant, of: cluster) { runsAsNewNode = true }
+      if state.pacemaker != nil { shown.notes.append(PacemakerFacts.announcement(for: name)) }
+    }
+  }
+
+  /// Chooses the new machines on which the job starts Pacemaker.
+  private mutating func planPacemaker(
+    on states: [ParticipantState], like members: [ParticipantState], _ shown: inout ShownPlan
+  ) {
+    let membersRunPacemaker = members.contains { $0.state[.pacemaker].isRunning }
+    for (machine, state) in states {
+      // In a new cluster, the job only starts again what it has stopped.
+      let isWanted = newcomer == nil ? state[.pacemaker].isRunning : membersRunPacemaker
+      guard isWanted else { continue }
+      let name = escaped(machine.name)
+      if state[.pacemaker].isInstalled {
+        pacemakers = (pacemakers ?? []) + [machine.name]
+        shown.changes.append("\(name): install the cluster's key for Pacemaker")
+      } else {
+        shown.warn(["the members run Pacemaker, but it is not installed on \(name)"])
+      }
+    }
   }
 
   private static func weaknessesOfNewMachines(in file: Configuration, _ context: JobContext)

@@ -37,32 +37,15 @@ package struct NewcomerPreflight {
     self.machine = machine
     self.name = name
     self.forced = Set(rawValues: forced)
+    addFatalProblem(service: service)
+    guard findings.isEmpty else { return }
+
     let report = machine.report
-    let isStarted = service != nil
-    if !report.hasCorosync || service?.isInstalled == false {
-      let advice =
-        if isStarted {
-          "install its package first"
-        } else {
-          "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
-        }
-      add("corosync-missing", "corosync is not installed there", advice)
-      return
-    }
-    if report.cannotAsk == true, isStarted || report.isRunning {
-      add(
-        "corosync-not-asked", "the build of corosync-edit there can't connect to corosync",
-        "use the full build, from the package or \"make install\"")
-      return
-    }
-    if let unreadable = report.unreadableFile {
-      add("disk-unusable", unreadable.message, unreadable.advice)
-      return
-    }
     let isMember = cluster.map { report.runs($0) && report.isNode(name) } ?? false
     let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
-    let canStop = isStarted && (report.isAloneInCluster || isLeftOver)
-    if report.isRunning, !isMember, !canStop { addCluster() }
+    let isSafeToStop = report.isAloneInCluster || isLeftOver
+    let jobStopsIt = service != nil && isSafeToStop
+    if report.isRunning, !isMember, !jobStopsIt { addCluster() }
     if service?.isMasked == true {
       add(
         "service-masked", "its corosync service is masked",
@@ -71,17 +54,40 @@ package struct NewcomerPreflight {
     if let fault = report.diskFault {
       add("disk-unusable", "it can't store the file: \(escaped(fault))", "fix that first")
     }
-    // A file can name a key file that is not there.
-    if let key, let other = report.keyFile, other.path == key.path, let checksum = other.checksum,
-      checksum != key.checksum
-    {
-      let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
-      add(
-        "other-key", "it has a different key file",
-        "rename that file: \(machine.line(move))")
-    }
+    if let key { addOtherKey(than: key) }
     addAddresses(addresses)
     if let cluster, !isMember { addRequirements(of: cluster) }
+  }
+
+  /// Adds the problem after which nothing else can be checked, if there is one.
+  private mutating func addFatalProblem(service: SystemService.State?) {
+    let report = machine.report
+    let jobStartsCorosync = service != nil
+    let lacksService = service?.isInstalled == false
+    let mustAskCorosync = jobStartsCorosync || report.isRunning
+    if !report.hasCorosync || lacksService {
+      let advice =
+        if jobStartsCorosync {
+          "install its package first"
+        } else {
+          "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
+        }
+      add("corosync-missing", "corosync is not installed there", advice)
+    } else if mustAskCorosync, report.cannotAsk == true {
+      add(
+        "corosync-not-asked", "the build of corosync-edit there can't connect to corosync",
+        "use the full build, from the package or \"make install\"")
+    } else if let unreadable = report.unreadableFile {
+      add("disk-unusable", unreadable.message, unreadable.advice)
+    }
+  }
+
+  private mutating func addOtherKey(than key: KeyFileReport) {
+    guard let own = machine.report.keyFile, own.path == key.path else { return }
+    // A file can name a key file that is not there.
+    guard let checksum = own.checksum, checksum != key.checksum else { return }
+    let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
+    add("other-key", "it has a different key file", "rename that file: \(machine.line(move))")
   }
 
   /// Adds what the machine lacks to start with a file.
@@ -128,7 +134,8 @@ package struct NewcomerPreflight {
     let members = report.cluster?.members ?? []
     let own = nodes.first { $0.id?.value.rawValue == report.cluster?.node }
     let other = nodes.first { node in
-      node.id.map { members.contains($0.value.rawValue) } ?? false && node.id != own?.id
+      guard let id = node.id, id != own?.id else { return false }
+      return members.contains(id.value.rawValue)
     }
     let removal = other.map { other in
       let name = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
@@ -144,7 +151,8 @@ package struct NewcomerPreflight {
     let own = machine.report.addresses.compactMap { IPAddress($0) }
     if own.isEmpty || forced.contains(.addressNotHere) { return }
     let missing = addresses.filter { text in
-      IPAddress(text).map { !own.contains($0) } ?? false
+      guard let address = IPAddress(text) else { return false }
+      return !own.contains(address)
     }
     if missing.isEmpty { return }
     let usable = own.filter { !$0.isLoopback && !$0.isLinkLocal }
@@ -160,7 +168,8 @@ package struct NewcomerPreflight {
 extension MachineState {
   /// True if corosync runs a cluster that no other machine can join.
   fileprivate var isAloneInCluster: Bool {
-    cluster?.members.count == 1 && (hasAndRunsExample || configuration?.nodes.count == 1)
+    guard cluster?.members.count == 1 else { return false }
+    return hasAndRunsExample || configuration?.nodes.count == 1
   }
 
   /// True if corosync runs alone and without quorum, and its key file has this checksum.
@@ -168,8 +177,8 @@ extension MachineState {
   /// This happens if the machine failed while it was joining. A machine with quorum does not count,
   /// because it may be the last node that runs the cluster's services.
   fileprivate func isAlone(withKey checksum: String?) -> Bool {
-    cluster?.members.count == 1 && cluster?.isQuorate == false && checksum != nil
-      && keyFile?.checksum == checksum
+    guard let cluster, let checksum, keyFile?.checksum == checksum else { return false }
+    return cluster.members.count == 1 && cluster.isQuorate == false
   }
 
   /// True if the machine has this file, and its corosync has loaded it.

@@ -92,13 +92,9 @@ extension RenewKeyJob {
     try refusing(check(live, state, editor))
     try context.reachMembers()
 
-    let crypto = live.totem.crypto
-    let begun = crypto.isOn ? crypto.keyFile.flatMap { TemporaryKeyFilePath(path: $0.value) } : nil
-    let number = context.runner.machine.randomBytes(4).reduce(0) { $0 << 8 | UInt32($1) }
-    let key =
-      begun
-      ?? TemporaryKeyFilePath(
-        for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: number | 1 << 28)
+    let begun = interruptedRenewal(in: live)
+    let fresh = newTemporaryPath(for: live, context)
+    let key = begun ?? fresh
     // During a renewal, nodes that are offline still have the key at its final path.
     let paths = [live.keyPath, key.place].compactMap(\.self)
     let states = try context.states(of: context.members, keys: paths)
@@ -122,12 +118,31 @@ extension RenewKeyJob {
       } else {
         ["replace the authkey, without downtime"]
       }
-    if !crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
+    if !live.totem.crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
     if begun == nil { shown.warn(try checkWatchdog(for: job, live, state, context)) }
     shown.warn(csync2Warnings(of: states, in: live))
     shown.notes = away.filter { $0.obstacle == nil }.map(\.note)
     shown.warn(away.filter { $0.obstacle != nil }.map(\.note))
     return JobPlan(job: job, shown: shown, isPastReturn: begun != nil)
+  }
+
+  /// Returns the temporary key file that an interrupted renewal has left in use; nil for none.
+  private static func interruptedRenewal(in live: Configuration) -> TemporaryKeyFilePath? {
+    let crypto = live.totem.crypto
+    guard crypto.isOn, let keyFile = crypto.keyFile else { return nil }
+    return TemporaryKeyFilePath(path: keyFile.value)
+  }
+
+  private static func newTemporaryPath(for live: Configuration, _ context: JobContext)
+    -> TemporaryKeyFilePath
+  {
+    let random = context.runner.machine.randomBytes(4).reduce(UInt32(0)) { number, byte in
+      number << 8 | UInt32(byte)
+    }
+    // With this bit, the eight hexadecimal digits in the name never begin with 0.
+    let highBit: UInt32 = 1 << 28
+    let place = live.namedKeyPath() ?? Configuration.usualKeyPath
+    return TemporaryKeyFilePath(for: place, number: random | highBit)
   }
 
   /// Throws if a split could get nodes fenced and that can be avoided; otherwise returns warnings.
@@ -148,7 +163,7 @@ extension RenewKeyJob {
   ) throws(SafeEditError) {
     let forced = editor.options.forcedChecks
     // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
-    if state.quorum?.isQuorate == false, !forced.contains(.quorum) {
+    if let quorum = state.quorum, !quorum.isQuorate, !forced.contains(.quorum) {
       throw .impossible(
         "the cluster is not quorate, and other nodes may use a different key",
         instead: "to find the cause: \(here: "corosync-edit doctor")")
@@ -187,7 +202,8 @@ private struct WriteTemporaryKey: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let keys = Set(try context.states(of: context.members, keys: [job.path]).map(\.state.keys))
-    return keys.count == 1 && keys.first?.isEmpty == false
+    guard keys.count == 1, let common = keys.first else { return false }
+    return !common.isEmpty
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -224,8 +240,9 @@ private struct WriteTemporaryKey: JobStep {
     guard let path = live.keyPath, let own = states.first(where: { $0.machine == context.here })
     else { return }
     let checksums = states.compactMap { $0.state.keys[path] }
-    let count = checksums.count { $0 == own.state.keys[path] }
-    guard count == 0 || count * 2 < checksums.count else { return }
+    let withOwnKey = checksums.count { $0 == own.state.keys[path] }
+    let isInMinority = withOwnKey * 2 < checksums.count
+    guard withOwnKey == 0 || isInMinority else { return }
     throw StepFailure(
       "its key file differs from that of the other nodes", on: own.machine.name,
       advice: "run this on one of them")
@@ -239,7 +256,9 @@ private struct ReplaceOldKey: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.members, keys: [job.path, job.place]).allSatisfy { _, state in
-      state.keys[job.path].map { $0 == state.keys[job.place] } ?? true
+      // The temporary file is removed only after this step.
+      guard let newKey = state.keys[job.path] else { return true }
+      return newKey == state.keys[job.place]
     }
   }
 

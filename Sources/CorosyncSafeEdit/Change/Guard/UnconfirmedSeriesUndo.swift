@@ -90,9 +90,8 @@ extension SafeEditor {
     let steps = try rethrowing(store.entries())
       .prefix { $0.change.seriesStep?.purpose == series.plan.purpose }
     // The entries are newest first, so the steps that were undone precede the unconfirmed one.
-    guard let last = steps.first(where: { $0.change.seriesStep?.isUndone == false }),
-      let deadline = last.deadline
-    else { return nil }
+    let lastForwardStep = steps.first { $0.change.seriesStep?.isUndone == false }
+    guard let last = lastForwardStep, let deadline = last.deadline else { return nil }
     let isRolledBackOrAboutTo = last.stage == .rolledBack || last.stage == .prepared
     guard isRolledBackOrAboutTo else { return nil }
     let latestStep = steps.first ?? last

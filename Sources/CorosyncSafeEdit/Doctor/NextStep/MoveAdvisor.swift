@@ -54,7 +54,8 @@ struct MoveAdvisor {
           "--restart", risk: "quorum is lost while corosync restarts on all nodes")
       } catch {
         let names = Set<CheckName>(rawValues: error.reasons.map(\.id))
-        guard error.reasons.allSatisfy(\.isForcible), !names.isSubset(of: request.forced) else {
+        let hasNewNames = !names.isSubset(of: request.forced)
+        guard error.reasons.allSatisfy(\.isForcible), hasNewNames else {
           throw .objected(error.reasons.map { $0.prefixed("the move has to wait") })
         }
         request.forced.formUnion(names)

@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// What becomes of a request for addresses that machines have already; it asks no machine.
+/// The plan for a move to addresses that the machines already have; it is made from a survey alone.
 ///
 /// A move and the advice of `doctor` both follow it, so an advised move is accepted unless a probe
 /// of the new paths fails.
@@ -56,19 +56,20 @@ struct RenumberingPlan {
       guard nodes.haveMoved else { return nil }
       throw .edit(error)
     }
-    guard request.resumed != nil || nodes.haveMoved || isCutOff else { return nil }
+    let isResumed = request.resumed != nil
+    guard isResumed || nodes.haveMoved || isCutOff else { return nil }
 
     let objections = nodes.unusable + nodes.objections(to: file) + objectionsToLeavingOut
-    if request.resumed == nil, isLeftToOrdinaryChange(despite: objections, here: here) {
+    if !isResumed, isLeftToOrdinaryChange(despite: objections, here: here) {
       return nil
     }
     guard objections.isEmpty else {
       let end = Objection(
         message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
-      throw .objected(objections + (request.resumed == nil ? [] : [end]))
+      throw .objected(objections + (isResumed ? [end] : []))
     }
     if let objection = choice.objection { throw .objected([objection]) }
-    if kept == nil, request.resumed == nil { try refuseNewerFiles() }
+    if kept == nil, !isResumed { try refuseNewerFiles() }
   }
 
   /// The file as the daemons run it, with their addresses in place of the names that have moved.
@@ -102,25 +103,31 @@ struct RenumberingPlan {
       base = content.file
     }
     // Between two steps the file has temporary links, or lacks the link or the node that moves.
-    if let former = request.former, base?.links != former.links || base?.nodeIDs != former.nodeIDs {
-      return former
+    if let former = request.former {
+      let isBetweenSteps = base?.links != former.links || base?.nodeIDs != former.nodeIDs
+      if isBetweenSteps { return former }
     }
     guard let base else { return nil }
-    return kept == nil || request.wanted.changesOnlyAddresses(of: base) ? base : nil
+    if kept != nil, !request.wanted.changesOnlyAddresses(of: base) { return nil }
+    return base
   }
 
+  /// True if an ordinary change can do what the move can't: be rolled back, or work without ssh on
+  /// Proxmox VE, or change this node's file alone.
   private func isLeftToOrdinaryChange(despite objections: [Objection], here: String) -> Bool {
-    // An ordinary change can be rolled back, and on Proxmox VE it needs no ssh.
-    if let kept, survey[here].map(kept.contains) == true {
-      if kept.ids.isSuperset(of: base.nodeIDs), request.isTimed || !objections.isEmpty {
-        return true
-      }
-      return request.leavesNodesOut && kept.ids.count > 1
-        && (request.isTimed || !nodes.unusable.isEmpty)
+    guard let kept else {
+      // Without a running corosync, the command can still change this node's file alone.
+      let isMoveImpossible = !objections.allSatisfy(\.isForcible)
+      return isMoveImpossible && !request.hasDaemon && !request.leavesNodesOut
     }
-    // Without a running corosync, the command can still change this node's file alone.
-    return !request.hasDaemon && kept == nil && !request.leavesNodesOut
-      && !objections.allSatisfy(\.isForcible)
+    guard let machine = survey[here], kept.contains(machine) else { return false }
+
+    let areAllNodesMembers = kept.ids.isSuperset(of: base.nodeIDs)
+    let mayChangeOnlyMembers = request.leavesNodesOut && kept.ids.count > 1
+    // Only an ordinary change can wait for a confirmation.
+    if request.isTimed { return areAllNodesMembers || mayChangeOnlyMembers }
+    if areAllNodesMembers, !objections.isEmpty { return true }
+    return mayChangeOnlyMembers && !nodes.unusable.isEmpty
   }
 
   /// True if nodes have to restart with the file, although no machine is seen to lack an address.
@@ -160,11 +167,12 @@ struct RenumberingPlan {
 
   /// Throws if a restart of all nodes with this node's file would undo a later change.
   private func refuseNewerFiles() throws(SafeEditError) {
-    let own = nodes.found.first?.file.version ?? 0
-    let objections = nodes.found.filter { node in
-      node.file.version > own
-        && !WantedAddresses.file(file.configuration).changesOnlyAddresses(of: node.file)
-    }.map { node in
+    let ownVersion = nodes.found.first?.file.version ?? 0
+    let wanted = WantedAddresses.file(file.configuration)
+    let withLaterChange = nodes.found.filter { node in
+      node.file.version > ownVersion && !wanted.changesOnlyAddresses(of: node.file)
+    }
+    let objections = withLaterChange.map { node in
       Objection(
         node: node.label,
         message: "its file is newer than that of this node, and has other changes",

@@ -1,41 +1,6 @@
 import CorosyncConf
 import CorosyncStore
 
-/// What the user wants of a repair besides a whole cluster.
-struct RepairGoal {
-  /// The label of the machine whose configuration or key wins; nil to find that out.
-  var choice: String?
-
-  /// The file that all nodes should start with; nil to choose one of theirs.
-  var file: Configuration?
-
-  /// The label of a machine whose quorate partition keeps running with ``file``; nil to restart all.
-  var member: String?
-
-  /// True if that partition has yet to change to ``file``, which is not the work of the repair.
-  var awaitsMembers = false
-
-  /// The move that the repair is a part of, for its record; nil for other repairs.
-  var move: RepairRecord.Move?
-
-  /// True to restart corosync on all nodes.
-  var restartsAll = false
-
-  /// The names of the objections that the user overrides.
-  var forced: Set<CheckName> = []
-
-  /// The checks that have run when the move began that the repair finishes.
-  var alreadyChecked: AlreadyChecked = []
-
-  /// True if the user has asked for something that restarts every daemon.
-  var startsCold: Bool { restartsAll || file != nil && member == nil }
-
-  /// True if the user has chosen the target's partition, and so given up any other quorate one.
-  func keepsOnlyPartition(of target: RepairTarget) -> Bool {
-    target.working?.machines.contains { $0.label == choice } ?? false
-  }
-}
-
 /// Makes the plan for a surveyed cluster; it asks no machine, and does not know where it runs.
 ///
 /// It is the only judge of which files and keys are right, and of which daemons have to load them.
@@ -83,7 +48,8 @@ struct RepairPlanner {
   /// True if the machine has the record of an earlier repair, which no later one will need.
   private func hasStaleRecord(_ machine: SurveyedMachine) -> Bool {
     let startsPacemaker = plan[machine.label]?.startedServices.contains(.pacemaker) == true
-    return machine.repairRecord != nil && (startsPacemaker || !machine.isPacemakerHeldBack)
+    guard machine.repairRecord != nil else { return false }
+    return startsPacemaker || !machine.isPacemakerHeldBack
   }
 
   // MARK: The file and the key
@@ -119,13 +85,12 @@ struct RepairPlanner {
       guard plan.obstacles.isEmpty else { return }
     }
     keys.prefer { $0.isHeld(by: goal.choice) }
+    guard keys.count > 1 else { return planSteps(towards: target, keys.first) }
     // `--from` names one node. If the choice of the file has used it up, any of these keys will do.
-    if keys.count < 2 || target.isChosenByUser || isSplitBrain {
-      if keys.count > 1 {
-        plan.warnings.append(
-          "nothing shows which key is current, so one is taken; replace it afterwards: "
-            + "\(here: "corosync-edit key renew")")
-      }
+    if target.isChosenByUser || isSplitBrain {
+      plan.warnings.append(
+        "nothing shows which key is current, so one is taken; replace it afterwards: "
+          + "\(here: "corosync-edit key renew")")
       return planSteps(towards: target, keys.first)
     }
     let candidates = keys.map(\.holder).sorted().map { holder in
@@ -174,8 +139,9 @@ struct RepairPlanner {
     plan.objections.removeAll(where: goal.forced.overrides)
   }
 
-  /// Returns what the differences between the files on disk don't show, because daemons run a file
-  /// of which no copy is left.
+  /// Returns warnings about daemons that run a file of which no copy is left.
+  ///
+  /// A comparison of the files on disk does not show what the repair changes for them.
   private func warningsOfRebuiltFiles(besides target: Configuration) -> [String] {
     running.all.flatMap { content -> [String] in
       guard let reconstruction = content.reconstruction else { return [] }
@@ -190,7 +156,9 @@ struct RepairPlanner {
     }
   }
 
-  /// Returns the objection if daemons start anew with a refused edit that has dropped the encryption.
+  /// Returns an objection if the daemons run with encryption, and would restart without it.
+  ///
+  /// That happens if their file was replaced by an edit which they have refused to reload.
   private func lossOfEncryption(with target: Configuration) -> [Objection] {
     let hazards = running.all.filter { $0.reconstruction != nil }
       .flatMap { Plan(from: $0.file, to: target).hazards }
@@ -204,15 +172,22 @@ struct RepairPlanner {
   /// exits if a member runs a higher version.
   private func raisingVersion(of target: RepairTarget) -> Configuration? {
     let file = target.file
-    let own = survey.possibleNodes
-    let shared = own.compactMap(\.sharedFile).filter { $0.document.bytes != file.document.bytes }
-      .map { max($0.version, ProxmoxVersion(firstIn: $0.document.bytes)?.value ?? 0) }
-    let isDisplaced =
-      shared.contains { $0 >= file.version } || target.working?.version ?? 0 > file.version
-    guard isDisplaced || target.isContested && file.configVersion != nil else { return nil }
+    let machines = survey.possibleNodes
+    let otherSharedFiles = machines.compactMap(\.sharedFile)
+      .filter { $0.document.bytes != file.document.bytes }
+    let sharedVersions = otherSharedFiles.map { shared in
+      max(shared.version, ProxmoxVersion(firstIn: shared.document.bytes)?.value ?? 0)
+    }
+    let versionOfMembers = target.working?.version ?? 0
+
+    let wouldBeOverwritten = sharedVersions.contains { $0 >= file.version }
+    let isBehindMembers = versionOfMembers > file.version
+    let mustOutrankRivals = target.isContested && file.configVersion != nil
+    guard wouldBeOverwritten || isBehindMembers || mustOutrankRivals else { return nil }
+
+    let runningVersions = machines.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
     let inUse =
-      shared + own.filter(\.runsOwnCluster).compactMap(\.state.cluster?.version)
-      + contents.ofFiles.map(\.file.version) + [file.version]
+      sharedVersions + runningVersions + contents.ofFiles.map(\.file.version) + [file.version]
     return (try? SetConfigVersion.after(inUse).apply(to: file.document)).map { Configuration($0) }
   }
 
@@ -231,6 +206,7 @@ struct RepairPlanner {
     return file.pinning(moved)
   }
 
+  /// Plans to write the shared file of Proxmox VE if it is outdated, and the nodes will have quorum.
   private mutating func planSharedFile(_ target: RepairTarget, _ machines: [SurveyedMachine]) {
     var ids = Set(machines.compactMap { $0.node(in: target.file)?.id?.value })
     // A node that starts may find quorum with nodes that ssh does not reach.
@@ -241,7 +217,8 @@ struct RepairPlanner {
     else { return }
     let mounted = machines.filter { $0.sharedFile != nil }
     let members = mounted.filter(target.hasMember)
-    let outdated = (members.isEmpty ? mounted : members).first {
+    let possibleWriters = members.isEmpty ? mounted : members
+    let outdated = possibleWriters.first {
       $0.sharedFile?.document.bytes != target.file.document.bytes
     }
     guard let outdated, let shared = outdated.sharedFile else { return }
@@ -256,19 +233,27 @@ struct RepairPlanner {
 
   /// Returns the replaced contents that are edits of the base, and with which the cluster could work.
   private func unloadedEdits(besides base: Configuration) -> [RepairPlan.UnloadedEdit] {
+    guard goal.file == nil else { return [] }
     let connected = contents.machinesConnected(by: base)
     let removed = survey.machines.filter { plan.exclusions[$0.label]?.kind == .nodeRemoved }
     return contents.ofFiles.compactMap { content in
       let file = content.file
       // A file from before the removal of a node would undo that; only its backup is kept.
       if removed.contains(where: { $0.node(in: file) != nil }) { return nil }
-      let isShared = plan.sharedFile?.bytes == content.bytes
-      let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
-      guard let holder = holder ?? (isShared ? plan.sharedFile?.writer : nil), goal.file == nil,
-        file.version >= base.version, !file.runsLike(base), !(isShared && plan.keepsEditOfCopies),
-        !(isSplitBrain && survey.isRunWithQuorum(file)),
-        !contents.wasRolledBack(file), contents.machinesConnected(by: file) >= connected
-      else { return nil }
+      let isSharedFile = plan.sharedFile?.bytes == content.bytes
+      var holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
+      if holder == nil, isSharedFile { holder = plan.sharedFile?.writer }
+      guard let holder else { return nil }
+
+      let isEditOfBase = file.version >= base.version && !file.runsLike(base)
+      guard isEditOfBase else { return nil }
+      // The local copies have the edit, and the shared file is what they have left behind.
+      if isSharedFile, plan.keepsEditOfCopies { return nil }
+      // In a split brain, another partition has loaded this file.
+      if isSplitBrain, survey.isRunWithQuorum(file) { return nil }
+      let couldWork =
+        !contents.wasRolledBack(file) && contents.machinesConnected(by: file) >= connected
+      guard couldWork else { return nil }
       return RepairPlan.UnloadedEdit(holder: holder, file: file)
     }
   }

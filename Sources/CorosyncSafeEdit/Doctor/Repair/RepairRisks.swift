@@ -32,7 +32,8 @@ struct RepairRisks {
     }
     let stopsOtherPartition = stopped.contains { $0.hasQuorumToLose && !target.hasMember($0) }
     let isRequested = goal.startsCold || goal.keepsOnlyPartition(of: target)
-    if costsQuorum || stopsOtherPartition && !isRequested {
+    let stopsOtherPartitionUnasked = stopsOtherPartition && !isRequested
+    if costsQuorum || stopsOtherPartitionUnasked {
       plan.objections.append(
         Objection(
           forcedBy: Preflight.Check.quorum,
@@ -130,8 +131,9 @@ struct RepairRisks {
     let starting = ids(plan.machines.filter(\.startsCorosync))
     guard !starting.isEmpty else { return }
     let kept = target.working?.ids.subtracting(starting) ?? []
-    let isRisky = kept.isEmpty ? assessColdStart(&plan) : assessJoin(of: starting, to: kept, &plan)
-    guard isRisky else { return }
+    let risksSplitBrain =
+      if kept.isEmpty { assessColdStart(&plan) } else { assessJoin(of: starting, to: kept, &plan) }
+    guard risksSplitBrain else { return }
     plan.objections.append(
       Objection(
         forcedBy: Preflight.Check.members,
@@ -152,7 +154,8 @@ struct RepairRisks {
     let absent = Set(survey.absentNodes(of: target.file).compactMap(\.id?.value))
     let reached = settings.ids.subtracting(absent)
     if settings.canBeQuorate(absent, withDevice: false), becomeQuorate(reached) { return true }
-    return reached.count { becomeQuorate([$0]) } > 1
+    let quorateAlone = reached.filter { becomeQuorate([$0]) }
+    return quorateAlone.count > 1
   }
 
   /// Returns true if a starting node could become quorate with other outsiders.
@@ -177,19 +180,22 @@ struct RepairRisks {
     let absent = survey.absentNodes(of: target.file).filter { !survey.isMember($0) }
     let replacesNodelist = survey.machines.contains { machine in
       guard machine.kinship == .own, plan[machine.label] != nil else { return false }
-      return machine.configurations.contains { file in
-        // Either file may have been cut down to a single node.
-        let isOurs = file.isOfSameCluster(as: target.file) || target.file.isOfSameCluster(as: file)
-        guard file.isUsable, isOurs else { return false }
-        let lacksNodes = !file.nodeIDs.isSuperset(of: target.file.nodeIDs)
-        return lacksNodes || !file.links(movedIn: target.file).isEmpty
-      }
+      return machine.configurations.contains(where: hasOtherNodelist)
     }
-    // A move says this itself.
+    // A move prints its own warning about the nodes that it leaves out.
     guard !absent.isEmpty, replacesNodelist, goal.move == nil else { return }
     plan.warnings.append(
       "\(list(absent.map { escaped($0.label) })) may still run another nodelist; if so, "
         + AbsentNodes.precaution)
+  }
+
+  /// True if a file of this cluster lacks nodes of the target's file, or has other addresses.
+  private func hasOtherNodelist(_ file: Configuration) -> Bool {
+    // Either file may have been cut down to a single node.
+    let isOurs = file.isOfSameCluster(as: target.file) || target.file.isOfSameCluster(as: file)
+    guard file.isUsable, isOurs else { return false }
+    let lacksNodes = !file.nodeIDs.isSuperset(of: target.file.nodeIDs)
+    return lacksNodes || !file.links(movedIn: target.file).isEmpty
   }
 
   /// Machines that the repair does not touch may have quorum, although no repairable one has.
@@ -209,9 +215,9 @@ struct RepairRisks {
     }
     // To regain quorum, people delete all other nodes from the file of the last one.
     for machine in survey.machines where [.foreign, .clone].contains(machine.kinship) {
-      guard let cluster = machine.state.cluster, cluster.isQuorate == true,
-        cluster.name == target.file.totem.clusterName?.value, machine.node(in: target.file) != nil
-      else { continue }
+      guard let cluster = machine.state.cluster, cluster.isQuorate == true else { continue }
+      let hasSameClusterName = cluster.name == target.file.totem.clusterName?.value
+      guard hasSameClusterName, machine.node(in: target.file) != nil else { continue }
       let objection = Objection(
         forcedBy: Preflight.Check.members,
         "it has quorum in a cluster of the same name, so starting the others risks a split brain",

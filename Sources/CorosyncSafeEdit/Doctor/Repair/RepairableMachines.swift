@@ -63,9 +63,12 @@ struct RepairableMachines {
   /// Returns the reason why the machine can't take the cluster's file.
   private func obstacle(on machine: SurveyedMachine) -> Cause? {
     if let refusal = machine.refusal {
-      guard target.working == nil, machine.state.bytes != file.document.bytes,
-        machine.file?.isUsable == true
-      else { return Cause(kind: .fileRefused, message: refusal, advice: "correct that") }
+      let couldKeepOwnFile =
+        target.working == nil && machine.state.bytes != file.document.bytes
+        && machine.file?.isUsable == true
+      guard couldKeepOwnFile else {
+        return Cause(kind: .fileRefused, message: refusal, advice: "correct that")
+      }
       return Cause(
         kind: .fileRefused, message: refusal,
         advice: "that is the file of \(escaped(target.source)); correct it there",
@@ -83,10 +86,14 @@ struct RepairableMachines {
   private func mostConnected(among machines: [SurveyedMachine]) -> [SurveyedMachine] {
     let members = target.working?.machines ?? []
     let others = machines.filter { !target.hasMember($0) }
-    let groups = file.links
-      .filter { link in members.allSatisfy { $0.workingLinks(in: file).contains(link) } }
-      .map { link in others.filter { $0.workingLinks(in: file).contains(link) } }
-    return members + (groups.max { $0.count < $1.count } ?? [])
+    let linksOfAllMembers = file.links.filter { link in
+      members.allSatisfy { $0.workingLinks(in: file).contains(link) }
+    }
+    let groups = linksOfAllMembers.map { link in
+      others.filter { $0.workingLinks(in: file).contains(link) }
+    }
+    let largestGroup = groups.max { $0.count < $1.count } ?? []
+    return members + largestGroup
   }
 
   /// True if a machine's working links reach some of the others, but not all.
@@ -104,10 +111,11 @@ struct RepairableMachines {
   private func doubt(about machine: SurveyedMachine) -> Cause? {
     guard !possibleCluster.isEmpty else { return nil }
     let hasOtherKey = machine.key(for: file).map { $0.checksum != key?.checksum } ?? false
-    let hasOtherNodes = machine.configurations.first.map { own in
-      !ConfigurationDifference(from: own, to: file, in: ["nodelist", "quorum"]).changes.isEmpty
-    }
-    guard hasOtherKey || hasOtherNodes == true else { return nil }
+    let hasOtherNodes =
+      machine.configurations.first.map { own in
+        !ConfigurationDifference(from: own, to: file, in: ["nodelist", "quorum"]).changes.isEmpty
+      } ?? false
+    guard hasOtherKey || hasOtherNodes else { return nil }
     return Cause(
       kind: .fileDiffers,
       message: "its nodes, votes or key differ from those of \(escaped(target.source)), and "

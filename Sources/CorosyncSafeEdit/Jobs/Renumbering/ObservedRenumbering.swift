@@ -114,8 +114,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       return outcome(of: plan, after: try repair.run())
     }
     let titles = titles(around: outsiders)
-    var steps = titles.indices.map { SeriesStep(number: $0 + 1, of: titles, isReversible: false) }[
-      ...]
+    var steps = ArraySlice(
+      titles.indices.map { SeriesStep(number: $0 + 1, of: titles, isReversible: false) })
 
     let stop = steps.removeFirst()
     observer.report(.step(stop))
@@ -164,20 +164,25 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     return progress
   }
 
-  private func askMember(to task: MemberChange.Task) -> MemberChange.Progress {
+  private func memberChange(for task: MemberChange.Task) -> MemberChange {
     let request = situation.request
     // Until the last step, an offline node may be listed with an address that another one has taken.
     let forced = perChange.forcedByCaller.subtracting([.quorum]).union([
       .members, .duplicateAddress,
     ])
     let disputed = situation.renumbering?.disputedNodes.map(\.rawValue).sorted() ?? []
-    let change = MemberChange(
+    return MemberChange(
       task: task, content: move.wanted, base: Data(situation.edit.snapshot.bytes),
       command: request.command, user: request.user, login: request.login,
       forced: perChange.encoded(forced),
       targets: runner.reach.targets.mapValues(\.description),
       proofSeconds: Int(options.proofLimit.components.seconds),
       disputedNodes: disputed.isEmpty ? nil : disputed)
+  }
+
+  /// Lets the chosen member of the quorate partition carry out a task; that may be this node.
+  private func askMember(to task: MemberChange.Task) -> MemberChange.Progress {
+    let change = memberChange(for: task)
     guard let member = move.member, member != surveyor.here else {
       return SafeEditor(context).perform(change)
     }
@@ -200,10 +205,14 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   private func outcome(of plan: ChangePlan, after repair: RepairOutcome) -> FileOutcome {
     let version = repair.plan.target?.file.configVersion
     let absent = move.absent ?? []
-    let ofAbsent = repair.remaining.filter { $0.node.map(absent.contains) == true }
+    let ofAbsent = repair.remaining.filter { finding in
+      guard let node = finding.node else { return false }
+      return absent.contains(node)
+    }
     // Another link or the quorum device may have been renumbered too; the next command corrects that.
     let ofNextCommand = repair.remaining.filter { finding in
-      repair.isWhole && (finding.cause.has(.ofAddress) || finding.cause.has(.costsDeviceVote))
+      guard repair.isWhole else { return false }
+      return finding.cause.has(.ofAddress) || finding.cause.has(.costsDeviceVote)
     }
     let later = ofNextCommand.map { Objection($0) } + repair.deferredStarts
     let excused = later + ofAbsent.map { Objection($0) }

@@ -54,21 +54,24 @@ struct RenumberingReader: UsesEditContext {
     if let move = try interruptedMove() {
       return Suspicion(wanted: .file(configuration(Array(move.wanted))), live: live, move: move)
     }
-    if let state = try clusterState(), live.nodes(awayFrom: state).isEmpty,
-      !hasLostAllLinks(in: live, state), unreliableNames(in: live, state).isEmpty,
-      !usesRequestedAddress(forNameIn: live, state)
-    {
-      return nil
-    }
+    if let state = try clusterState(), !hasSignOfRenumbering(in: live, state) { return nil }
     guard live.nodes.count > 1,
       let wanted = try rethrowing(WantedAddresses(request, over: live, localNode))
     else { return nil }
     let running = try running(besides: live)
     guard wanted.changesOnlyAddresses(of: running) else { return nil }
-    // A complete file may be what only this node has, and runs.
-    let isNew = !wanted.links(movedIn: [running]).isEmpty
-    guard isNew || request.isCompleteFile && !methods.isEmpty else { return nil }
+    let movesLinks = !wanted.links(movedIn: [running]).isEmpty
+    // Only this node may have and run a complete file, whose addresses are then new to the others.
+    let mayMoveOthers = request.isCompleteFile && !methods.isEmpty
+    guard movesLinks || mayMoveOthers else { return nil }
     return Suspicion(wanted: wanted, live: live)
+  }
+
+  private func hasSignOfRenumbering(in live: Configuration, _ state: ClusterState) -> Bool {
+    if !live.nodes(awayFrom: state).isEmpty { return true }
+    if hasLostAllLinks(in: live, state) { return true }
+    if !unreliableNames(in: live, state).isEmpty { return true }
+    return usesRequestedAddress(forNameIn: live, state)
   }
 
   /// True if this machine has none of its addresses; its daemon may not have noticed that.
@@ -94,8 +97,9 @@ struct RenumberingReader: UsesEditContext {
     guard options.isLoaded, !role.isPreview, localNode.setup.unaskedDaemon == nil else {
       return false
     }
-    // Without a method, this only finds the one to offer for a file that the user has edited.
-    return methods.isEmpty ? cluster != nil && request.isCompleteFile : isOfDaemon
+    // If the user has edited the file and allowed no method, the refusal should name the right one.
+    if methods.isEmpty { return cluster != nil && request.isCompleteFile }
+    return isOfDaemon
   }
 
   /// Returns the move on record if the request asks for its result.
@@ -103,9 +107,12 @@ struct RenumberingReader: UsesEditContext {
     // An ordinary change reports a record that can't be read.
     guard let move = (try? jobFolder.record())?.repair?.move else { return nil }
     let former = configuration(Array(move.former))
-    let wanted = try rethrowing(WantedAddresses(request, over: former, localNode))
+    guard let wanted = try rethrowing(WantedAddresses(request, over: former, localNode)) else {
+      return nil
+    }
     let result = configuration(Array(move.wanted))
-    return wanted?.lead(from: former, to: result, without: move.absent ?? []) == true ? move : nil
+    let isSameMove = wanted.lead(from: former, to: result, without: move.absent ?? [])
+    return isSameMove ? move : nil
   }
 
   // MARK: All machines
@@ -122,9 +129,10 @@ struct RenumberingReader: UsesEditContext {
 
     let (base, running) = (plan.base, plan.running)
     let content = document(plan.file.configuration.document.bytes)
+    let hasNoMovedNames = running.document.bytes == base.document.bytes
     let isRunByMembers =
-      plan.kept != nil && content.unversionedBytes == base.document.unversionedBytes
-      && running.document.bytes == base.document.bytes
+      plan.kept != nil && hasNoMovedNames
+      && content.unversionedBytes == base.document.unversionedBytes
     if isRunByMembers, methods.isEmpty { return nil }
     let candidate = isRunByMembers ? base : try raisingVersion(of: content, above: survey)
 

@@ -3,29 +3,6 @@ import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
-extension JobRunner {
-  /// Repairs the cluster of this machine, as `corosync-edit doctor --fix` does.
-  ///
-  /// The repair gives all nodes that ssh reaches the cluster's file and key, and starts or restarts
-  /// corosync where that is needed. It works on any node, even if corosync does not run there. It
-  /// keeps a copy of everything that it replaces, and never lowers the expected votes.
-  ///
-  /// - Parameter node: The name, nodeid or address of the node whose file or key wins. It is needed
-  ///   only if the result is ``RepairOutcome/Result/needsChoice``, or if this machine knows no other node.
-  /// - Returns: The result, with the faults that remain.
-  /// - Throws: ``SafeEditError`` if the repair is refused, and nothing was changed.
-  public func repair(from node: String? = nil) throws(SafeEditError) -> RepairOutcome {
-    try prepareRepair(from: node).run()
-  }
-
-  /// Surveys the cluster and plans its repair, without changing anything.
-  package func prepareRepair(from node: String?) throws(SafeEditError) -> PreparedRepair {
-    let repair = try PreparedRepair(self, from: node)
-    if node == nil, let objection = repair.objectionToUndoingEdit { throw .objected([objection]) }
-    return repair
-  }
-}
-
 /// A repair that is planned, and ready to run.
 ///
 /// Unlike a ``PreparedJob`` it needs no member and has no rollback: there is no good state to go back
@@ -47,7 +24,7 @@ package struct PreparedRepair {
     diagnosis.repairFindings.filter { $0.cause.isRepairable || $0.isFatal }.map(\.problem)
   }
 
-  fileprivate var objectionToUndoingEdit: Objection? {
+  var objectionToUndoingEdit: Objection? {
     diagnosis.objectionToUndoingEdit(at: surveyor.here)
   }
 
@@ -73,7 +50,11 @@ package struct PreparedRepair {
     }
     self.goal.forced = runner.options.forcedChecks
     self.goal.alreadyChecked = runner.options.alreadyChecked
-    self.goal.choice = goal.file == nil ? surveyor.named : goal.member ?? surveyor.here
+    if goal.file == nil {
+      self.goal.choice = surveyor.named
+    } else {
+      self.goal.choice = goal.member ?? surveyor.here
+    }
     diagnosis = Diagnosis(survey, self.goal, named: surveyor.here)
     let refused = testFile()
     if !refusals.isEmpty {
@@ -134,12 +115,14 @@ package struct PreparedRepair {
 
   private func result() throws(SafeEditError) -> RepairOutcome {
     let findings = diagnosis.repairFindings
-    if plan.question != nil || plan.hasWork && runner.options.isDryRun {
-      let left = findings.filter { !$0.cause.isRepairable }
-      guard let question = plan.question else { return RepairOutcome(.dryRun, plan, left, survey) }
+    let unrepairable = findings.filter { !$0.cause.isRepairable }
+    if let question = plan.question {
       let answers = question.answers(in: survey).map(\.step)
-      return RepairOutcome(.needsChoice, plan, left, survey)
+      return RepairOutcome(.needsChoice, plan, unrepairable, survey)
         .followed(by: NextStep(action: .choose(answers, usual: nil)))
+    }
+    if plan.hasWork, runner.options.isDryRun {
+      return RepairOutcome(.dryRun, plan, unrepairable, survey)
     }
     guard plan.hasWork else {
       let left = findings + diagnosis.shortfalls(besides: findings)
@@ -245,8 +228,8 @@ extension Survey {
 
   /// Throws if a program on another machine than `runner` is running a job.
   fileprivate func refuseIfJobIsRunning(besides runner: String? = nil) throws(Objection) {
-    for machine in machines
-    where machine.state.hasRunner && machine.label != runner && machine.kinship != .foreign {
+    for machine in machines where machine.state.hasRunner {
+      if machine.label == runner || machine.kinship == .foreign { continue }
       throw machine.state.record.map { UnfinishedJob($0, isRunning: true).objection }
         ?? JobRecordsOfMachines.otherRunner.on(machine.label)
     }
@@ -263,12 +246,16 @@ extension Diagnosis {
 
   /// True if no fault remains that costs a member or a vote.
   fileprivate var isHealthy: Bool {
-    // That the user's own machine has left the cluster does not make the cluster less whole.
-    let left = named.flatMap { plan.exclusions[$0] }.flatMap { $0.isNote ? $0.kind : nil }
-    return isWhole
-      && !repairFindings.contains {
-        $0.isFatal && $0.cause.kind != left || $0.cause.has(.costsDeviceVote)
-      }
+    guard isWhole else { return false }
+    // If the user's own machine has left the cluster, the cluster is no less whole for that.
+    var excusedKind: Cause.Kind?
+    if let named, let exclusion = plan.exclusions[named], exclusion.isNote {
+      excusedKind = exclusion.kind
+    }
+    return !repairFindings.contains { finding in
+      let costsMember = finding.isFatal && finding.cause.kind != excusedKind
+      return costsMember || finding.cause.has(.costsDeviceVote)
+    }
   }
 }
 

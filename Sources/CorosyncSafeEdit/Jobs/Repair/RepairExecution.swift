@@ -80,8 +80,9 @@ final class RepairExecution {
         break
       }
     }
-    // `recover` finishes a move from its record.
-    if failures == deferredStarts || record.repair?.move == nil { closeRecords() }
+    // If a move has failed, its record stays, because `recover` finishes the move from it.
+    let isUnfinishedMove = failures != deferredStarts && record.repair?.move != nil
+    if !isUnfinishedMove { closeRecords() }
   }
 
   /// Writes the record and stops the daemons that have to restart; a later repair starts them.
@@ -128,8 +129,11 @@ final class RepairExecution {
       guard surveyor[label] != nil, let answer = answers.popFirst() else {
         return .failure(Objection(node: label, message: "the connection broke"))
       }
-      return answer.map { if case .output(let data) = $0 { data } else { Data() } }
-        .mapError { $0.on(label) }
+      switch answer {
+      case .success(.output(let data)): return .success(data)
+      case .success: return .success(Data())
+      case .failure(let objection): return .failure(objection.on(label))
+      }
     }
   }
 
@@ -177,9 +181,11 @@ final class RepairExecution {
   /// Waits until a condition holds; returns false if the time limit passes first.
   @discardableResult
   func wait(within limit: Duration? = nil, until condition: () -> Bool) -> Bool {
-    runner.machine.clock.poll(every: .milliseconds(300), within: limit ?? runner.options.proofLimit)
-    { condition() ? true : nil }
-      ?? false
+    let limit = limit ?? runner.options.proofLimit
+    let isMet: Bool? = runner.machine.clock.poll(every: .milliseconds(300), within: limit) {
+      condition() ? true : nil
+    }
+    return isMet ?? false
   }
 
   // MARK: The record

@@ -149,10 +149,10 @@ extension RestartClusterJob {
   /// Returns the members whose file is none that the job has seen or written on its way forward.
   fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let known = replacesFile ? [file, formerFile] : [file]
-    return try context.statesWithFiles(of: context.members).filter {
-      !known.contains($0.state.file)
+    let states = try context.statesWithFiles(of: context.members)
+    return states.filter { !known.contains($0.state.file) }.map { machine, _ in
+      Objection(node: machine.name, message: "its file was changed meanwhile")
     }
-    .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
   }
 
   /// Throws if a stop has become dangerous since the job was planned, which may be long ago.
@@ -172,6 +172,7 @@ extension RestartClusterJob {
       }
       let wanted = parse(file)
       let names = Set(group.map(\.name))
+      // This group and the later ones have not been restarted yet.
       let waiting = Set(groups.drop(while: names.isDisjoint).joined())
       let change = RestartChange(
         old: formerFile.map(parse) ?? live, new: wanted,
@@ -197,13 +198,15 @@ extension RestartClusterJob {
 
   /// True if all services of the stack that ran on a machine before the job run now.
   fileprivate func runsServices(_ machine: Participant, _ state: MachineState) -> Bool {
-    SystemService.stack.allSatisfy {
-      state[$0].isRunning || machines([machine], running: $0).isEmpty
+    SystemService.stack.allSatisfy { service in
+      if state[service].isRunning { return true }
+      let ranBefore = !machines([machine], running: service).isEmpty
+      return !ranBefore
     }
   }
 }
 
-// MARK: The way back
+// MARK: Rollback
 
 extension RestartClusterJob {
   /// Makes all nodes run again; if one does not start with the file, all get the former values.
@@ -257,10 +260,12 @@ extension RestartClusterJob {
   private func failedGroup(_ context: JobContext) throws(StepFailure) -> [Participant]? {
     let states = try context.states(of: context.members)
     let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
-    guard let names = groups.last(where: { $0.contains(where: stopped.contains) }),
-      states.allSatisfy({ names.contains($0.machine.name) || $0.state.cluster != nil }),
-      try !problemsOfCorosync(context).isEmpty
-    else { return nil }
+    guard let names = groups.last(where: { $0.contains(where: stopped.contains) }) else {
+      return nil
+    }
+    let others = states.filter { !names.contains($0.machine.name) }
+    let areOthersRunning = others.allSatisfy { $0.state.cluster != nil }
+    guard areOthersRunning, try !problemsOfCorosync(context).isEmpty else { return nil }
     return context.members.filter { names.contains($0.name) }
   }
 
@@ -305,7 +310,8 @@ private struct StopAndStartNodes: JobStep {
   }
 
   private func needsStop(_ machine: Participant, _ state: MachineState) -> Bool {
-    job.runsFormerDaemon(machine, state) || job.replacesFile && state.file != job.file
+    let lacksNewFile = job.replacesFile && state.file != job.file
+    return job.runsFormerDaemon(machine, state) || lacksNewFile
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

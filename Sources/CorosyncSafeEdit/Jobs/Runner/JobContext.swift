@@ -203,18 +203,23 @@ final class JobContext {
     let clock = runner.machine.clock
     let start = clock.uptime()
     unreachable = unreachable.filter { $0.value.until > start }
-    let lost = machines.filter {
-      connections[$0.name]?.isAlive != true && unreachable[$0.name] == nil
+    let lost = machines.filter { machine in
+      let isConnected = connections[machine.name]?.isAlive == true
+      return !isConnected && unreachable[machine.name] == nil
     }
-    // A machine that is off takes seconds for each attempt, and every step would wait for it.
-    for node in lost.isEmpty ? [] : open(lost) {
-      unreachable[node.label] = (node, start + (clock.uptime() - start) * 3)
+    if !lost.isEmpty {
+      for node in open(lost) {
+        // A machine that is off takes seconds for each attempt, and every step would wait for it.
+        let timeOfAttempt = clock.uptime() - start
+        unreachable[node.label] = (node, until: start + timeOfAttempt * 3)
+      }
     }
     return machines.compactMap { unreachable[$0.name]?.node }
   }
 
   private func open(_ lost: [Participant]) -> [UnreachableNode] {
     let reach = runner.reach
+    // This node's file and daemon tell by what a member is recognized.
     let file = lost.contains(where: \.isMember) ? try? runner.live() : nil
     let editor = file?.editor(runner.options, observer: SilentObserver())
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
@@ -229,16 +234,7 @@ final class JobContext {
       }
       return destination
     }
-    let own = ThisMachine(
-      nodeID: local,
-      // While corosync is stopped, a member is known by its name, as corosync itself finds it.
-      hostName: local == nil ? runner.machine.identity.host : nil,
-      addresses: runner.machine.addresses.filter { !$0.isLoopback })
-    let here = own.find(among: lost) { machine in
-      guard machine.isMember else { return .init(addresses: machine.addresses) }
-      return .init(
-        id: NodeID(rawValue: machine.id), names: [machine.name], addresses: machine.addresses)
-    }
+    let here = findThisMachine(among: lost, localNode: local)
     let (reached, missing) = reach.machines(
       at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)
     for machine in lost { connections[machine.name] = reached.first { $0.label == machine.name } }
@@ -247,6 +243,22 @@ final class JobContext {
       reach.logins.note(machine.target, of: machine.label)
     }
     return missing
+  }
+
+  /// Returns the machine on which this program runs; `local` is nil if no corosync runs here.
+  private func findThisMachine(among machines: [Participant], localNode local: NodeID?)
+    -> Participant?
+  {
+    let own = ThisMachine(
+      nodeID: local,
+      // While corosync is stopped, a member is known by its name, as corosync itself finds it.
+      hostName: local == nil ? runner.machine.identity.host : nil,
+      addresses: runner.machine.addresses.filter { !$0.isLoopback })
+    return own.find(among: machines) { machine in
+      guard machine.isMember else { return .init(addresses: machine.addresses) }
+      return .init(
+        id: NodeID(rawValue: machine.id), names: [machine.name], addresses: machine.addresses)
+    }
   }
 
   /// Returns a machine of the job as a place to run commands.
@@ -292,8 +304,10 @@ final class JobContext {
     let missing = connect(machines)
     var answers = ask(machines.compactMap { self[$0] })[...]
     return machines.map { machine in
-      missing.first { $0.label == machine.name }.map { .failure(Objection(unreachable: $0)) }
-        ?? answers.removeFirst()
+      if let node = missing.first(where: { $0.label == machine.name }) {
+        return .failure(Objection(unreachable: node))
+      }
+      return answers.removeFirst()
     }
   }
 

@@ -83,10 +83,11 @@ public struct JobRunner: Sendable {
 
   /// Prepares a job, or the repair that takes its place if the cluster is too broken for it.
   package func prepareWork(for job: ClusterJob) throws(SafeEditError) -> any PreparedWork {
-    if job.restartsAllNodes, case let context = JobContext(self), try storedRecord(context) == nil,
-      isSplit(context)
-    {
-      return try RestartOfSplitCluster(self)
+    if job.restartsAllNodes {
+      let context = JobContext(self)
+      if try storedRecord(context) == nil, isSplit(context) {
+        return try RestartOfSplitCluster(self)
+      }
     }
     return try prepare(job)
   }
@@ -96,21 +97,9 @@ public struct JobRunner: Sendable {
     let context = JobContext(self)
     let stored = try storedRecord(context)
     do throws(StepFailure) {
-      let record =
-        stored
-        ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first {
-          !$0.isOfRepair
-        }
+      let record = stored ?? recordOnMachines(of: job, context)
       reach.logins.recall(record?.logins)
-      if let record, case let survey = JobRecordsOfMachines(of: record.machines, context),
-        !survey.isOver(record)
-      {
-        try survey.refuseIfRunning()
-        guard record.subject == job.subject else {
-          let place =
-            context.here == nil ? record.machines.first.map { context.place($0.name) } : nil
-          throw StepFailure([UnfinishedJob(record, isRunning: false).objection(on: place)])
-        }
+      if let record, try canResume(record, as: job, context) {
         return try PreparedJob(resuming: record, .onward, context)
       }
       var plan = try job.plan(context)
@@ -122,6 +111,26 @@ public struct JobRunner: Sendable {
     } catch {
       throw error.error
     }
+  }
+
+  /// Returns the first record that one of the job's machines has, other than that of a repair.
+  private func recordOnMachines(of job: ClusterJob, _ context: JobContext) -> JobRecord? {
+    let records = context.look(at: job.machines).compactMap { try? $0.get().record }
+    return records.first { !$0.isOfRepair }
+  }
+
+  /// Returns false if the recorded job is over; throws if it is still running, or is another job.
+  private func canResume(_ record: JobRecord, as job: ClusterJob, _ context: JobContext)
+    throws(StepFailure) -> Bool
+  {
+    let survey = JobRecordsOfMachines(of: record.machines, context)
+    if survey.isOver(record) { return false }
+    try survey.refuseIfRunning()
+    guard record.subject == job.subject else {
+      let place = context.here == nil ? record.machines.first.map { context.place($0.name) } : nil
+      throw StepFailure([UnfinishedJob(record, isRunning: false).objection(on: place)])
+    }
+    return true
   }
 
   /// Finishes the job that is on record on this machine, undoes it, or only removes its record.
@@ -151,21 +160,27 @@ public struct JobRunner: Sendable {
     on machine: any LocalFileEnvironment = RealMachineEnvironment()
   ) -> Bool {
     let live = try? machine.live(path: path, state: state, command: "")
-    guard path == nil || live?.cluster != nil, let state = try? machine.stateDirectory(at: state)
-    else { return false }
-    let folder = JobFolder(in: state, clock: machine.clock)
-    // Without corosync, only an interrupted change of the file can be dealt with.
-    if live?.cluster == nil, direction == .onward,
-      (try? live?.store.openEntries().isEmpty) == false,
-      (try? folder.replacedFiles()) == nil
-    {
+    let isRunning = live?.cluster != nil
+    guard path == nil || isRunning, let state = try? machine.stateDirectory(at: state) else {
       return false
     }
-    let bytes = live?.cluster != nil && direction == .onward ? try? live?.store.read().bytes : nil
-    let job = Result {
-      try folder.unfinishedJob(besides: bytes.map { Configuration(Document($0)) })
+    let folder = JobFolder(in: state, clock: machine.clock)
+    var runningFile: Configuration?
+    if let live, direction == .onward {
+      if isRunning {
+        runningFile = (try? live.store.read().bytes).map { Configuration(Document($0)) }
+      } else if let open = try? live.store.openEntries(), !open.isEmpty {
+        // Without corosync, only the interrupted change of the file can be dealt with.
+        let hasReplacedFiles = (try? folder.replacedFiles()) != nil
+        if !hasReplacedFiles { return false }
+      }
     }
-    return if case .success(nil) = job { false } else { true }
+    do {
+      return try folder.unfinishedJob(besides: runningFile) != nil
+    } catch {
+      // The resumption reports a record that can't be read.
+      return true
+    }
   }
 
   /// True if corosync runs here without some nodes, and is alone or has no quorum.
@@ -200,6 +215,8 @@ public struct JobRunner: Sendable {
 extension ClusterState {
   /// True if nodes of the file are missing, and this node is alone or has no quorum.
   fileprivate func isSplit(from file: Configuration) -> Bool {
-    !file.nodes(awayFrom: self).isEmpty && (joined.count == 1 || quorum?.isQuorate == false)
+    if file.nodes(awayFrom: self).isEmpty { return false }
+    let lacksQuorum = quorum?.isQuorate == false
+    return joined.count == 1 || lacksQuorum
   }
 }

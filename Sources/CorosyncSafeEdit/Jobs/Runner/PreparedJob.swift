@@ -35,7 +35,10 @@ package struct PreparedJob: PreparedWork {
     resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
-    guard let job = record.job ?? (direction == .stay ? JobOfOtherVersion() : nil) else {
+    var job = record.job
+    // Only closing the record needs no knowledge of the job.
+    if job == nil, direction == .stay { job = JobOfOtherVersion() }
+    guard let job else {
       throw StepFailure(
         "\(unfinished), and was recorded by another version of corosync-edit",
         advice:
@@ -95,16 +98,22 @@ package struct PreparedJob: PreparedWork {
     // 3. Make the steps, or undo them.
     if direction == .back { return undo(job.steps.count, for: nil) }
     if !record.isPastReturn {
-      var count = context.isResumed ? job.steps.count : 0
+      // An earlier program may have begun any step.
+      var stepsToUndo = context.isResumed ? job.steps.count : 0
       do {
         if context.isResumed { try job.checkBeforeResuming(context) }
-        try make(job.steps, from: 0) { count = max(count, $0) }
+        try make(job.steps, from: 0) { begun in stepsToUndo = max(stepsToUndo, begun) }
       } catch {
-        return undo(count, for: error)
+        return undo(stepsToUndo, for: error)
       }
     }
 
     // 4. Pass the point of no return, and make the other steps.
+    return makeFinalSteps()
+  }
+
+  /// Records that the job can no longer be undone, and tries several times to finish it.
+  private mutating func makeFinalSteps() -> JobOutcome {
     // A machine may have failed since an earlier program saw the first steps done.
     let unseen = record.isPastReturn ? job.lastingSteps : []
     record.isPastReturn = true
@@ -175,11 +184,10 @@ package struct PreparedJob: PreparedWork {
         advice: context.place(member.name).advice(toRun: command))
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
-    // A machine that was installed anew, or another one, has not been checked.
-    for (machine, state) in survey.reached
-    where context.isResumed && direction == .onward && !record.isPastReturn
-      && state.record?.id != record.id
-    {
+    // A machine without the record was reinstalled or replaced, and has not passed the job's checks.
+    let repeatsFirstSteps = context.isResumed && direction == .onward && !record.isPastReturn
+    let withoutRecord = survey.reached.first { $0.state.record?.id != record.id }
+    if repeatsFirstSteps, let machine = withoutRecord?.machine {
       throw StepFailure(
         "it has no record of the job", on: machine.name,
         advice: "roll the job back: \(here: "corosync-edit recover --back")")
@@ -199,7 +207,8 @@ package struct PreparedJob: PreparedWork {
     let needed = lost.filter { context.machines.contains($0.machine) }
     if needed.isEmpty { return }
     guard context.isResumed else { throw StepFailure(needed.map(\.reason)) }
-    // Only a machine that does not answer may know that the job has passed the point of no return.
+    // A rollback can do without a machine that joins or leaves, unless the job has a point of no
+    // return: that machine may be the only one which knows that the job has passed it.
     if direction == .back, job.finalSteps.isEmpty, !needed.contains(where: \.machine.isMember) {
       return
     }
@@ -306,7 +315,8 @@ package struct PreparedJob: PreparedWork {
     // If all witnesses keep the record, the next program would take the job up again.
     // Only the user can say that they are gone for good.
     let isGivenUp = direction == .stay && !record.witnesses.contains { context[$0] != nil }
-    guard open.count < record.witnesses.count || isGivenUp else {
+    let isClosedOnSomeWitness = open.count < record.witnesses.count
+    guard isClosedOnSomeWitness || isGivenUp else {
       return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + open))
     }
     let others = record.machines.filter { !record.witnesses.contains($0) }
@@ -326,22 +336,16 @@ package struct PreparedJob: PreparedWork {
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
     let steps = (job.steps + job.finalSteps).enumerated().map { index, step in
-      let isDone: Bool? =
-        switch result {
-        case .done: true
-        case .rolledBack, .unchanged: false
-        case .dryRun where !context.isResumed: false
-        case .uncertain, .closed, .dryRun:
-          record.isPastReturn && index < job.steps.count ? true : try? step.isDone(context)
-        }
-      return JobOutcome.Step(title: step.title, isDone: isDone)
+      JobOutcome.Step(title: step.title, isDone: isDone(step, at: index, after: result))
     }
     let machines = zip(record.machines, context.look(at: record.machines)).map { machine, answer in
       let state = try? answer.get()
       return JobOutcome.Machine(
         name: machine.name, isReached: state != nil, configVersion: state?.cluster?.version)
     }
-    let ofChanges = result == .done ? context.changes.last?.warnings ?? [] : []
+    let lastChange = context.changes.last
+    var ofChanges: [String] = []
+    if result == .done, let lastChange { ofChanges = lastChange.warnings }
     let firstReached = machines.first(where: \.isReached).map { context.place($0.name) }
     let isRefused = result == .rolledBack && !context.mayHaveChangedFile
     return JobOutcome(
@@ -351,8 +355,22 @@ package struct PreparedJob: PreparedWork {
       file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
       place: context.here == nil ? firstReached : nil,
-      change: context.changes.last ?? plan.change,
+      change: lastChange ?? plan.change,
       refusal: isRefused ? failure?.refusal : nil)
+  }
+
+  /// Returns whether a step is done; nil if the machines can't tell.
+  private func isDone(_ step: any JobStep, at index: Int, after result: JobOutcome.Result) -> Bool?
+  {
+    switch result {
+    case .done: return true
+    case .rolledBack, .unchanged: return false
+    case .dryRun where !context.isResumed: return false
+    case .uncertain, .closed, .dryRun:
+      let isBeforePointOfNoReturn = index < job.steps.count
+      if record.isPastReturn, isBeforePointOfNoReturn { return true }
+      return try? step.isDone(context)
+    }
   }
 
   private func summary(of result: JobOutcome.Result, _ machines: [JobOutcome.Machine]) -> String {

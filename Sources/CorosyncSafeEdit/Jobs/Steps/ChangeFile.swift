@@ -35,14 +35,15 @@ struct ChangeFile: JobStep {
 
   private func walk(_ contents: [Data], isUndo: Bool, _ context: JobContext) throws(StepFailure) {
     try settle(context)
+    // Each round makes one change, so the number of contents limits the rounds.
     for _ in contents {
       let (live, state) = try context.cluster()
       guard let (operation, isLast) = next(after: live, through: contents) else { break }
-      let waits = isGuarded && isLast && !isUndo && state.joined.count > 1
+      let awaitsConfirmation = isGuarded && isLast && !isUndo && state.joined.count > 1
       // The contents on the way forward have the short timers that a new encryption needs.
       let editor = try context.editor(managesShortTimers: isUndo) { options in
         options.forcedChecks.formUnion(forced)
-        options.confirmWithin = waits ? Self.patience(context) : nil
+        options.confirmWithin = awaitsConfirmation ? Self.patience(context) : nil
       }
       let request = context.runner.request(.operations([operation]))
       try context.note(try refusing(editor.applyUnattended(request)))
@@ -83,11 +84,8 @@ struct ChangeFile: JobStep {
   private func advice(
     _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
-    // A node that has missed a change of the key can't hear the others, so its guard can't follow.
-    // But a node whose disk has failed catches up by itself when the disk works again.
-    guard let state = try? context.states(of: [machine]).first?.state, state.diskFault == nil,
-      let version = state.configuration?.configVersion, version < live.configVersion ?? 0,
-      let own = context.here, let reached = context[machine]
+    guard let state = try? context.states(of: [machine]).first?.state,
+      needsSync(state, with: live), let own = context.here, let reached = context[machine]
     else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
       reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
@@ -95,6 +93,17 @@ struct ChangeFile: JobStep {
     ]
     return "it has an older file\(ManualStop.missedChangeOfJob.cost(on: state)); "
       + context.place(machine.name).advice(toRun: ShellCommand(inOrder: commands))
+  }
+
+  /// True if a node has an older file, and will not catch up by itself.
+  ///
+  /// A node that has missed a change of the key can't hear the others, so its guard can't follow.
+  /// But a node whose disk has failed catches up when the disk works again.
+  private func needsSync(_ state: MachineState, with live: Configuration) -> Bool {
+    guard state.diskFault == nil, let version = state.configuration?.configVersion else {
+      return false
+    }
+    return version < live.version
   }
 
   /// Returns the change that leads to the next content; nil if the file has the last one.
@@ -147,8 +156,10 @@ struct ChangeFile: JobStep {
   private func hasTimeLeft(_ context: JobContext) throws(StepFailure) -> Bool {
     guard isGuarded else { return false }
     let editor = try context.editor()
-    let seconds = try refusing(editor.unconfirmedEntry())?.secondsToConfirm(at: editor.clock.now())
-    return seconds ?? 0 > 60
+    guard let entry = try refusing(editor.unconfirmedEntry()),
+      let seconds = entry.secondsToConfirm(at: editor.clock.now())
+    else { return false }
+    return seconds > 60
   }
 }
 
