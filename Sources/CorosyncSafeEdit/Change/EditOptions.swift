@@ -135,7 +135,7 @@ public struct EditOptions: Sendable {
 extension EditOptions {
   /// The names in ``forced``.
   var forcedChecks: Set<CheckName> {
-    get { Set(rawValues: forced) }
+    get { CheckName.set(of: forced) }
     set { forced = newValue.rawValues }
   }
 
@@ -153,7 +153,7 @@ extension EditOptions {
   ///
   /// What remains are those about the present state, without which a rollback could split the
   /// cluster, cut a node off, or never reach the nodes.
-  static let checksWaivedForRollback = Set<CheckName>(rawValues: forcibleNames)
+  static let checksWaivedForRollback = CheckName.set(of: forcibleNames)
     .subtracting([.quorum, .members, .version, .base, .configVersionShadowed])
     .subtracting(hazardsOfRollback.map { CheckName($0) })
 

@@ -62,7 +62,7 @@ extension PerChangeOptions {
     let alreadyChecked = AlreadyChecked(among: Set(names))
     let forced = Set(names).subtracting(alreadyChecked.encodedNames).subtracting([Self.deadLinks])
     self.init(
-      forcedByCaller: Set(rawValues: forced), alreadyChecked: alreadyChecked,
+      forcedByCaller: CheckName.set(of: forced), alreadyChecked: alreadyChecked,
       acceptsDeadLinks: names.contains(Self.deadLinks))
   }
 

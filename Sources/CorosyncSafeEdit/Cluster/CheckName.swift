@@ -13,6 +13,11 @@ struct CheckName: RawRepresentable, Hashable, Comparable, Sendable, ExpressibleB
   /// Creates the name of a rule, a hazard, or a case of an enumeration of checks.
   init(_ id: some RawRepresentable<String>) { rawValue = id.rawValue }
 
+  /// Returns the checks that the public API, a message or a record names.
+  static func set(of names: some Sequence<String>) -> Set<CheckName> {
+    Set(names.map { CheckName(rawValue: $0) })
+  }
+
   static func < (left: CheckName, right: CheckName) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -65,8 +70,6 @@ extension CheckName {
 }
 
 extension Set<CheckName> {
-  init(rawValues: some Sequence<String>) { self.init(rawValues.map { CheckName(rawValue: $0) }) }
-
   var rawValues: Set<String> { Set<String>(map(\.rawValue)) }
 
   /// Returns true if forcing these checks overrides an objection.

@@ -36,7 +36,7 @@ package struct NewcomerPreflight {
   ) {
     self.machine = machine
     self.name = name
-    self.forced = Set(rawValues: forced)
+    self.forced = CheckName.set(of: forced)
     addFatalProblem(service: service)
     guard findings.isEmpty else { return }
 

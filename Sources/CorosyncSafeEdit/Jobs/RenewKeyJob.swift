@@ -48,7 +48,7 @@ struct RenewKeyJob: Job {
       WriteTemporaryKey(job: self),
       ChangeFile(
         title: "use the new key", contents: Array(contents.prefix(2)),
-        forced: Set(rawValues: forced)),
+        forced: CheckName.set(of: forced)),
     ]
   }
 
@@ -57,7 +57,7 @@ struct RenewKeyJob: Job {
       ReplaceOldKey(job: self),
       ChangeFile(
         title: "read the key from its usual file", contents: contents.suffix(2),
-        forced: Set(rawValues: forced)),
+        forced: CheckName.set(of: forced)),
       RemoveTemporaryKey(job: self),
     ]
   }

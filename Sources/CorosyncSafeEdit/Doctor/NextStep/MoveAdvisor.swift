@@ -53,7 +53,7 @@ struct MoveAdvisor {
         return step.appending(
           "--restart", risk: "quorum is lost while corosync restarts on all nodes")
       } catch {
-        let names = Set<CheckName>(rawValues: error.reasons.map(\.id))
+        let names = CheckName.set(of: error.reasons.map(\.id))
         let hasNewNames = !names.isSubset(of: request.forced)
         guard error.reasons.allSatisfy(\.isForcible), hasNewNames else {
           throw .objected(error.reasons.map { $0.prefixed("the move has to wait") })

@@ -20,12 +20,12 @@ struct RepairCommand {
   init(source: String? = nil, accepting accepted: [Objection] = [], in survey: Survey) {
     self.source = source
     self.accepted = accepted
-    var goal = RepairGoal(choice: source, forced: Set(rawValues: accepted.map(\.id)))
+    var goal = RepairGoal(choice: source, forced: CheckName.set(of: accepted.map(\.id)))
     plan = RepairPlanner.plan(for: survey, goal)
     // An overridden check can let the plan reach more machines, and so meet more objections.
     while true {
       objections = (objections + plan.objections).uniqued()
-      let names = Set<CheckName>(rawValues: plan.objections.filter(\.isForcible).map(\.id))
+      let names = CheckName.set(of: plan.objections.filter(\.isForcible).map(\.id))
       if names.isSubset(of: goal.forced) { return }
       goal.forced.formUnion(names)
       plan = RepairPlanner.plan(for: survey, goal)

@@ -61,7 +61,7 @@ struct RenumberingReader: UsesEditContext {
     let running = try running(besides: live)
     guard wanted.changesOnlyAddresses(of: running) else { return nil }
     let movesLinks = !wanted.links(movedIn: [running]).isEmpty
-    // Only this node may have and run a complete file, whose addresses are then new to the others.
+    // A complete file may be running on this node alone; its addresses are then new to the others.
     let mayMoveOthers = request.isCompleteFile && !methods.isEmpty
     guard movesLinks || mayMoveOthers else { return nil }
     return Suspicion(wanted: wanted, live: live)

@@ -69,7 +69,9 @@ final class JobContext {
   var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
 
   /// The checks that the user has overridden, now or when the job began.
-  private var forced: Set<CheckName> { Set(rawValues: checksInRecord.union(runner.options.forced)) }
+  private var forced: Set<CheckName> {
+    CheckName.set(of: checksInRecord.union(runner.options.forced))
+  }
 
   /// True if the user has overridden a check, now or when the job began.
   func isForced(_ check: some RawRepresentable<String>) -> Bool {
@@ -219,7 +221,7 @@ final class JobContext {
 
   private func open(_ lost: [Participant]) -> [UnreachableNode] {
     let reach = runner.reach
-    // This node's file and daemon tell by what a member is recognized.
+    // To recognize a member, its identity is read from this node's file and daemon.
     let file = lost.contains(where: \.isMember) ? try? runner.live() : nil
     let editor = file?.editor(runner.options, observer: SilentObserver())
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
