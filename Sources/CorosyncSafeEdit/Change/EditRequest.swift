@@ -73,9 +73,9 @@ public struct EditRequest: Sendable {
   /// The checks that don't apply to the content of this request, or to the steps that lead to it.
   ///
   /// A copied or restored key file setting is not new, so it is no reason to refuse the content.
-  var waivedChecks: Set<String> {
+  var waivedChecks: Set<CheckName> {
     switch content {
-    case .copy, .restore: [RuleID.keyNotRead.rawValue]
+    case .copy, .restore: [CheckName(RuleID.keyNotRead)]
     case .operations, .candidate: []
     }
   }

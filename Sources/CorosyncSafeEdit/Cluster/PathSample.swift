@@ -109,9 +109,9 @@ extension Configuration {
   ///
   /// Proxmox VE asks for less than 5 ms. Other clusters may be spread on purpose, and then have a
   /// longer token timeout than the default.
-  func latencyLimit(isProxmox: Bool) -> Double {
+  func latencyLimit(isOfProxmox: Bool) -> Double {
     let token = projection["totem.token"]?.value.unsigned ?? 0
-    let mayBeSpread = !isProxmox && token > 3000
+    let mayBeSpread = !isOfProxmox && token > 3000
     return mayBeSpread ? Double(token) / 200 : 5
   }
 }

@@ -75,7 +75,7 @@ enum Cure: Sendable, Hashable {
 
   /// A removed node returns to a cluster that has gone on without it.
   case joinSurvivor(FormerNode, on: CommandPlace)
-  case removeNode(String, isProxmox: Bool, on: CommandPlace)
+  case removeNode(String, isOfProxmox: Bool, on: CommandPlace)
   case separateNode(String, on: CommandPlace)
 
   /// The only node takes the new host name; if corosync is stopped, by setting these keys.

@@ -252,7 +252,7 @@ extension JoinClusterJob {
     for machine in context.outsiders {
       endpoints[machine.nodeID] = context[machine]?.endpoints(of: machine.nodeID, at: addresses)
     }
-    return LinkWeakness.all(of: endpoints, in: file, isProxmox: false, addressesOn: file.links)
+    return LinkWeakness.all(of: endpoints, in: file, isOfProxmox: false, addressesOn: file.links)
   }
 }
 

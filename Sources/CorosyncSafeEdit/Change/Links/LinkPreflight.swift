@@ -60,7 +60,7 @@ struct LinkPreflight: UsesEditContext {
       warnings += try packetSize?.run(on: group) ?? []
       return Findings(warnings: warnings + weaknesses(of: endpoints))
     }
-    let quality = LinkQuality(of: file, isProxmox: store.isOfProxmox)
+    let quality = LinkQuality(of: file, isOfProxmox: store.isOfProxmox)
     let rehearsal = LinkRehearsal(
       links: links, quality: quality, packetSize: file.knetMTU, group: group)
     results = try rehearsal.run()
@@ -150,7 +150,7 @@ struct LinkPreflight: UsesEditContext {
   private func weaknesses(of endpoints: Endpoints) -> [String] {
     let lasting = links.map { links in links.started.filter(links.final.contains) } ?? []
     return LinkWeakness.all(
-      of: endpoints, in: file, isProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)
+      of: endpoints, in: file, isOfProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)
     ).map(\.message)
   }
 }

@@ -278,7 +278,7 @@ struct ContentLoader: ReadsLocalNode {
   {
     if perChange.acceptsDeadLinks { return nil }
     return .init(
-      of: configuration, on: cluster, before: before, now: now, isProxmox: store.isOfProxmox)
+      of: configuration, on: cluster, before: before, now: now, isOfProxmox: store.isOfProxmox)
   }
 
   /// True for a dead link if the change accepts those.

@@ -17,7 +17,7 @@ package import CorosyncStore
 /// `calc_knet_ping_timers`.
 struct ShortTimers {
   /// The checks that would take the former timers for new ones when they are restored.
-  static let checksWaivedAtEnd: Set<String> = [RuleID.valueBreaksCluster.rawValue]
+  static let checksWaivedAtEnd: Set<CheckName> = [CheckName(RuleID.valueBreaksCluster)]
 
   private static let retransmit = Milliseconds(rawValue: 100)
 

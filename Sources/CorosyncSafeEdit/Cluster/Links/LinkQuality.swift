@@ -5,8 +5,8 @@ struct LinkQuality {
   /// In milliseconds.
   let latencyLimit: Double
 
-  init(of configuration: Configuration, isProxmox: Bool) {
-    latencyLimit = configuration.latencyLimit(isProxmox: isProxmox)
+  init(of configuration: Configuration, isOfProxmox: Bool) {
+    latencyLimit = configuration.latencyLimit(isOfProxmox: isOfProxmox)
   }
 
   static func fault(losing size: Int, passing passedSize: Int) -> String {

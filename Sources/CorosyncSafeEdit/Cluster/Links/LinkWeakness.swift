@@ -25,7 +25,7 @@ struct LinkWeakness: Hashable {
   ///
   /// `addressesOn` has the links whose addresses are judged.
   static func all(
-    of endpoints: [NodeID: [LinkEndpoint]], in file: Configuration, isProxmox: Bool,
+    of endpoints: [NodeID: [LinkEndpoint]], in file: Configuration, isOfProxmox: Bool,
     addressesOn links: [LinkNumber]
   ) -> [LinkWeakness] {
     let machines = file.nodes(in: Set(endpoints.keys)).map { node in
@@ -37,7 +37,7 @@ struct LinkWeakness: Hashable {
         let texts: [String]
         switch kind {
         case .sharedNIC: texts = routes.sharedNICs
-        case .discouragedBond: texts = isProxmox ? routes.discouragedBonds : []
+        case .discouragedBond: texts = isOfProxmox ? routes.discouragedBonds : []
         case .degradedBond: texts = routes.degradedBonds
         case .transientAddress:
           let judged = own.filter { links.contains(LinkNumber(rawValue: $0.link)) }

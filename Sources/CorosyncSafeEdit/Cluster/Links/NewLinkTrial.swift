@@ -17,10 +17,10 @@ struct NewLinkTrial {
 
   /// Judges the paths to the nodes that were members `before` the change.
   init(
-    _ paths: [PathSample], of configuration: Configuration, before: ClusterState, isProxmox: Bool
+    _ paths: [PathSample], of configuration: Configuration, before: ClusterState, isOfProxmox: Bool
   ) {
     self.configuration = configuration
-    quality = LinkQuality(of: configuration, isProxmox: isProxmox)
+    quality = LinkQuality(of: configuration, isOfProxmox: isOfProxmox)
     new = paths.filter { before.isNew($0) }
     old = paths.filter { !before.isNew($0) }
   }
@@ -29,7 +29,7 @@ struct NewLinkTrial {
   /// or if `cluster` is not a daemon of this machine.
   init?(
     of configuration: Configuration, on cluster: any ClusterRuntime, before: ClusterState?,
-    now: ClusterState?, isProxmox: Bool
+    now: ClusterState?, isOfProxmox: Bool
   ) {
     #if Runtime
     guard let before, let now, cluster is LocalCluster else { return nil }
@@ -40,7 +40,7 @@ struct NewLinkTrial {
     let watch = LinkWatcher(configuration, from: before.localNode).watch {
       before.isNew($0) && $0.works
     }
-    self.init(watch.paths, of: configuration, before: before, isProxmox: isProxmox)
+    self.init(watch.paths, of: configuration, before: before, isOfProxmox: isOfProxmox)
     #else
     return nil
     #endif

@@ -45,7 +45,7 @@ extension Survey {
     network.isKnet = file.totem.transport == .knet
     network.usesMulticast = file.totem.transport == .udp
     network.latencyLimit = file.latencyLimit(
-      isProxmox: machines.contains { $0.diagnostics?.proxmox != nil })
+      isOfProxmox: machines.contains { $0.diagnostics?.proxmox != nil })
     return network
   }
 

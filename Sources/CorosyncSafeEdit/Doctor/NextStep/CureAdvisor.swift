@@ -38,8 +38,8 @@ enum CureAdvisor {
       [addingAgain(node, wrongKey: wrongKey).on(place)]
     case .joinSurvivor(let node, let place):
       [AdvisedStep(.standalone, command(toAdd: node)).on(place)]
-    case .removeNode(let name, let isProxmox, let place):
-      [removing(name, isProxmox: isProxmox).on(place)]
+    case .removeNode(let name, let isOfProxmox, let place):
+      [removing(name, isOfProxmox: isOfProxmox).on(place)]
     case .separateNode(let name, let place):
       [AdvisedStep(.standalone, Cause.separation(of: name)).on(place)]
     case .renameOnlyNode(let old, let new, let settings, let place):
@@ -144,9 +144,9 @@ enum CureAdvisor {
     return AdvisedStep(.nodelist, command(toAdd: node), purpose: purpose)
   }
 
-  private static func removing(_ name: String, isProxmox: Bool) -> AdvisedStep {
+  private static func removing(_ name: String, isOfProxmox: Bool) -> AdvisedStep {
     let command: ShellCommand =
-      isProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
+      isOfProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
     return AdvisedStep(.nodelist, command, purpose: "to leave it out")
   }
 

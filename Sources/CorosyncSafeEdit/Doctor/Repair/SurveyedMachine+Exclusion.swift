@@ -26,7 +26,7 @@ extension SurveyedMachine {
     switch kinship {
     case .own, .blank: return nil
     case .clone: return causeOfClone(besides: target)
-    case .separated where isProxmox:
+    case .separated where isOfProxmox:
       evidence = "it is not in a cluster (/etc/pve has no corosync.conf)"
     case .separated: evidence = "it is not in a cluster (corosync.conf was renamed to *.removed)"
     case .foreign where configurations.first?.nodes.count == 1:
@@ -39,7 +39,7 @@ extension SurveyedMachine {
     return separation(of: node, stillListedIn: target, evidence: evidence)
   }
 
-  private var isProxmox: Bool { facts.proxmox != nil }
+  private var isOfProxmox: Bool { facts.proxmox != nil }
 
   private func causeOfClone(besides target: RepairTarget?) -> Cause {
     var message = "it has the host name or address of another node, and is left alone"
@@ -63,7 +63,7 @@ extension SurveyedMachine {
   private func separation(unlistedIn file: Configuration?, evidence: String) -> Cause {
     let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
     let joining =
-      if isProxmox {
+      if isOfProxmox {
         "the machine must have no guests; then run there: \(join)"
       } else {
         "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
@@ -78,17 +78,17 @@ extension SurveyedMachine {
     -> Cause
   {
     let name = node.nameOrID ?? node.label
-    let removal = target.cureOnMember { .removeNode(name, isProxmox: isProxmox, on: $0) }
+    let removal = target.cureOnMember { .removeNode(name, isOfProxmox: isOfProxmox, on: $0) }
     var cause = Cause(
       kind: .nodeSeparated, message: "\(evidence), but is still in the nodelist", cure: removal)
     if kinship == .separated {
-      if isProxmox {
+      if isOfProxmox {
         cause.details = ["it can come back with \"pvecm add\" only after its removal"]
       }
       return cause
     }
     let advice =
-      isProxmox ? adviceToRestoreLocalCopy(of: target.file) : adviceToReturn(to: target.file)
+      isOfProxmox ? adviceToRestoreLocalCopy(of: target.file) : adviceToReturn(to: target.file)
     if let advice {
       cause.advice = advice
       cause.cure = .byHandOr(removal)

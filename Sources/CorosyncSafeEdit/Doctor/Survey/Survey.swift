@@ -47,8 +47,8 @@ struct Survey {
   /// True if nothing answers at the addresses of a missing node.
   func isSilent(_ node: Node) -> Bool {
     // The firewall of Proxmox VE lets a node answer only at its management address.
-    let isProxmox = machines.contains { $0.facts.proxmox != nil }
-    if isProxmox, unreachable.contains(where: { $0.label == node.label && $0.showsLife }) {
+    let isOfProxmox = machines.contains { $0.facts.proxmox != nil }
+    if isOfProxmox, unreachable.contains(where: { $0.label == node.label && $0.showsLife }) {
       return false
     }
     let addresses = addresses(of: node)

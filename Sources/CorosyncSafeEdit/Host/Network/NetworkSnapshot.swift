@@ -8,7 +8,7 @@ struct NetworkSnapshot {
 
   /// Nil if the network configuration can't be read.
   let configured: ConfiguredAddresses?
-  let isProxmox: Bool
+  let isOfProxmox: Bool
 
   /// Returns the indices of the interfaces through which packets leave.
   let route: (_ local: IPAddress, _ remote: IPAddress) -> [UInt32]
@@ -19,7 +19,7 @@ struct NetworkSnapshot {
     return NetworkSnapshot(
       interfaces: interfaces, addresses: AssignedAddress.all(),
       configured: ConfiguredAddresses(interfaces: interfaces.names),
-      isProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
+      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       route: KernelRoute.interfaceIndices(from:to:))
   }
 

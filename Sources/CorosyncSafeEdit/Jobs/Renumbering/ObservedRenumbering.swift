@@ -78,7 +78,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       let objections = check.objections(surveyor)
       guard objections.isEmpty else { throw .objected(objections) }
     }
-    return check.findings(surveyor, isProxmox: store.isOfProxmox)
+    return check.findings(surveyor, isOfProxmox: store.isOfProxmox)
   }
 
   private func goal(for file: Configuration) -> RepairGoal {

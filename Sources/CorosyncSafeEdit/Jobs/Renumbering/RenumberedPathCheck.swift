@@ -29,7 +29,7 @@ struct RenumberedPathCheck {
   }
 
   /// Describes the moved links as the machines see them, with warnings of their weaknesses.
-  func findings(_ surveyor: Surveyor, isProxmox: Bool) -> LinkPreflight.Findings {
+  func findings(_ surveyor: Surveyor, isOfProxmox: Bool) -> LinkPreflight.Findings {
     let addresses = AddressTable(survey.locations(in: file))
     let endpoints = endpoints(surveyor)
     let links = renumbering.links.map { link in
@@ -39,7 +39,7 @@ struct RenumberedPathCheck {
         ends: file.nodes.compactMap { LinkReport.End(of: $0, on: link, at: onLink, endpoints) })
     }
     let weaknesses = LinkWeakness.all(
-      of: endpoints, in: file, isProxmox: isProxmox, addressesOn: renumbering.links)
+      of: endpoints, in: file, isOfProxmox: isOfProxmox, addressesOn: renumbering.links)
     return LinkPreflight.Findings(links: links, warnings: untestedPorts + weaknesses.map(\.message))
   }
 

@@ -6,7 +6,7 @@ import Testing
 /// What follows if a `knet_mtu` can't be measured.
 struct KnetMTUCheckTests {
   private func check(
-    from old: Int?, to new: Int, movesNode: Bool = false, forced: Set<String> = []
+    from old: Int?, to new: Int, movesNode: Bool = false, forced: Set<CheckName> = []
   ) throws -> KnetMTUCheck {
     let line = old.map { "knet_mtu: \($0)" } ?? ""
     let bench = try TwinBench(TwinBench.old.replacing("token: 3000", with: line))

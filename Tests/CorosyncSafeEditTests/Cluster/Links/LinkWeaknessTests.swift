@@ -53,7 +53,7 @@ struct LinkWeaknessTests {
       ]
     }
     let file = configuration(nodes: 3, networks: [0: 0])
-    let weaknesses = LinkWeakness.all(of: endpoints, in: file, isProxmox: false, addressesOn: [0])
+    let weaknesses = LinkWeakness.all(of: endpoints, in: file, isOfProxmox: false, addressesOn: [0])
     #expect(
       weaknesses.map(\.message) == [
         "n1 and n2: the address of link 0 is not in /etc/netplan, so a reboot may remove it",

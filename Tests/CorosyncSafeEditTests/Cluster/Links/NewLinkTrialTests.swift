@@ -22,7 +22,7 @@ struct NewLinkTrialTests {
       ],
       quorum: nil)
     let file = Configuration(Document(Array(TwinBench.old.utf8)))
-    return NewLinkTrial([old, new], of: file, before: before, isProxmox: true)
+    return NewLinkTrial([old, new], of: file, before: before, isOfProxmox: true)
   }
 
   private let lossy = ICMPPingStatistics(sent: 200, answered: 180, gaps: 15, latency: 0.2)

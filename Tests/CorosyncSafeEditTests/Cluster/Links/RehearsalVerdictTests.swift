@@ -37,7 +37,7 @@ struct RehearsalVerdictTests {
     results.runningLatencies[[1, 2]] = old.latency
     adjust(&results)
     return RehearsalVerdict(
-      links: links, results: results, quality: LinkQuality(of: live, isProxmox: true),
+      links: links, results: results, quality: LinkQuality(of: live, isOfProxmox: true),
       configuration: live, endpoints: endpoints)
   }
 

@@ -40,7 +40,7 @@ struct RecordedBootTests {
     let snapshot = NetworkSnapshot(
       interfaces: try #require(try RecordedHost().snapshot()).interfaces, addresses: addresses,
       configured: try .reading(recorded.files, interfaces: ["lo", "net0", "net1"]),
-      isProxmox: false, route: { _, _ in [] })
+      isOfProxmox: false, route: { _, _ in [] })
     let warning = snapshot.origin(of: addresses[1]).transience
 
     let isKnownLimit = recorded.fields["limit"] != nil

@@ -23,7 +23,7 @@ struct RecordedHost {
     return NetworkSnapshot(
       interfaces: interfaces,
       addresses: NetlinkMessage.all(in: addresses).compactMap { AssignedAddress($0) },
-      configured: configured, isProxmox: isProxmox,
+      configured: configured, isOfProxmox: isProxmox,
       route: { local, _ in
         let network = replies.indices.first { "10.0.\($0).1" == "\(local)" }
         return KernelRoute.interfaceIndices(in: network.map { replies[$0] })
@@ -41,7 +41,7 @@ struct RecordedHost {
     )
     .compactMap { snapshot?.endpoint(for: $0) }
     return LinkWeakness.all(
-      of: [node: endpoints], in: file, isProxmox: isProxmox, addressesOn: file.links
+      of: [node: endpoints], in: file, isOfProxmox: isProxmox, addressesOn: file.links
     ).map(\.text)
   }
 }

@@ -32,7 +32,7 @@ extension NetworkSnapshot {
     if interfaces[assigned.interfaceIndex]?.kind == .tunnel { return .unknown }
     let isLimited = assigned.lifetime == .limited
     if isLimited, address.family == .v6 { return .unknown }
-    if isLimited, isProxmox { return .leased }
+    if isLimited, isOfProxmox { return .leased }
 
     guard let configured else { return .unknown }
     if configured.isApplied(address) { return .configured }
