@@ -26,6 +26,11 @@ package enum RefusedValueRule: Rule {
         sections[index].parent.map { ($0, index) }
       })
     return problems.map { problem in
+      if case .unstorableName = problem.kind,
+        let marker = ForeignCommentMarker(atStartOf: subject.document[problem.range])
+      {
+        return Diagnostic(id(of: problem.kind), .error, at: problem.range, marker.message)
+      }
       guard let section = intruder(problem, inner, subject) else {
         return finding(problem, subject.secrets)
       }

@@ -129,6 +129,11 @@ package enum SyntaxRule: Rule {
   private static func message(for problem: SyntaxProblem, in document: Document, _ secrets: Secrets)
     -> String
   {
+    if problem.kind == .notAStatement,
+      let marker = ForeignCommentMarker(atStartOf: document[problem.range])
+    {
+      return marker.message
+    }
     let found = excerpt(of: problem, in: document, secrets)
     return switch problem.kind {
     case .lineTooLong: lineTooLong(problem, in: document)

@@ -19,7 +19,12 @@ enum UnknownKeyRule: Rule {
         (SuggestedKey(name: near.first, section: places.section(of: key)), 1)
       },
       uniquingKeysWith: +)
+    let refusedLines = Set(subject.projection.problems.filter { $0.source == .main }.map(\.line))
     return unknown.compactMap { key, near in
+      // The nearest name would enable a line that was meant to be disabled.
+      if let marker = ForeignCommentMarker(atStartOf: key.name.utf8) {
+        return refusedLines.contains(key.line) ? nil : finding(at: key.nameRange, marker.message)
+      }
       if key.home.isFree, near.isEmpty { return nil }
       if MisplacedKeyRule.homes(of: key) != nil { return nil }
       let proposal = near.isEmpty ? "remove it" : "did you mean \(quoted(near))?"
