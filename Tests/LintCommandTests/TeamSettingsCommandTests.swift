@@ -13,9 +13,9 @@ struct TeamSettingsCommandTests {
     try bench.write("a/old/.corosync-edit", "for: pcs\n")
     let names = ["a/old/b/corosync.conf", "tests/c/bad.corosync.conf"]
     for name in names { try bench.write(name, LintBench.faulty) }
-    for paths in [["."], names] {
+    for (paths, status) in [(["."], Int32(2)), (names, 0)] {
       let result = try bench.run(["lint"] + paths)
-      #expect(result.status == 0 && result.errors.contains("the settings exclude 2 paths"))
+      #expect(result.status == status && result.errors.contains("the settings exclude 2 paths"))
     }
     try bench.write("a/corosync.conf", LintBench.faulty)
     #expect(try bench.lint(".").errors.contains("1 error, 0 warnings in 1 of 1 file"))

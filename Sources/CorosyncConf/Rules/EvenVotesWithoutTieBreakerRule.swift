@@ -6,7 +6,8 @@ enum EvenVotesWithoutTieBreakerRule: Rule {
       + "device.",
     why: "In an even split neither partition is quorate, so the whole cluster stops.",
     example: ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
-    fix: "Add a quorum device, or auto_tie_breaker: 1.",
+    fix: "Add a quorum device, or auto_tie_breaker: 1. This warning fails lint only if the rule is "
+      + "selected.",
     source: "votequorum(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -40,12 +40,20 @@ public struct FileReport: Sendable {
 
   private let failsOn: Diagnostic.Severity
 
+  /// The rules whose findings are shown, but don't fail the check.
+  package let toleratedRules: Set<RuleID>
+
   /// True if the file was checked, and has no finding as severe as ``LintOptions/failsOn``.
-  public var hasPassed: Bool { failure == nil && !findings.contains { $0.severity <= failsOn } }
+  ///
+  /// `even-votes-without-tie-breaker` counts only if ``LintOptions/selected`` names it.
+  public var hasPassed: Bool {
+    failure == nil
+      && findings.allSatisfy { $0.severity > failsOn || toleratedRules.contains($0.rule) }
+  }
 
   init(
     _ source: LintSource, _ checked: ConfigurationWithFindings, findings: [LintFinding],
-    failsOn: Diagnostic.Severity
+    options: LintOptions
   ) {
     file = source.name
     identity = source.identity
@@ -57,7 +65,8 @@ public struct FileReport: Sendable {
     isTemplate = checked.isTemplate
     uncheckedParts = checked.uncheckedParts
     hasBase = source.base != nil
-    self.failsOn = failsOn
+    failsOn = options.failsOn
+    toleratedRules = options.toleratedRules
     failure = nil
   }
 
@@ -74,6 +83,7 @@ public struct FileReport: Sendable {
     uncheckedParts = []
     hasBase = false
     failsOn = .warning
+    toleratedRules = []
     suppressions = SuppressionList()
   }
 

@@ -57,7 +57,7 @@ public struct Linter: Sendable {
       LintFinding(
         $0.diagnostic, in: document, secrets, file: source.name, fingerprint: $0.fingerprint)
     }
-    return FileReport(source, checked, findings: findings, failsOn: options.failsOn)
+    return FileReport(source, checked, findings: findings, options: options)
   }
 
   /// Returns the findings that ``lint(_:)`` shows, without their lines of source.
@@ -227,6 +227,12 @@ public struct LintOptions: Sendable {
 
   /// The lowest severity of findings that fail the check; milder ones are only shown.
   public var failsOn = Diagnostic.Severity.warning
+
+  /// The rules about a design that many sound clusters have, such as four nodes.
+  private static let advisoryRules: Set<RuleID> = ["even-votes-without-tie-breaker"]
+
+  /// The rules whose findings don't fail the check: the advisory ones that are not selected.
+  var toleratedRules: Set<RuleID> { Self.advisoryRules.subtracting(selected ?? []) }
 
   /// The team's own rules.
   var requirements: [LintRequirement] = []

@@ -23,6 +23,9 @@ struct ConfigurationFileSearch {
   private var failures: [FileReport] = []
   private var emptyFolders: [String] = []
 
+  /// The searched directories in which the settings exclude something, and no file is left.
+  private var emptiedFolders: [String] = []
+
   /// The number of files and directories that settings files exclude.
   private(set) var excludedCount = 0
 
@@ -49,6 +52,7 @@ struct ConfigurationFileSearch {
         let excludedBefore = excludedCount
         let inside = search(FilePath(path))
         if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
+        if inside.isEmpty, excludedCount > excludedBefore { emptiedFolders.append(path) }
         found.formUnion(inside)
       } else {
         found.insert(path)
@@ -65,6 +69,17 @@ struct ConfigurationFileSearch {
     emptyFolders.map {
       FileReport(file: $0, failure: "there is no configuration file in \"\(escaped($0))\"")
     } + failures
+  }
+
+  /// If no file was found at all, the directories in which all were excluded, as reports of
+  /// unreadable files.
+  var emptiedByExclusions: [FileReport] {
+    guard files.isEmpty else { return [] }
+    return emptiedFolders.map { folder in
+      FileReport(
+        file: folder,
+        failure: "there is no configuration file in \"\(escaped(folder))\" that is not excluded")
+    }
   }
 
   /// A warning for each pattern in the settings that matches nothing.

@@ -38,7 +38,7 @@ public struct LintResult: Sendable, Encodable {
   /// True if every file was checked and nothing was found.
   public var isClean: Bool { failures.isEmpty && files.allSatisfy(\.findings.isEmpty) }
 
-  /// True if every file was checked, and all findings are milder than ``LintOptions/failsOn``.
+  /// True if every file was checked, and has passed; see ``FileReport/hasPassed``.
   public var hasPassed: Bool { failures.isEmpty && files.allSatisfy(\.hasPassed) }
 
   /// Encodes an array of the findings, at most 1000 of each file, without ``failures``.

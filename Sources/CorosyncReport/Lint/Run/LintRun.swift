@@ -60,7 +60,7 @@ package struct LintRun: Sendable {
     let base = try baseName.map { try LintBase($0, for: files, at: paths, settings: settings) }
     if case .directory(let directory) = base { files = directory.files }
     var result = LintResult()
-    result.unsearched = search.unsearched
+    result.unsearched = search.unsearched + search.emptiedByExclusions
     result.excludedCount = search.excludedCount
     result.releases = Set(files.compactMap { try? linter(for: $0).options.release })
     for start in stride(from: 0, to: files.count, by: Self.batch) {

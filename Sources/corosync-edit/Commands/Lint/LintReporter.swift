@@ -136,8 +136,19 @@ struct LintReporter {
     if result.excludedCount > 0 {
       clauses.append("the settings exclude \(counted(result.excludedCount, "path"))")
     }
-    if result.hasPassed, !result.isClean { clauses.append("warnings don't fail") }
+    if result.hasPassed, !result.isClean { clauses.append(reasonForPassing(result)) }
     return clauses.map { "; \($0)" }.joined()
+  }
+
+  /// Says why a result with findings has passed.
+  private func reasonForPassing(_ result: LintResult) -> String {
+    let areAllTolerated = result.files.allSatisfy { report in
+      report.toleratedRules.isSuperset(of: report.findings.map(\.rule))
+    }
+    guard areAllTolerated, let rule = result.findings.first?.rule else {
+      return "warnings don't fail"
+    }
+    return "\(rule) fails only if it is selected"
   }
 
   private func printText(_ findings: some Sequence<LintFinding>) {
