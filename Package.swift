@@ -274,11 +274,17 @@ for target in package.targets where target.type != .system {
       .enableUpcomingFeature("ExistentialAny"),
       .enableUpcomingFeature("InternalImportsByDefault"),
       .enableUpcomingFeature("MemberImportVisibility"),
-      .treatAllWarnings(as: .error),
     ]
 }
 
 // MARK: Switches for Tests/Scripts/build-tests
+
+// Not for every build, because a later Swift can have new warnings.
+if Context.environment["COROSYNC_EDIT_WARNINGS_AS_ERRORS"] != nil {
+  for target in package.targets where target.type != .system {
+    target.swiftSettings?.append(.treatAllWarnings(as: .error))
+  }
+}
 
 /// Compiles a target of a release build without the optimizer.
 let unoptimized = SwiftSetting.unsafeFlags(
