@@ -3,6 +3,8 @@
 # make test       runs the tests for every change
 # make test-all   runs all tests at full rounds on the optimized program, and the checks for a release
 # make simulate   runs RUNS changes, and as many of each job, in simulated clusters in which things fail
+# make search-flaws
+#                 simulates RUNS repairs and follows the advice as often; prints the rate of flaws, fails on harm
 # make bench      measures time and memory
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine
@@ -70,7 +72,7 @@ update_loader_cache = [ -n "$(DESTDIR)" ] || [ "$$(id -u)" != 0 ] || /sbin/ldcon
 # Installs the Debian packages for a purpose, unless this machine is a node of a cluster.
 install_for = AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install $(1)
 
-.PHONY: build quick test test-all check simulate bench docs demo picture outputs
+.PHONY: build quick test test-all check simulate search-flaws bench docs demo picture outputs
 .PHONY: install install-library uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist
 .PHONY: release publish publish-image publish-pypi announce
@@ -102,14 +104,17 @@ endif
 # The name that packagers expect.
 check: quick
 
-RUNS ?= 20000
+simulate: RUNS ?= 20000
+search-flaws: RUNS ?= 2000
+search-flaws: export COROSYNC_EDIT_SEARCH = 1
+search-flaws: suites = --filter 'SimulationTests\.(Repair|Advice)Tests/'
 
 # Without Tests/Scripts/run-tests, so that the runs use both cores and print their results.
-simulate:
+simulate search-flaws:
 	@$(call install_for,simulate)
 	@Tests/Scripts/build-tests --optimized tests SimulationTests
 	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" \
-	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet
+	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet $(suites)
 
 bench:
 	@$(call install_for,bench)

@@ -16,6 +16,16 @@ jobs:
     with:
       target: test-all
 
+  # Half of the runs have new seeds each night.
+  simulate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container: swift:6.3-bookworm
+    steps:
+      - run: apt-get update && apt-get install --yes --no-install-recommends make
+      - uses: actions/checkout@v4
+      - run: make simulate RUNS=2000
+
   # The commands that work for any Swift package, with only the packages that CONTRIBUTING.md names.
   swift:
     runs-on: ubuntu-24.04

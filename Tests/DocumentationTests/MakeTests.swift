@@ -74,7 +74,7 @@ struct MakeTests {
     return Set(try CommandFile.text(folder[target]).split(separator: "\n"))
   }
 
-  @Test(arguments: ["demo", "quick", "simulate", "picture", "bench"])
+  @Test(arguments: ["demo", "quick", "simulate", "search-flaws", "picture", "bench"])
   func `only the whole tests install Pacemaker, editors and shells`(target: String) throws {
     let large: Set<Substring> = ["pacemaker", "neovim", "fish", "ansible-core", "rpm"]
     let own = try packages(of: target)

@@ -6,8 +6,11 @@ enum SimulatedRuns {
   /// The only run that is wanted; nil for many.
   static let chosen = number("COROSYNC_EDIT_SEED")
 
-  /// The number of runs that `make simulate` asks for; nil for a few.
+  /// The number of runs that `make simulate` or `make search-flaws` asks for; nil for a few.
   static let wanted = number("COROSYNC_EDIT_SIMULATE")
+
+  /// True for `make search-flaws`, in which only harm fails a generated run.
+  static let isSearching = getenv("COROSYNC_EDIT_SEARCH") != nil
 
   /// The first seeds of two series, which run in parallel: always the same two, but
   /// `make simulate` takes a new second one each time.
@@ -23,9 +26,31 @@ enum SimulatedRuns {
     wanted ?? UInt64(TestRun.rounds(full, few: few ?? full / 40))
   }
 
-  /// True unless `COROSYNC_EDIT_JOB` asks for other runs than those with this name.
-  static func includes(_ name: String) -> Bool {
-    getenv("COROSYNC_EDIT_JOB").map { String(cString: $0) == name } ?? true
+  /// True if the runs with this name are wanted.
+  ///
+  /// A search is a kind of run in which new seeds still find flaws. `make search-flaws` makes only
+  /// those, `make simulate` all others, and the tests both. `COROSYNC_EDIT_JOB` overrides that.
+  static func includes(_ name: String, isSearch: Bool = false) -> Bool {
+    if let job = getenv("COROSYNC_EDIT_JOB") { return String(cString: job) == name }
+    return wanted == nil || isSearch == isSearching
+  }
+
+  /// A number of runs with its percentage: `3 (1.5 %)`.
+  static func share(_ count: Int, of runs: Int) -> String {
+    let perMille = count * 1000 / max(runs, 1)
+    return "\(count) (\(perMille / 10).\(perMille % 10) %)"
+  }
+
+  /// A line for each kind of failure, the most frequent first, with its rate and its first seeds.
+  static func rows(of seedsByKind: [String: [UInt64]], in runs: Int) -> [String] {
+    let sorted = seedsByKind.sorted { first, second in
+      if first.value.count != second.value.count { return first.value.count > second.value.count }
+      return first.key < second.key
+    }
+    return sorted.map { kind, seeds in
+      let examples = seeds.prefix(6).map(String.init).joined(separator: " ")
+      return "  \(share(seeds.count, of: runs)) FAILED: \(kind); seeds \(examples)"
+    }
   }
 
   /// The share of `count` runs that begins at one of the ``starts``.

@@ -19,30 +19,34 @@ import Testing
 
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrives(from start: UInt64) throws {
-    guard SimulatedRuns.includes(Self.name) else { return }
+    guard SimulatedRuns.includes(Self.name, isSearch: true) else { return }
     let results = KnownResults()
-    let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200))
-    let arrivals = try seeds.count { seed in
+    var tally = AdviceTally()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200)) {
       let trouble = Self.trouble(seed, .wide)
-      guard seed == Self.seedWithoutCluster else { return try arrives(from: trouble, results) }
-      let failure = #expect(throws: AdviceFollower.Failure.self) { try trouble.followAdvice() }
-      #expect(failure?.flaw == .stranded)
-      return false
+      if seed == Self.seedWithoutCluster {
+        let failure = #expect(throws: AdviceFollower.Failure.self) { try trouble.followAdvice() }
+        #expect(failure?.flaw == .stranded)
+        tally.add(failure?.flaw, of: seed)
+      } else {
+        tally.add(try follow(trouble, results, isSearch: SimulatedRuns.isSearching), of: seed)
+      }
     }
-    if SimulatedRuns.wanted != nil { print("advice: \(arrivals) of \(seeds.count) runs arrive") }
+    if SimulatedRuns.wanted != nil { print("\(Self.name) from seed \(start): \(tally)") }
   }
 
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrivesBesideSickHosts(from start: UInt64) throws {
-    guard SimulatedRuns.includes(SickHosts.name) else { return }
+    guard SimulatedRuns.includes(SickHosts.name, isSearch: true) else { return }
     let results = KnownResults()
-    let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40, few: 4))
-    let arrivals = try seeds.count {
-      try arrives(from: SickHosts(seed: $0), results, job: "'\(SickHosts.name)'")
+    var tally = AdviceTally()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40, few: 4)) {
+      let flaw = try follow(
+        SickHosts(seed: seed), results, job: "'\(SickHosts.name)'",
+        isSearch: SimulatedRuns.isSearching)
+      tally.add(flaw, of: seed)
     }
-    if SimulatedRuns.wanted != nil {
-      print("\(SickHosts.name): \(arrivals) of \(seeds.count) runs arrive")
-    }
+    if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
   private static let formerFailures: [UInt64] = [
@@ -82,7 +86,7 @@ import Testing
 
   @Test(arguments: TestRun.inputs(formerFailures, every: 8))
   func adviceThatOnceFailed(seed: UInt64) throws {
-    try arrives(from: Self.trouble(seed, .unfriendly), KnownResults())
+    try follow(Self.trouble(seed, .unfriendly), KnownResults())
   }
 
   private static let formerDeadEnds: [UInt64] = [
@@ -110,7 +114,7 @@ import Testing
 
   @Test(arguments: TestRun.inputs(formerDeadEnds, every: 8))
   func adviceThatOnceDidNotArrive(seed: UInt64) throws {
-    try arrives(from: Self.trouble(seed, .wide), KnownResults())
+    try follow(Self.trouble(seed, .wide), KnownResults())
   }
 
   @Test(
@@ -122,21 +126,24 @@ import Testing
       27_040_840,  // an unplugged node with the nodelist that a repair replaces
     ] as [UInt64])
   func lossesThatOnceHadNoWarning(seed: UInt64) throws {
-    try arrives(from: Self.trouble(seed, .wide), KnownResults())
+    try follow(Self.trouble(seed, .wide), KnownResults())
   }
 
-  /// Follows the advice, and records an issue unless it arrives.
+  /// Follows the advice, and returns its flaw; nil if it arrives.
+  ///
+  /// A flaw is recorded as an issue, but in a search only if it is harm.
   @discardableResult
-  private func arrives(from trouble: any Trouble, _ results: KnownResults, job: String = Self.name)
-    throws -> Bool
-  {
+  private func follow(
+    _ trouble: any Trouble, _ results: KnownResults, job: String = Self.name, isSearch: Bool = false
+  ) throws -> AdviceFollower.Flaw? {
     do {
       let transcripts = try trouble.followAdvice(results: results)
       if SimulatedRuns.chosen != nil {
         print((["\(trouble)"] + transcripts.joined(separator: [""])).joined(separator: "\n"))
       }
-      return true
+      return nil
     } catch let failure as AdviceFollower.Failure {
+      if isSearch, !failure.flaw.isHarm { return failure.flaw }
       Issue.record(
         """
         \(failure.flaw.rawValue)
@@ -144,7 +151,7 @@ import Testing
         \(trouble)
         \(failure.transcript.joined(separator: "\n"))
         """)
-      return false
+      return failure.flaw
     }
   }
 

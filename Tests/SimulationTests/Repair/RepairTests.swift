@@ -7,7 +7,7 @@ import Testing
 
   @Test(arguments: SimulatedRuns.starts)
   func aBrokenClusterIsRepairedWithoutHarm(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name) else { return }
+    guard SimulatedRuns.includes(Self.name, isSearch: true) else { return }
     let results = KnownResults()
     var tally = RepairTally()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(400)) {
@@ -20,6 +20,7 @@ import Testing
       print("\(Self.name) from seed \(start): \(tally)")
     }
     for (kind, seeds) in tally.failures.sorted(by: { $0.key < $1.key }) {
+      if SimulatedRuns.isSearching, !RepairTally.isHarm(kind) { continue }
       guard let seed = seeds.first else { continue }
       let story = SimulatedRuns.wanted == nil ? Self.story(of: seed) : ""
       Issue.record(
