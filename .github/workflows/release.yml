@@ -1,10 +1,12 @@
-# Builds, tests and publishes a release when its tag is pushed. Packaging/README.md has the steps.
+# Builds, tests and publishes a release when its tag is pushed. A manual run is a rehearsal: it leaves
+# the packages as artifacts, and publishes nothing. Packaging/README.md has the steps.
 
 name: Release
 
 on:
   push:
     tags: ["[0-9]+.[0-9]+.[0-9]+"]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,7 +17,8 @@ jobs:
     with:
       target: test-all
 
-  # If arm64 fails here or in the next job, the release is published without it.
+  # If arm64 fails here or in the next job, the release is published without it. The timeouts are on
+  # the steps, because the timeout of a job cancels it, which continue-on-error does not cover.
   build:
     strategy:
       fail-fast: false
@@ -26,10 +29,15 @@ jobs:
     container: swift:6.3-bookworm
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends make
+        timeout-minutes: 10
       - uses: actions/checkout@v4
+        timeout-minutes: 10
       - run: git config --system safe.directory "$PWD"
+        timeout-minutes: 10
       - run: make dist PACKAGES=dist
+        timeout-minutes: 150
       - uses: actions/upload-artifact@v4
+        timeout-minutes: 10
         with:
           name: packages-${{ matrix.runner }}
           path: dist
@@ -43,24 +51,30 @@ jobs:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
     continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
-    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
+        timeout-minutes: 10
       - uses: actions/download-artifact@v4
+        timeout-minutes: 10
         with:
           name: packages-${{ matrix.runner }}
           path: dist
       - uses: mamba-org/setup-micromamba@v2
+        timeout-minutes: 10
       - run: sudo env "PATH=$PATH" make test-dist PACKAGES=dist
+        timeout-minutes: 45
       - run: make image PACKAGES=dist
+        timeout-minutes: 20
         continue-on-error: true
       - uses: actions/upload-artifact@v4
+        timeout-minutes: 10
         with:
           name: tested-${{ matrix.runner }}
           path: dist
 
   publish:
     needs: [test, try]
+    if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -32,6 +32,10 @@ import Testing
   private static let standIns = [
     "gh": """
     [ "$2" != view ] || exec cat ~/is-draft
+    # A new draft is not found until ~/lag has no line left.
+    if [ "$2" != create ] && [ -s ~/lag ]; then
+      sed -i 1d ~/lag; echo release not found >&2; exit 1
+    fi
     echo gh $* >>~/calls
     case $2 in
       upload) mkdir -p ~/github; cp "${@:5}" ~/github ;;
@@ -44,6 +48,7 @@ import Testing
     [ "$1" != manifest ] || exec grep -q "create --tag $3 " ~/calls
     echo docker $* >>~/calls
     """,
+    "sleep": "",
     "pipx": #"[ ! -e ~/outage ]; mkdir -p ~/pypi; cp "${@:6}" ~/pypi"#,
     "pip": #"cp ~/pypi/*34_x86_64.whl "$3""#,
   ]
@@ -151,6 +156,17 @@ import Testing
 
     #expect(try errors(of: Self.publish).contains("must not change"))
     #expect(try require("cat ~/calls") == calls)
+  }
+
+  @Test func `a new draft is waited for, but not for ever`() throws {
+    try build("x86_64", "amd64")
+    try require("make release VERSION=9.8.7; echo release not found >~/is-draft")
+    #expect(try errors(of: "seq 100 >~/lag; \(Self.publish)").contains("run the job again"))
+    #expect(try require("cat ~/is-draft") == ["release not found"])
+
+    try require("seq 3 >~/lag; rm ~/calls; \(Self.publish)")
+    let calls = try require("cut -d ' ' -f 3 ~/calls")
+    #expect(calls == ["create", "upload", "edit"])
   }
 
   @Test func `a release is published although arm64, the registry and PyPI fail`() throws {

@@ -107,7 +107,7 @@ struct Pipeline {
   }
 
   /// The value of an expression in Python about `file`, a YAML file of this project.
-  private static func read(_ name: String, _ expression: String) throws -> String {
+  static func read(_ name: String, _ expression: String) throws -> String {
     let reader = "import sys, yaml; file = yaml.safe_load(open(sys.argv[1])); print(\(expression))"
     let result = try CommandProcess.run(["/usr/bin/python3", "-c", reader, Repository.path(name)])
     guard result.status == 0 else { throw CommandFailure("\(name): \(result)") }
