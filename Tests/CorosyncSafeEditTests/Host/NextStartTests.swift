@@ -137,13 +137,18 @@ struct NextStartTests {
       ])
   }
 
-  @Test func `pmxcfs is restarted after the hosts file is corrected`() throws {
+  @Test func `a moved management address has its tasks in the order that works`() throws {
     let folder = try CommandFolder()
     let contents = ["etc/pve/.members": #"{"nodelist": {"dos": {"ip": "10.0.0.2"}}}"#]
     let tasks = StaleReferenceFinder(in: try root(with: contents, in: folder)).tasks(
       afterMoving: .lowest, of: Configuration(Document(TwinBench.old)),
       to: [NodeID(rawValue: 2): "10.9.0.2"])
     withExtendedLifetime(folder) {}
-    #expect(tasks.map { $0.prefix { $0 != " " } } == ["update", "then"])
+    let subjects = [
+      "/etc/hosts", "restart pve-cluster", "/etc/network/interfaces", "pvecm updatecerts --force",
+      "/etc/issue",
+    ]
+    try #require(tasks.count == subjects.count, "\(tasks)")
+    for (task, subject) in zip(tasks, subjects) { #expect(task.contains(subject)) }
   }
 }

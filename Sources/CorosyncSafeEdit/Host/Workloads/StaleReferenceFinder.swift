@@ -82,10 +82,7 @@ package struct StaleReferenceFinder {
       return place.path == Self.hostsFile && !managed.isEmpty
     }
     var tasks = outdated.map { "update \($0.subject): \(escaped($0.path))" }
-    if !managed.isEmpty {
-      tasks.append(
-        "then restart pmxcfs on \(list(managed)): \(command: "systemctl restart pve-cluster")")
-    }
+    if !managed.isEmpty { tasks += ManagementAddressMove.tasks(on: list(managed)) }
     let hosts = found(in: Self.pcsHosts).map { (name: $0.node, address: "\($0.to)") }
     if !hosts.isEmpty {
       tasks.append("give pcsd the new addresses: \(PcsCommand.authenticate(hosts))")
