@@ -1,19 +1,28 @@
 import TestSupport
 import Testing
 
-/// Types the commands of Documentation/proxmox-network.md, and compares what they print.
+/// Types the commands of the walk-throughs for Proxmox VE, and compares what they print.
 @Suite(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
 struct WalkThroughTests {
-  @Test func corosyncGetsANetworkOfItsOwn() throws {
+  @Test func corosyncGetsANetworkOfItsOwn() throws { try follow("proxmox-network.md") }
+
+  /// The script fails if a member leaves, or if a node does not learn the new address.
+  @Test func aNodeGetsANewManagementAddress() throws { try follow("proxmox-address.md") }
+
+  private func follow(_ name: String) throws {
     let guides = try CommandFolder()
-    let shown = try Repository.text("Documentation/proxmox-network.md")
+    let shown = try Repository.text("Documentation/\(name)")
     let blank = shown.replacing(/(```console cluster\n.*\n)[^`]*/) { $0.1 }
-    let page = try guides.write("proxmox-network.md", blank)
+    let page = try guides.write(name, blank)
     let result = try CommandProcess.run(
-      [Repository.path("Tests/Lab/outputs")] + LabCluster.program + [guides.path, "proxmox"],
+      [Repository.path("Tests/Lab/outputs")] + LabCluster.program + [guides.path, name],
       within: LabCluster.commandLimit)
     try #require(result.status == 0, "\(result)")
     let printed = try CommandFile.text(page)
-    #expect(printed.replacing(/[\d.]+ ms/, with: "") == shown.replacing(/[\d.]+ ms/, with: ""))
+    #expect(withoutTimes(printed) == withoutTimes(shown))
+  }
+
+  private func withoutTimes(_ page: String) -> String {
+    page.replacing(/[\d.]+ ms|ok, \d+ s/, with: "")
   }
 }
