@@ -12,12 +12,13 @@ enum EvenVotesWithoutTieBreakerRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard quorum.isVoting, quorum.members.count >= 4, quorum.votesOfNodes % 2 == 0,
-      quorum.expectedVotes == nil, subject.quorum.autoTieBreaker == nil,
-      quorum.device == nil, !subject.hasSection("quorum.device"),
-      !quorum.lastManStanding,
-      let place = subject.quorum.provider
-    else { return [] }
+    guard quorum.isVoting, quorum.members.count >= 4, quorum.votesOfNodes.isMultiple(of: 2) else {
+      return []
+    }
+    let hasDevice = quorum.device != nil || subject.hasSection("quorum.device")
+    let hasTunedQuorum =
+      quorum.expectedVotes != nil || subject.quorum.autoTieBreaker != nil || quorum.lastManStanding
+    guard !hasDevice, !hasTunedQuorum, let place = subject.quorum.provider else { return [] }
     return oneFinding(
       at: place.range,
       "with \(counted(quorum.votesOfNodes, "vote")), an even split leaves neither partition "

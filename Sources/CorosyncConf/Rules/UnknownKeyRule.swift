@@ -63,7 +63,7 @@ extension RuleSubject {
   func moving(_ key: KeyInSection, to path: String) -> [Diagnostic.FixIt] {
     let value = document.text(key.valueRange)
     guard let path = try? ConfigurationPath(parsing: path),
-      Catalogue.key(at: path)?.isRefused(value, by: self) == false,
+      let target = Catalogue.key(at: path), !target.isRefused(value, by: self),
       let edits = try? SetKey(path, to: value).edits(in: index)
     else { return [] }
     return [

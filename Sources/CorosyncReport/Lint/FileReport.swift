@@ -46,9 +46,10 @@ public struct FileReport: Sendable {
   /// True if the file was checked, and has no finding as severe as ``LintOptions/failsOn``.
   ///
   /// `even-votes-without-tie-breaker` counts only if ``LintOptions/selected`` names it.
-  public var hasPassed: Bool {
-    failure == nil
-      && findings.allSatisfy { $0.severity > failsOn || toleratedRules.contains($0.rule) }
+  public var hasPassed: Bool { failure == nil && !findings.contains(where: failsCheck) }
+
+  private func failsCheck(_ finding: LintFinding) -> Bool {
+    finding.severity <= failsOn && !toleratedRules.contains(finding.rule)
   }
 
   init(
@@ -98,9 +99,9 @@ public struct FileReport: Sendable {
   /// Adds findings that come from a comparison with other files.
   mutating func add(_ others: [LintFinding]) {
     guard !others.isEmpty else { return }
-    findings = (findings + others).sorted {
-      ($0.span.start, $0.span.end, $0.severity, $0.rule.rawValue)
-        < ($1.span.start, $1.span.end, $1.severity, $1.rule.rawValue)
+    findings = (findings + others).sorted { first, second in
+      (first.span.start, first.span.end, first.severity, first.rule.rawValue)
+        < (second.span.start, second.span.end, second.severity, second.rule.rawValue)
     }
   }
 
@@ -167,11 +168,10 @@ public struct CrossFileCheck: Sendable {
       var added: [LintFinding] = []
       for found in findings {
         let fingerprint = maker.next(for: found.diagnostic)
-        guard linter.options.shows(found.diagnostic), !linter.options.daemonOnly,
-          linter.baseline?.contains(fingerprint) != true,
-          !suppressions.suppress(found.diagnostic, in: document),
-          let (other, otherSecrets) = read(files[found.otherFile])
-        else { continue }
+        guard linter.options.shows(found.diagnostic), !linter.options.daemonOnly else { continue }
+        if let baseline = linter.baseline, baseline.contains(fingerprint) { continue }
+        if suppressions.suppress(found.diagnostic, in: document) { continue }
+        guard let (other, otherSecrets) = read(files[found.otherFile]) else { continue }
         let note = LintFinding.Note(
           found.otherPlace, in: other, otherSecrets, file: reports[files[found.otherFile]].file)
         added.append(

@@ -119,11 +119,12 @@ public struct Linter: Sendable {
     let findings = kept.filter(options.shows).map {
       ConfigurationWithFindings.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
     }
-    let isKnown = { (finding: ConfigurationWithFindings.Finding) in
-      // A baseline would accept every later change at the same line too.
-      baseline?.contains(finding.fingerprint) == true
-        && LintHazardDescription[finding.diagnostic.rule] == nil
-        && finding.diagnostic.rule != "config-version-not-raised"
+    func isKnown(_ finding: ConfigurationWithFindings.Finding) -> Bool {
+      guard let baseline, baseline.contains(finding.fingerprint) else { return false }
+      // If a baseline covered a finding about a change, it would accept every later change there.
+      let rule = finding.diagnostic.rule
+      let isAboutChange = LintHazardDescription[rule] != nil || rule == "config-version-not-raised"
+      return !isAboutChange
     }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,

@@ -116,13 +116,15 @@ extension SetUpDeviceJob {
     }
     let states = try context.states(
       of: context.members, services: [.device] + SystemService.startersOfCorosync)
+    let clusterName = live.totem.clusterName?.value ?? ""
     var job = SetUpDeviceJob(
-      host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
+      host: host, cluster: isPlain ? nil : clusterName,
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(states))
-    job.startingAtBoot = states.filter { member in ServicesAtBoot.startCorosync { member.state[$0] }
+    let startingAtBoot = states.filter { member in
+      ServicesAtBoot.startCorosync { service in member.state[service] }
     }
-    .map(\.machine.name)
+    job.startingAtBoot = startingAtBoot.map(\.machine.name)
     var shown = ShownPlan()
     shown.notes = try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)

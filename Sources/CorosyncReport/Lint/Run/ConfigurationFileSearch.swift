@@ -104,19 +104,24 @@ struct ConfigurationFileSearch {
     let isHidden =
       directory.removePrefix(settings.absolute("."))
       && directory.components.contains { $0.string.hasPrefix(".") }
+    if isHidden { return false }
     // Settings that can't be read may ask for any file.
     let isBrokenSettings = entry.failure != nil && name.string == LintSettings.fileName
-    return !isHidden && (isBrokenSettings || isWanted(path, name, entry))
+    return isBrokenSettings || isWanted(path, name, entry)
   }
 
   /// The paths, with only one of those that lead to the same file.
+  ///
+  /// That is the first path without a symbolic link, or else the first path.
   private func distinct(_ paths: [String]) -> [String] {
     var files: [FilePath: (path: String, isPlain: Bool)] = [:]
     for path in paths {
       let named = settings.absolute(FilePath(path))
-      let real = path == "-" ? "-" : (try? fileSystem.resolve(FilePath(path))) ?? named
-      let isBetter = files[real].map { !$0.isPlain && named == real } ?? true
-      if isBetter { files[real] = (path, named == real) }
+      let resolved: FilePath? = path == "-" ? "-" : try? fileSystem.resolve(FilePath(path))
+      let real = resolved ?? named
+      let isPlain = named == real
+      if let earlier = files[real], earlier.isPlain || !isPlain { continue }
+      files[real] = (path, isPlain)
     }
     let chosen = Set(files.values.map(\.path))
     return paths.filter { chosen.contains($0) }

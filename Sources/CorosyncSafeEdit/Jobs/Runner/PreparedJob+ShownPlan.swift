@@ -20,10 +20,8 @@ extension PreparedJob {
 
   private func indicesOfDoneSteps(among steps: [any JobStep]) -> Set<Int> {
     // A rollback undoes every step, because one that is not done may have begun.
-    if direction == .back || record.isPastReturn && !context.isResumed {
-      return Set(job.steps.indices)
-    }
-    guard context.isResumed else { return [] }
+    if direction == .back { return Set(job.steps.indices) }
+    guard context.isResumed else { return record.isPastReturn ? Set(job.steps.indices) : [] }
     let firstOpen = record.isPastReturn ? job.steps.count : 0
     // A later step can look done only because an earlier one has yet to disturb it.
     let done = steps.indices.dropFirst(firstOpen).prefix {
