@@ -107,16 +107,14 @@ extension KnetConversionBuilder {
   private mutating func giveName(
     to node: inout NodeBeingConverted, from names: inout [ComparableAddress: String]
   ) {
-    var given: String?
-    for address in node.addresses.values {
-      if let name = names.removeValue(forKey: ComparableAddress(address)) { given = name }
+    for (_, address) in node.addresses.sorted(by: { $0.key < $1.key }) {
+      guard let given = names.removeValue(forKey: ComparableAddress(address)) else { continue }
+      if let name = node.name, name != given {
+        miss("node \(quoted(name)) was given a different name, \"\(given)\"")
+      }
+      if node.name == nil { node.name = given }
+      if !HostNameValidator.isPlausible(given) { miss("\"\(given)\" is not a valid host name") }
     }
-    guard let given else { return }
-    if let name = node.name, name != given {
-      miss("node \(quoted(name)) was given a different name, \"\(given)\"")
-    }
-    if node.name == nil { node.name = given }
-    if !HostNameValidator.isPlausible(given) { miss("\"\(given)\" is not a valid host name") }
   }
 
   /// Reports names that several nodes would have.

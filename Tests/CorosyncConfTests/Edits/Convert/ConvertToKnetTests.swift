@@ -214,6 +214,11 @@ struct ConvertToKnetTests {
     #expect(text.contains("\t# Two.\n\tinterface {\n"))
   }
 
+  @Test func twoNamesForTheAddressesOfOneNodeAreRefused() throws {
+    let missing = try missing(Self.rings, names: ["10.0.0.1": "uno", "10.1.0.1": "otro"])
+    #expect(missing == ["node \"uno\" was given a different name, \"otro\""])
+  }
+
   @Test func everythingThatIsMissingIsNamed() throws {
     #expect(
       try missing(Self.rings) == [
