@@ -54,6 +54,13 @@ import Testing
     try lab.require("corosync-edit qdevice set --tie-breaker lowest --yes", prints: "done: ")
     try expectPending(nil, on: "", in: lab)
 
+    for setting in ["--connect-timeout 5000", "--keep-active off"] {
+      let printed = try lab.require("corosync-edit qdevice set \(setting) --yes")
+      #expect(printed.contains("restart pending: ") && !printed.contains("systemctl"), "\(printed)")
+      try expectPending("corosync-qdevice", on: "uno and dos", in: lab)
+      try lab.require("corosync-edit restart --if-needed --yes")
+    }
+
     let terminal = try lab.terminal(["sh", "-c", "\(highest) --restart"], on: "uno")
     try terminal.expect(", and restart corosync-qdevice? [y/N]")
   }

@@ -106,9 +106,7 @@ struct DeviceSetCommand: ChangingCommand {
     let warnings = try check(settings, isNew: false, target)
     var runner = ChangeRunner(target, change)
     runner.additions.warn(warnings)
-    // For these two settings, the status of corosync-qdevice may not show that a restart is pending.
-    let showsInStatus = settings.connectTimeout == nil && settings.keepsActivePartition == nil
-    let canRestart = showsInStatus && change.reachesCluster(of: target) && runner.reach != nil
+    let canRestart = change.reachesCluster(of: target) && runner.reach != nil
     if !canRestart {
       runner.additions.afterwards = ManualDeviceSteps(target).afterChanging(settings)
     }
