@@ -80,6 +80,7 @@ extension LocalDateTime {
   }
 
   private var dayBefore: LocalDateTime { LocalDateTime(seconds: seconds - 86400) }
+  private var dayAfter: LocalDateTime { LocalDateTime(seconds: seconds + 86400) }
 
   /// Reads the time at the start of a line of a log; nil if it has none.
   ///
@@ -96,9 +97,9 @@ extension LocalDateTime {
 
   /// Reads the time of syslog, which has no year: a date in the future is one of last year.
   private init?(month: Int32, day: Int32, time: Substring, now: LocalDateTime) {
-    var parts = now.parts
-    // The next day of the same month is tolerated.
-    let isInFuture = (month, day &- 1) > (parts.tm_mon, parts.tm_mday)
+    // A line may be dated tomorrow if the clock has been set back over midnight.
+    var parts = now.dayAfter.parts
+    let isInFuture = (month, day) > (parts.tm_mon, parts.tm_mday)
     if isInFuture { parts.tm_year -= 1 }
     parts.tm_mon = month
     parts.tm_mday = day

@@ -208,6 +208,16 @@ struct IncidentTimelineTests {
     #expect(LocalDateTime(past: text, now: now)?.seconds == 1e9 - seconds)
   }
 
+  @Test(arguments: [
+    ("2001-11-30", "Dec  1", "2001-12-01"), ("2001-12-31", "Jan  1", "2002-01-01"),
+    ("2001-12-31", "Dec 30", "2001-12-30"), ("2001-11-30", "Dec  2", "2000-12-02"),
+  ])
+  func aDateOfSyslogIsAtMostOneDayAhead(today: String, date: String, expected: String) throws {
+    let now = try #require(LocalDateTime(past: "\(today) 23:59"))
+    let read = LocalDateTime(startOf: "\(date) 00:00:05 uno corosync[1]: text", now: now)
+    #expect(read?.description == "\(expected) 00:00:05")
+  }
+
   @Test func aTimeIsReadAsItIsPrinted() {
     let (time, now) = (LocalDateTime(seconds: 1e9), LocalDateTime(seconds: 1e9 + 80_000))
     #expect(LocalDateTime(past: time.description, now: now) == time)
