@@ -62,13 +62,13 @@ extension Catalogue {
     entry("state_dir", .string, "Working directory of the daemon.")
       .since(3, 0, 0)
       .accepts(.path, else: .refusedAtStart)
-      .computed("environment variable STATE_DIRECTORY since 3.1.10, else /var/lib/corosync")
+      .computedDefault("environment variable STATE_DIRECTORY since 3.1.10, else /var/lib/corosync")
       .note("corosync -t also changes to this directory.")
       .source("main.c main; util.c get_state_dir")
 
     entry("run_dir", .string, "Old name of state_dir.")
       .removed(Release(3, 0, 0), use: "system.state_dir", "stored as an unused string")
-      .access(.readOnly)
+      .mapAccess(.readOnly)
       .source("main.c (2.99)")
   }
 
@@ -117,7 +117,7 @@ extension Catalogue {
     entry("max", .string, "Memory usage above which the resource is considered failed.")
       .accepts(.number(min: 0, max: UInt64(Int32.max)), else: .unchecked)
       .unit(.percent)
-      .takesEffect(.live, map: .live, addedLimit)
+      .takesEffect(.live, map: .live, noteOnAddedLimit)
       .note("Without it the resource is not monitored. For builds with monitoring support.")
     pollPeriod()
     recovery()
@@ -129,7 +129,7 @@ extension Catalogue {
     entry("max", .string, "Load average above which the resource is considered failed.")
       .accepts(.fraction, else: .unchecked)
       .unit(.load)
-      .takesEffect(.live, map: .live, addedLimit)
+      .takesEffect(.live, map: .live, noteOnAddedLimit)
       .note("Without it the resource is not monitored. For builds with monitoring support.")
     pollPeriod()
     recovery()
@@ -145,15 +145,16 @@ extension Catalogue {
   static let processMemory = table(
     "resources.process.memory_used", since: Release(1, 2, 2), source: "coroparse.c"
   ) {
-    pollPeriod().only().takesEffect(.none, map: .inert)
+    pollPeriod().unused().takesEffect(.none, map: .inert)
   }
 
-  private static let addedLimit = "if it was unset, it takes effect at the next start"
+  private static let noteOnAddedLimit = "if it was unset, it takes effect at the next start"
 
+  /// Makes the entry `poll_period`, which every monitored resource has.
   private static func pollPeriod() -> CatalogueKeyTableRow {
     entry("poll_period", .uint64, "Polling interval.")
       .since(1, 99, 0)
-      .wanted(.string)
+      .readAs(.string)
       .defective("corosync expects a string but the parser stores a number, so the default is used")
       .accepts(.range(500...120_000), else: .unchecked)
       .defaults("3000", in: .milliseconds)
@@ -161,6 +162,7 @@ extension Catalogue {
       .source("mon.c mon_config_changed; wd.c wd_resource_create")
   }
 
+  /// Makes the entry `recovery`, which every monitored resource of the host has.
   private static func recovery() -> CatalogueKeyTableRow {
     entry("recovery", .string, "Recovery action when the resource has failed.")
       .accepts(.words("watchdog", "quit", "reboot", "shutdown", "none"), else: .unchecked)

@@ -1,7 +1,7 @@
 extension Catalogue {
   static let nodelist = table("nodelist", since: Release(1, 99, 0), man: .cmapKeys) {
     entry("local_node_pos", .string, "Position of the local node in the nodelist.")
-      .wanted(.uint32)
+      .readAs(.uint32)
       .set(by: .daemon)
       .takesEffect(.none, map: .readOnly)
       .note("Missing after a refused reload.")
@@ -29,7 +29,7 @@ extension Catalogue {
       .accepts(.range(1...UInt64(UInt32.max)), else: .refusedAtStartAndReload)
       .accepts(.range(1...65535), on: [.knet], else: .refusedAtStartAndReload)
       .zeroIsDefault()
-      .computed("required for knet; derived from the IPv4 address for udp and udpu")
+      .computedDefault("required for knet; derived from the IPv4 address for udp and udpu")
       .takesEffect(
         .dangerous, map: .readOnly,
         "accepted, but a running node keeps its old id and nodes no longer match"
@@ -53,13 +53,13 @@ extension Catalogue {
       .source("votequorum.c votequorum_read_nodelist_configuration")
 
     entry("datacenterid", .string, "Site of the node, meant for corosync-qdevice.")
-      .wanted(.uint32)
+      .readAs(.uint32)
       .since(2, 4, 0)
       .defective(
         "corosync-qdevice expects a number but the parser stores a string, and the cmap key is "
           + "read-only"
       )
-      .only()
+      .unused()
       .takesEffect(.none, map: .readOnly)
       .undocumented()
       .source("corosync-qdevice qdevice-cmap.c")
@@ -93,7 +93,7 @@ extension Catalogue {
 
     entry("bindnetaddr", .string, "Address or network of the interface to bind to.")
       .accepts(.address, else: .refusedAtStart)
-      .computed("ringX_addr of the local node")
+      .computedDefault("ringX_addr of the local node")
       .only(.udp)
       .note(
         "Not needed with a nodelist, which takes precedence. An address that does not resolve "
@@ -101,7 +101,9 @@ extension Catalogue {
 
     entry("mcastaddr", .string, "Multicast address.")
       .accepts(.multicastAddress, else: .refusedAtStart)
-      .computed("an address in 239.192.0.0/16 or ff15::/16, derived from cluster_name and the link")
+      .computedDefault(
+        "an address in 239.192.0.0/16 or ff15::/16, derived from cluster_name and the link"
+      )
       .only(.udp)
       .note("Must be in the same address family as bindnetaddr.")
       .source("totemconfig.c get_interface_params, totem_config_validate")
@@ -116,7 +118,9 @@ extension Catalogue {
 
     entry("mcastport", .uint16, "UDP port of the link.")
       .zeroIsDefault()
-      .computed("5405 + link number; 5405 + 2 * link number with broadcast: yes", in: .portNumber)
+      .computedDefault(
+        "5405 + link number; 5405 + 2 * link number with broadcast: yes", in: .portNumber
+      )
       .takesEffect(
         .restartSilently, map: .inert,
         "knet: new links and nodes use the new port immediately, and cannot talk to the others; "
@@ -143,19 +147,19 @@ extension Catalogue {
     .source("totemconfig.c get_interface_params; totemknet.c totemknet_refresh_config")
 
     knetSetting("knet_ping_interval", .uint32, "Interval between knet pings on the link.")
-      .accepts(signed, else: .dropped)
+      .accepts(fittingInt32, else: .dropped)
       .zeroIsDefault()
-      .computed("effective token timeout / (2 * knet_pong_count)", in: .milliseconds)
-      .takesEffect(.live, map: .inert, pingDefault)
+      .computedDefault("effective token timeout / (2 * knet_pong_count)", in: .milliseconds)
+      .takesEffect(.live, map: .inert, noteOnPingDefault)
       .source("totemconfig.c calc_knet_ping_timers")
 
     knetSetting(
       "knet_ping_timeout", .uint32, "Time without a pong after which the link is marked down."
     )
-    .accepts(signed, else: .dropped)
+    .accepts(fittingInt32, else: .dropped)
     .zeroIsDefault()
-    .computed("effective token timeout / knet_pong_count", in: .milliseconds)
-    .takesEffect(.live, map: .inert, pingDefault)
+    .computedDefault("effective token timeout / knet_pong_count", in: .milliseconds)
+    .takesEffect(.live, map: .inert, noteOnPingDefault)
     .note("libknet 1.27 refuses values below 200. Since 3.1.8, corosync then fails to start.")
     .source("totemconfig.c calc_knet_ping_timers")
 
@@ -163,7 +167,7 @@ extension Catalogue {
       "knet_ping_precision", .uint32,
       "Number of samples used to calculate the average link latency."
     )
-    .accepts(signed, else: .dropped)
+    .accepts(fittingInt32, else: .dropped)
     .zeroIsDefault()
     .defaults("2048", in: .samples)
 
@@ -224,8 +228,8 @@ extension Catalogue {
   }
 
   /// The values that fit into the daemon's signed variables.
-  private static let signed = ValueSet.range(0...UInt64(Int32.max))
+  private static let fittingInt32 = ValueSet.range(0...UInt64(Int32.max))
 
-  private static let pingDefault =
+  private static let noteOnPingDefault =
     "up to 3.1.10, a reload derives the default from the previous token timeout"
 }

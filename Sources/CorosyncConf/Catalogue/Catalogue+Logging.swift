@@ -22,7 +22,7 @@ extension Catalogue {
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("on")
         .source("logconfig.c corosync_main_config_blackbox_set")
-    } + destinations("logging", prefix: "logging")
+    } + sharedKeys("logging", prefix: "logging")
 
   static let subsystem =
     table(
@@ -38,7 +38,7 @@ extension Catalogue {
             + "SERV, STATS, SYNC, VOTEQ, WD, YKD, and QDEVICE for corosync-qdevice. A name that is "
             + "empty or contains a dot is ignored. At most 32 subsystems are applied.")
     }
-    + destinations("logging.logger_subsys", prefix: "logging.logger_subsys.S")
+    + sharedKeys("logging.logger_subsys", prefix: "logging.logger_subsys.S")
 
   /// Section `logging.logging_daemon`: log settings of another program, from releases in which
   /// several programs shared the file.
@@ -57,47 +57,51 @@ extension Catalogue {
       entry("subsys", .string, "Subsystem of the daemon.")
         .takesEffect(.none, map: .inert, "live for the name corosync")
     }
-    + destinations("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map { row in
+    + sharedKeys("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map { row in
       if row.retirement?.kind == .removed { return row }
+      // corosync reads these keys only if the section's name is "corosync".
       return row.unchecked().undocumented()
         .takesEffect(.none, map: .inert, "live for the name corosync")
     }
 
   /// The keys that `logging` and its subsections share.
-  private static func destinations(_ section: String, prefix: String) -> [CatalogueKeyTableRow] {
-    /// The default of a key: `own` in `logging` itself, whose values its subsections inherit.
-    func absent(_ own: String?) -> CatalogueKey.DefaultValue {
+  private static func sharedKeys(_ section: String, prefix: String) -> [CatalogueKeyTableRow] {
+    /// Returns a key's default: `valueInLogging` for `logging`, from which subsections inherit.
+    func inheritedDefault(_ valueInLogging: String?) -> CatalogueKey.DefaultValue {
       guard section == "logging" else { return .computed("the value in logging") }
-      return own.map { .literal($0) } ?? .none
+      return valueInLogging.map { .literal($0) } ?? .none
     }
     return table(
       section, prefix: prefix, since: Release(1, 0, 0), man: .corosyncConf,
       source: "logconfig.c corosync_main_config_set"
     ) {
-      destination("to_stderr", "Log to standard error.").defaults(to: absent("yes"))
-      destination("to_syslog", "Log to syslog.").defaults(to: absent("yes"))
-      destination("to_logfile", "Log to the file named by logfile.").defaults(to: absent("no"))
-      former(destination("to_file", "Old name of to_logfile."), of: "to_logfile", in: section)
-        .defaults(to: absent("no"))
-        .undocumented()
+      destination("to_stderr", "Log to standard error.").defaults(to: inheritedDefault("yes"))
+      destination("to_syslog", "Log to syslog.").defaults(to: inheritedDefault("yes"))
+      destination("to_logfile", "Log to the file named by logfile.")
+        .defaults(to: inheritedDefault("no"))
+      markedAsOldName(
+        destination("to_file", "Old name of to_logfile."), of: "to_logfile", in: section
+      )
+      .defaults(to: inheritedDefault("no"))
+      .undocumented()
 
       entry("logfile", .string, "Path of the log file.")
         .accepts(.path, else: .refusedAtStart)
-        .defaults(to: absent(nil))
+        .defaults(to: inheritedDefault(nil))
         .live()
         .note(
           "Opened and created even without to_logfile, and also by corosync -t. On reload, a file "
             + "that cannot be opened is silently ignored.")
 
       threshold("logfile_priority", "Minimum priority of messages written to the log file.")
-        .defaults(to: absent("info"))
+        .defaults(to: inheritedDefault("info"))
       threshold("syslog_priority", "Minimum priority of messages sent to syslog.")
-        .defaults(to: absent("info"))
-      former(
+        .defaults(to: inheritedDefault("info"))
+      markedAsOldName(
         threshold("syslog_level", "Old name of syslog_priority."), of: "syslog_priority",
         in: section
       )
-      .defaults(to: absent("info"))
+      .defaults(to: inheritedDefault("info"))
       .undocumented()
 
       entry("syslog_facility", .string, "Syslog facility.")
@@ -125,7 +129,7 @@ extension Catalogue {
   ///
   /// In `logging` itself the old name has no effect since 2.3.6, because the daemon overrides it
   /// with the value or the default of the new key.
-  private static func former(
+  private static func markedAsOldName(
     _ entry: CatalogueKeyTableRow, of name: String, in section: String
   ) -> CatalogueKeyTableRow {
     let replacement = "\(section).\(name)"
@@ -135,9 +139,10 @@ extension Catalogue {
     return entry.defective(
       since: Release(2, 3, 6), use: replacement, "\(name) or its default overrides it"
     )
-    .effect(.live, .since(2, 3, 6, .none))
+    .reloadEffect(.live, .since(2, 3, 6, .none))
   }
 
+  /// Makes the entry of a switch for one destination of log messages.
   private static func destination(_ name: String, _ summary: String) -> CatalogueKeyTableRow {
     entry(name, .string, summary)
       .accepts(.words("yes", "no", "on", "off"), else: .refusedAtStart)
@@ -145,6 +150,7 @@ extension Catalogue {
       .source("logconfig.c corosync_main_config_log_destination_set")
   }
 
+  /// Makes the entry of the lowest priority that a destination logs.
   private static func threshold(_ name: String, _ summary: String) -> CatalogueKeyTableRow {
     entry(name, .string, summary)
       .accepts(.words(priorities, ignoringCase: true), else: .refusedAtStart)
@@ -166,14 +172,14 @@ extension Catalogue {
     "pload", since: Release(1, 99, 8), source: "pload.c pload_read_config"
   ) {
     entry("count", .string, "Number of messages sent by the load test.")
-      .wanted(.uint32)
+      .readAs(.uint32)
       .defective("corosync expects a number but the parser stores a string, so the default is used")
       .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
       .defaults("1500000", in: .messages)
       .takesEffect(.none, map: .live)
 
     entry("size", .string, "Message size of the load test.")
-      .wanted(.uint32)
+      .readAs(.uint32)
       .defective("corosync expects a number but the parser stores a string, so the default is used")
       .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
       .defaults("300", in: .bytes)
@@ -191,7 +197,7 @@ extension Catalogue {
   static let mapOnly =
     table("cfg", since: Release(1, 0, 0), man: .cmapKeys) {
       entry("shutdown_timeout", .string, "Time to wait for clients to reply to a shutdown request.")
-        .wanted(.uint32)
+        .readAs(.uint32)
         .set(by: .map)
         .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
         .defaults("5000", in: .milliseconds)
@@ -219,7 +225,7 @@ extension Catalogue {
     + table("uidgid.uid", since: Release(1, 99, 0), man: .cmapKeys) {
       entry("*", .string, "Grants IPC access to this UID until the next restart.")
         .cmap("uidgid.uid.I")
-        .wanted(.uint8)
+        .readAs(.uint8)
         .set(by: .map)
         .takesEffect(.none, map: .live)
         .source("ipc_glue.c cs_ipcs_connection_accept")
@@ -227,7 +233,7 @@ extension Catalogue {
     + table("uidgid.gid", since: Release(1, 99, 0), man: .cmapKeys) {
       entry("*", .string, "Grants IPC access to this GID until the next restart.")
         .cmap("uidgid.gid.I")
-        .wanted(.uint8)
+        .readAs(.uint8)
         .set(by: .map)
         .takesEffect(.none, map: .live)
         .source("ipc_glue.c cs_ipcs_connection_accept")
@@ -241,11 +247,11 @@ extension Catalogue {
         .accepts(.words("whitetank", "none"), else: .unchecked)
     }
     + table("service", since: Release(1, 0, 0), source: "service.c (1.4)") {
-      entry("name", .string, "Plugin to load, such as pacemaker.").gone()
-      entry("ver", .string, "Interface version of the plugin.").gone()
-      entry("use_mgmtd", .string, "Whether Pacemaker's plugin starts its mgmtd.").gone()
-      entry("use_logd", .string, "Whether Pacemaker's plugin logs through logd.").gone()
-      entry("clustername", .string, "Cluster name for Pacemaker's plugin.").gone()
+      entry("name", .string, "Plugin to load, such as pacemaker.").ofPlugins()
+      entry("ver", .string, "Interface version of the plugin.").ofPlugins()
+      entry("use_mgmtd", .string, "Whether Pacemaker's plugin starts its mgmtd.").ofPlugins()
+      entry("use_logd", .string, "Whether Pacemaker's plugin logs through logd.").ofPlugins()
+      entry("clustername", .string, "Cluster name for Pacemaker's plugin.").ofPlugins()
     }
     + table("aisexec", source: "openais 0.80") {
       entry("user", .string, "User who may use openais; common in old Pacemaker guides.")
@@ -294,7 +300,7 @@ extension CatalogueKeyTableRow {
   }
 
   /// Marks a key that only plugins of 1.x read.
-  fileprivate consuming func gone() -> Self {
+  fileprivate consuming func ofPlugins() -> Self {
     removed(Release(2, 0, 0), "services are built in since 2.0")
   }
 }

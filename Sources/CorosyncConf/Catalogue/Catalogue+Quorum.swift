@@ -18,7 +18,7 @@ extension Catalogue {
     entry("expected_votes", .uint32, "Total number of votes expected in the cluster.")
       .since(1, 0, 0)
       .zeroIsDefault()
-      .computed("sum of quorum_votes in the nodelist, plus the votes of the quorum device")
+      .computedDefault("sum of quorum_votes in the nodelist, plus the votes of the quorum device")
       .unit(.votes)
       .live()
       .note(
@@ -31,8 +31,8 @@ extension Catalogue {
         Release(2, 0, 0), use: "nodelist.node.quorum_votes", "not read when there is a nodelist"
       )
       .defaults("1", in: .votes)
-      .effect(.live, .since(3, 0, 0, .none))
-      .access(.live, .since(3, 0, 0, .inert))
+      .reloadEffect(.live, .since(3, 0, 0, .none))
+      .mapAccess(.live, .since(3, 0, 0, .inert))
 
     entry("two_node", .uint8, "Keep a two-node cluster quorate when one node fails.")
       .since(1, 0, 0)
@@ -46,7 +46,7 @@ extension Catalogue {
       "wait_for_all", .uint8,
       "After startup, withhold quorum until all nodes have been visible at the same time."
     )
-    .computed("the value of two_node")
+    .computedDefault("the value of two_node")
     .note("If set explicitly, even to 0, it no longer follows two_node.")
 
     entry("auto_tie_breaker", .uint8, "Let one half of an evenly split cluster stay quorate.")
@@ -87,7 +87,7 @@ extension Catalogue {
       .source("coroparse.c main_config_parser_cb")
 
     entry("cancel_wait_for_all", .string, "Cancels wait_for_all.")
-      .wanted(.uint8)
+      .readAs(.uint8)
       .since(2, 3, 4)
       .set(by: .map)
       .takesEffect(.none, map: .live, "the daemon resets it to 0")
@@ -119,7 +119,7 @@ extension Catalogue {
   ) {
     entry("model", .string, "Quorum device model; only net is supported.")
       .accepts(.words("net"), else: .refusedByQdevice)
-      .takesEffect(.qdeviceRestart, map: .live, alsoLive)
+      .takesEffect(.qdeviceRestart, map: .live, noteOnVotequorum)
       .note(
         "Without it the section is ignored. votequorum counts a device for any value, even for a "
           + "model that does not exist."
@@ -127,7 +127,7 @@ extension Catalogue {
       .source("votequorum.c votequorum_qdevice_is_configured; corosync-qdevice qdevice-instance.c")
 
     entry("votes", .uint32, "Number of votes of the quorum device.")
-      .computed(
+      .computedDefault(
         "sum of the nodes' votes - 1, if every node has one vote and expected_votes is unset"
       )
       .unit(.votes)
@@ -138,18 +138,18 @@ extension Catalogue {
 
     entry("timeout", .uint32, "How often the device must report to votequorum.")
       .defaults("10000", in: .milliseconds)
-      .takesEffect(.qdeviceRestart, map: .live, alsoLive)
+      .takesEffect(.qdeviceRestart, map: .live, noteOnVotequorum)
       .note("The heartbeat interval to qnetd is 0.8 times this value, limited to 1000 to 120000.")
 
     entry("sync_timeout", .uint32, "Timeout used instead during membership synchronization.")
       .since(2, 3, 4)
       .defaults("30000", in: .milliseconds)
-      .takesEffect(.qdeviceRestart, map: .live, alsoLive)
+      .takesEffect(.qdeviceRestart, map: .live, noteOnVotequorum)
 
     entry("master_wins", .uint8, "Was intended to let the master node win.")
       .since(2, 1, 0)
       .defective("never read: the quorum device daemon decides")
-      .only()
+      .unused()
       .undocumented()
       .source("coroparse.c main_config_parser_cb")
   }
@@ -193,7 +193,7 @@ extension Catalogue {
 
     entry("connect_timeout", .string, "Timeout for connecting to qnetd.")
       .accepts(.range(1000...120_000), else: .refusedByQdevice)
-      .computed("0.8 * quorum.device.timeout, within 1000 to 120000", in: .milliseconds)
+      .computedDefault("0.8 * quorum.device.timeout, within 1000 to 120000", in: .milliseconds)
 
     entry("force_ip_version", .string, "Address family of the connection; 0 prefers IPv6.")
       .accepts(.words("0", "4", "6"), else: .refusedByQdevice)
@@ -226,15 +226,15 @@ extension Catalogue {
 
     entry("timeout", .string, "Timeout for regular heuristics runs.")
       .accepts(.range(1000...120_000), else: .refusedByQdevice)
-      .computed("quorum.device.timeout / 2", in: .milliseconds)
+      .computedDefault("quorum.device.timeout / 2", in: .milliseconds)
 
     entry("sync_timeout", .string, "Timeout for the heuristics during a membership change.")
       .accepts(.range(1000...120_000), else: .refusedByQdevice)
-      .computed("quorum.device.sync_timeout / 2", in: .milliseconds)
+      .computedDefault("quorum.device.sync_timeout / 2", in: .milliseconds)
 
     entry("interval", .string, "Interval between regular heuristics runs.")
       .accepts(.range(1000...3_600_000), else: .refusedByQdevice)
-      .computed("3 * quorum.device.timeout", in: .milliseconds)
+      .computedDefault("3 * quorum.device.timeout", in: .milliseconds)
 
     entry("exec_NAME", .string, "A heuristics command, which must exit with status 0.")
       .accepts(.command, else: .refusedByQdevice)
@@ -247,12 +247,12 @@ extension Catalogue {
     entry("*", .string, "Settings of the disk model.")
       .sinceUnnumbered("never")
       .defective("no such model exists; votequorum would still count the device")
-      .only()
+      .unused()
       .source("coroparse.c main_config_parser_cb")
   }
 
   static let switchWords = ValueSet.words(
     ["on", "off", "yes", "no", "1", "0"], ignoringCase: true)
 
-  private static let alsoLive = "votequorum applies the new value on reload"
+  private static let noteOnVotequorum = "votequorum applies the new value on reload"
 }

@@ -42,7 +42,7 @@ extension Catalogue {
     entry("ip_version", .string, "Address family used to resolve host names.")
       .since(2, 1, 1)
       .accepts(.words("ipv4", "ipv6", "ipv6-4", "ipv4-6"), else: .refusedByParser)
-      .computed("ipv6-4 for knet and udpu, ipv4 for udp")
+      .computedDefault("ipv6-4 for knet and udpu, ipv4 for udp")
       .note("ipv4 and ipv6 also restrict which literal addresses are accepted.")
       .source("totemconfig.c totem_config_get_ip_version")
 
@@ -51,8 +51,8 @@ extension Catalogue {
       .since(3, 1, 10)
       .accepts(AllowedDSCPValues.values, since: Release(3, 1, 10), else: .refusedByParser)
       .defaults("0")
-      .effect(.none, .since(3, 1, 10, .restartWithNotice))
-      .access(.inert, .since(3, 1, 10, .readOnly))
+      .reloadEffect(.none, .since(3, 1, 10, .restartWithNotice))
+      .mapAccess(.inert, .since(3, 1, 10, .readOnly))
       .note("Older versions store it as an unused string. knet needs libknet 1.32.")
       .source("coroparse.c get_dscp_value")
 
@@ -67,7 +67,7 @@ extension Catalogue {
 
     entry("netmtu", .uint32, "Maximum size of a totem packet (MTU).")
       .zeroIsDefault()
-      .computed("65536 for knet, 1500 for udp and udpu", in: .bytes)
+      .computedDefault("65536 for knet, 1500 for udp and udpu", in: .bytes)
       .note("With knet this applies above the links. The MTU on the wire is knet_mtu.")
       .source("totemconfig.c totem_config_validate; totemsrp.c totemsrp_net_mtu_adjust")
 
@@ -98,7 +98,7 @@ extension Catalogue {
       .deprecated(
         Release(3, 1, 5), use: "nodelist.node.nodeid", "ignored, with a warning, since 3.1.5"
       )
-      .only()
+      .unused()
       .takesEffect(.none, map: .readOnly)
       .undocumented()
 
@@ -129,8 +129,8 @@ extension Catalogue {
       )
       .accepts(.words("nss", "openssl"), before: Release(3, 1, 3), else: .refusedByParser)
       .defaults("nss")
-      .effect(.restartSilently, .since(3, 1, 0, .live))
-      .access(.inert, .since(3, 1, 3, .readOnly))
+      .reloadEffect(.restartSilently, .since(3, 1, 0, .live))
+      .mapAccess(.inert, .since(3, 1, 3, .readOnly))
       .note(
         "Since 3.1.3 any model that the local libknet provides is accepted (previously nss and "
           + "openssl), so a file can be valid on one host and refused on another.")
@@ -265,8 +265,8 @@ extension Catalogue {
     entry("rrp_mode", .string, "Redundant ring protocol (RRP) mode of 1.x and 2.x.")
       .removed(Release(2, 99, 0), use: "totem.link_mode", "replaced by knet links")
       .accepts(.words("none", "active", "passive"), else: .unchecked)
-      .effect(.restartWithNotice, .since(3, 1, 10, .none))
-      .access(.readOnly, .since(3, 1, 10, .inert))
+      .reloadEffect(.restartWithNotice, .since(3, 1, 10, .none))
+      .mapAccess(.readOnly, .since(3, 1, 10, .inert))
 
     redundantRing("rrp_token_expired_timeout")
       .unit(.milliseconds)
@@ -310,14 +310,15 @@ extension Catalogue {
 
   /// Makes the entry for a wrong name of the key `actual`, which only manual pages used.
   private static func misnamed(
-    _ name: String, _ actual: String, until page: String
+    _ name: String, _ actual: String, until release: String
   ) -> CatalogueKeyTableRow {
-    entry(name, .string, "Name of \(actual) in the man pages up to \(page).")
+    entry(name, .string, "Name of \(actual) in the man pages up to \(release).")
       .sinceUnnumbered("never")
       .removed(nil, use: "totem.\(actual)", "no version reads this name")
-      .source("corosync.conf(5) up to \(page)")
+      .source("corosync.conf(5) up to \(release)")
   }
 
+  /// Makes the entry of a setting of the redundant ring protocol, which knet has replaced.
   private static func redundantRing(_ name: String) -> CatalogueKeyTableRow {
     entry(name, .uint32, "Redundant ring tuning in 1.x and 2.x.")
       .type(.since(3, 1, 10, .string))

@@ -27,14 +27,14 @@ extension Catalogue {
     .accepts(.range(0...100), else: .refusedAtStartAndReload)
     .defaults("75", in: .percent)
     .note("0 disables the warning.")
-    .source(validation)
+    .source(sourceOfCheckedTimers)
 
     timer("token_retransmit", "Time without a token after which the token is retransmitted.")
-      .computed("token / (token_retransmits_before_loss_const + 0.2), rounded down")
+      .computedDefault("token / (token_retransmits_before_loss_const + 0.2), rounded down")
       .note("If neither this nor hold is below token, an idle ring repeatedly loses the token.")
 
     timer("hold", "How long the representative holds the token when the ring is idle.", min: 14)
-      .computed("token_retransmit * 0.8 - 10, rounded down")
+      .computedDefault("token_retransmit * 0.8 - 10, rounded down")
 
     entry(
       "token_retransmits_before_loss_const", .uint32,
@@ -45,7 +45,7 @@ extension Catalogue {
     .note(
       "The default of token_retransmit, which has a minimum, is derived from it and from token."
     )
-    .source(validation)
+    .source(sourceOfCheckedTimers)
 
     timer("join", "Time to wait for join messages in the membership protocol.")
       .defaults("50")
@@ -62,7 +62,7 @@ extension Catalogue {
       "consensus",
       "Time to wait for consensus before a new round of membership configuration starts."
     )
-    .computed("1.2 * the effective token timeout, rounded down")
+    .computedDefault("1.2 * the effective token timeout, rounded down")
     .note(
       "Must not be less than join. At least 1.2 * token is recommended but not enforced. An "
         + "explicit value does not scale with token_coefficient.")
@@ -137,9 +137,9 @@ extension Catalogue {
       .accepts(.range(min...UInt64(UInt32.max)), else: .refusedAtStartAndReload)
       .zeroIsDefault()
       .unit(.milliseconds)
-      .source(validation)
+      .source(sourceOfCheckedTimers)
   }
 
-  private static let validation =
+  private static let sourceOfCheckedTimers =
     "totemconfig.c totem_volatile_config_read, totem_volatile_config_validate"
 }

@@ -16,9 +16,10 @@ public enum Catalogue {
     ]
   }
 
-  /// The numbers of the keys, by their names in the daemon's map.
+  /// The indices in ``keys``, by the keys' names in the daemon's map.
   ///
-  /// The keys of links are missing, because their names include the number of the link.
+  /// The keys of links can't be looked up here, because their names include the number of the link.
+  /// Each has an empty name in the table, so that the other keys keep their indices.
   static let mapNames = NameToIndexTable(
     keys.map { $0.cmapKey.hasPrefix("totem.interface.N.") ? "" : $0.cmapKey })
 
@@ -44,15 +45,15 @@ public enum Catalogue {
 
   /// The entry for a name in the daemon's map; nil if no key of a file is stored under this name.
   public static func key(for cmapKey: CmapKey) -> CatalogueKey? {
-    let (section, name) = place(of: cmapKey.description)
-    return key(name, inSection: section) ?? key(anyIn: section)
+    let (section, name) = sectionAndName(of: cmapKey.description)
+    return key(name, inSection: section) ?? wildcardEntry(above: section)
   }
 
   /// The section and key of a file that are stored under a name in the map.
   ///
   /// Removes the numbers of links and nodes and the names of subsystems and daemons, which the
   /// daemon's parser adds. Source: coroparse.c main_config_parser_cb.
-  private static func place(of cmapKey: String) -> (section: String, name: String) {
+  private static func sectionAndName(of cmapKey: String) -> (section: String, name: String) {
     var parts = cmapKey.split(separator: ".", omittingEmptySubsequences: false)
     switch (parts[0], parts.dropFirst().first) {
     case ("totem", "interface") where parts.count > 2 && parts[2].utf8.isNumber:
@@ -74,19 +75,21 @@ public enum Catalogue {
     return (parts.dropLast().joined(separator: "."), String(parts[parts.count - 1]))
   }
 
-  /// Returns the entry `*` of the nearest parent of `path` that ``anyDepth`` lists.
-  private static func key(anyIn path: String) -> CatalogueKey? {
+  /// Returns the entry `*` of the nearest enclosing section whose subsections can have any name.
+  private static func wildcardEntry(above path: String) -> CatalogueKey? {
     var parts = path.split(separator: ".")
     while !parts.isEmpty {
       parts.removeLast()
       let outer = parts.joined(separator: ".")
-      if anyDepth.contains(outer) { return key("*", inSection: outer) }
+      if sectionsWithFreeSubsections.contains(outer) { return key("*", inSection: outer) }
     }
     return nil
   }
 
   /// Sections whose subsections can have any name.
-  private static let anyDepth: Set<String> = ["resources.process", "nodelist.node"]
+  private static let sectionsWithFreeSubsections: Set<String> = [
+    "resources.process", "nodelist.node",
+  ]
 
   /// The names that were probably meant by a misspelt key, at most three, best first; may be empty.
   ///
@@ -100,6 +103,8 @@ public enum Catalogue {
   }
 
   /// The names of a key in a file: `ring0_addr` to `ring7_addr` for the entry `ringX_addr`.
+  ///
+  /// Empty for `exec_NAME`, whose names the user chooses.
   package static func spellings(of name: String) -> [String] {
     switch name {
     case "ringX_addr": (0...7).map { "ring\($0)_addr" }
@@ -118,7 +123,8 @@ public enum Catalogue {
   public static func nearest(to word: String, in candidates: some Sequence<String>) -> [String] {
     let letters = Array(word.utf8)
     guard !letters.isEmpty, letters.count <= 64 else { return [] }
-    let limit = min(3, max(1, letters.count / 3)) * EditDistance.unit
+    let allowedMistakes = min(3, max(1, letters.count / 3))
+    let limit = allowedMistakes * EditDistance.unit
     let scored = candidates.compactMap { candidate -> (name: String, distance: Int)? in
       let distance = EditDistance.between(letters, Array(candidate.utf8), limit: limit)
       return distance.map { (candidate, $0) }
@@ -141,7 +147,8 @@ public enum Catalogue {
     }
     guard abs(one.count - other.count) == 1, min(one.count, other.count) > 3 else { return false }
     let (short, long) = one.count < other.count ? (one, other) : (other, one)
-    let extraLetter = zip(short, long).prefix { $0 == $1 }.count
-    return short[extraLetter...].elementsEqual(long[(extraLetter + 1)...])
+    let commonLength = zip(short, long).prefix { $0 == $1 }.count
+    // The letter of `long` after the common start is the extra one; the rests must be equal.
+    return short[commonLength...].elementsEqual(long[(commonLength + 1)...])
   }
 }

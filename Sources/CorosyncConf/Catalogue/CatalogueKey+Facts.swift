@@ -4,17 +4,17 @@ extension CatalogueKey {
     /// The allowed values.
     public let values: ValueSet
 
-    /// The list of libraries from the host's libknet that replaces ``values``; nil if there is
-    /// none.
+    /// For a key that names a library: the list that the host's libknet is asked for.
     ///
-    /// If there is such a list, ``values`` has the libraries that any known libknet offers.
+    /// The daemon then accepts what is in that list, and ``values`` has the libraries that any
+    /// known libknet offers. Nil for all other keys.
     public let list: KnetLibrary.List?
 
-    /// The same as ``transports``, but as an array, which needs no hashing.
-    let concerned: [Transport]?
+    /// The transports to which the limit applies, as an array, which needs no hashing; nil for all.
+    let transportList: [Transport]?
 
     /// The transports to which the limit applies; nil for all.
-    public var transports: Set<Transport>? { concerned.map(Set.init) }
+    public var transports: Set<Transport>? { transportList.map(Set.init) }
 
     /// The first version to which the limit applies; nil if it has always applied.
     public let since: Release?

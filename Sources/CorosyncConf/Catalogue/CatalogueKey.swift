@@ -5,9 +5,11 @@
 /// ``source``, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
 public final class CatalogueKey: Sendable {
   private let entry: CatalogueKeyTableRow
+
+  /// The index of this key in ``Catalogue/keys``.
   let number: Int
 
-  /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
+  /// Features of this key, such as being retired, by which rules skip files without such keys.
   let marks: RulePrefilterFlags
 
   init(_ entry: CatalogueKeyTableRow, number: Int) {
@@ -151,12 +153,12 @@ extension CatalogueKey {
   public func meantValues(transport: Transport? = nil, in release: Release) -> ValueSet {
     if let transport {
       let ofTransport = constraints.first { constraint in
-        guard let concerned = constraint.concerned else { return false }
-        return concerned.contains(transport) && constraint.holds(in: release)
+        guard let limitedTransports = constraint.transportList else { return false }
+        return limitedTransports.contains(transport) && constraint.holds(in: release)
       }
       if let ofTransport { return ofTransport.values }
     }
-    let ofAllTransports = constraints.first { $0.concerned == nil && $0.holds(in: release) }
+    let ofAllTransports = constraints.first { $0.transportList == nil && $0.holds(in: release) }
     return ofAllTransports?.values ?? ValueSet(storedAs: types[release])
   }
 }

@@ -26,11 +26,11 @@ struct CatalogueKeyTableRow: Sendable {
 
   var transports: [Transport] { only ?? Transport.allCases }
 
-  var effects: ByRelease<CatalogueKey.ReloadEffect> { effect?.reload ?? Self.none.reload }
+  var effects: ByRelease<CatalogueKey.ReloadEffect> { effect?.reload ?? Self.noEffect.reload }
 
-  var access: ByRelease<CatalogueKey.MapAccess> { effect?.map ?? Self.none.map }
+  var access: ByRelease<CatalogueKey.MapAccess> { effect?.map ?? Self.noEffect.map }
 
-  private static let none = ReloadAndMapEffect()
+  private static let noEffect = ReloadAndMapEffect()
 
   /// The effect of changing the key in the file and in the map.
   struct ReloadAndMapEffect {
@@ -58,12 +58,15 @@ extension CatalogueKeyTableRow {
 
   // MARK: Values
 
+  /// Sets the types that later releases store in place of the entry's first type.
   consuming func type(_ changes: ValueSinceRelease<CmapType>...) -> Self {
     with { $0.types = ByRelease($0.types.original, changes) }
   }
 
-  consuming func wanted(_ type: CmapType) -> Self { with { $0.readerType = type } }
+  /// Sets the type that the daemon looks for, if the parser stores another one.
+  consuming func readAs(_ type: CmapType) -> Self { with { $0.readerType = type } }
 
+  /// Adds a limit on the values, and the outcome for all other values.
   consuming func accepts(
     _ values: ValueSet, of list: KnetLibrary.List? = nil, on transports: [Transport]? = nil,
     since: Release? = nil, before: Release? = nil, else otherwise: CatalogueKey.Outcome
@@ -71,7 +74,7 @@ extension CatalogueKeyTableRow {
     with { row in
       row.constraints.append(
         CatalogueKey.Constraint(
-          values: values, list: list, concerned: transports, since: since, before: before,
+          values: values, list: list, transportList: transports, since: since, before: before,
           otherwise: otherwise))
     }
   }
@@ -81,7 +84,7 @@ extension CatalogueKeyTableRow {
     with { row in
       row.constraints = row.constraints.map { constraint in
         CatalogueKey.Constraint(
-          values: constraint.values, list: constraint.list, concerned: constraint.concerned,
+          values: constraint.values, list: constraint.list, transportList: constraint.transportList,
           since: constraint.since, before: constraint.before, otherwise: .unchecked)
       }
     }
@@ -105,7 +108,8 @@ extension CatalogueKeyTableRow {
     with { $0.defaults = ByRelease(value, changes) }
   }
 
-  consuming func computed(_ words: String, in unit: CatalogueKey.Unit? = nil) -> Self {
+  /// Sets a default that is computed, described in words.
+  consuming func computedDefault(_ words: String, in unit: CatalogueKey.Unit? = nil) -> Self {
     with { row in
       row.defaults = ByRelease(.computed(words))
       row.unit = unit ?? row.unit
@@ -116,10 +120,15 @@ extension CatalogueKeyTableRow {
 
   consuming func unit(_ unit: CatalogueKey.Unit) -> Self { with { $0.unit = unit } }
 
+  /// Sets the transports that use the key.
   consuming func only(_ transports: Transport...) -> Self { with { $0.only = transports } }
+
+  /// Marks a key that has no effect with any transport.
+  consuming func unused() -> Self { with { $0.only = [] } }
 
   // MARK: History
 
+  /// Adds the first release with the key; a backported key has one call for each release series.
   consuming func since(_ major: Int, _ minor: Int, _ patch: Int, _ note: String? = nil) -> Self {
     with { row in
       row.since.append(Release(major, minor, patch))
@@ -127,6 +136,7 @@ extension CatalogueKeyTableRow {
     }
   }
 
+  /// Describes the origin of a key that did not begin in a numbered release of corosync.
   consuming func sinceUnnumbered(_ note: String) -> Self { with { $0.sinceNote = note } }
 
   consuming func deprecated(
@@ -139,7 +149,7 @@ extension CatalogueKeyTableRow {
   consuming func removed(_ since: Release?, use replacement: String? = nil, _ explanation: String)
     -> Self
   {
-    retired(.removed, since, replacement, explanation).only().takesEffect(.none, map: .inert)
+    retired(.removed, since, replacement, explanation).unused().takesEffect(.none, map: .inert)
       .undocumented()
   }
 
@@ -163,6 +173,7 @@ extension CatalogueKeyTableRow {
 
   consuming func live() -> Self { with { $0.effect = .live } }
 
+  /// Sets the effects of a reload and of a change in the map, the same in all releases.
   consuming func takesEffect(
     _ effect: CatalogueKey.ReloadEffect, map access: CatalogueKey.MapAccess, _ note: String? = nil
   ) -> Self {
@@ -172,14 +183,16 @@ extension CatalogueKeyTableRow {
     }
   }
 
-  consuming func effect(
+  /// Sets the effect of a reload by release, and keeps the effect of a change in the map.
+  consuming func reloadEffect(
     _ original: CatalogueKey.ReloadEffect,
     _ changes: ValueSinceRelease<CatalogueKey.ReloadEffect>...
   ) -> Self {
     with { $0.effect = ReloadAndMapEffect(reload: ByRelease(original, changes), map: $0.access) }
   }
 
-  consuming func access(
+  /// Sets the effect of a change in the map by release, and keeps the effect of a reload.
+  consuming func mapAccess(
     _ original: CatalogueKey.MapAccess, _ changes: ValueSinceRelease<CatalogueKey.MapAccess>...
   ) -> Self {
     with { $0.effect = ReloadAndMapEffect(reload: $0.effects, map: ByRelease(original, changes)) }
@@ -245,7 +258,8 @@ extension Catalogue {
       key.manPages = key.manPages ?? man.map { [$0] }
       key.section = section
       if key.cmapKey.isEmpty { key.cmapKey = prefix.isEmpty ? key.name : "\(prefix).\(key.name)" }
-      if key.since.isEmpty, key.sinceNote == nil, let since { key.since = [since] }
+      let hasOwnHistory = !key.since.isEmpty || key.sinceNote != nil
+      if !hasOwnHistory, let since { key.since = [since] }
       if key.source.isEmpty { key.source = source }
       return key
     }

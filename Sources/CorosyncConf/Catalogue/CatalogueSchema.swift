@@ -54,12 +54,12 @@ extension CatalogueKey {
 
   /// The values that were different in older releases; nil if there are none.
   private var earlier: JSONObject? {
-    let type = types.earlier(\.label)
-    let value = defaults.earlier(\.schema)
-    let effect = effects.earlier { "\($0)" }
-    let access = access.earlier { "\($0)" }
-    if type == nil, value == nil, effect == nil, access == nil { return nil }
-    return ["type": type, "default": value, "effect": effect, "access": access]
+    let oldTypes = types.earlierValues(\.label)
+    let oldDefaults = defaults.earlierValues(\.schema)
+    let oldEffects = effects.earlierValues { "\($0)" }
+    let oldAccess = access.earlierValues { "\($0)" }
+    if oldTypes == nil, oldDefaults == nil, oldEffects == nil, oldAccess == nil { return nil }
+    return ["type": oldTypes, "default": oldDefaults, "effect": oldEffects, "access": oldAccess]
   }
 }
 
@@ -67,8 +67,10 @@ extension ByRelease {
   fileprivate var newest: Value { changes.last?.value ?? original }
 
   /// The values of older releases, oldest first; nil if the fact never changed.
-  fileprivate func earlier(_ schema: (Value) -> some Encodable) -> [JSONObject]? {
+  fileprivate func earlierValues(_ schema: (Value) -> some Encodable) -> [JSONObject]? {
     if changes.isEmpty { return nil }
+    // `values` starts with the original value, so each value is paired with the change that ends
+    // it.
     return zip(values, changes).map { value, nextChange in
       ["before": nextChange.since.description, "value": schema(value)]
     }

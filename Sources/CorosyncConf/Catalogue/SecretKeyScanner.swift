@@ -36,16 +36,17 @@ struct SecretKeyScanner {
   /// If the value is missing, this is the end of the line.
   static func startOfValue(in line: ArraySlice<UInt8>, as kind: TextKind) -> Int? {
     guard SecretKeyName.mayOccur(in: line.span) else { return nil }
-    guard line.contains(0) else { return SecretKeyScanner(line: line).startOfValue(kind) }
+    guard line.contains(0) else { return SecretKeyScanner(line: line).startOfFirstSecret(kind) }
 
     // In UTF-16 each letter has a NUL beside it. Such a line is hidden as a whole.
     let letters = line.filter { $0 != 0 }
-    let hasSecretKey = SecretKeyScanner(line: letters[...]).startOfValue(kind) != nil
+    let hasSecretKey = SecretKeyScanner(line: letters[...]).startOfFirstSecret(kind) != nil
     return hasSecretKey ? line.startIndex : nil
   }
 
-  private func startOfValue(_ kind: TextKind) -> Int? {
-    var role: WordRole = kind == .lineOfFile && !isComment ? .key : .prose
+  private func startOfFirstSecret(_ kind: TextKind) -> Int? {
+    let startsWithKey = kind == .lineOfFile && !isComment
+    var role: WordRole = startsWithKey ? .key : .prose
     var position = line.startIndex
     while let word = nextWord(from: position) {
       if isSecretKey(word, as: role) || isExactNameBeforeSecret(word) { return word.valueStart }
@@ -79,17 +80,20 @@ struct SecretKeyScanner {
   /// True for `authkey` in "/etc/corosync/authkey: No such file".
   private func isPathBeforeSentence(_ word: Word) -> Bool {
     let before = line[..<word.name.lowerBound]
-    guard before.last == UInt8(ascii: "/"), let endOfDirectory = before.dropLast().last else {
+    guard before.last == UInt8(ascii: "/"), let byteBeforeSlash = before.dropLast().last else {
       return false
     }
-    return endOfDirectory.isAlphanumeric && line[word.valueStart...].prefix(256).isPlainText
+    let followsDirectoryName = byteBeforeSlash.isAlphanumeric
+    // Only the start of the rest is checked, so that a long line takes linear time.
+    return followsDirectoryName && line[word.valueStart...].prefix(256).isPlainText
   }
 
   /// True for `key` in "the key 8fQz3kXw", where the next word looks like a secret.
   private func isExactNameBeforeSecret(_ word: Word) -> Bool {
     guard !word.separators.isEmpty, SecretKeyName.isExact(line[word.name]) else { return false }
-    let nextWord = line[word.valueStart...].prefix { !$0.isBlank }
-    return !nextWord.isPlainText
+    let followingWord = line[word.valueStart...].prefix { !$0.isBlank }
+    // A secret hardly ever consists of ordinary words and small numbers.
+    return !followingWord.isPlainText
   }
 }
 

@@ -13,11 +13,14 @@ public struct Secrets: Sendable {
   /// The parts of lines that are secrets, in order.
   private let ranges: [Range<Int>]
 
-  /// The pieces that are hidden in the messages of other programs.
-  private let pieces: SecretPieces
+  /// Fragments of all secrets, which are searched for in the messages of other programs.
+  private let piecesInMessages: SecretPieces
 
-  /// The pieces that are hidden in names and broken lines.
-  private var piecesOfNames = SecretPieces()
+  /// Fragments that are searched for in names and broken lines of the file itself.
+  ///
+  /// A secret that is wrapped over several lines can end up there. Values of ordinary words, such
+  /// as paths, are not among these fragments.
+  private var piecesInNames = SecretPieces()
 
   /// Finds the secrets in the content of a configuration file.
   ///
@@ -25,8 +28,8 @@ public struct Secrets: Sendable {
   public init(in bytes: [UInt8]) {
     let secrets = SecretInFile.all(in: bytes)
     ranges = secrets.map(\.range)
-    pieces = SecretPieces(of: secrets.lazy.flatMap(\.parts))
-    piecesOfNames = SecretPieces(of: secrets.lazy.flatMap(\.partsHiddenInNames))
+    piecesInMessages = SecretPieces(of: secrets.lazy.flatMap(\.parts))
+    piecesInNames = SecretPieces(of: secrets.lazy.flatMap(\.partsHiddenInNames))
   }
 
   /// Finds the secrets in a document.
@@ -39,18 +42,19 @@ public struct Secrets: Sendable {
       start.map { Array(word.utf8)[$0...] }
     }
     ranges = []
-    pieces = SecretPieces(of: secrets)
+    piecesInMessages = SecretPieces(of: secrets)
   }
 
   /// True if there is nothing to hide.
-  package var isEmpty: Bool { ranges.isEmpty && pieces.isEmpty }
+  package var isEmpty: Bool { ranges.isEmpty && piecesInMessages.isEmpty }
 
-  /// Returns these secrets with those of another version of the text.
+  /// Returns these secrets, which then also hide those of another version of the text in names.
   ///
-  /// If an edit removed the line in which a secret began, this version may still have its rest.
+  /// An edit may have removed the first line of a wrapped secret. Only the other version then shows
+  /// that the remaining lines are secret.
   package func including(_ other: Secrets) -> Secrets {
     var all = self
-    all.piecesOfNames.formUnion(other.piecesOfNames)
+    all.piecesInNames.formUnion(other.piecesInNames)
     return all
   }
 
@@ -58,6 +62,7 @@ public struct Secrets: Sendable {
   ///
   /// `line` is the range of the line in the text.
   public func start(inLine line: Range<Int>) -> Int? {
+    // The first secret that starts in this line or later.
     let index = ranges.prefixCount { $0.lowerBound < line.lowerBound }
     guard index < ranges.count, ranges[index].lowerBound < line.upperBound else { return nil }
     return ranges[index].lowerBound
@@ -72,23 +77,24 @@ public struct Secrets: Sendable {
   /// Returns the whole text with its secrets replaced; a brace at the end of a line stays.
   package func hidden(inAll bytes: [UInt8]) -> [UInt8] {
     var result: [UInt8] = []
-    var done = 0
+    var copiedUpTo = 0
     for range in ranges {
-      result += bytes[done..<range.lowerBound] + Array(Self.replacement.utf8)
+      result += bytes[copiedUpTo..<range.lowerBound] + Array(Self.replacement.utf8)
       let lastVisible = bytes[range].last { !$0.isBlank && $0 != .carriageReturn }
       if let lastVisible, lastVisible == .openBrace || lastVisible == .closeBrace {
         result.append(lastVisible)
       }
-      done = range.upperBound
+      copiedUpTo = range.upperBound
     }
-    return result + bytes[done...]
+    return result + bytes[copiedUpTo...]
   }
 }
 
 // MARK: Text that enters a message
 
-/// Returns a value from a file or an argument for a message: escaped, and without the secret of a
-/// key that has slipped into it.
+/// Returns a value from a file or an argument for a message, escaped and without secrets.
+///
+/// A value contains a secret if two lines were joined by mistake, as in `name: uno key: 8fQz3k`.
 package func redacted(_ value: some Sequence<UInt8>) -> String {
   escaped(Secrets.hidden(inValue: Array(value)))
 }
@@ -96,7 +102,9 @@ package func redacted(_ value: some Sequence<UInt8>) -> String {
 package func redacted(_ value: String) -> String { redacted(value.utf8) }
 
 extension Secrets {
-  /// Returns a value without the secret of a key that has slipped into it: `uno key: (secret)`.
+  /// Returns a value in which all that follows the name of a secret key is replaced.
+  ///
+  /// `uno key: 8fQz3k` becomes `uno key: (secret)`.
   package static func hidden(inValue value: String) -> String {
     let bytes = value.utf8
     guard SecretKeyName.mayOccur(in: bytes.span) else { return value }
@@ -115,14 +123,14 @@ extension Secrets {
   /// Unlike a value, such a text can be the rest of a secret that began before it.
   package func redacted(_ name: some Sequence<UInt8>) -> String {
     let name = Self.hidden(inValue: Array(name))
-    return escaped(Self.replacing(piecesOfNames.ranges(in: name), in: name))
+    return escaped(Self.replacing(piecesInNames.ranges(in: name), in: name))
   }
 
   package func redacted(_ name: String) -> String { redacted(name.utf8) }
 
-  /// True if a value in the text must not be shown, because of its key or of the lines above it.
+  /// True if a value must not be shown: its key is secret, or it contains a fragment of a secret.
   package func hides(_ value: some Collection<UInt8>, ofKey key: String) -> Bool {
-    Self.hides(key, value: value) || !piecesOfNames.ranges(in: Array(value)).isEmpty
+    Self.hides(key, value: value) || !piecesInNames.ranges(in: Array(value)).isEmpty
   }
 
   /// Returns a message of another program about the text, such as a line of corosync's log, with
@@ -135,7 +143,7 @@ extension Secrets {
     var secrets: [Range<Int>] = []
     var quoteCount = 0
     var countedUpTo = 0
-    for range in pieces.ranges(in: bytes) {
+    for range in piecesInMessages.ranges(in: bytes) {
       quoteCount += bytes[countedUpTo..<range.lowerBound].count { $0 == UInt8(ascii: "\"") }
       countedUpTo = range.lowerBound
       let isQuoted = !quoteCount.isMultiple(of: 2)
@@ -148,21 +156,21 @@ extension Secrets {
 
   private static func replacing(_ places: [Range<Int>], in text: [UInt8]) -> [UInt8] {
     var result: [UInt8] = []
-    var done = 0
+    var copiedUpTo = 0
     for place in places {
-      result += text[done..<place.lowerBound] + replacement.utf8
-      done = place.upperBound
+      result += text[copiedUpTo..<place.lowerBound] + replacement.utf8
+      copiedUpTo = place.upperBound
     }
-    return result + text[done...]
+    return result + text[copiedUpTo...]
   }
 
   /// True if a part of a message is the value of a secret key in the 64 bytes before it.
   private static func followsSecretKey(_ range: Range<Int>, in message: [UInt8]) -> Bool {
     let context = message[max(0, range.lowerBound - 64)..<range.upperBound]
-    guard let value = SecretKeyScanner.startOfValue(in: context, as: .freeText) else {
+    guard let valueStart = SecretKeyScanner.startOfValue(in: context, as: .freeText) else {
       return false
     }
-    return value >= range.lowerBound
+    return valueStart >= range.lowerBound
   }
 }
 
@@ -189,7 +197,7 @@ extension Secrets {
 }
 
 extension Sourced<String> {
-  /// The value for an output, without the secret of a key that has slipped into it.
+  /// The value for an output, in which all that follows the name of a secret key is replaced.
   package var withoutSecret: String { Secrets.hidden(inValue: value) }
 }
 

@@ -7,6 +7,8 @@ final class SectionPathWithFacts: Sendable {
   /// The start of the names of the section's keys in the map: its path and a dot; empty for the top
   /// level.
   let prefix: [UInt8]
+
+  /// The catalogue's entry for the section; nil if the catalogue does not have the path.
   let known: CatalogueSection?
 
   /// The parser's rules for this section; nil if the rules of the enclosing section apply.
@@ -29,20 +31,20 @@ final class SectionPathWithFacts: Sendable {
   /// A hash of the path.
   let code: UInt64
 
-  /// The index in ``KnownKeysOfSection/all``; nil if the catalogue does not have the path.
-  private let number: Int?
+  /// The index in ``Catalogue/sections``; nil if the catalogue does not have the path.
+  private let catalogueIndex: Int?
 
-  var isKnown: Bool { number != nil }
+  var isKnown: Bool { catalogueIndex != nil }
 
-  /// True if programs can keep their own keys in the section.
-  var isFree: Bool { keys?.any != nil }
+  /// True if the section accepts any name, so that programs can keep their own keys in it.
+  var isFree: Bool { keys?.wildcard != nil }
 
-  private var keys: KnownKeysOfSection? { number.map { KnownKeysOfSection.all[$0] } }
+  private var keys: KnownKeysOfSection? { catalogueIndex.map { KnownKeysOfSection.all[$0] } }
 
-  private init(_ path: String, prefix: [UInt8], number: Int?, _ handler: ParserSectionKind?) {
+  private init(_ path: String, prefix: [UInt8], number: Int?, handler: ParserSectionKind?) {
     self.path = path
     self.prefix = prefix
-    self.number = number
+    catalogueIndex = number
     self.handler = handler
     known = number.map { Catalogue.sections[$0] }
     isMerged = known?.repetition == .merged
@@ -70,7 +72,7 @@ private final class KnownKeysOfSection: Sendable {
   let varying: CatalogueKey?
 
   /// The entry for any other name; nil if the section has none.
-  let any: CatalogueKey?
+  let wildcard: CatalogueKey?
 
   /// The keys of each section, in the order of ``Catalogue/sections``.
   static let all: [KnownKeysOfSection] = {
@@ -82,24 +84,29 @@ private final class KnownKeysOfSection: Sendable {
     self.keys = keys
     names = NameToIndexTable(keys.map(\.name))
     varying = keys.first { $0.name == "ringX_addr" || $0.name == "exec_NAME" }
-    any = keys.first(where: \.isWildcard)
+    wildcard = keys.first(where: \.isWildcard)
   }
 
+  /// Returns the entry for a name: its own, else the one with a varying part, else the wildcard.
   func key(_ name: Span<UInt8>, isOfNode: Bool) -> CatalogueKey? {
     if let number = names.number(of: name) { return keys[number] }
     let fitsVaryingName = isOfNode ? Self.isAddress(name) : Self.isCommand(name)
     if fitsVaryingName, let varying { return varying }
-    return any
+    return wildcard
   }
 
   /// True for `ringX_addr` with a number that fits into 32 bits without a sign.
   private static func isAddress(_ name: Span<UInt8>) -> Bool {
     guard let ring = RingNumber(name), ring.magnitude <= UInt32.max else { return false }
+    // "-0" is 0 to the daemon.
     return !ring.isNegative || ring.magnitude == 0
   }
 
   /// True for `exec_NAME`.
-  private static func isCommand(_ name: Span<UInt8>) -> Bool { name.has("exec_") && name.count > 5 }
+  private static func isCommand(_ name: Span<UInt8>) -> Bool {
+    let prefix: StaticString = "exec_"
+    return name.has(prefix) && name.count > prefix.utf8CodeUnitCount
+  }
 }
 
 extension SectionPathWithFacts {
@@ -108,23 +115,27 @@ extension SectionPathWithFacts {
     let path = section.name
     return SectionPathWithFacts(
       path, prefix: path.isEmpty ? [] : Array("\(path).".utf8), number: number,
-      ParserSectionKind.byPath[path])
+      handler: ParserSectionKind.byPath[path])
   }
 
   private static let paths = NameToIndexTable(Catalogue.sections.map(\.name))
-  static let top = named("") ?? SectionPathWithFacts("", prefix: [], number: nil, nil)
+  static let top = named("") ?? SectionPathWithFacts("", prefix: [], number: nil, handler: nil)
 
   /// The section with a path; nil if the catalogue does not have it.
   static func named(_ path: String) -> SectionPathWithFacts? { paths[path].map { all[$0] } }
 
-  fileprivate func section(_ name: ArraySlice<UInt8>) -> SectionPathWithFacts {
-    let inner = prefix + name
-    if !inner.isEmpty, let known = Self.paths[inner[...]] { return Self.all[known] }
+  /// Returns the section with this name inside this one.
+  fileprivate func subsection(_ name: ArraySlice<UInt8>) -> SectionPathWithFacts {
+    let pathInMap = prefix + name
+    if !pathInMap.isEmpty, let index = Self.paths[pathInMap[...]] { return Self.all[index] }
     let text = String(decoding: name, as: UTF8.self)
-    let path = self.path.isEmpty ? text : "\(self.path).\(text)"
-    // For the daemon, a `totem` inside a section without a name is not its section `totem`.
+    let innerPath = path.isEmpty ? text : "\(path).\(text)"
+    // The catalogue can still know `innerPath`: a `totem` inside a section without a name has the
+    // path "totem", but ".totem" in the map. It gets the keys of `totem`, but not the parser's
+    // rules.
     return SectionPathWithFacts(
-      path, prefix: inner + [UInt8(ascii: ".")], number: Self.named(path)?.number, nil)
+      innerPath, prefix: pathInMap + [UInt8(ascii: ".")],
+      number: Self.named(innerPath)?.catalogueIndex, handler: nil)
   }
 }
 
@@ -137,8 +148,12 @@ extension Document {
     var found: [SectionPathWithFacts] = []
     found.reserveCapacity(sections.count)
     for (index, section) in sections.enumerated() {
-      guard let parent = section.parent, section.pathLength < Section.pathLimit else {
-        found.append(section.parent.map { found[$0] } ?? .top)
+      guard let parent = section.parent else {
+        found.append(.top)
+        continue
+      }
+      guard section.pathLength < Section.pathLimit else {
+        found.append(found[parent])
         continue
       }
       // Most sections of a large file are nodes, one after another, which all have the same path.
@@ -146,7 +161,7 @@ extension Document {
       if previous.parent == parent, self[previous.name] == self[section.name] {
         found.append(found[index - 1])
       } else {
-        found.append(found[parent].section(self[section.name]))
+        found.append(found[parent].subsection(self[section.name]))
       }
     }
     return found

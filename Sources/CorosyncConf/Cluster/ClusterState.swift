@@ -94,7 +94,12 @@ public struct ClusterState: Sendable, Hashable {
     package var hasWaitForAll: Bool?
 
     /// True if `wait_for_all` withholds quorum until all nodes have joined.
-    package var isWaitingForAll: Bool { !isQuorate && (hasWaitForAll ?? (totalVotes >= quorum)) }
+    package var isWaitingForAll: Bool {
+      if isQuorate { return false }
+      if let hasWaitForAll { return hasWaitForAll }
+      // The option was not looked up, but nothing else withholds quorum from enough votes.
+      return totalVotes >= quorum
+    }
 
     /// Creates a state from the values that votequorum reports.
     public init(

@@ -6,37 +6,44 @@ struct CmapKeyTreeBuilder {
     case element(Substring)
   }
 
-  /// A section, list or value of the unfinished tree, known by its index in ``places``.
+  /// A section, list or value of the unfinished tree.
   private struct TreeNode {
     typealias Child = (name: String, place: Int)
 
+    /// The value of a key; nil for a section or list.
     var value: ConfigurationTree?
     var isList = false
+
+    /// The children in the order in which they were added, and the same children by name.
     var children: [Child] = []
-    var index: [String: Int] = [:]
+    var placeOfChild: [String: Int] = [:]
   }
 
-  private var places = [TreeNode()]
+  /// All nodes of the tree; the *place* of a node is its index here.
+  private var nodes = [TreeNode()]
+  private static let root = 0
 
-  /// The names of the logging sections, which follow `logging.logger_subsys.` and
-  /// `logging.logging_daemon.` in keys.
+  /// The names of the subsystems and daemons, under `logger_subsys` and `logging_daemon`.
+  ///
+  /// They are needed to split a key such as `logging.logger_subsys.A.B.debug`, because a name can
+  /// have dots in it.
   private var loggers: [Substring: Set<Substring>] = [:]
 
   init(_ projection: Projection) {
     for instance in projection.instances {
       switch instance.role {
-      case .loggerSubsystem(let name): note(Self.text(name), of: "logger_subsys")
-      case .loggingDaemon(let name, nil): note(Self.text(name), of: "logging_daemon")
+      case .loggerSubsystem(let name): addLogger(Self.text(name), of: "logger_subsys")
+      case .loggingDaemon(let name, nil): addLogger(Self.text(name), of: "logging_daemon")
       case .loggingDaemon(let name, let subsystem?):
-        note("\(Self.text(name)).\(Self.text(subsystem))", of: "logging_daemon")
+        addLogger("\(Self.text(name)).\(Self.text(subsystem))", of: "logging_daemon")
         // The keys of a section with the name `corosync` are stored under `logger_subsys`.
-        note(Self.text(subsystem), of: "logger_subsys")
+        addLogger(Self.text(subsystem), of: "logger_subsys")
       default: break
       }
     }
   }
 
-  private mutating func note(_ name: String, of section: Substring) {
+  private mutating func addLogger(_ name: String, of section: Substring) {
     loggers[section, default: []].insert(name[...])
   }
 
@@ -46,14 +53,14 @@ struct CmapKeyTreeBuilder {
 
   mutating func add(_ key: CmapKey, _ value: ConfigurationTree) {
     let name = key.description
-    if place(value, ofKey: name) { return }
+    if store(value, ofKey: name) { return }
     // Some keys do not fit into the tree: `a.b: 1` beside `a.b.c: 2`, or an unknown key of an
     // `interface`. They stay at the top level, with their whole names.
-    places[child(name, of: 0)].value = value
+    nodes[child(name, of: Self.root)].value = value
   }
 
   /// Stores a value in its section; returns false if the key does not fit into the tree.
-  private mutating func place(_ value: ConfigurationTree, ofKey name: String) -> Bool {
+  private mutating func store(_ value: ConfigurationTree, ofKey name: String) -> Bool {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false)
     // `uidgid.config.uid.33` becomes the element 33 of the list `uidgid.uid`.
     if parts.count == 4, name.hasPrefix("uidgid.config."), let id = UInt32(parts[3]) {
@@ -75,7 +82,7 @@ struct CmapKeyTreeBuilder {
     let isInNumberedSection = parts.count > 3 && parts[2].utf8.isNumber
     switch (parts[0], parts[1]) {
     case ("nodelist", "node"):
-      return isInNumberedSection ? Self.steps(parts, listDepth: 2) : nil
+      return isInNumberedSection ? Self.stepsThroughList(parts) : nil
     case ("totem", "interface"):
       return isInNumberedSection ? Self.interfaceSteps(parts) : nil
     case ("logging", "logger_subsys"), ("logging", "logging_daemon"):
@@ -85,66 +92,73 @@ struct CmapKeyTreeBuilder {
     }
   }
 
-  private static func steps(_ parts: [Substring], listDepth: Int) -> [PathComponent] {
-    parts.enumerated().map { depth, part in depth == listDepth ? .element(part) : .name(part) }
+  /// The steps to a key whose third part selects an element, as in `nodelist.node.0.name`.
+  private static func stepsThroughList(_ parts: [Substring]) -> [PathComponent] {
+    parts.enumerated().map { depth, part in depth == 2 ? .element(part) : .name(part) }
   }
 
   private static func interfaceSteps(_ parts: [Substring]) -> [PathComponent] {
-    let steps = steps(parts, listDepth: 2)
+    let steps = stepsThroughList(parts)
+    // `totem.interface.0.member.1` becomes the key `memberaddr` in element 1 of the list `member`.
     guard parts.count == 5, parts[3] == "member", parts[4].utf8.isNumber else { return steps }
     return steps.dropLast() + [.element(parts[4]), .name("memberaddr")]
   }
 
-  /// The steps to a key of a logging section, whose name can have dots in it.
+  /// The steps to a key of a logging section; nil if it is in none of the `loggerNames`.
+  ///
+  /// In `logging.logger_subsys.A.B.debug` the section's name is `A` or `A.B`; the longest known
+  /// name counts. `parts` are slices of `key`.
   private static func loggerSteps(
-    _ parts: [Substring], in name: String, _ names: Set<Substring>
+    _ parts: [Substring], in key: String, _ loggerNames: Set<Substring>
   ) -> [PathComponent]? {
-    let start = parts[2].startIndex
-    // The longest run of parts that is the name of a section.
-    let last = (2..<max(2, parts.count - 1)).last { part in
-      names.contains(name[start..<parts[part].endIndex])
+    func loggerName(endingWith part: Int) -> Substring {
+      key[parts[2].startIndex..<parts[part].endIndex]
     }
-    guard let last else { return nil }
-    return [.name(parts[0]), .name(parts[1]), .element(name[start..<parts[last].endIndex])]
-      + parts[(last + 1)...].map { .name($0) }
+    let possibleEnds = parts.indices.dropFirst(2).dropLast()
+    guard let end = possibleEnds.last(where: { loggerNames.contains(loggerName(endingWith: $0)) })
+    else { return nil }
+    return [.name(parts[0]), .name(parts[1]), .element(loggerName(endingWith: end))]
+      + parts[(end + 1)...].map { .name($0) }
   }
 
   /// Stores a value at the end of the steps; returns false if that conflicts with the tree so far.
   @discardableResult
   private mutating func set(_ value: ConfigurationTree, at steps: ArraySlice<PathComponent>) -> Bool
   {
-    var place = 0
+    var place = Self.root
     for step in steps {
-      guard places[place].value == nil else { return false }
-      let isEmpty = places[place].children.isEmpty
+      guard nodes[place].value == nil else { return false }
+      let canBeList = nodes[place].isList || nodes[place].children.isEmpty
       switch step {
       case .name(let name):
-        guard !places[place].isList else { return false }
+        guard !nodes[place].isList else { return false }
         place = child(String(name), of: place)
       case .element(let name):
-        guard places[place].isList || isEmpty else { return false }
-        places[place].isList = true
+        guard canBeList else { return false }
+        nodes[place].isList = true
         place = child(String(name), of: place)
       }
     }
-    guard places[place].children.isEmpty else { return false }
-    places[place].value = value
+    guard nodes[place].children.isEmpty else { return false }
+    nodes[place].value = value
     return true
   }
 
+  /// Returns the place of a child, which is added if it is missing.
   private mutating func child(_ name: String, of place: Int) -> Int {
-    if let known = places[place].index[name] { return known }
-    places.append(TreeNode())
-    places[place].index[name] = places.count - 1
-    places[place].children.append((name, places.count - 1))
-    return places.count - 1
+    if let known = nodes[place].placeOfChild[name] { return known }
+    nodes.append(TreeNode())
+    nodes[place].placeOfChild[name] = nodes.count - 1
+    nodes[place].children.append((name, nodes.count - 1))
+    return nodes.count - 1
   }
 
   // MARK: Building
 
-  /// The tree below a place; it is at most 127 deep, as no name in the map has more parts.
+  /// The tree below a place, 0 for the root; it is at most 127 deep, as no name in the map has more
+  /// parts.
   func tree(at place: Int) -> ConfigurationTree {
-    let node = places[place]
+    let node = nodes[place]
     if let value = node.value { return value }
     if node.isList { return .list(Self.inOrder(node.children).map { tree(at: $0.place) }) }
     return .section(node.children.map { ConfigurationTree.Member($0.name, tree(at: $0.place)) })

@@ -52,18 +52,22 @@ public final class Configuration: Sendable {
     totem = Totem(projection)
     let interfaces = Self.interfaces(in: projection)
     self.interfaces = interfaces
+    // Only udp and udpu derive a missing nodeid from the node's address.
     let resolver = totem.transport == .knet ? nil : document.nodeResolver
     let nodes = Node.all(
       in: projection, derivation: resolver.map { NodeIDDerivation(projection, resolver: $0) })
     self.nodes = nodes
     quorum = Quorum(projection)
     addresses = nodes.flatMap(\.linkAddresses)
+    // Bit N is set if any node has an address on link N.
     let linkMask = addresses.reduce(0) { mask, address in mask | (1 << address.link) }
     func hasAddresses(_ link: LinkNumber) -> Bool { linkMask & (1 << link.rawValue) != 0 }
     links = LinkNumber.all.filter(hasAddresses)
 
+    // If the first `node` section is empty, the first of `nodes` has a position above 0.
     let usesNodeList = nodes.first.map { $0.position == 0 && !$0.isUnfindable } ?? false
     nodeListCounts = usesNodeList
+    // The daemon sets up a link if it has addresses in the nodelist in use, or any settings.
     let linksOfDaemon = LinkNumber.all.filter { link in
       if usesNodeList, hasAddresses(link) { return true }
       return interfaces[link]?.hasKeys == true
@@ -164,21 +168,21 @@ extension Configuration {
   package var possiblePaths: [String] {
     let keys = Catalogue.keys.filter { $0.isForFiles && !$0.isSecret && !$0.section.isEmpty }
     var sectionPaths: [String: [String]] = [:]
-    for section in Set(keys.map(\.section)) { sectionPaths[section] = places(ofSection: section) }
+    for section in Set(keys.map(\.section)) { sectionPaths[section] = paths(ofSection: section) }
 
-    var paths: [String] = []
+    var keyPaths: [String] = []
     for key in keys {
       for name in Catalogue.spellings(of: key.name) {
-        paths += sectionPaths[key.section, default: []].map { section in "\(section).\(name)" }
+        keyPaths += sectionPaths[key.section, default: []].map { section in "\(section).\(name)" }
       }
     }
-    return paths
+    return keyPaths
   }
 
   /// The path of each section that matches `names`, a path without selectors.
   ///
   /// A link has a path even if it has no section.
-  private func places(ofSection names: String) -> [String] {
+  private func paths(ofSection names: String) -> [String] {
     guard let kind = RepeatableSection(names: names),
       let path = try? ConfigurationPath(parsing: names)
     else { return [names] }
@@ -202,9 +206,9 @@ extension Configuration {
     }
     let crypto = totem.crypto
     if crypto.effectiveCipher != "none", crypto.effectiveHash != "none" { return nil }
-    let namesNone = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
+    let isCipherOrHashNone = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
     let isSecauthOff = crypto.secauth != nil && crypto.secauth?.value != "on"
-    let isRefused = namesNone || isSecauthOff
+    let isRefused = isCipherOrHashNone || isSecauthOff
     let effect =
       isRefused ? "does not start with this file" : "always encrypts and would isolate that node"
     return "before upgrading a node to the next corosync, which \(effect), copy one authkey to all "

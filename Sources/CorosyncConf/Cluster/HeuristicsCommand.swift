@@ -51,7 +51,8 @@ package struct HeuristicsCommand: Sendable, Hashable {
         if byte == UInt8(ascii: "#") { note(.comment) }
         state = readUnquoted(byte, into: &word)
       case .inWord where byte.isWhitespace:
-        guard end(&word) else { return }
+        let continues = finishWord(&word)
+        guard continues else { return }
         state = .betweenWords
       case .inWord:
         state = readUnquoted(byte, into: &word)
@@ -69,7 +70,7 @@ package struct HeuristicsCommand: Sendable, Hashable {
       }
     }
     if state == .quoted || state == .quotedAfterBackslash { note(.openQuotation) }
-    if state != .betweenWords { _ = end(&word) }
+    if state != .betweenWords { finishWord(&word) }
     let program = words.first ?? []
     if program.first != UInt8(ascii: "/") { note(.noPath) }
   }
@@ -92,7 +93,8 @@ package struct HeuristicsCommand: Sendable, Hashable {
   }
 
   /// Adds a finished word; returns false if it is empty, which ends the command.
-  private mutating func end(_ word: inout [UInt8]) -> Bool {
+  @discardableResult
+  private mutating func finishWord(_ word: inout [UInt8]) -> Bool {
     guard !word.isEmpty else {
       note(.emptyArgument)
       return false
@@ -102,5 +104,6 @@ package struct HeuristicsCommand: Sendable, Hashable {
     return true
   }
 
+  /// Records a flaw, unless an earlier one is recorded.
   private mutating func note(_ flaw: Flaw) { self.flaw = self.flaw ?? flaw }
 }

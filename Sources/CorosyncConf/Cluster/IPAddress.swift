@@ -31,6 +31,7 @@ public enum IPAddress: Sendable, Hashable {
     let (hasNUL, hasZone) = text.withCString { characters in
       (strlen(characters) < text.utf8.count, strchr(characters, Int32(UInt8(ascii: "%"))) != nil)
     }
+    // inet_pton(3) would read only the text before the NUL.
     if hasNUL { return nil }
     if text.withCString({ inet_pton(AF_INET, $0, &v4) }) == 1 {
       self = .v4(UInt32(bigEndian: v4.s_addr))
@@ -55,9 +56,12 @@ extension IPAddress: CustomStringConvertible {
     [24, 16, 8, 0].map { String(number >> $0 & 0xFF) }.joined(separator: ".")
   }
 
+  /// True for an IPv6 address in `::ffff:0:0/96`, whose last 32 bits are an IPv4 address.
+  private static func isMappedIPv4(_ number: UInt128) -> Bool { number >> 32 == 0xFFFF }
+
   private static func colons(_ number: UInt128) -> String {
-    let isMappedIPv4 = number >> 32 == 0xFFFF
-    if isMappedIPv4 { return "::ffff:\(dotted(UInt32(truncatingIfNeeded: number)))" }
+    if isMappedIPv4(number) { return "::ffff:\(dotted(UInt32(truncatingIfNeeded: number)))" }
+    // Eight groups of 16 bits, the highest first.
     let groups = (0..<8).map { UInt16(truncatingIfNeeded: number >> (16 * (7 - $0))) }
     let texts = groups.map { String($0, radix: 16) }
     guard let gap = longestZeros(in: groups) else { return texts.joined(separator: ":") }
@@ -68,13 +72,14 @@ extension IPAddress: CustomStringConvertible {
   /// The first of the longest runs of two or more groups that are 0.
   private static func longestZeros(in groups: [UInt16]) -> Range<Int>? {
     var longest: Range<Int>?
-    var start = 0
-    for end in 1...groups.count {
-      if groups[end - 1] != 0 {
-        start = end
-      } else if end - start > max(1, longest?.count ?? 0) {
-        longest = start..<end
+    var runStart = 0
+    for (index, group) in groups.enumerated() {
+      guard group == 0 else {
+        runStart = index + 1
+        continue
       }
+      let run = runStart..<index + 1
+      if run.count >= 2, run.count > (longest?.count ?? 0) { longest = run }
     }
     return longest
   }
@@ -85,7 +90,7 @@ extension IPAddress {
   package var specialKind: String? {
     switch self {
     case .v4(let number):
-      switch number >> 24 {
+      switch number >> 24 {  // The first byte.
       case 127: "a loopback"
       case 0: "an unspecified"
       case 224...239: "a multicast"
@@ -94,21 +99,21 @@ extension IPAddress {
       }
     case .v6(0): "the unspecified"
     case .v6(1): "the loopback"
-    case .v6(let number): number >> 120 == 0xFF ? "a multicast" : nil
+    case .v6(let number): number >> 120 == 0xFF ? "a multicast" : nil  // ff00::/8
     }
   }
 
   /// The IPv4 address in an IPv6 one such as `::ffff:10.0.0.1`; otherwise the address itself.
   package var unmapped: IPAddress {
-    guard case .v6(let number) = self, number >> 32 == 0xFFFF else { return self }
+    guard case .v6(let number) = self, Self.isMappedIPv4(number) else { return self }
     return .v4(UInt32(truncatingIfNeeded: number))
   }
 
   /// True for a loopback address, by which every machine reaches itself.
   package var isLoopback: Bool {
     switch self {
-    case .v4(let number): number >> 24 == 127
-    case .v6(let number): number == 1
+    case .v4(let number): number >> 24 == 127  // 127.0.0.0/8
+    case .v6(let number): number == 1  // ::1
     }
   }
 
@@ -150,6 +155,7 @@ extension IPAddress {
 }
 
 extension IPAddress {
+  /// The bytes of the address as a number, the first byte highest.
   package var number: UInt128 {
     switch self {
     case .v4(let number): UInt128(number)

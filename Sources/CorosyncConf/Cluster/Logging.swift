@@ -97,6 +97,7 @@ public final class LoggingDaemon: Sendable {
 
 /// The program and subsystem that a logging section is for.
 private struct LoggingDaemonAndSubsystem: Hashable {
+  /// The program; nil for corosync itself.
   let daemon: String?
   let subsystem: String?
 
@@ -108,9 +109,9 @@ private struct LoggingDaemonAndSubsystem: Hashable {
       daemon = nil
       subsystem = text(name)
     case .loggingDaemon(let name, let subsystem):
-      let isOwn = name.elementsEqual("corosync".utf8)
-      if isOwn, subsystem == nil { return nil }
-      daemon = isOwn ? nil : text(name)
+      let isCorosync = name.elementsEqual("corosync".utf8)
+      if isCorosync, subsystem == nil { return nil }
+      daemon = isCorosync ? nil : text(name)
       self.subsystem = subsystem.map(text)
     default: return nil
     }

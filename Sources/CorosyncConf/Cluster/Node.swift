@@ -66,6 +66,7 @@ public final class Node: Sendable {
   /// The ``mention`` with the name in quotes, as findings have it.
   package var quotedMention: String { name == nil ? mention : "node \(quotedLabel)" }
 
+  /// Reads a node from its entries in the map; `derivation` supplies a missing id, if it is given.
   init(position: Int, _ keys: ArraySlice<Projection.Entry>, derivation: NodeIDDerivation?) {
     var id: Sourced<NodeID>?
     var name: Sourced<String>?
@@ -82,6 +83,8 @@ public final class Node: Sendable {
       case (.votes, .uint32(let number)): votes = Sourced(number, range: range)
       case (.name, let value): name = Sourced(value.text, range: range)
       case (.address(let link, isPlain: true), let value):
+        // Keeps the addresses sorted by link; a later key for the same link replaces an earlier
+        // one.
         addresses.removeAll { $0.link == link }
         let place = addresses.prefixCount { $0.link < link }
         addresses.insert(NodeAddress(link, Sourced(value.text, range: range)), at: place)
@@ -98,7 +101,8 @@ public final class Node: Sendable {
     self.votes = votes
     linkAddresses = addresses
     strayAddresses = strays
-    isUnfindable = addresses.first?.link != 0 && name?.range == nil
+    let hasLink0 = addresses.first?.link == 0
+    isUnfindable = !hasLink0 && name == nil
   }
 
   /// Consecutive entries of the map that belong to the node at one position.
@@ -111,7 +115,7 @@ public final class Node: Sendable {
   static func all(in projection: Projection, derivation: NodeIDDerivation?) -> [Node] {
     let keys = projection.entries(prefix: "nodelist.node.")
     var runs = keyRuns(in: keys, expectedCount: projection.instances.count)
-    // The map sorts the positions as text.
+    // The map sorts the positions as text, with 10 before 2.
     runs.sort { $0.position < $1.position }
     let hasOneRunPerNode = zip(runs, runs.dropFirst()).allSatisfy { $0.position < $1.position }
     if hasOneRunPerNode {
@@ -119,7 +123,8 @@ public final class Node: Sendable {
         Node(position: run.position, keys[run.indices], derivation: derivation)
       }
     }
-    // A key that is written with dots can spell the same position in another way: 01 for 1.
+    // A file can set `nodelist.node.01.name` directly. That key belongs to node 1, but the map does
+    // not sort it next to the node's other keys, so the runs of each position are joined.
     let runsByPosition = Dictionary(grouping: runs, by: \.position).sorted { $0.key < $1.key }
     return runsByPosition.map { position, runs in
       let keysOfNode = runs.flatMap { keys[$0.indices] }

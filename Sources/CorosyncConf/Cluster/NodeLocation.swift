@@ -39,9 +39,10 @@ package struct NodeLocation: Sendable {
   /// The addresses that daemons use, without duplicates.
   package let inUse: [IPAddress]
 
-  /// What ``written`` means on the machines now, without duplicates, and first on the node's own.
+  /// The addresses to which the machines resolve ``written`` now, without duplicates.
   ///
-  /// An element is nil if the name does not resolve on a machine.
+  /// The answer of the node's own machine comes first. An element is nil if the name does not
+  /// resolve on a machine.
   package let resolved: [IPAddress?]
 
   /// The addresses of the node's machine; nil if it was not asked.
@@ -67,7 +68,9 @@ package struct NodeLocation: Sendable {
     interfaces == nil ? nil : addresses.first { !isOnMachine($0) }
   }
 
-  /// True if the host name no longer resolves to an address in use, so that reloads are refused.
+  /// True if any machine's answer for the host name differs from any address in use.
+  ///
+  /// A daemon refuses to reload if its own answer differs from the address that it uses.
   package var isOutdated: Bool {
     inUse.contains { address in resolved.contains { $0 != address } }
   }
@@ -103,19 +106,19 @@ extension Configuration {
     of node: NodeID, on link: LinkNumber, at written: String,
     seenFrom viewpoints: [NodeLocation.Viewpoint]
   ) -> NodeLocation {
-    let own = viewpoints.first { $0.node == node }
+    let ownMachine = viewpoints.first { $0.node == node }
     var inUse = viewpoints.compactMap { $0.inUse[node]?[link]?.unmapped }
     let resolved: [IPAddress?]
     if let address = IPAddress(written)?.unmapped {
       resolved = [address]
-      // A daemon with another address runs another file.
+      // A daemon that uses a different address has loaded a different file, so it is ignored here.
       inUse.removeAll { $0 != address }
     } else {
-      let resolvers = ([own?.resolver] + viewpoints.map(\.resolver)).compactMap(\.self)
+      let resolvers = ([ownMachine?.resolver] + viewpoints.map(\.resolver)).compactMap(\.self)
       resolved = resolvers.map { address(of: written, $0)?.unmapped }
     }
     return NodeLocation(
       node: node, link: link, written: written, inUse: inUse.uniqued(),
-      resolved: resolved.uniqued(), interfaces: own?.interfaces)
+      resolved: resolved.uniqued(), interfaces: ownMachine?.interfaces)
   }
 }

@@ -29,16 +29,16 @@ public struct RuntimeSettings: Sendable, Hashable {
   public init(_ configuration: Configuration) {
     let release = configuration.document.release
     var values = Self.computed(configuration.timers)
-    for name in Self.plain + Self.switches {
+    for name in Self.withConstantDefault + Self.switches {
       guard let key = Catalogue.key(name, inSection: "totem"), key.isKnown(in: release) else {
         continue
       }
       let value = configuration.projection.value(CmapKey(stringLiteral: "totem." + name))
       values[name] =
         if Self.switches.contains(name) {
-          Self.flag(value, key, release)
+          Self.numberOfSwitch(value, key, release)
         } else {
-          Self.plain(value, key, release)
+          Self.valueOrDefault(value, key, release)
         }
     }
     let unsorted = values.map { name, value in
@@ -63,7 +63,7 @@ public struct RuntimeSettings: Sendable, Hashable {
   }
 
   /// The settings with a constant default.
-  private static let plain = [
+  private static let withConstantDefault = [
     "token_warning", "max_network_delay", "window_size", "max_messages", "miss_count_const",
     "knet_pmtud_interval", "knet_mtu", "join", "merge", "downcheck", "fail_recv_const",
     "seqno_unchanged_const", "send_join", "heartbeat_failures_allowed",
@@ -73,7 +73,8 @@ public struct RuntimeSettings: Sendable, Hashable {
   /// The settings that a file has as `yes` or `no`, and the daemon as 1 or 0.
   package static let switches = ["block_unlisted_ips", "cancel_token_hold_on_retransmit"]
 
-  private static func plain(
+  /// Returns the value from the file if the daemon uses it, and otherwise the default.
+  private static func valueOrDefault(
     _ value: CmapValue?, _ key: CatalogueKey, _ release: Release
   ) -> CmapValue? {
     let type = key.type(in: release)
@@ -82,6 +83,7 @@ public struct RuntimeSettings: Sendable, Hashable {
       if !meansDefault { return value }
     }
     guard case .literal(let text) = key.defaultValue(in: release) else {
+      // The only string setting is `knet_compression_model`, which is "none" if it is missing.
       return type == .string ? .text("none") : nil
     }
     return switch type {
@@ -92,7 +94,7 @@ public struct RuntimeSettings: Sendable, Hashable {
   }
 
   /// The number that the daemon keeps for a switch; any word but `yes` and `no` means the default.
-  private static func flag(
+  private static func numberOfSwitch(
     _ value: CmapValue?, _ key: CatalogueKey, _ release: Release
   ) -> CmapValue {
     switch value?.text {
@@ -106,7 +108,9 @@ public struct RuntimeSettings: Sendable, Hashable {
 extension CatalogueKey {
   /// True if the daemon of this 3.x release knows the key.
   package func isKnown(in release: Release) -> Bool {
-    since.last.map { $0 <= release } ?? true
+    // `since` has the first release of each series, so the last one is the one that counts for 3.x.
+    guard let firstRelease = since.last else { return true }
+    return firstRelease <= release
   }
 }
 

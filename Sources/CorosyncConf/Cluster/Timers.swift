@@ -57,26 +57,27 @@ public struct Timers: Sendable, Hashable {
   init(
     totem: Totem, interfaces: [LinkNumber: Interface], links: [LinkNumber], membersOfLink0: Int
   ) {
-    let base = totem.token.orDefault(3000)
+    let base = totem.token.millisecondsOrDefault(3000)
     let coefficient = totem.tokenCoefficient?.value.rawValue ?? 650
     let nodesAboveTwo = UInt32(truncatingIfNeeded: max(0, membersOfLink0 - 2))
+    // The daemon computes in 32 bits, which wrap around.
     let surcharge = nodesAboveTwo &* coefficient
     let token = base &+ surcharge
-    let retransmits = totem.tokenRetransmitsBeforeLoss.map(\.value).nonZero ?? 4
-    let retransmit = totem.tokenRetransmit.orDefault(
-      truncated(Double(token) / (Double(retransmits) + 0.2)))
+    let retransmitCount = totem.tokenRetransmitsBeforeLoss.map(\.value).nonZero ?? 4
+    let retransmitTimeout = totem.tokenRetransmit.millisecondsOrDefault(
+      truncated(Double(token) / (Double(retransmitCount) + 0.2)))
     self.token = Milliseconds(rawValue: token)
     tokenSurcharge = Milliseconds(rawValue: surcharge)
-    tokenRetransmitsBeforeLoss = retransmits
-    tokenRetransmit = Milliseconds(rawValue: retransmit)
-    hold = totem.hold.timer(truncated(Double(retransmit) * 0.8 - 10))
-    join = totem.join.timer(50)
+    tokenRetransmitsBeforeLoss = retransmitCount
+    tokenRetransmit = Milliseconds(rawValue: retransmitTimeout)
+    hold = totem.hold.timer(default: truncated(Double(retransmitTimeout) * 0.8 - 10))
+    join = totem.join.timer(default: 50)
     sendJoin = totem.sendJoin?.value ?? Milliseconds(rawValue: 0)
     // The daemon rounds to a C `float` on the way.
-    consensus = totem.consensus.timer(truncated(Double(Float(1.2 * Double(token)))))
-    merge = totem.merge.timer(200)
-    downcheck = totem.downcheck.timer(1000)
-    maxNetworkDelay = totem.maxNetworkDelay.timer(50)
+    consensus = totem.consensus.timer(default: truncated(Double(Float(1.2 * Double(token)))))
+    merge = totem.merge.timer(default: 200)
+    downcheck = totem.downcheck.timer(default: 1000)
+    maxNetworkDelay = totem.maxNetworkDelay.timer(default: 50)
     tokenWarning = totem.tokenWarning?.value ?? 75
     pings = Dictionary(
       uniqueKeysWithValues: links.map { ($0, Ping(interfaces[$0], token: token)) })
@@ -87,19 +88,19 @@ extension Timers.Ping {
   fileprivate init(_ interface: Interface?, token: UInt32) {
     let pongs = (interface?.pongCount).map(\.value).nonZero ?? 2
     pongCount = pongs
-    timeout = (interface?.pingTimeout).timer(token / pongs)
-    interval = (interface?.pingInterval).timer(token / pongs / 2)
+    timeout = (interface?.pingTimeout).timer(default: token / pongs)
+    interval = (interface?.pingInterval).timer(default: token / pongs / 2)
   }
 }
 
 extension Sourced<Milliseconds>? {
   /// The value, or the default if it is missing or 0, as in the daemon.
-  fileprivate func orDefault(_ value: @autoclosure () -> UInt32) -> UInt32 {
+  fileprivate func millisecondsOrDefault(_ value: @autoclosure () -> UInt32) -> UInt32 {
     map(\.value.rawValue).nonZero ?? value()
   }
 
-  fileprivate func timer(_ value: @autoclosure () -> UInt32) -> Milliseconds {
-    Milliseconds(rawValue: orDefault(value()))
+  fileprivate func timer(default value: @autoclosure () -> UInt32) -> Milliseconds {
+    Milliseconds(rawValue: millisecondsOrDefault(value()))
   }
 }
 

@@ -71,13 +71,15 @@ public final class Totem: Sendable {
   /// token.
   public let maxMessages: Sourced<UInt32>?
 
+  /// True for the next version of corosync, which has dropped udp and udpu.
   private let hasOnlyKnet: Bool
 
   /// The transport; knet if the key is missing, nil if the version has no transport of that name.
   public var transport: Transport? {
     guard let transportName else { return .knet }
-    let transport = Transport(rawValue: transportName.value)
-    return hasOnlyKnet && transport != .knet ? nil : transport
+    let named = Transport(rawValue: transportName.value)
+    if hasOnlyKnet, named != .knet { return nil }
+    return named
   }
 
   init(_ projection: Projection) {
@@ -149,10 +151,10 @@ public final class Crypto: Sendable {
   /// True if a missing cipher or hash means aes256 or sha256, not `none`.
   ///
   /// `secauth` decides this; if it is missing too, the default of the release does.
-  private var isOnOtherwise: Bool { secauth.map { $0.value == "on" } ?? isOnByDefault }
+  private var impliesEncryption: Bool { secauth.map { $0.value == "on" } ?? isOnByDefault }
 
-  private var impliedCipher: String { isOnOtherwise ? "aes256" : "none" }
-  private var impliedHash: String { isOnOtherwise ? "sha256" : "none" }
+  private var impliedCipher: String { impliesEncryption ? "aes256" : "none" }
+  private var impliedHash: String { impliesEncryption ? "sha256" : "none" }
 
   init(_ projection: Projection) {
     isOnByDefault = projection.release.isAlwaysEncrypted

@@ -47,12 +47,13 @@ package struct ShellCommand: Hashable, Sendable, CustomStringConvertible {
 
   /// Returns the text that stands for a character between single quotes.
   private static func withinQuotes(_ scalar: Unicode.Scalar) -> String {
-    if scalar == "'" { return #"'\''"# }
+    // Each special case closes the single quotes, writes the character, and opens them again.
+    if scalar == "'" { return #"'\''"# }  // \'
     if TerminalEscaper.isPrintable(scalar) { return String(scalar) }
-    // A shell removes a line end from the output of printf.
-    if scalar == "\n" { return #"'$'\n''"# }
-    let bytes = scalar.utf8.map { "\\" + String($0, radix: 8) }
-    return #"'"$(printf '\#(bytes.joined())')"'"#
+    // printf can't be used for a line feed, because "$(...)" removes it from the end of the output.
+    if scalar == "\n" { return #"'$'\n''"# }  // $'\n'
+    let octalBytes = scalar.utf8.map { "\\" + String($0, radix: 8) }
+    return #"'"$(printf '\#(octalBytes.joined())')"'"#  // "$(printf '\33')"
   }
 }
 

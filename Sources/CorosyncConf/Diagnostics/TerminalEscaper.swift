@@ -17,7 +17,7 @@ public func escaped(_ text: String) -> String { escaped(text.utf8) }
 /// Backslashes stay, so that parts that are already ``escaped(_:)-(String)`` don't change. Line ends
 /// and tabs stay too, unless the text has to be one line.
 package func printable(_ text: String, asOneLine: Bool = false) -> String {
-  if text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return text }
+  if text.utf8.allSatisfy({ $0.isPrintableASCII }) { return text }
   let kept = (asOneLine ? "\\" : "\\\n\t").unicodeScalars
   return text.unicodeScalars.map { kept.contains($0) ? String($0) : escaped($0.utf8) }.joined()
 }
@@ -26,7 +26,7 @@ package func printable(_ text: String, asOneLine: Bool = false) -> String {
 ///
 /// Printable characters stay as they are. Control characters, bytes that are no UTF-8 and
 /// characters that change the direction of text are escaped. So are characters that look like
-/// blanks, in the notation ``Notation/unambiguous``.
+/// blanks, in the notation ``EscapeStyle/unambiguous``.
 package enum TerminalEscaper {
   /// The notation of characters that are not printable.
   package enum EscapeStyle {
@@ -41,7 +41,7 @@ package enum TerminalEscaper {
   package static func of(_ bytes: some Sequence<UInt8>, _ notation: EscapeStyle) -> String {
     let bytes = Array(bytes)
     // Most text has nothing special.
-    if bytes.allSatisfy({ (0x20..<0x7F).contains($0) && $0 != UInt8(ascii: "\\") }) {
+    if bytes.allSatisfy({ $0.isPrintableASCII && $0 != UInt8(ascii: "\\") }) {
       return String(decoding: bytes, as: UTF8.self)
     }
     var text = ""
@@ -53,7 +53,7 @@ package enum TerminalEscaper {
       switch parser.parseScalar(from: &iterator) {
       case .valid(let encoded):
         let scalar = Unicode.UTF8.decode(encoded)
-        text += special(scalar, notation) ?? String(scalar)
+        text += escape(scalar, notation) ?? String(scalar)
         position += encoded.count
       case .error(let length):
         text += hexadecimal(bytes[position..<position + length])
@@ -71,7 +71,7 @@ package enum TerminalEscaper {
   }
 
   /// Returns the escape for a character that must not be printed; nil for one that may.
-  private static func special(_ scalar: Unicode.Scalar, _ notation: EscapeStyle) -> String? {
+  private static func escape(_ scalar: Unicode.Scalar, _ notation: EscapeStyle) -> String? {
     switch (scalar, notation) {
     case ("\\", .unambiguous): "\\\\"
     case ("\t", .unambiguous): "\\t"
@@ -108,6 +108,11 @@ package enum TerminalEscaper {
 /// Returns the number of columns that a text takes in a terminal.
 package func displayWidth(_ text: String) -> Int {
   text.unicodeScalars.reduce(0) { $0 + width($1) }
+}
+
+extension UInt8 {
+  /// True for a space and for the visible characters of ASCII.
+  fileprivate var isPrintableASCII: Bool { (0x20..<0x7F).contains(self) }
 }
 
 private func width(_ scalar: Unicode.Scalar) -> Int {

@@ -48,6 +48,7 @@ package struct UnbreakableParts {
     return ranges
   }
 
+  /// Returns the index of the last word of the part that begins with the word at `start`.
   private func endOfPart(from start: Int) -> Int {
     if followsRun(start) { return words.count - 1 }
     if beginsCommand(start) { return endOfCommand(from: start) }
@@ -62,6 +63,7 @@ package struct UnbreakableParts {
   private func followsRun(_ index: Int) -> Bool {
     let before = words[..<index]
     guard before.last?.hasSuffix(":") == true else { return false }
+    // "dry run:" is followed by a sentence.
     if before.last == "run:" { return before.dropLast().last != "dry" }
     return before.dropLast().suffix(2) == ["run", "on"]
   }
@@ -73,9 +75,9 @@ package struct UnbreakableParts {
     guard Self.programsInProse.contains(word), let before = words[..<index].last else {
       return false
     }
-    let isSentence =
-      ["error:", "warning:", "note:"].contains(before)
-      || words[index...].dropFirst().first == "failed:"
+    // In "error: ssh ..." and "uno: ssh failed: ...", the name is the subject of a sentence.
+    let followsSeverity = ["error:", "warning:", "note:"].contains(before)
+    let isSentence = followsSeverity || words[index...].dropFirst().first == "failed:"
     return before.hasSuffix(":") && !isSentence
   }
 
@@ -93,8 +95,8 @@ package struct UnbreakableParts {
   private func endOfOptions(from start: Int) -> Int {
     var end = start
     while end + 1 < words.count, !words[end].endsClause {
-      let isValueNext = words[end].isOption
-      guard isValueNext || words[end + 1].isOption else { break }
+      // The word after an option is taken as its value. After a value, only an option continues.
+      guard words[end].isOption || words[end + 1].isOption else { break }
       end += 1
     }
     return end
@@ -107,6 +109,7 @@ extension Substring {
   fileprivate var hasUnpairedQuote: Bool { !count { $0 == "\"" }.isMultiple(of: 2) }
 
   fileprivate var endsClause: Bool {
+    // "." and ".." are directories.
     let endsSentence = hasSuffix(".") && count > 1 && !hasSuffix("..")
     return endsSentence || ["\"", ";", ",", ")", "):"].contains { hasSuffix($0) }
   }

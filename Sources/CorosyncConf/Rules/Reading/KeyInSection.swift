@@ -5,6 +5,8 @@ struct KeyInSection: Sendable {
 
   /// The index in the document's sections.
   let section: Int
+
+  /// The path of the section, with the catalogue's facts about it.
   let home: SectionPathWithFacts
 
   let name: String
@@ -58,6 +60,8 @@ extension KeyInSection {
   /// `uidgid.uid` and `uidgid.gid` are allowed in files, although the daemon uses these paths too.
   var isReserved: Bool {
     if home.isReserved { return true }
+    // From a few sections, a name with dots can lead into a reserved part, as `cfg.x` at the top
+    // level.
     guard home.canReserve else { return false }
     return ReservedCmapNames.contains(fullPath) && !["uid", "gid"].contains(name)
   }
@@ -89,7 +93,8 @@ extension CatalogueKey {
     if zeroMeansDefault, UInt64(value) == 0 { return false }
     return constraints(in: release).contains { constraint in
       guard constraint.otherwise.isRefusal else { return false }
-      let concernsTransport = constraint.concerned?.contains(subject.transport ?? .knet) ?? true
+      // A limit without a list of transports applies to all.
+      let concernsTransport = constraint.transportList?.contains(subject.transport ?? .knet) ?? true
       return concernsTransport && constraint.values.contains(value) == false
     }
   }
