@@ -14,14 +14,14 @@ struct KeyLineStyle {
     let pairs = index.pairs[section].map { document.lines[$0] }
     lineEnd = document.lineEnd
     indentation =
-      Self.usual(pairs.map { Array(document[$0.range.lowerBound..<$0.name.lowerBound]) })
+      Self.mostFrequent(pairs.map { Array(document[$0.range.lowerBound..<$0.name.lowerBound]) })
       ?? Self.indentation(inside: section, of: document)
-    separator = Self.separator(of: pairs, in: document)
+    separator = Self.usualSeparator(of: pairs, in: document)
     valueColumn = Self.valueColumn(of: pairs)
   }
 
   /// Returns the most frequent text; the last of them in a tie, and nil if `texts` is empty.
-  private static func usual(_ texts: [[UInt8]]) -> [UInt8]? {
+  private static func mostFrequent(_ texts: [[UInt8]]) -> [UInt8]? {
     let counts = Dictionary(texts.map { ($0, 1) }, uniquingKeysWith: +)
     let highest = counts.values.max()
     return texts.last { counts[$0] == highest }
@@ -31,15 +31,17 @@ struct KeyLineStyle {
   ///
   /// If the section has fewer than two values, or no separator is used by most of them, the first
   /// lines of the file decide.
-  private static func separator(of pairs: [Line], in document: Document) -> [UInt8] {
-    // An empty value may have no blank before it, but Proxmox VE needs one before other values.
-    let own = pairs.filter { !$0.value.isEmpty }.map { separator(of: $0, in: document) }
-    if let usual = usual(own), own.count > 1 {
-      let isUsedByMost = 2 * own.count(where: { $0 == usual }) > own.count
+  private static func usualSeparator(of pairs: [Line], in document: Document) -> [UInt8] {
+    // Lines with an empty value are skipped: they may have no blank behind the colon, which
+    // Proxmox VE needs before a value.
+    let inSection = pairs.filter { !$0.value.isEmpty }.map { separator(of: $0, in: document) }
+    if let usual = mostFrequent(inSection), inSection.count > 1 {
+      let isUsedByMost = 2 * inSection.count(where: { $0 == usual }) > inSection.count
       if isUsedByMost { return usual }
     }
-    let first = document.lines.lazy.filter { $0.kind == .pair && !$0.value.isEmpty }.prefix(100)
-    return usual(first.map { separator(of: $0, in: document) }) ?? [.colon, .space]
+    let withValues = document.lines.lazy.filter { $0.kind == .pair && !$0.value.isEmpty }
+    let firstLines = withValues.prefix(100)
+    return mostFrequent(firstLines.map { separator(of: $0, in: document) }) ?? [.colon, .space]
   }
 
   /// Copies the layout of one line, for a key whose name has the same length.
@@ -59,6 +61,7 @@ struct KeyLineStyle {
 
   func line(_ key: String, _ value: some Sequence<UInt8>) -> [UInt8] {
     var line = indentation + Array(key.utf8)
+    // The value is aligned if the name and its colon leave room for at least one blank.
     if let valueColumn, line.count + 1 < valueColumn {
       line.append(.colon)
       line += [UInt8](repeating: .space, count: valueColumn - line.count)
@@ -71,7 +74,8 @@ struct KeyLineStyle {
   /// Returns the line of a key; throws if the daemon would not read the value back.
   func checkedLine(_ key: String, _ value: String) throws(EditError) -> [UInt8] {
     let line = line(key, value.utf8)
-    try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
+    let lengthWithoutLineFeed = line.count - 1
+    try ValueRoundTripCheck.check(value: value, lineLength: lengthWithoutLineFeed)
     return line
   }
 
@@ -83,12 +87,15 @@ struct KeyLineStyle {
 
   private static func separator(of line: Line, in document: Document) -> [UInt8] {
     let between = Array(document[line.name.upperBound..<line.value.lowerBound])
-    // Several blanks are there to align values. Behind a name of another length they would not
-    // align, so they are not copied.
-    return between.count <= 3 && between.contains(.colon) ? between : [.colon, .space]
+    // Anything longer than " : " is there to align values. Behind a name of another length it would
+    // not align, so it is not copied.
+    let isPlain = between.count <= 3 && between.contains(.colon)
+    return isPlain ? between : [.colon, .space]
   }
 
+  /// Returns the column at which all values start, if they are aligned on purpose.
   private static func valueColumn(of pairs: [Line]) -> Int? {
+    // Behind names of equal length, values share a column without being aligned.
     guard pairs.count > 1, Set(pairs.map(\.name.count)).count > 1 else { return nil }
     let columns = Set(pairs.map { $0.value.lowerBound - $0.range.lowerBound })
     return columns.count == 1 ? columns.first : nil

@@ -3,8 +3,12 @@
 /// Only the bytes around names, values and texts of comments are replaced.
 struct LineFormatter {
   private let document: Document
+
+  /// The blanks for one level of indentation.
   private let step: [UInt8]
   private let lineEnd: [UInt8]
+
+  /// True for a file in the layout of Proxmox VE, which writes a blank line at the end.
   private let keepsFinalBlankLine: Bool
 
   init(_ document: Document, _ layout: Layout) {
@@ -18,27 +22,28 @@ struct LineFormatter {
     var edits: [SourceEdit] = []
     // The blank lines since the last line with text; at most one of them stays.
     var blanks: [Line] = []
-    var isFirst = true
+    var hasSeenText = false
     for line in document.lines {
+      // A line that starts with a NUL is blank to the daemon, but may have text behind the NUL.
       if line.kind == .blank, document[line.content].allSatisfy({ $0 != 0 }) {
         blanks.append(line)
         continue
       }
-      edits += self.edits(ofBlanks: blanks, keepsOne: !isFirst)
+      edits += collapse(blanks, keepsOne: hasSeenText)
       blanks = []
-      isFirst = false
-      edits += self.edits(of: line)
+      hasSeenText = true
+      edits += format(line)
     }
-    return edits + self.edits(ofBlanks: blanks, keepsOne: keepsFinalBlankLine)
+    return edits + collapse(blanks, keepsOne: keepsFinalBlankLine)
   }
 
-  private func edits(ofBlanks blanks: [Line], keepsOne: Bool) -> [SourceEdit] {
+  private func collapse(_ blanks: [Line], keepsOne: Bool) -> [SourceEdit] {
     guard let first = blanks.first, let last = blanks.last else { return [] }
     return edit(first.range.lowerBound..<last.range.upperBound, to: keepsOne ? lineEnd : [])
   }
 
-  private func edits(of line: Line) -> [SourceEdit] {
-    guard let parts = parts(of: line), !isOdd(line, parts) else { return [] }
+  private func format(_ line: Line) -> [SourceEdit] {
+    guard let parts = parts(of: line), !isUnsafeToFormat(line, parts) else { return [] }
     let lengthWithoutLineFeed = parts.reduce(0) { $0 + $1.length } - 1
     guard lengthWithoutLineFeed <= ValueRoundTripCheck.lineLimit else { return [] }
     return parts.flatMap { part -> [SourceEdit] in
@@ -47,6 +52,7 @@ struct LineFormatter {
     }
   }
 
+  /// Returns the edit that replaces a range; empty if it has these bytes already.
   private func edit(_ range: Range<Int>, to bytes: [UInt8]) -> [SourceEdit] {
     document[range].elementsEqual(bytes) ? [] : [SourceEdit(range: range, replacement: bytes)]
   }
@@ -68,18 +74,19 @@ struct LineFormatter {
 
   /// Returns the parts of a line in its new layout; nil for a line that stays as it is.
   private func parts(of line: Line) -> [KeptOrReplacedRange]? {
+    // The lines with a section's braces belong to it, but are indented like the section around it.
     let depth = document.sections[line.section].depth
     switch line.kind {
-    case .comment: return comment(line, depth)
-    case .open: return parts(line, line.name, depth - 1, end: Array(" {".utf8))
-    case .close: return brace(in: line).map { parts(line, $0, depth - 1, end: []) }
-    case .pair: return pair(line, depth)
+    case .comment: return partsOfComment(line, depth)
+    case .open: return parts(of: line, keeping: line.name, depth - 1, end: Array(" {".utf8))
+    case .close: return brace(in: line).map { parts(of: line, keeping: $0, depth - 1, end: []) }
+    case .pair: return partsOfPair(line, depth)
     case .blank, .invalid: return nil
     }
   }
 
   /// Returns the parts of a line that keeps only `kept`, with new bytes around it.
-  private func parts(_ line: Line, _ kept: Range<Int>, _ depth: Int, end: [UInt8])
+  private func parts(of line: Line, keeping kept: Range<Int>, _ depth: Int, end: [UInt8])
     -> [KeptOrReplacedRange]
   {
     [
@@ -89,22 +96,22 @@ struct LineFormatter {
     ]
   }
 
-  private func comment(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
+  private func partsOfComment(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
     let content = document[line.content]
     guard let start = content.firstIndex(of: .numberSign),
       let last = content.lastIndex(where: { $0 != .space && $0 != .tab })
     else { return nil }
-    return parts(line, start..<last + 1, depth, end: [])
+    return parts(of: line, keeping: start..<last + 1, depth, end: [])
   }
 
   private func brace(in line: Line) -> Range<Int>? {
     document[line.content].firstIndex(of: .closeBrace).map { $0..<$0 + 1 }
   }
 
-  private func pair(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
+  private func partsOfPair(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
     // If the name is empty or has a colon, the daemon splits the line in another way.
     guard !line.name.isEmpty, !document[line.name].contains(.colon) else { return nil }
-    if line.value.isEmpty { return parts(line, line.name, depth, end: [.colon]) }
+    if line.value.isEmpty { return parts(of: line, keeping: line.name, depth, end: [.colon]) }
     return [
       .replaced(line.range.lowerBound..<line.name.lowerBound, indentation(depth)),
       .kept(line.name),
@@ -126,7 +133,7 @@ struct LineFormatter {
   ///
   /// A NUL or a carriage return would mean something else in another place, and replacing a byte
   /// outside ASCII would damage a character.
-  private func isOdd(_ line: Line, _ parts: [KeptOrReplacedRange]) -> Bool {
+  private func isUnsafeToFormat(_ line: Line, _ parts: [KeptOrReplacedRange]) -> Bool {
     let hasControl = document[line.content].contains { $0 == 0 || $0 == .carriageReturn }
     if hasControl { return true }
     return parts.contains { part in

@@ -12,7 +12,8 @@ struct QuorumSectionUpdater {
   /// `voteChange` is the change of the nodes' total votes.
   func nodeChangeEdits(voteChange: Int64, newNodeCount: Int) throws(EditError) -> [SourceEdit] {
     var edits = try deviceVoteEdits(voteChange: voteChange)
-    let deviceVoteChange = edits.isEmpty ? 0 : voteChange
+    let deviceFollowsNodes = !edits.isEmpty
+    let deviceVoteChange = deviceFollowsNodes ? voteChange : 0
     edits += try expectedVotesEdits(adding: voteChange + deviceVoteChange)
     if let twoNode = configuration.quorum.twoNode, twoNode.value, newNodeCount != 2 {
       edits += try document.replacingValue(at: twoNode.range, with: "0")
@@ -25,10 +26,10 @@ struct QuorumSectionUpdater {
   func expectedVotesEdits(deviceVotes: UInt32) throws(EditError) -> [SourceEdit] {
     let settings = QuorumSettings(configuration)
     let change = Int64(deviceVotes) - Int64(settings.votesOfDevice ?? 0)
-    let all = Int64(settings.votesOfNodes) + Int64(deviceVotes)
+    let allVotes = Int64(settings.votesOfNodes) + Int64(deviceVotes)
     if change == 0 { return [] }
     // Someone may have adjusted `expected_votes` by hand already.
-    if let expected = settings.expectedVotes, Int64(expected) == all { return [] }
+    if let expected = settings.expectedVotes, Int64(expected) == allVotes { return [] }
     return try expectedVotesEdits(adding: change)
   }
 
@@ -53,6 +54,7 @@ struct QuorumSectionUpdater {
     // Proxmox VE does not use the option, and no running node depends on this file for quorum.
     if document.profile == .proxmox { return false }
     var settings = QuorumSettings(configuration)
+    // Only the votes of the second node matter here, so any id will do.
     settings.members.append(QuorumMember(NodeID(rawValue: .max), votes: secondNodeVotes))
     settings.expectedVotes = settings.expectedVotes.map { $0 &+ secondNodeVotes }
     return settings.needsTwoNode
@@ -63,6 +65,7 @@ struct QuorumSectionUpdater {
   /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, and with
   /// `wait_for_all: 0`.
   func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
+    // `removal` takes away one node or the device, so more than three nodes can't become two.
     guard configuration.nodes.count <= 3, !isOfProxmox, let after = try? document.edited(removal)
     else { return [] }
     let rest = QuorumSettings(Configuration(after))
@@ -74,6 +77,7 @@ struct QuorumSectionUpdater {
   private var isOfProxmox: Bool {
     if document.profile == .proxmox { return true }
     if let belongsToProxmox = document.isOfProxmox { return belongsToProxmox }
+    // Proxmox VE sorts the sections, and writes `quorum_votes` for every node.
     return document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil }
   }
 

@@ -5,8 +5,10 @@ struct SectionLayoutToCopy {
 
   /// The section's name as written, with the bytes between it and the line end.
   private let header: [UInt8]
-  private let keys: KeyLineStyle
-  private let order: [String]
+  private let keyStyle: KeyLineStyle
+
+  /// The names of the copied section's keys, in their order.
+  private let keyOrder: [String]
 
   /// True if such sections have a blank line between them.
   let isSpaced: Bool
@@ -21,8 +23,8 @@ struct SectionLayoutToCopy {
     }
     indentation = (open, close ?? open)
     header = document[document.sections[section].name] + Self.brace(of: section, in: document)
-    keys = KeyLineStyle(section: section, in: index)
-    order = index.pairs[section].map { document.text(document.lines[$0].name) }
+    keyStyle = KeyLineStyle(section: section, in: index)
+    keyOrder = index.pairs[section].map { document.text(document.lines[$0].name) }
     isSpaced = document.areSpaced(section, among: siblings)
   }
 
@@ -32,39 +34,42 @@ struct SectionLayoutToCopy {
     let outer = KeyLineStyle(section: parent, in: index)
     indentation = (outer.indentation, outer.indentation)
     header = Array(name.utf8) + Self.brace(of: parent, in: document)
-    keys = KeyLineStyle(insideNewSectionBeside: outer, step: document.indentationStep)
-    order = []
+    keyStyle = KeyLineStyle(insideNewSectionBeside: outer, step: document.indentationStep)
+    keyOrder = []
     isSpaced = document.spacesInnerSections
   }
 
   /// Returns the lines of a section with these keys, in the order of the copied section's keys.
   func lines(_ pairs: [KeyValue]) throws(EditError) -> [UInt8] {
     var lines = opening
-    for (key, value) in inOrder(pairs) { lines += try keys.checkedLine(key, value) }
+    for (key, value) in inOrder(pairs) { lines += try keyStyle.checkedLine(key, value) }
     return lines + closing
   }
 
   /// The lines that open and close such a section.
-  var opening: [UInt8] { indentation.open + header + keys.lineEnd }
-  var closing: [UInt8] { indentation.close + [.closeBrace] + keys.lineEnd }
+  var opening: [UInt8] { indentation.open + header + keyStyle.lineEnd }
+  var closing: [UInt8] { indentation.close + [.closeBrace] + keyStyle.lineEnd }
 
-  var gap: [UInt8] { isSpaced ? keys.lineEnd : [] }
+  /// The bytes between two such sections: a blank line, or nothing.
+  var gap: [UInt8] { isSpaced ? keyStyle.lineEnd : [] }
 
   /// Returns the edit that adds a section behind a line, after a blank line if such sections have
   /// one between them.
   func insertion(
     of pairs: [KeyValue], behind line: Int?, in document: Document
   ) throws(EditError) -> SourceEdit {
-    let before = line.map { document.lines[$0].kind }
-    let isSetOff = before == nil || before == .blank || before == .open
-    let separator = isSetOff ? [] : gap
+    let kindBefore = line.map { document.lines[$0].kind }
+    // No gap is needed at the start of the file or of a section, or behind a blank line.
+    let needsNoGap = kindBefore == nil || kindBefore == .open || kindBefore == .blank
+    let separator = needsNoGap ? [] : gap
     return InsertionPoint(behind: line, in: document).insert(try separator + lines(pairs))
   }
 
+  /// Sorts keys like those of the copied section; keys that it lacks come last.
   private func inOrder(_ pairs: [KeyValue]) -> [KeyValue] {
     var rest = pairs
     var sorted: [KeyValue] = []
-    for key in order {
+    for key in keyOrder {
       if let place = rest.firstIndex(where: { $0.key == key }) {
         sorted.append(rest.remove(at: place))
       }
@@ -97,7 +102,7 @@ extension Document {
     } else if place + 1 < siblings.count {
       between = lineIndices(between: section, and: siblings[place + 1])
     }
-    guard let between else { return isSetOff(section) || isFollowedByBlank(section) }
+    guard let between else { return isPrecededByBlank(section) || isFollowedByBlank(section) }
     return lines[between].contains { $0.kind == .blank }
   }
 
@@ -111,7 +116,7 @@ extension Document {
 
   /// True if any section within another one has a blank line before it.
   fileprivate var spacesInnerSections: Bool {
-    sections.indices.contains { sections[$0].depth > 1 && isSetOff($0) }
+    sections.indices.contains { sections[$0].depth > 1 && isPrecededByBlank($0) }
   }
 
   private func isFollowedByBlank(_ section: Int) -> Bool {
@@ -119,7 +124,7 @@ extension Document {
     return lines[close + 1].kind == .blank
   }
 
-  private func isSetOff(_ section: Int) -> Bool {
+  private func isPrecededByBlank(_ section: Int) -> Bool {
     guard let open = sections[section].openLine, open > 0 else { return false }
     return lines[open - 1].kind == .blank
   }

@@ -21,24 +21,26 @@ public struct SetKey: EditOperation, CustomStringConvertible {
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     do {
-      return try writing(in: index)
+      return try unredactedEdits(in: index)
     } catch .unwritableValue(_, let reason) where isSecret {
       throw .unwritableValue(Secrets.replacement, reason: reason)
     }
   }
 
-  private func writing(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
+  /// Returns the edits; an error may quote the value, even if it is a secret.
+  private func unredactedEdits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     guard path.last.selector == nil else { throw .notAKey(path) }
     let sections = index.sections(path.parent)
-    if let collected = RepeatableKey(names: path.names) {
-      // The daemon uses every line of such a key, so with several it is unclear which to replace.
+    if let repeatable = RepeatableKey(names: path.names) {
+      // The daemon uses every line of a key such as `uid`, so with several lines it is unclear
+      // which to replace.
       let lines = index.pairs(path)
       if lines.contains(where: { index.document[$0.value].elementsEqual(value.utf8) }) { return [] }
       if lines.count > 1 {
         let values = lines.map { index.document.text($0.value) }
         throw .severalLines(
-          path, choices: values.map { collected.path(of: $0, path) },
-          addition: collected.path(of: value, path))
+          path, choices: values.map { repeatable.path(of: $0, path) },
+          addition: repeatable.path(of: value, path))
       }
     } else {
       try index.requireOne(of: sections, at: path.parent)
@@ -61,6 +63,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
       return
     }
     let projection = candidate.projection
+    // The start of the key's name in the daemon's map, which numbers nodes and links.
     let section: String
     switch projection.instances.first(where: { $0.section == line.section })?.role {
     case nil: section = projection.sections[line.section].path
@@ -69,8 +72,9 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     case .member, .loggerSubsystem, .loggingDaemon, .uidgid: return
     }
     let name = (section.isEmpty ? "" : "\(section).") + candidate.document.text(line.name)
-    guard let entry = CmapKey(name).flatMap({ projection[$0] }), entry.origin.range != line.value
-    else { return }
+    guard let entry = CmapKey(name).flatMap({ projection[$0] }) else { return }
+    let usesEditedLine = entry.origin.range == line.value
+    if usesEditedLine { return }
     throw .refused(
       "corosync uses line \(entry.origin.line + 1) for \(path)",
       instead: "remove that line first")
@@ -80,7 +84,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
 
   /// Returns the edit that adds the missing section with the key in it.
   private func newSection(in index: DocumentIndex) throws(EditError) -> SourceEdit {
-    // A new section can't have both values, as in setting `uidgid[uid=33].uid` to 34.
+    // Setting `uidgid[uid=33].uid` to 34 can't create the section: its selector needs the value 33.
     if let parent = path.parent, case .value(let key, let selected) = parent.last.selector {
       if key == path.last.name, selected != value { throw .noSuchSection(parent) }
     }
@@ -90,26 +94,27 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     let needsBlankLine = isTopLevel && !document.bytes.isEmpty
     var lines = needsBlankLine ? document.lineEnd : []
     let indentation = isTopLevel ? [] : KeyLineStyle.indentation(inside: around, of: document)
-    for section in nestedSections(missing) {
+    if let section = nestedSections(missing) {
       lines += try section.lines(indentation, step: document.indentationStep, document.lineEnd)
     }
     return InsertionPoint(atEndOfSection: around, of: document).insert(lines)
   }
 
   /// Returns the outermost missing section, with the others nested in it and the key in the
-  /// innermost one; empty if none is missing.
-  private func nestedSections(_ missing: ArraySlice<ConfigurationPath.Component>) -> [NewSection] {
-    var pairs: [KeyValue] = [(path.last.name, value)]
-    var inner: [NewSection] = []
+  /// innermost one; nil if none is missing.
+  private func nestedSections(_ missing: ArraySlice<ConfigurationPath.Component>) -> NewSection? {
+    var builtSoFar: NewSection?
     for component in missing.reversed() {
-      // The selector's key may be the one that is written anyway, as in `uidgid[uid=33].uid`.
-      if case .value(let key, let value) = component.selector, key != pairs.first?.key {
-        pairs.insert((key, value), at: 0)
+      let isInnermost = builtSoFar == nil
+      var pairs: [KeyValue] = isInnermost ? [(path.last.name, value)] : []
+      // `interface[linknumber=1]` needs the line `linknumber: 1`, unless that is the key being set.
+      if case .value(let selectorKey, let selectorValue) = component.selector {
+        let isKeyBeingSet = isInnermost && selectorKey == path.last.name
+        if !isKeyBeingSet { pairs.insert((selectorKey, selectorValue), at: 0) }
       }
-      inner = [NewSection(component.name, pairs, inner)]
-      pairs = []
+      builtSoFar = NewSection(component.name, pairs, builtSoFar.map { [$0] } ?? [])
     }
-    return inner
+    return builtSoFar
   }
 
   /// Returns the innermost section of the path that the file has, and the parts that are missing.
@@ -124,13 +129,14 @@ public struct SetKey: EditOperation, CustomStringConvertible {
       if let found = present.last {
         return (found, sections.dropFirst(section.components.count))
       }
+      // This section is missing. A node, or a section that is chosen by position, is not created.
       if section.names == "nodelist.node" {
         throw .notMade(section, instead: EditAdvice.addNode.text ?? "add the node first")
       }
       if case .position = section.last.selector { throw .noSuchSection(section) }
       next = section.parent
     }
-    return (0, sections)
+    return (around: 0, missing: sections)  // Section 0 is the top level.
   }
 }
 
@@ -149,8 +155,9 @@ extension Document {
   /// Returns the bytes of a value, with a blank before them if the line has an empty value and no
   /// blank behind its colon.
   func replacement(ofValueOf line: Line, by value: some Sequence<UInt8>) -> [UInt8] {
-    let isTight = line.value.isEmpty && line.value.lowerBound == line.name.upperBound + 1
-    return isTight ? [.space] + Array(value) : Array(value)
+    let startsRightBehindColon = line.value.lowerBound == line.name.upperBound + 1
+    let needsBlank = line.value.isEmpty && startsRightBehindColon
+    return needsBlank ? [.space] + Array(value) : Array(value)
   }
 
   /// Returns the edit that replaces the value at `range`; empty if the value is the same.

@@ -48,12 +48,15 @@ public struct SetQuorum: EditOperation {
     var edits: [SourceEdit] = []
     for option in QuorumOption.allCases {
       guard let value = options.last(where: { $0.option == option })?.value else { continue }
-      if let text = value.text, let written = old.projection["quorum.\(option.rawValue)"] {
+      guard let text = value.text else {
+        // The option returns to its default.
+        if !index.pairs(option.path).isEmpty { edits += try UnsetKey(option.path).edits(in: index) }
+        continue
+      }
+      if let written = old.projection["quorum.\(option.rawValue)"] {
         edits += try old.document.replacingValue(at: written.origin.range, with: text)
-      } else if let text = value.text {
+      } else {
         edits += try SetKey(option.path, to: text).edits(in: index)
-      } else if !index.pairs(option.path).isEmpty {
-        edits += try UnsetKey(option.path).edits(in: index)
       }
     }
     return edits
@@ -73,6 +76,7 @@ public struct SetQuorum: EditOperation {
       if let written = node.votes {
         edits += try document.replacingValue(at: written.range, with: "\(votes)")
       } else if let invalid = configuration.index.pair("quorum_votes", inSection: section) {
+        // The node has the key, but with a value that the daemon refuses.
         edits += try document.replacingValue(of: invalid, with: "\(votes)")
       } else {
         edits.append(
@@ -120,6 +124,7 @@ public enum QuorumOptionValue: Sendable, Hashable {
   /// A list of nodes for `auto_tie_breaker_node`, of which the first one that is present counts.
   case nodes([NodeID])
 
+  /// The value as it is written in the file; nil for ``byDefault``.
   var text: String? {
     switch self {
     case .byDefault: nil

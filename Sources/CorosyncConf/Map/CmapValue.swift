@@ -32,6 +32,7 @@ public enum CmapType: UInt32, Sendable, CaseIterable {
   /// The name of the type in corosync-cmapctl(8), such as `u32` or `str`.
   public var label: String { Self.labels[Int(rawValue) - 1] }
 
+  /// The labels in the order of the raw values, which start at 1.
   private static let labels = [
     "i8", "u8", "i16", "u16", "i32", "u32", "i64", "u64", "flt", "dbl", "str", "bin",
   ]

@@ -74,10 +74,15 @@ extension ConfigurationPath.Component: CustomStringConvertible {
     switch selector {
     case nil: name
     case .position(let position): "\(name)[\(position)]"
-    case .value(let key, let value) where value.contains(where: "[]\".".contains):
-      "\(name)[\(key)=\"\(value.replacing("\"", with: "\"\""))\"]"
-    case .value(let key, let value): "\(name)[\(key)=\(value)]"
+    case .value(let key, let value): "\(name)[\(key)=\(Self.quotedIfNeeded(value))]"
     }
+  }
+
+  /// Puts a value with a bracket, a quote or a dot in double quotes, and doubles its own quotes.
+  private static func quotedIfNeeded(_ value: String) -> String {
+    let needsQuotes = value.contains { #"[]"."#.contains($0) }
+    guard needsQuotes else { return value }
+    return "\"" + value.replacing("\"", with: "\"\"") + "\""
   }
 }
 
@@ -113,13 +118,13 @@ extension ConfigurationPath {
     var parts: [Component] = []
     repeat { parts.append(try reader.component()) } while reader.skip(".")
     if let rest = reader.next { throw reader.error("unexpected \"\(rest)\"") }
-    let folded = ConfigurationPath.foldPositions(parts)
+    let folded = ConfigurationPath.foldingSelectors(parts)
     guard let path = ConfigurationPath(folded) else { throw reader.error("it is empty") }
     self = path
   }
 
   /// Turns the daemon's names `node.0`, `interface.1` and `logger_subsys.QUORUM` into selectors.
-  private static func foldPositions(_ parts: [Component]) -> [Component] {
+  private static func foldingSelectors(_ parts: [Component]) -> [Component] {
     var result: [Component] = []
     for part in parts {
       if let section = result.last, section.selector == nil, part.selector == nil,
@@ -133,6 +138,9 @@ extension ConfigurationPath {
     return result
   }
 
+  /// Returns the selector that a name stands for behind a section; nil if it is an ordinary name.
+  ///
+  /// Behind a logging section, any name that is not one of its keys selects a subsystem or daemon.
   private static func selector(section: [String], _ name: String) -> Selector? {
     switch section {
     case ["nodelist", "node"]: number(name).map { .position($0) }
@@ -177,6 +185,7 @@ private struct ConfigurationPathParser {
     ConfigurationPathError(text: text, reason: reason)
   }
 
+  /// Consumes the next character if it is this one, and returns true if it was.
   mutating func skip(_ character: Character) -> Bool {
     guard rest.first == character else { return false }
     rest.removeFirst()
@@ -224,6 +233,7 @@ private struct ConfigurationPathParser {
 }
 
 extension ConfigurationPath {
+  /// Returns the path with this selector on its last part.
   func selecting(_ selector: Selector) -> ConfigurationPath {
     ConfigurationPath(last.name, selector, in: parent)
   }

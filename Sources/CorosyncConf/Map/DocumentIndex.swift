@@ -14,7 +14,8 @@ public struct DocumentIndex: Sendable {
   /// Sections whose path is too long for the daemon are missing.
   private let byPath: [String: [Int]]
 
-  /// The sections whose keys the daemon reads from the last to the first.
+  /// The `logger_subsys` and `logging_daemon` sections, whose keys the daemon stores from the last
+  /// to the first, so that the first line of a repeated key wins.
   private let readBackwards: Set<Int>
 
   /// The `totem.interface` sections.
@@ -57,7 +58,7 @@ public struct DocumentIndex: Sendable {
   /// one, except for `subsys` and `name`.
   public func pair(_ key: String, inSection section: Int) -> Line? {
     let lines = pairs(key, inSection: section)
-    return isFirstCounting(key.utf8, inSection: section) ? lines.first : lines.last
+    return firstLineWins(key.utf8, inSection: section) ? lines.first : lines.last
   }
 
   /// The lines of a section whose values the daemon uses, in the order in which their keys first
@@ -68,22 +69,23 @@ public struct DocumentIndex: Sendable {
   package func countingPairs(
     inSection section: Int, isCollected: (_ name: Range<Int>) -> Bool
   ) -> [Line] {
-    var places: [ArraySlice<UInt8>: Int] = [:]
+    var positionOfKey: [ArraySlice<UInt8>: Int] = [:]
     var counting: [Line] = []
     for index in pairs[section] {
       let line = document.lines[index]
       let name = document[line.name]
-      if let place = places[name], !isCollected(line.name) {
-        if !isFirstCounting(name, inSection: section) { counting[place] = line }
+      if let earlier = positionOfKey[name], !isCollected(line.name) {
+        // The key is repeated, and only one of its lines counts.
+        if !firstLineWins(name, inSection: section) { counting[earlier] = line }
       } else {
-        places[name] = counting.count
+        positionOfKey[name] = counting.count
         counting.append(line)
       }
     }
     return counting
   }
 
-  private func isFirstCounting(_ key: some Sequence<UInt8>, inSection section: Int) -> Bool {
+  private func firstLineWins(_ key: some Sequence<UInt8>, inSection section: Int) -> Bool {
     readBackwards.contains(section)
       && !key.elementsEqual("subsys".utf8) && !key.elementsEqual("name".utf8)
   }
@@ -107,6 +109,7 @@ public struct DocumentIndex: Sendable {
       guard let selector = component.selector else { continue }
       let names = path.components[...depth].map(\.name).joined(separator: ".")
       let chosen = Set(select(sections(names), of: names, by: selector))
+      // Keeps the matches that are among the chosen sections, or inside one of them.
       matches = matches.filter { document.ancestors(of: $0).contains(where: chosen.contains) }
     }
     return matches
@@ -145,6 +148,7 @@ public struct DocumentIndex: Sendable {
     case .position(let position):
       sections.indices.contains(position) ? [sections[position]] : []
     case .value(let key, let value) where RepeatableKey(names: "\(names).\(key)") != nil:
+      // A section can have several lines of a key such as `uid`, and any of them selects it.
       sections.filter { section in
         pairs(key, inSection: section).contains { document[$0.value].elementsEqual(value.utf8) }
       }
@@ -159,11 +163,11 @@ public struct DocumentIndex: Sendable {
     if key == "linknumber", isInterface(section), let number = Int(value) {
       return linkNumber(ofInterface: section) == number
     }
-    guard let own = self.value(key, inSection: section) else { return false }
+    guard let written = self.value(key, inSection: section) else { return false }
     if key == "nodeid", let number = UInt32(value) {
-      return UInt32(String(decoding: own, as: UTF8.self)) == number
+      return UInt32(String(decoding: written, as: UTF8.self)) == number
     }
-    return own.elementsEqual(value.utf8)
+    return written.elementsEqual(value.utf8)
   }
 
   /// The link number of an `interface` section: 0 if `linknumber` is missing, nil if its value is
@@ -186,17 +190,18 @@ public struct DocumentIndex: Sendable {
   /// The path of a key gives its value in each matching section. The path of a section gives the
   /// values of all keys in the section and its subsections.
   public func values(at path: ConfigurationPath) -> [FoundValue] {
-    let own = values(ofKey: path)
-    if !own.isEmpty { return own }
+    let valuesOfKey = values(ofKey: path)
+    if !valuesOfKey.isEmpty { return valuesOfKey }
+    // No key has the path, so it is taken as that of a section.
     var found: [FoundValue] = []
     // A stack in place of recursion, with the next section of the file on top.
     var pending = Array(sections(path).map { ($0, identified($0, as: path)) }.reversed())
-    while let (section, path) = pending.popLast() {
-      found += values(directlyIn: section, at: path)
+    while let (section, sectionPath) = pending.popLast() {
+      found += values(directlyIn: section, at: sectionPath)
       // The daemon refuses longer paths, and deeply nested sections must not create many long ones.
       for child in children[section].reversed()
       where document.sections[child].pathLength < Section.pathLimit {
-        let childPath = path.appending(document.text(document.sections[child].name))
+        let childPath = sectionPath.appending(document.text(document.sections[child].name))
         pending.append((child, identified(child, as: childPath)))
       }
     }
@@ -215,7 +220,8 @@ public struct DocumentIndex: Sendable {
 
   /// The paths of the keys in all sections, in the order of the file.
   package var pathsOfKeys: [ConfigurationPath] {
-    let names = children[0].map { document.text(document.sections[$0].name) }
+    let topLevel = 0
+    let names = children[topLevel].map { document.text(document.sections[$0].name) }
     return names.uniqued().flatMap { values(at: ConfigurationPath($0)) }.map(\.path)
   }
 
@@ -223,10 +229,10 @@ public struct DocumentIndex: Sendable {
   package func values(ofKey path: ConfigurationPath) -> [FoundValue] {
     guard path.last.selector == nil else { return [] }
     let key = path.last.name
-    if let collected = RepeatableKey(names: path.names) {
+    if let repeatable = RepeatableKey(names: path.names) {
       let lines = pairs(path)
       return lines.map { line in
-        let chosen = lines.count == 1 ? path : collected.path(of: document.text(line.value), path)
+        let chosen = lines.count == 1 ? path : repeatable.path(of: document.text(line.value), path)
         return FoundValue(path: chosen, value: document[line.value])
       }
     }
@@ -235,13 +241,17 @@ public struct DocumentIndex: Sendable {
       let parent = path.parent.map { identified(section, as: $0) }
       return FoundValue(path: parent?.appending(key) ?? path, value: value)
     }
-    // Merged sections have one value, the last one.
-    var lastIndex: [ConfigurationPath: Int] = [:]
-    for (index, value) in found.enumerated() { lastIndex[value.path] = index }
-    let distinct = lastIndex.values.sorted().map { found[$0] }
+    let distinct = Self.lastOfEachPath(found)
     // A single value needs no selectors.
     if distinct.count == 1 { return [FoundValue(path: path, value: distinct[0].value)] }
     return distinct
+  }
+
+  /// Keeps only the last of the values with the same path, as the daemon does for merged sections.
+  private static func lastOfEachPath(_ values: [FoundValue]) -> [FoundValue] {
+    var lastIndex: [ConfigurationPath: Int] = [:]
+    for (index, value) in values.enumerated() { lastIndex[value.path] = index }
+    return lastIndex.values.sorted().map { values[$0] }
   }
 
   /// The path of a section, with a selector if several sections can have this path.

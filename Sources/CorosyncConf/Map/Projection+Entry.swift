@@ -28,6 +28,7 @@ extension Projection {
     /// The line that the value comes from.
     public let origin: Origin
 
+    /// The node, link or key of the catalogue that the name stands for.
     let place: ParsedKeyName
   }
 
@@ -68,9 +69,11 @@ extension Projection.ParsedKeyName {
     }
   }
 
+  /// Parses `nodelist.node.POSITION.NAME`; nil if the name has another form.
   private init?(ofNode name: Span<UInt8>) {
     let start = Self.nodePrefix.utf8CodeUnitCount
     var index = start
+    // `number(at:)` moves `index` behind the digits.
     guard let position = Int(exactly: name.number(at: &index)), index > start else { return nil }
     guard index < name.count, name[index] == UInt8(ascii: ".") else { return nil }
     self = .node(position, Projection.NodeKeyKind(name, from: index + 1))
@@ -81,29 +84,44 @@ extension Projection.ParsedKeyName {
     let start = linkPrefix.utf8CodeUnitCount
     var end = start
     while end < name.count, name[end] != UInt8(ascii: ".") { end += 1 }
-    guard end > start, end + 1 < name.count else { return nil }
+    let hasLinkPart = end > start
+    let hasKeyBehindDot = end + 1 < name.count
+    guard hasLinkPart, hasKeyBehindDot else { return nil }
     let isNegative = name[start] == UInt8(ascii: "-")
     var index = isNegative ? start + 1 : start
+    // A number that overflows counts as link 0; any other is cut to 32 bits.
     guard let number = Int64(exactly: name.number(at: &index)) else { return 0 }
     return UInt32(truncatingIfNeeded: isNegative ? 0 &- number : number)
   }
 }
 
 extension Projection.NodeKeyKind {
+  /// Classifies the last part of a node's key, which begins at `start`.
   fileprivate init(_ name: Span<UInt8>, from start: Int) {
-    let length = name.count - start
-    if length == 4, name.has("name", at: start) {
+    if name.ends(with: "name", from: start) {
       self = .name
-    } else if length == 6, name.has("nodeid", at: start) {
+    } else if name.ends(with: "nodeid", from: start) {
       self = .id
     } else if let ring = RingNumber(name, from: start) {
+      // The daemon stores the number in 32 bits without a sign, so a negative one wraps around.
       let link = UInt32(truncatingIfNeeded: ring.isNegative ? 0 &- ring.magnitude : ring.magnitude)
-      self = .address(link, isPlain: length == 10 && !ring.isNegative && link <= 7)
-    } else if length == 12, name.has("quorum_votes", at: start) {
+      let hasOneDigit = name.count - start == Self.plainAddressKey.utf8CodeUnitCount
+      self = .address(link, isPlain: hasOneDigit && !ring.isNegative && link <= 7)
+    } else if name.ends(with: "quorum_votes", from: start) {
       self = .votes
     } else {
       self = .other
     }
+  }
+
+  private static var plainAddressKey: StaticString { "ring0_addr" }
+}
+
+extension Span<UInt8> {
+  /// True if the bytes from `start` to the end are exactly `text`.
+  @inline(__always)
+  fileprivate func ends(with text: StaticString, from start: Int) -> Bool {
+    count - start == text.utf8CodeUnitCount && has(text, at: start)
   }
 }
 

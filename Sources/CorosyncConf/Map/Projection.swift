@@ -32,10 +32,10 @@ public struct Projection: Sendable {
   /// The path and catalogue entry of each section, by its index in ``Document/sections``.
   let sections: [SectionPathWithFacts]
 
-  /// The index in ``entries`` of each key of the catalogue.
+  /// The index in ``entries`` of each key of the catalogue, by its ``CatalogueKey/number``.
   ///
-  /// Negative if the key is missing or has a variable part in its name.
-  private let singles: [Int32]
+  /// The index is -1 if the file lacks the key, or if the key's name has a variable part.
+  private let entryIndices: [Int32]
 
   /// Reads a configuration as the daemon does.
   ///
@@ -54,14 +54,15 @@ public struct Projection: Sendable {
     var store = reader.store
     var refusal = Refusal.first(in: document, values: store.problems, source: .main)
     for (index, file) in uidgidFiles.enumerated() {
-      let known = store.problems.count
+      let earlierProblemCount = store.problems.count
       let source = Source.uidgidFile(index)
       var fileReader = UidgidFileReader(
         document: file.document, source: source, users: users, store: store)
       fileReader.run()
       store = fileReader.store
       if refusal == nil {
-        refusal = Refusal.first(in: file.document, values: store.problems[known...], source: source)
+        refusal = Refusal.first(
+          in: file.document, values: store.problems[earlierProblemCount...], source: source)
       }
     }
     release = document.release
@@ -71,7 +72,7 @@ public struct Projection: Sendable {
     instances = reader.instances
     firstRefusal = refusal
     sections = reader.sections
-    singles = Self.indicesOfCatalogueKeys(in: entries)
+    entryIndices = Self.indicesOfCatalogueKeys(in: entries)
   }
 
   private static func indicesOfCatalogueKeys(in entries: [Entry]) -> [Int32] {
@@ -86,16 +87,16 @@ public struct Projection: Sendable {
 
   /// The entry of a key; nil if the file does not set the key.
   public subscript(key: CmapKey) -> Entry? {
-    if let number = Catalogue.mapNames[key.description] { return entry(number) }
-    let index = start(of: key.description)
+    if let number = Catalogue.mapNames[key.description] { return entry(ofCatalogueKey: number) }
+    let index = firstIndex(notBefore: key.description)
     return index < entries.count && entries[index].key == key ? entries[index] : nil
   }
 
   /// The entry of a key of the catalogue; nil if it is missing or has a variable part in its name.
-  subscript(key: CatalogueKey) -> Entry? { entry(key.number) }
+  subscript(key: CatalogueKey) -> Entry? { entry(ofCatalogueKey: key.number) }
 
-  private func entry(_ number: Int) -> Entry? {
-    let index = Int(singles[number])
+  private func entry(ofCatalogueKey number: Int) -> Entry? {
+    let index = Int(entryIndices[number])
     return index < 0 ? nil : entries[index]
   }
 
@@ -104,17 +105,19 @@ public struct Projection: Sendable {
 
   /// The entries whose keys start with `prefix`, such as `nodelist.node.0.`; all if it is empty.
   public func entries(prefix: String) -> ArraySlice<Entry> {
-    let start = start(of: prefix)
+    // The entries are sorted, so those with the prefix follow each other.
+    let start = firstIndex(notBefore: prefix)
     let text = prefix.utf8
-    func fits(_ index: Int) -> Bool {
+    func hasPrefix(_ index: Int) -> Bool {
       entries[index].key.order(to: text.span, length: text.count) == 0
     }
-    guard start < entries.count, fits(start) else { return entries[start..<start] }
-    return entries[start..<start + entries.indices[start...].prefixCount(where: fits)]
+    guard start < entries.count, hasPrefix(start) else { return entries[start..<start] }
+    let count = entries.indices[start...].prefixCount(where: hasPrefix)
+    return entries[start..<start + count]
   }
 
   /// The index of the first entry whose key does not sort before `text`.
-  private func start(of text: String) -> Int {
+  private func firstIndex(notBefore text: String) -> Int {
     let text = text.utf8
     return entries.indices.prefixCount { entries[$0].key.order(to: text.span) < 0 }
   }

@@ -36,16 +36,20 @@ public struct ConvertToKnet: EditOperation {
   /// ``EditError/notConvertible(_:)`` with everything that is missing.
   public func conversion(of index: DocumentIndex) throws(EditError) -> Conversion {
     try index.document.requireWellFormed()
-    let evidence = AlreadyKnetEvidence(index, runsKnet: runsKnet)
+    let evidenceAsWritten = AlreadyKnetEvidence(index, runsKnet: runsKnet)
     // A file with `transport: knet` can still have legacy settings to convert.
-    if evidence == .transport { return try convert(index, evidence: evidence) }
+    if evidenceAsWritten == .transport { return try convert(index, evidence: .transport) }
 
+    // Any other evidence of knet means that there is nothing to convert. A typo can hide such
+    // evidence, so the corrected file is searched too.
     let typos = ConversionTypoCorrector(in: index)
     let corrected = DocumentIndex(typos.corrected)
-    if let evidence = evidence ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
+    if let evidence = evidenceAsWritten ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
       return try emptyConversion(because: evidence)
     }
-    if !OldReleaseDetector.isIn(corrected) { return try emptyConversion(because: .nothingOlder) }
+    if !OldReleaseDetector.findsSigns(in: corrected) {
+      return try emptyConversion(because: .nothingOlder)
+    }
 
     let converted = try convert(corrected, evidence: nil)
     if typos.changes.isEmpty { return converted }
@@ -61,7 +65,7 @@ public struct ConvertToKnet: EditOperation {
   /// Returns true if a file is for corosync 1 or 2: something in it is only for older releases, and
   /// nothing is only for corosync 3.
   package static func isForOldRelease(_ index: DocumentIndex) -> Bool {
-    AlreadyKnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.isIn(index)
+    AlreadyKnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.findsSigns(in: index)
   }
 
   /// Returns an empty conversion, for a file that already uses knet by default.
@@ -76,20 +80,23 @@ public struct ConvertToKnet: EditOperation {
     return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: evidence.reason)
   }
 
+  /// Converts a file; `evidence` is nil unless the file has `transport: knet` already.
   private func convert(
     _ index: DocumentIndex, evidence: AlreadyKnetEvidence?
   ) throws(EditError) -> Conversion {
-    var draft = KnetConversionBuilder(index, isForKnet: evidence != nil)
-    draft.refuseValues()
+    var draft = KnetConversionBuilder(index, namesKnet: evidence != nil)
+    draft.refuseUnreadableValues()
     let interfaces = draft.convertInterfaces()
-    let links = draft.convertNodes(interfaces, self)
-    draft.convertTotem(links: links)
+    let linkCount = draft.convertNodes(interfaces, self)
+    draft.convertTotem(linkCount: linkCount)
     let needsKey = draft.convertCrypto()
     draft.removeLegacySections()
     draft.convertQuorum()
-    if !draft.missing.isEmpty { throw .notConvertible(draft.missing) }
+    if !draft.obstacles.isEmpty { throw .notConvertible(draft.obstacles) }
     // Up to 3.1.9 the daemon reads a node with a section in it as two nodes, which share lines.
-    if (try? draft.edits.apply(to: index.document.bytes)) == nil {
+    // Their edits then overlap, and can't be applied.
+    let editsOverlap = (try? draft.edits.apply(to: index.document.bytes)) == nil
+    if editsOverlap {
       throw .notConvertible([
         "one line applies to several nodes or keys; check for a missing \"}\" or a misplaced "
           + "section"
@@ -109,7 +116,7 @@ private enum OldReleaseDetector {
   /// or section without effect in knet.
   ///
   /// Callers have already ruled out `transport: knet`.
-  static func isIn(_ index: DocumentIndex) -> Bool {
+  static func findsSigns(in index: DocumentIndex) -> Bool {
     if index.sections("nodelist.node").isEmpty { return true }
     let document = index.document
     return document.sections.indices.contains { section in

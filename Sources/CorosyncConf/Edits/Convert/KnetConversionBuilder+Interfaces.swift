@@ -13,7 +13,9 @@ extension KnetConversionBuilder {
     var found = PreKnetInterfaceSections()
     for section in index.sections("totem.interface") {
       guard let link = link(ofInterface: section) else { continue }
-      found.lines[link] = found.lines[link] ?? document.sections[section].openLine
+      if found.openLines[link] == nil {
+        found.openLines[link] = document.sections[section].openLine
+      }
       let members = index.children[section].filter {
         document.text(document.sections[$0].name) == "member"
       }
@@ -38,7 +40,7 @@ extension KnetConversionBuilder {
       line(of: "linknumber", inSection: section) ?? line(of: "ringnumber", inSection: section)
     guard let line else { return .lowest }
     guard let number = UInt8(value(ofLine: line)), number <= LinkNumber.highest.rawValue else {
-      miss(
+      refuse(
         "\(place(line)): \(quoted(value(ofLine: line))) is not a valid link number (0 to 7)")
       return nil
     }
@@ -51,12 +53,18 @@ extension KnetConversionBuilder {
     index.pair(key, inSection: section).flatMap { document.lineIndex(at: $0.range.lowerBound) }
   }
 
+  /// Returns the position of a line for a message: `line 12`.
   func place(_ line: Int) -> String { "line \(document.lines[line].number)" }
 
   /// The keys of a section `interface`, by what the conversion does with them.
   private struct InterfaceKeys {
+    /// The lines to remove.
     var obsolete: [(line: Int, reason: String)] = []
-    var ringNumbers: [Int] = []
+
+    /// The lines with `ringnumber`, which is renamed, or removed beside a `linknumber`.
+    var ringNumberLines: [Int] = []
+
+    /// True if there is any other key besides `linknumber`; such keys stay.
     var hasSettingsForKnet = false
   }
 
@@ -67,7 +75,7 @@ extension KnetConversionBuilder {
       if let reason = Self.reasonsToRemove[name] {
         keys.obsolete.append((line, reason))
       } else if name == "ringnumber" {
-        keys.ringNumbers.append(line)
+        keys.ringNumberLines.append(line)
       } else if name != "linknumber" {
         keys.hasSettingsForKnet = true
       }
@@ -89,20 +97,21 @@ extension KnetConversionBuilder {
     }
 
     let hasLinkNumber = index.pair("linknumber", inSection: section) != nil
-    let hasLegacyContent = !keys.obsolete.isEmpty || !keys.ringNumbers.isEmpty || !members.isEmpty
+    let hasLegacyContent =
+      !keys.obsolete.isEmpty || !keys.ringNumberLines.isEmpty || !members.isEmpty
     let hasOtherSections = index.children[section].count > members.count
     let isStillNeeded = hasLinkNumber || keys.hasSettingsForKnet || hasOtherSections
     if hasLegacyContent, !isStillNeeded, !hasComments(section) {
       note(
         "removed the section \"interface\"", at: document.sections[section].openLine,
         "it has no remaining settings that knet needs")
-      dropAll(section)
+      dropSection(section)
       return
     }
 
-    for member in members { dropKeepingComments(member) }
+    for member in members { dropSectionKeepingComments(member) }
     for (line, _) in keys.obsolete { drop(line: line) }
-    for line in keys.ringNumbers {
+    for line in keys.ringNumberLines {
       if hasLinkNumber {
         remove(line: line, "replaced by \"linknumber\"")
       } else {
@@ -116,8 +125,9 @@ extension KnetConversionBuilder {
     guard let lines = document.sections[section].lineIndices else { return false }
     return lines.contains { line in
       let kind = document.lines[line].kind
-      let value = document.lines[line].value
-      let hasInlineComment = kind == .pair && self.value(ofLine: line) != document.text(value)
+      let wholeValue = document.lines[line].value
+      // `value(ofLine:)` leaves out a comment behind the value.
+      let hasInlineComment = kind == .pair && value(ofLine: line) != document.text(wholeValue)
       return kind == .comment || hasInlineComment
     }
   }
@@ -125,18 +135,19 @@ extension KnetConversionBuilder {
   /// Removes a section with everything in it.
   ///
   /// A blank line before it is removed too, unless a key, section or comment follows directly.
-  mutating func dropAll(_ section: Int) {
+  mutating func dropSection(_ section: Int) {
     guard let lines = document.sections[section].lineIndices else { return }
     var first = lines.lowerBound
     let following = document.lines.dropFirst(lines.upperBound + 1).first?.kind
-    let isFollowed = following == .open || following == .comment || following == .pair
-    if first > 0, document.lines[first - 1].kind == .blank, !isFollowed { first -= 1 }
+    let isFollowedByText = following == .open || following == .comment || following == .pair
+    let hasBlankLineBefore = first > 0 && document.lines[first - 1].kind == .blank
+    if hasBlankLineBefore, !isFollowedByText { first -= 1 }
     let last = document.lines[lines.upperBound]
     add(.remove(document.lines[first].range.lowerBound..<last.range.upperBound))
   }
 
   /// Removes a section but keeps the comments in it.
-  mutating func dropKeepingComments(_ section: Int) {
+  mutating func dropSectionKeepingComments(_ section: Int) {
     guard let lines = document.sections[section].lineIndices else { return }
     for line in lines where document.lines[line].kind != .comment { drop(line: line) }
   }
@@ -148,7 +159,7 @@ struct PreKnetInterfaceSections {
   var members: [LinkNumber: [String]] = [:]
 
   /// For each link, the index of the line that opens its first section.
-  var lines: [LinkNumber: Int] = [:]
+  var openLines: [LinkNumber: Int] = [:]
 
   /// Returns the members whose address none of the nodes has, the lowest link first.
   func members(outside nodes: [NodeBeingConverted]) -> [String] {

@@ -1,34 +1,35 @@
 extension KnetConversionBuilder {
   /// Reports values that no corosync reads: they would be lost or misread.
-  mutating func refuseValues() {
+  mutating func refuseUnreadableValues() {
     for problem in configuration.projection.problems where problem.source == .main {
       guard let line = document.lineIndex(at: problem.range.lowerBound) else { continue }
       let value = document.text(problem.range)
       // A bad value does not matter if the conversion replaces it or removes its key.
-      if value == "3des" || isRetired(line) { continue }
-      miss("\(place(line)): corosync can't read the value \(quoted(value))")
+      if value == "3des" || isRemovedTotemKey(line) { continue }
+      refuse("\(place(line)): corosync can't read the value \(quoted(value))")
     }
   }
 
-  private func isRetired(_ line: Int) -> Bool {
+  private func isRemovedTotemKey(_ line: Int) -> Bool {
     let path = document.path(ofSection: document.lines[line].section).map { document.text($0) }
     let key = Catalogue.key(name(ofLine: line), inSection: path.joined(separator: "."))
     return key?.retirement?.kind == .removed && path == ["totem"]
   }
 
   /// Sets the transport in section `totem`, and removes keys that only older releases read.
-  mutating func convertTotem(links: Int) {
+  mutating func convertTotem(linkCount: Int) {
     let sections = index.sections("totem")
     guard let totem = sections.last else {
-      return miss("there is no \"totem\" section")
+      return refuse("there is no \"totem\" section")
     }
     convertTransport(sections, totem)
     convertVersion(totem)
     let hasLinkMode = !lines(of: "link_mode", in: sections).isEmpty
     for line in sections.flatMap({ index.pairs[$0] }) {
       switch name(ofLine: line) {
-      case "rrp_mode": convert(ringMode: line, links: links, hasLinkMode: hasLinkMode)
+      case "rrp_mode": convert(ringMode: line, linkCount: linkCount, hasLinkMode: hasLinkMode)
       case "nodeid": remove(line: line, "node IDs belong in the nodelist")
+      // These keys have conversions of their own.
       case "transport", "version", "secauth", "crypto_cipher", "crypto_hash": break
       default: removeRetired(line: line, section: "totem")
       }
@@ -40,22 +41,22 @@ extension KnetConversionBuilder {
   }
 
   private mutating func convertTransport(_ sections: [Int], _ totem: Int) {
-    let lines = lines(of: "transport", in: sections)
-    for line in lines
+    let transportLines = lines(of: "transport", in: sections)
+    for line in transportLines
     where !document[document.lines[line].value].elementsEqual(Transport.knet.rawValue.utf8) {
       set(
         line: line, to: Transport.knet.rawValue,
         "udp and udpu support only one link and no encryption")
     }
-    guard lines.isEmpty else { return }
+    guard transportLines.isEmpty else { return }
     note(
       "added \"transport: knet\"", at: nil,
       "the default in corosync 3, while 1.x and 2.x defaulted to udp")
-    // Not behind the last key: if that key is removed, the comment above it would seem to be about
-    // the transport.
+    // The key goes behind `version`. Behind the last key, which may be removed, it would end up
+    // below that key's comment.
     insert(
       [("transport", Transport.knet.rawValue)], inSection: totem,
-      behind: self.lines(of: "version", in: [totem]).last)
+      behind: lines(of: "version", in: [totem]).last)
   }
 
   private mutating func convertVersion(_ totem: Int) {
@@ -80,11 +81,11 @@ extension KnetConversionBuilder {
     }
   }
 
-  private mutating func convert(ringMode line: Int, links: Int, hasLinkMode: Bool) {
+  private mutating func convert(ringMode line: Int, linkCount: Int, hasLinkMode: Bool) {
     let mode = value(ofLine: line)
     let warning = mode == "none" ? "" : "; \(DLMState.rrpModeWarning)"
     if hasLinkMode { return remove(line: line, "replaced by \"link_mode\"\(warning)") }
-    guard links > 1, mode == "active" || mode == "passive" else {
+    guard linkCount > 1, mode == "active" || mode == "passive" else {
       return remove(
         line: line,
         "replaced by \"link_mode\", which applies only to multiple links\(warning)")
@@ -104,32 +105,36 @@ extension KnetConversionBuilder {
   mutating func convertCrypto() -> Bool {
     let sections = index.sections("totem")
     guard let totem = sections.last else { return false }
-    let switches = lines(of: "secauth", in: sections)
-    let ciphers = lines(of: "crypto_cipher", in: sections)
-    let hashes = lines(of: "crypto_hash", in: sections)
-    let wasOn = isSecauthOn(lastLine: switches.last)
+    let secauthLines = lines(of: "secauth", in: sections)
+    let cipherLines = lines(of: "crypto_cipher", in: sections)
+    let hashLines = lines(of: "crypto_hash", in: sections)
+    let wasOn = isSecauthOn(lastLine: secauthLines.last)
     var cipher = wasOn ? "aes256" : "none"
     var hash = wasOn ? "sha256" : "none"
-    if let line = ciphers.last { cipher = value(ofLine: line) }
-    if let line = hashes.last { hash = value(ofLine: line) }
+    if let line = cipherLines.last { cipher = value(ofLine: line) }
+    if let line = hashLines.last { hash = value(ofLine: line) }
 
-    if cipher == "3des", let line = ciphers.last {
+    if cipher == "3des", let line = cipherLines.last {
       cipher = "aes256"
       set(line: line, to: cipher, "corosync 3 has no 3des")
     }
     if cipher != "none", hash == "none" {
       hash = "sha256"
-      if let line = hashes.last { set(line: line, to: hash, "a cipher requires a hash") }
+      if let line = hashLines.last { set(line: line, to: hash, "a cipher requires a hash") }
     }
 
-    if !isForKnet {
+    if namesKnet {
+      // `secauth` keeps its meaning and stays, so only a hash that the cipher needs is added.
+      if hashLines.isEmpty, hash != configuration.totem.crypto.effectiveHash {
+        note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher requires a hash")
+        insert([("crypto_hash", hash)], inSection: totem)
+      }
+    } else {
+      // `secauth` and the defaults mean something else in corosync 3, so both keys are written.
       var added: [KeyValue] = []
-      if ciphers.isEmpty { added.append(("crypto_cipher", cipher)) }
-      if hashes.isEmpty { added.append(("crypto_hash", hash)) }
-      write(added, for: switches, in: totem)
-    } else if hashes.isEmpty, hash != configuration.totem.crypto.effectiveHash {
-      note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher requires a hash")
-      insert([("crypto_hash", hash)], inSection: totem)
+      if cipherLines.isEmpty { added.append(("crypto_cipher", cipher)) }
+      if hashLines.isEmpty { added.append(("crypto_hash", hash)) }
+      replace(secauthLines, with: added, in: totem)
     }
     return cipher != "none" || hash != "none"
   }
@@ -139,24 +144,23 @@ extension KnetConversionBuilder {
   /// Releases before 3 encrypted unless `secauth` was exactly `off`. They can't read a file with
   /// `transport: knet`, so the keys of such a file keep the meaning that they have in corosync 3.
   private func isSecauthOn(lastLine: Int?) -> Bool {
-    if isForKnet { return configuration.totem.crypto.secauth?.value == "on" }
+    if namesKnet { return configuration.totem.crypto.secauth?.value == "on" }
     guard let lastLine else { return true }
     return value(ofLine: lastLine) != "off"
   }
 
   /// Replaces the lines of `secauth` with `keys`, which name the cipher and the hash.
-  private mutating func write(
-    _ keys: [KeyValue], for switches: [Int], in totem: Int
-  ) {
-    for line in switches {
+  private mutating func replace(_ secauthLines: [Int], with keys: [KeyValue], in totem: Int) {
+    // The keys take the place of the last `secauth`; without one, they are added to the section.
+    for line in secauthLines {
       remove(
         line: line, "crypto_cipher and crypto_hash mean the same in every version",
-        for: line == switches.last ? keys : [])
+        replacingWith: line == secauthLines.last ? keys : [])
     }
     if keys.isEmpty { return }
-    if switches.isEmpty { insert(keys, inSection: totem) }
+    if secauthLines.isEmpty { insert(keys, inSection: totem) }
     let reason =
-      if let line = switches.last {
+      if let line = secauthLines.last {
         "what \"secauth: \(redacted(value(ofLine: line)))\" meant in 1.x and 2.x"
       } else {
         "1.x and 2.x encrypted by default, corosync 3 does not"
@@ -171,18 +175,19 @@ extension KnetConversionBuilder {
 
   /// Removes sections and keys of openais and corosync 1.x; comments in them stay.
   mutating func removeLegacySections() {
-    for line in index.pairs[0] { removeRetired(line: line, section: "") }
-    for section in index.children[0] {
+    let topLevel = 0
+    for line in index.pairs[topLevel] { removeRetired(line: line, section: "") }
+    for section in index.children[topLevel] {
       let name = document.text(document.sections[section].name)
       guard Catalogue.section(name)?.isLegacy == true else { continue }
       note(
         "removed the section \"\(name)\"", at: document.sections[section].openLine,
-        Self.reason(name))
+        Self.reasonToRemove(section: name))
       reportForeignContent(of: section)
       if hasComments(section) {
-        dropKeepingComments(section)
+        dropSectionKeepingComments(section)
       } else {
-        dropAll(section)
+        dropSection(section)
       }
     }
   }
@@ -195,7 +200,7 @@ extension KnetConversionBuilder {
     for inner in index.children[section] {
       let name = document.text(document.sections[inner].name)
       let prefix = document.sections[inner].openLine.map { "\(place($0)): " } ?? ""
-      miss(
+      refuse(
         "\(prefix)the section \(quoted(name)) is nested in "
           + "\(quoted(outer.last ?? "")), which is removed; check for a missing \"}\" before it")
     }
@@ -207,7 +212,7 @@ extension KnetConversionBuilder {
     }
   }
 
-  private static func reason(_ section: String) -> String {
+  private static func reasonToRemove(section: String) -> String {
     switch section {
     case "service": "services are built in since 2.0, and Pacemaker is started separately"
     case "qb": "renamed to system.qb_ipc_type in 3.0; set that if needed"
@@ -223,7 +228,7 @@ extension KnetConversionBuilder {
       removeRetired(line: line, section: "quorum")
     }
     // A conversion adds no provider to a file that is already for corosync 3.
-    guard configuration.quorum.provider == nil, !isForKnet else { return }
+    guard configuration.quorum.provider == nil, !namesKnet else { return }
     var keys: [KeyValue] = [("provider", "corosync_votequorum")]
     var reason = "without a provider every partition is considered quorate"
     if needsTwoNode {
@@ -232,9 +237,10 @@ extension KnetConversionBuilder {
     }
     note("added \(Self.text(of: keys)) to quorum", at: nil, reason)
     if let section = sections.last { return insert(keys, inSection: section) }
-    let end = document.lineEnd
-    let lines = try? NewSection("quorum", keys).lines([], step: document.indentationStep, end)
-    let gap = document.lines.last?.kind == .blank ? [] : end
+    let lineEnd = document.lineEnd
+    // Only a value that can't be written would throw, and these are constants.
+    let lines = try? NewSection("quorum", keys).lines([], step: document.indentationStep, lineEnd)
+    let gap = document.lines.last?.kind == .blank ? [] : lineEnd
     add(InsertionPoint(atEndOfSection: 0, of: document).insert(gap + (lines ?? [])))
   }
 

@@ -1,4 +1,6 @@
 /// Collects the edits of a conversion, with their reasons.
+///
+/// A `line` or `section` is an index into the lines or sections of the ``document``.
 struct KnetConversionBuilder {
   let index: DocumentIndex
   let configuration: Configuration
@@ -6,17 +8,19 @@ struct KnetConversionBuilder {
   private(set) var changes: [ConversionChange] = []
 
   /// The reasons why the file can't be converted, each a clause.
-  private(set) var missing: [String] = []
+  private(set) var obstacles: [String] = []
 
   /// True if the file has `transport: knet`, so that no release before corosync 3 reads it.
-  let isForKnet: Bool
+  let namesKnet: Bool
+
+  /// The number of nodes in the converted file; `convertNodes` sets it for `convertQuorum`.
   var nodeCount = 0
 
   var document: Document { index.document }
 
-  init(_ index: DocumentIndex, isForKnet: Bool) {
+  init(_ index: DocumentIndex, namesKnet: Bool) {
     self.index = index
-    self.isForKnet = isForKnet
+    self.namesKnet = namesKnet
     configuration = Configuration(index.document)
   }
 
@@ -24,8 +28,8 @@ struct KnetConversionBuilder {
   func quoted(_ text: String) -> String { "\"\(configuration.secrets.redacted(text))\"" }
 
   /// Records a reason why the file can't be converted.
-  mutating func miss(_ what: String, advising advice: EditAdvice? = nil) {
-    missing.append(advice?.following(what) ?? what)
+  mutating func refuse(_ what: String, advising advice: EditAdvice? = nil) {
+    obstacles.append(advice?.following(what) ?? what)
   }
 
   /// Records a change and its reason for the report; the edit is added separately.
@@ -48,17 +52,17 @@ struct KnetConversionBuilder {
   ///
   /// A comment behind its value stays, on a line of its own.
   mutating func remove(
-    line: Int, _ reason: String, for keys: [KeyValue] = []
+    line: Int, _ reason: String, replacingWith keys: [KeyValue] = []
   ) {
     note("removed \(quoted(name(ofLine: line)))", at: line, reason)
-    drop(line: line, for: keys)
+    drop(line: line, replacingWith: keys)
   }
 
-  /// Removes a line without recording the change in `changes`.
-  mutating func drop(line: Int, for keys: [KeyValue] = []) {
-    let lines = keys.isEmpty ? [] : lines(with: keys, inSection: document.lines[line].section)
+  /// Removes a line like `remove`, but without recording the change in `changes`.
+  mutating func drop(line: Int, replacingWith keys: [KeyValue] = []) {
+    let newLines = keys.isEmpty ? [] : lines(with: keys, inSection: document.lines[line].section)
     edits.append(
-      SourceEdit(range: document.lines[line].range, replacement: comment(ofLine: line) + lines))
+      SourceEdit(range: document.lines[line].range, replacement: comment(ofLine: line) + newLines))
   }
 
   private func lines(with keys: [KeyValue], inSection section: Int) -> [UInt8] {
@@ -97,6 +101,7 @@ struct KnetConversionBuilder {
     edits.append(point.insert(lines(with: keys, inSection: section)))
   }
 
+  /// Copies the comment behind a value to a new line above it; the caller replaces the value.
   private mutating func keepComment(ofLine line: Int) {
     let comment = comment(ofLine: line)
     if !comment.isEmpty {

@@ -38,7 +38,7 @@ public struct NewConfiguration: Sendable, Hashable {
     }
     try Self.check(names: nodes.map(\.name))
     try Self.check(addressesOf: nodes, allowsHostNames)
-    try Self.check(links, count: nodes[0].addresses.count)
+    try Self.check(links, linkCount: nodes[0].addresses.count)
     self.clusterName = clusterName
     var ids = NodeIDAllocator(used: nodes.compactMap(\.id))
     self.nodes = nodes.map {
@@ -57,7 +57,7 @@ public struct NewConfiguration: Sendable, Hashable {
   /// The content of the file, with a newline after every line.
   public var bytes: [UInt8] { Array(NewConfigurationText(configuration: self).text.utf8) }
 
-  /// Returns the findings about this file that refuse it.
+  /// Returns the lint findings that stop this file from being written.
   ///
   /// A new file should have none, so warnings count too, unless their rule is in `forced`.
   package func objections(among findings: [Diagnostic], forced: Set<RuleID>) -> [Diagnostic] {
@@ -92,7 +92,8 @@ public struct NewConfiguration: Sendable, Hashable {
     addressesOf nodes: [NewNode], _ allowsHostNames: Bool
   ) throws(EditError) {
     var owners: [IPOrHostName: String] = [:]
-    var families: [LinkNumber: (family: IPAddress.Family, text: String)] = [:]
+    // The first IP address of each link, whose family all others on the link must have.
+    var firstAddresses: [LinkNumber: (family: IPAddress.Family, text: String)] = [:]
     for node in nodes {
       try checkAddressCount(of: node, like: nodes[0])
       for (link, text) in zip(LinkNumber.all, node.addresses) {
@@ -112,11 +113,11 @@ public struct NewConfiguration: Sendable, Hashable {
             "nodes \"\(other)\" and \"\(node.name)\" have the same address, \"\(text)\"")
         }
         guard let family = address?.family else { continue }
-        let known = families[link] ?? (family, text)
-        families[link] = known
-        if known.family != family {
+        let first = firstAddresses[link] ?? (family, text)
+        firstAddresses[link] = first
+        if first.family != family {
           throw .refused(
-            "link \(link) mixes \"\(known.text)\" and \"\(text)\": the addresses of a link must be "
+            "link \(link) mixes \"\(first.text)\" and \"\(text)\": the addresses of a link must be "
               + "all IPv4 or all IPv6")
         }
       }
@@ -137,11 +138,12 @@ public struct NewConfiguration: Sendable, Hashable {
     }
   }
 
-  private static func check(_ links: [NewLink], count: Int) throws(EditError) {
+  /// Checks the settings of links; `linkCount` is the number of addresses of each node.
+  private static func check(_ links: [NewLink], linkCount: Int) throws(EditError) {
     var seen: Set<LinkNumber> = []
     for link in links {
-      if link.number.rawValue >= count {
-        let present = count == 1 ? "link 0" : "links 0 to \(count - 1)"
+      if link.number.rawValue >= linkCount {
+        let present = linkCount == 1 ? "link 0" : "links 0 to \(linkCount - 1)"
         throw .refused(
           "link \(link.number) has settings but no addresses",
           instead: "the nodes' addresses are for \(present)")
@@ -149,7 +151,7 @@ public struct NewConfiguration: Sendable, Hashable {
       if !seen.insert(link.number).inserted {
         throw .refused("link \(link.number) is given twice")
       }
-      if count == 1, link.priority != nil {
+      if linkCount == 1, link.priority != nil {
         throw .refused("a link priority has no effect with only one link")
       }
     }

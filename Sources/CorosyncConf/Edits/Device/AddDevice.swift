@@ -23,6 +23,7 @@ public struct AddDevice: EditOperation {
     var settings = settings
     settings.host = host
     settings.algorithm = algorithm
+    // Without a mode the heuristics would never run.
     if settings.heuristics.mode == nil, !settings.heuristics.isEmpty {
       settings.heuristics.mode = .sync
     }
@@ -36,12 +37,13 @@ public struct AddDevice: EditOperation {
     try requirements.checkFile()
     try requirements.check(settings)
     let votes = try requirements.votes(for: algorithm, asked: settings.votes)
+    // If `votes` is nil, the daemon computes them, and the file has no `expected_votes` to adjust.
     let keys = given([("model", "net"), ("votes", votes.map { "\($0)" })]) + settings.devicePairs
     let subsections = [
       NewSection("net", settings.netPairs), NewSection("heuristics", settings.heuristics.pairs),
     ]
     let device = NewSection("device", keys, subsections.filter { !$0.pairs.isEmpty })
-    return try withoutTwoNode(configuration)
+    return try twoNodeRemoval(configuration)
       + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes ?? 0)
       + [index.adding(device, to: .quorum)]
   }
@@ -53,11 +55,11 @@ public struct AddDevice: EditOperation {
     }
     if !configuration.index.sections(.device).isEmpty { throw .deviceWithoutModel }
     if !configuration.projection.entries(prefix: "quorum.device.").isEmpty {
-      throw .deviceWrittenOtherwise
+      throw .deviceKeysOutsideSection
     }
   }
 
-  private func withoutTwoNode(_ configuration: Configuration) throws(EditError) -> [SourceEdit] {
+  private func twoNodeRemoval(_ configuration: Configuration) throws(EditError) -> [SourceEdit] {
     guard configuration.quorum.twoNode?.value == true else { return [] }
     return try UnsetKey(QuorumOption.twoNode.path).edits(in: configuration.index)
   }
@@ -78,13 +80,13 @@ public struct RemoveDevice: EditOperation {
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     if index.sections(.device).isEmpty {
-      let isPresent = !Projection(index.document).entries(prefix: "quorum.device.").isEmpty
-      throw isPresent ? .deviceWrittenOtherwise : .noDevice
+      let hasDeviceKeys = !Projection(index.document).entries(prefix: "quorum.device.").isEmpty
+      throw hasDeviceKeys ? .deviceKeysOutsideSection : .noDevice
     }
-    let adjustment = QuorumSectionUpdater(Configuration(index.document))
+    let quorumUpdater = QuorumSectionUpdater(Configuration(index.document))
     let removal =
-      try UnsetKey(.device).edits(in: index) + adjustment.expectedVotesEdits(deviceVotes: 0)
-    guard restoresTwoNode else { return try removal + adjustment.twoNodeEdits(after: removal) }
+      try UnsetKey(.device).edits(in: index) + quorumUpdater.expectedVotesEdits(deviceVotes: 0)
+    guard restoresTwoNode else { return try removal + quorumUpdater.twoNodeEdits(after: removal) }
     return try removal + SetKey(QuorumOption.twoNode.path, to: "1").edits(in: index)
   }
 }
@@ -106,7 +108,7 @@ public struct SetDevice: EditOperation {
     let configuration = Configuration(index.document)
     try Self.requireDevice(in: configuration)
     try DeviceRequirementsCheck(configuration: configuration).check(settings)
-    return try votes(configuration)
+    return try voteEdits(configuration)
       + index.setting(settings.devicePairs, in: .device)
       + index.setting(settings.netPairs, in: .device.appending("net"))
       + index.setting(heuristics(configuration).pairs, in: .device.appending("heuristics"))
@@ -133,17 +135,17 @@ public struct SetDevice: EditOperation {
         "the quorum device has model \"\(redacted(device.model.value))\", which is not supported",
         advising: .replaceDevice)
     }
-    if !hasSection { throw .deviceWrittenOtherwise }
+    if !hasSection { throw .deviceKeysOutsideSection }
   }
 
   /// Returns the edits of `votes`; empty if neither the votes nor the algorithm change.
-  private func votes(_ configuration: Configuration) throws(EditError) -> [SourceEdit] {
+  private func voteEdits(_ configuration: Configuration) throws(EditError) -> [SourceEdit] {
     guard settings.votes != nil || settings.algorithm != nil else { return [] }
     let path = ConfigurationPath.device.appending("votes")
-    let former = configuration.quorum.device?.net.algorithm?.value ?? "ffsplit"
-    // It is not known here how many votes `2nodelms` and `test` need, so with these algorithms the
-    // given votes are used unchanged.
-    let algorithm = settings.algorithm ?? DeviceAlgorithm(rawValue: former)
+    let algorithmInFile = configuration.quorum.device?.net.algorithm?.value ?? "ffsplit"
+    // `algorithm` is nil for `2nodelms` and `test`. It is not known how many votes these need, so
+    // the given votes are used unchanged.
+    let algorithm = settings.algorithm ?? DeviceAlgorithm(rawValue: algorithmInFile)
     var votes = settings.votes
     if let algorithm {
       votes = try DeviceRequirementsCheck(configuration: configuration)
@@ -154,6 +156,7 @@ public struct SetDevice: EditOperation {
       return try SetKey(path, to: "\(votes)").edits(in: index)
         + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes)
     }
+    // There are no votes to write, so the key goes and the daemon computes them.
     return index.pair(path) == nil ? [] : try UnsetKey(path).edits(in: index)
   }
 }
@@ -166,7 +169,7 @@ extension EditError {
   fileprivate static let noDevice = EditError.refused(
     "there is no quorum device", advising: .addDevice)
 
-  fileprivate static let deviceWrittenOtherwise = EditError.refused(
+  fileprivate static let deviceKeysOutsideSection = EditError.refused(
     "quorum device keys are set outside a \"device\" section",
     instead: "move them there first")
 }

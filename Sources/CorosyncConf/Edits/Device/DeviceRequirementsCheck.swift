@@ -36,10 +36,12 @@ struct DeviceRequirementsCheck {
         "the quorum device would have 0 votes, and so no effect",
         instead: "give it votes (with the lms algorithm it has those of all nodes but one)")
     }
-    // If the file has `expected_votes`, the daemon needs the device's votes in the file too.
+    // The daemon's default, one vote less than the nodes have, suits only lms. It applies only if
+    // each node has one vote and the file has no `expected_votes`.
     let daemonHasDefault =
       algorithm == .lms && quorum.hasOneVotePerNode && configuration.quorum.expectedVotes == nil
-    return daemonHasDefault ? asked : votes
+    if daemonHasDefault, asked == nil { return nil }
+    return votes
   }
 
   /// Throws for settings that corosync-qdevice refuses or that don't fit this cluster.
@@ -68,21 +70,23 @@ struct DeviceRequirementsCheck {
       "\(setting) \"\(value)\" is out of range", instead: "corosync-qdevice accepts \(range)")
   }
 
-  private func check(host: String, _ known: [IPAddress]) throws(EditError) {
+  /// Throws if the host of corosync-qnetd is invalid, or is one of the cluster's nodes.
+  private func check(host: String, _ resolvedAddresses: [IPAddress]) throws(EditError) {
     if host.isEmpty {
       throw .refused(
         "the corosync-qnetd host is empty",
         instead:
           "specify its IP address or host name")
     }
-    // An IPv6 address may name its interface, and a host name may end with the dot of the DNS root.
+    // A host name may end with the dot of the DNS root.
     let name = host.hasSuffix(".") ? String(host.dropLast()) : host
     guard IPAddress(host) != nil || HostNameValidator.isPlausible(name) else {
       throw .refused(
         "host \"\(redacted(host))\" is neither an IP address nor a host name",
         instead: "a host name consists of letters, digits, \"-\", \"_\" and dots")
     }
-    let identities = ([IPOrHostName(name)] + known.map(IPOrHostName.address)).map(\.identity)
+    let nameAndAddresses = [IPOrHostName(name)] + resolvedAddresses.map(IPOrHostName.address)
+    let identities = nameAndAddresses.map(\.identity)
     for node in configuration.nodes {
       let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
       if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
@@ -94,8 +98,8 @@ struct DeviceRequirementsCheck {
   }
 
   private func check(_ commands: [DeviceHeuristics.Command]) throws(EditError) {
-    let former = configuration.quorum.device?.heuristics.commands.keys.map { $0 } ?? []
-    let count = Set(former + commands.map(\.name)).count
+    let namesInFile = configuration.quorum.device?.heuristics.commands.keys.map { $0 } ?? []
+    let count = Set(namesInFile + commands.map(\.name)).count
     if count > DeviceHeuristics.limit {
       throw .refused(
         "\(counted(count, "command")) exceed the limit of \(DeviceHeuristics.limit), so "

@@ -17,6 +17,7 @@ public struct AddLink: EditOperation {
   /// True if host names are accepted as addresses.
   public let allowsHostNames: Bool
 
+  /// Networks of known size, in which an address that ends in .0 or .255 can be that of a host.
   package var knownNetworks: [IPNetwork] = []
 
   /// True if a node may get the address that another node has on another link.
@@ -42,8 +43,8 @@ public struct AddLink: EditOperation {
     let nodes = try EditableNodes(index)
     try nodes.requireIDs()
     try nodes.requirePlainAddressKeys()
-    try checkPlace(in: nodes)
-    let links = InterfaceSectionIndex(nodes.configuration)
+    try checkLinkCanBeAdded(in: nodes)
+    let interfaceSections = InterfaceSectionIndex(nodes.configuration)
     try settings.check(with: nodes.configuration.totem.transport)
     try checkAddresses(in: nodes)
     var edits: [SourceEdit] = []
@@ -51,13 +52,13 @@ public struct AddLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else { continue }
       edits.append(try insertion(of: address, for: node, in: nodes))
     }
-    if settings.isEmpty, !links.hasSectionForEachLink { return edits }
-    return edits + (try links.edits(giving: settings, to: link))
+    if settings.isEmpty, !interfaceSections.hasSectionForEachLink { return edits }
+    return edits + (try interfaceSections.edits(giving: settings, to: link))
   }
 
   // MARK: Refusals
 
-  private func checkPlace(in nodes: EditableNodes) throws(EditError) {
+  private func checkLinkCanBeAdded(in nodes: EditableNodes) throws(EditError) {
     guard link <= .highest else {
       throw .refused("there is no link \(link)", instead: "corosync supports links 0 to 7")
     }
@@ -94,6 +95,7 @@ public struct AddLink: EditOperation {
       }
       table.set(address, row: row, link: link)
     }
+    // The lookup throws if an address is given for an id that no node has.
     for id in addresses.keys.sorted() { _ = try nodes.node(id) }
     try table.check(knowing: knownNetworks)
     try checkPorts(of: table, nodes.configuration)
@@ -104,7 +106,7 @@ public struct AddLink: EditOperation {
     of table: EditedAddressesCheck, _ configuration: Configuration
   ) throws(EditError) {
     let port = settings.port.map { Int($0) } ?? configuration.port(of: link)
-    for (row, links) in table.shared {
+    for (row, links) in table.sharedAddresses {
       guard let other = links.first(where: { $0 != link && configuration.port(of: $0) == port })
       else { continue }
       throw .refused(
@@ -116,6 +118,7 @@ public struct AddLink: EditOperation {
 
   // MARK: Lines
 
+  /// Returns the edit that adds a node's address next to its other addresses, in their layout.
   private func insertion(
     of address: String, for node: Node, in nodes: EditableNodes
   ) throws(EditError) -> SourceEdit {
@@ -132,7 +135,7 @@ public struct AddLink: EditOperation {
     let line = try KeyLineStyle(of: document.lines[neighbour.line], in: document)
       .checkedLine(link.addressKey, address)
     // The new line goes below the address of a lower link, or else above that of a higher one.
-    let place = lower == nil ? neighbour.line - 1 : neighbour.line
-    return InsertionPoint(behind: place, in: document).insert(line)
+    let lineBefore = lower == nil ? neighbour.line - 1 : neighbour.line
+    return InsertionPoint(behind: lineBefore, in: document).insert(line)
   }
 }

@@ -1,6 +1,9 @@
 /// The addresses of all nodes after a change, and the checks that they have to pass.
+///
+/// The addresses form a table with a row for each node and a column for each link.
 struct EditedAddressesCheck {
   struct Row {
+    /// The node in messages: `node uno`.
     let mention: String
     var addresses: [LinkNumber: String]
   }
@@ -11,6 +14,8 @@ struct EditedAddressesCheck {
   }
 
   private(set) var rows: [Row]
+
+  /// The cells with new addresses.
   private var changed: [CellPosition] = []
 
   private let ipVersion: String?
@@ -33,6 +38,7 @@ struct EditedAddressesCheck {
     ipVersion = configuration.totem.ipVersion?.value
   }
 
+  /// Adds a node without addresses, and returns the index of its row.
   mutating func addRow(_ name: String) -> Int {
     rows.append(Row(mention: "node \(name)", addresses: [:]))
     return rows.count - 1
@@ -43,6 +49,7 @@ struct EditedAddressesCheck {
     changed.append(CellPosition(row: row, link: link))
   }
 
+  /// Throws for the first new address that can't work; `networks` are those whose size is known.
   func check(knowing networks: [IPNetwork]) throws(EditError) {
     for cell in changed { try checkText(cell) }
     let links = Set(changed.map(\.link)).sorted()
@@ -54,7 +61,7 @@ struct EditedAddressesCheck {
 
   /// The new addresses that a node has on several links: the node's row, and all links with that
   /// address.
-  var shared: [(row: Int, links: [LinkNumber])] {
+  var sharedAddresses: [(row: Int, links: [LinkNumber])] {
     changed.compactMap { cell in
       let address = identity(cell)
       let links = rows[cell.row].addresses.keys.filter {
@@ -66,6 +73,7 @@ struct EditedAddressesCheck {
 
   private func text(_ cell: CellPosition) -> String { rows[cell.row].addresses[cell.link] ?? "" }
 
+  /// Returns the address in a form in which different spellings of it are equal.
   private func identity(_ cell: CellPosition) -> IPOrHostName { IPOrHostName(text(cell)).identity }
 
   private func subject(_ cell: CellPosition) -> String {
@@ -82,7 +90,8 @@ struct EditedAddressesCheck {
 
   private func checkText(_ cell: CellPosition) throws(EditError) {
     let text = text(cell)
-    guard let address = IPAddress(text), !text.contains("%") else { return try checkName(cell) }
+    let hasZone = text.contains("%")
+    guard let address = IPAddress(text), !hasZone else { return try checkZoneOrHostName(cell) }
     if address.unmapped != address {
       throw .refused(
         "\(subject(cell)) is an IPv4 address in IPv6 notation", instead: "use IPv4 notation")
@@ -95,8 +104,8 @@ struct EditedAddressesCheck {
 
   private func checkIPVersion(_ cell: CellPosition) throws(EditError) {
     guard let address = IPAddress(text(cell)) else { return }
-    let otherFamilyOnly = address.family == .v4 ? "ipv6" : "ipv4"
-    if let ipVersion, ipVersion == otherFamilyOnly {
+    let excludingVersion = address.family == .v4 ? "ipv6" : "ipv4"
+    if let ipVersion, ipVersion == excludingVersion {
       throw .refused(
         "\(subject(cell)) is an \(address.family.rawValue) address, but the file has \"ip_version: "
           + "\(ipVersion)\"",
@@ -104,7 +113,7 @@ struct EditedAddressesCheck {
     }
   }
 
-  private func checkName(_ cell: CellPosition) throws(EditError) {
+  private func checkZoneOrHostName(_ cell: CellPosition) throws(EditError) {
     let name = text(cell)
     if name.contains("%") {
       throw .refused(
@@ -147,7 +156,8 @@ struct EditedAddressesCheck {
     let numbers = rows.compactMap { row -> UInt32? in
       if case .v4(let number) = IPAddress(row.addresses[link] ?? "") { number } else { nil }
     }
-    let areInOneNetwork = Set(numbers.map { $0 >> 8 }).count == 1
+    let networksOf24Bits = Set(numbers.map { $0 >> 8 })
+    let areInOneNetwork = networksOf24Bits.count == 1
     guard numbers.count > 1, areInOneNetwork else { return }
     for cell in changed where cell.link == link {
       guard let address = IPAddress(text(cell)), case .v4(let number) = address else { continue }
@@ -155,8 +165,9 @@ struct EditedAddressesCheck {
         network.contains(address) && network.specialKind(of: address) == nil
       }
       if isKnownHost { continue }
-      if number & 0xFF == 0 { throw unreachable(cell, "a network's") }
-      if number & 0xFF == 0xFF { throw unreachable(cell, "a broadcast") }
+      let lastByte = number & 0xFF
+      if lastByte == 0 { throw unreachable(cell, "a network's") }
+      if lastByte == 255 { throw unreachable(cell, "a broadcast") }
     }
   }
 
@@ -172,12 +183,13 @@ struct EditedAddressesCheck {
     }
     for cell in changed {
       for other in uses[identity(cell)] ?? [] where other != cell {
-        try refuse(cell, like: other)
+        try checkSharing(cell, with: other)
       }
     }
   }
 
-  private func refuse(_ cell: CellPosition, like other: CellPosition) throws(EditError) {
+  /// Throws unless these two cells are allowed to have the same address.
+  private func checkSharing(_ cell: CellPosition, with other: CellPosition) throws(EditError) {
     if cell.row != other.row {
       if allowsAddressesOfOthers, cell.link != other.link { return }
       throw .refused(

@@ -24,7 +24,8 @@ public struct LinkAddresses: Sendable, Hashable {
   /// Returns the addresses by node id, without the nodes that get no address.
   ///
   /// A link provides host parts if its addresses lie in one network with a prefix as long as that
-  /// of ``network``.
+  /// of ``network``. For example, 10.0.0.7 on that link and the network 10.20.20.0/24 give
+  /// 10.20.20.7.
   ///
   /// Throws ``EditError`` if no link provides host parts, if an address would be the network
   /// address or the broadcast address, or if two nodes would get the same address. Also throws if
@@ -38,9 +39,9 @@ public struct LinkAddresses: Sendable, Hashable {
     try nodes.requireIDs()
     var addresses = try givenAddresses(in: nodes)
     guard let network else { return addresses }
-    let rest = nodes.configuration.nodes(notIn: Set(addresses.keys))
-    guard !rest.isEmpty else { return addresses }
-    let made = try self.addresses(of: rest, in: network, nodes)
+    let remainingNodes = nodes.configuration.nodes(notIn: Set(addresses.keys))
+    guard !remainingNodes.isEmpty else { return addresses }
+    let made = try derivedAddresses(of: remainingNodes, in: network, nodes)
     addresses.merge(made) { given, _ in given }
     try refuseRepetition(addresses, in: nodes)
     return addresses
@@ -67,17 +68,18 @@ public struct LinkAddresses: Sendable, Hashable {
     guard let network, let nodes = try? EditableNodes(configuration.index),
       let given = try? givenAddresses(in: nodes)
     else { return [] }
-    let rest = configuration.nodes(notIn: Set(given.keys))
-    let sourceLink = try? source(for: rest, network, configuration)
-    return sourceLink == nil ? rest : []
+    let remainingNodes = configuration.nodes(notIn: Set(given.keys))
+    let sourceLink = try? linkWithHostParts(for: remainingNodes, network, configuration)
+    return sourceLink == nil ? remainingNodes : []
   }
 
-  private func addresses(
-    of rest: [Node], in network: IPNetwork, _ nodes: EditableNodes
+  /// Returns addresses in `network` with the host parts that the nodes have on another link.
+  private func derivedAddresses(
+    of remainingNodes: [Node], in network: IPNetwork, _ nodes: EditableNodes
   ) throws(EditError) -> [NodeID: String] {
-    let link = try source(for: rest, network, nodes.configuration)
+    let link = try linkWithHostParts(for: remainingNodes, network, nodes.configuration)
     var addresses: [NodeID: String] = [:]
-    for node in rest {
+    for node in remainingNodes {
       guard let id = node.id?.value, let old = IPAddress(node.addresses[link]?.value ?? ""),
         let new = network.address(withHostPart: network.hostPart(of: old))
       else { continue }
@@ -92,27 +94,27 @@ public struct LinkAddresses: Sendable, Hashable {
   }
 
   /// Returns the first link that provides host parts; throws with the first obstacle if none does.
-  private func source(
-    for rest: [Node], _ network: IPNetwork, _ configuration: Configuration
+  private func linkWithHostParts(
+    for remainingNodes: [Node], _ network: IPNetwork, _ configuration: Configuration
   ) throws(EditError) -> LinkNumber {
     let candidates = hostPartLink.map { [$0] } ?? configuration.links
-    var reason: String?
+    var firstObstacle: String?
     for link in candidates {
-      guard let obstacle = obstacle(to: link, for: rest, network) else { return link }
-      reason = reason ?? obstacle
+      guard let obstacle = obstacle(to: link, for: remainingNodes, network) else { return link }
+      firstObstacle = firstObstacle ?? obstacle
     }
     throw .refused(
-      "\(reason ?? "no node has an address"), so there are no host parts for \(network)",
+      "\(firstObstacle ?? "no node has an address"), so there are no host parts for \(network)",
       advising: .giveAllAddresses)
   }
 
   /// Returns the reason why a link provides no host parts for a network, as a clause; nil if it
   /// provides them.
   private func obstacle(
-    to link: LinkNumber, for rest: [Node], _ network: IPNetwork
+    to link: LinkNumber, for remainingNodes: [Node], _ network: IPNetwork
   ) -> String? {
     var firstAddress: IPAddress?
-    for node in rest {
+    for node in remainingNodes {
       guard let text = node.addresses[link]?.value else {
         return "\(node.mention) has no address on link \(link)"
       }

@@ -64,7 +64,7 @@ public struct LinkSettings: Sendable, Hashable {
 extension LinkSettings {
   /// Throws for values that corosync does not accept, and for settings without effect with the
   /// cluster's transport.
-  func check(with cluster: Transport?) throws(EditError) {
+  func check(with clusterTransport: Transport?) throws(EditError) {
     if port == 0 {
       throw .refused("0 is not a valid port", instead: "use a port from 1 to 65535")
     }
@@ -73,10 +73,12 @@ extension LinkSettings {
         "\"\(transport)\" is not a valid knet_transport",
         instead: "use udp, or sctp if knet supports it")
     }
-    if cluster != .knet, let other = pairs.first(where: { $0.key != "mcastport" }) {
+    if clusterTransport != .knet, let knetSetting = pairs.first(where: { $0.key != "mcastport" }) {
       throw .refused(
-        "\(other.key) requires the knet transport", instead: "convert the cluster to knet first")
+        "\(knetSetting.key) requires the knet transport",
+        instead: "convert the cluster to knet first")
     }
+    // The daemon keeps the numbers in signed 32-bit variables, and drops those that don't fit.
     for (key, value) in pairs {
       guard let number = UInt32(value), number > UInt32(Int32.max) else { continue }
       throw .refused(
@@ -101,10 +103,10 @@ extension LinkSettings {
 
   /// Throws if one of the two ping timers is given and the other one is neither given nor in the
   /// file.
-  func checkTimers(over older: Interface?) throws(EditError) {
+  func checkTimers(over inFile: Interface?) throws(EditError) {
     guard pingInterval != nil || pingTimeout != nil else { return }
-    let hasInterval = pingInterval != nil || older?.pingInterval != nil
-    let hasTimeout = pingTimeout != nil || older?.pingTimeout != nil
+    let hasInterval = pingInterval != nil || inFile?.pingInterval != nil
+    let hasTimeout = pingTimeout != nil || inFile?.pingTimeout != nil
     if hasInterval != hasTimeout {
       throw .refused(
         "knet_ping_interval and knet_ping_timeout must be set together, or the missing one is "

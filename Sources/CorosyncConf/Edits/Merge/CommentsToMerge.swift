@@ -1,4 +1,6 @@
-/// The comments that one side of a merge added and removed.
+/// The comments that `mine` added and removed, in a three-way merge into `theirs`.
+///
+/// `base` is the file from which both were made. A section's path is nil for the top level.
 struct CommentsToMerge {
   /// The position of a comment in a file.
   enum Position: Hashable {
@@ -32,24 +34,26 @@ struct CommentsToMerge {
     base: DocumentIndexForMerge, theirs: DocumentIndexForMerge, mine: DocumentIndexForMerge,
     without settled: Set<ConfigurationPath>
   ) {
-    let inBase = Self.count(base)
-    let inTheirs = Self.count(theirs)
-    findAdded(in: mine, known: inBase.merging(inTheirs) { max($0, $1) }, without: settled)
+    let inBase = Self.commentCounts(base)
+    let inTheirs = Self.commentCounts(theirs)
+    let inBaseOrTheirs = inBase.merging(inTheirs) { max($0, $1) }
+    findAdded(in: mine, known: inBaseOrTheirs, without: settled)
 
-    // A comment goes if `mine` has fewer copies of it than `base`, until `theirs` has as few.
-    let inMine = Self.count(mine)
-    var remaining = inTheirs
+    // If `mine` has removed copies of a comment, `theirs` keeps at most as many as `mine` has.
+    let inMine = Self.commentCounts(mine)
+    var leftInTheirs = inTheirs
     for line in theirs.document.lines where Self.isCompared(line, in: theirs, without: settled) {
       let comment = Comment(line, in: theirs)
-      let wanted = inMine[comment, default: 0]
-      let isRemovedByMine = wanted < inBase[comment, default: 0]
-      if isRemovedByMine, remaining[comment, default: 0] > wanted {
-        remaining[comment, default: 0] -= 1
+      let copiesInMine = inMine[comment, default: 0]
+      let isRemovedByMine = copiesInMine < inBase[comment, default: 0]
+      if isRemovedByMine, leftInTheirs[comment, default: 0] > copiesInMine {
+        leftInTheirs[comment, default: 0] -= 1
         removed.append(line)
       }
     }
   }
 
+  /// True for a comment outside of the `settled` sections.
   private static func isCompared(
     _ line: Line, in table: DocumentIndexForMerge, without settled: Set<ConfigurationPath>
   ) -> Bool {
@@ -80,6 +84,7 @@ struct CommentsToMerge {
         let key = ConfigurationPath(mine.document.text(line.name), in: section)
         add(waiting.removeValue(forKey: section), at: .before(key))
       case .open:
+        // `section` is the one that this line opens, so the comments above it wait in its parent.
         guard let section else { continue }
         add(waiting.removeValue(forKey: mine.parent(of: line.section)), at: .before(section))
       case .close: add(waiting.removeValue(forKey: section), at: .end(of: section))
@@ -95,7 +100,7 @@ struct CommentsToMerge {
     added[place, default: []] += lines
   }
 
-  private static func count(_ table: DocumentIndexForMerge) -> [Comment: Int] {
+  private static func commentCounts(_ table: DocumentIndexForMerge) -> [Comment: Int] {
     let lines = table.document.lines.filter { $0.kind == .comment }
     return Dictionary(lines.map { (Comment($0, in: table), 1) }, uniquingKeysWith: +)
   }

@@ -43,7 +43,9 @@ struct DocumentIndexForMerge {
     for section in document.sections.indices { addKeys(of: section) }
   }
 
-  /// Returns the path of a section; `counts` has the number of earlier sections of each kind.
+  /// Returns the path of a section, and counts the section in `counts`.
+  ///
+  /// `counts` has the number of earlier sections, by their path without selectors.
   private func identify(_ section: Int, _ counts: inout [String: Int]) -> ConfigurationPath {
     let name = document.text(document.sections[section].name)
     func path(_ selector: ConfigurationPath.Selector? = nil) -> ConfigurationPath {
@@ -51,37 +53,42 @@ struct DocumentIndexForMerge {
     }
     let plain = path()
     guard let kind = RepeatableSection(names: plain.names) else { return plain }
-    let number = counts[plain.names, default: 0]
-    counts[plain.names] = number + 1
-    var best = index.distinguish([section], of: plain, kind)[0]
-    // A node keeps its id when it gets another name.
+    let position = counts[plain.names, default: 0]
+    counts[plain.names] = position + 1
+
+    // The usual selector is a value in the section, such as `[linknumber=1]` or `[name=uno]`.
+    var pathByValue = index.distinguish([section], of: plain, kind)[0]
+    // For a node the id is better, because it stays when the node gets another name.
     if plain.names == "nodelist.node", let id = index.value("nodeid", inSection: section) {
-      best = path(.value(key: "nodeid", value: String(decoding: id, as: UTF8.self)))
+      pathByValue = path(.value(key: "nodeid", value: String(decoding: id, as: UTF8.self)))
     }
     // Two sections that the daemon keeps apart must not share a path.
-    let isTaken = !kind.isMerged && sections[best] != nil
-    return isTaken ? path(.position(number)) : best
+    let isTaken = !kind.isMerged && sections[pathByValue] != nil
+    return isTaken ? path(.position(position)) : pathByValue
   }
 
   private mutating func addKeys(of section: Int) {
-    let around = paths[section]
+    let sectionPath = paths[section]
     let document = document
-    func path(_ line: Line) -> ConfigurationPath {
-      let path = ConfigurationPath(document.text(line.name), in: around)
-      return RepeatableKey(names: path.names)?.path(of: document.text(line.value), path) ?? path
+    func keyPath(of line: Line) -> ConfigurationPath {
+      let path = ConfigurationPath(document.text(line.name), in: sectionPath)
+      // Each line of a key such as `uid` counts, so it has a path of its own: `uidgid[uid=33].uid`.
+      guard let repeatable = RepeatableKey(names: path.names) else { return path }
+      return repeatable.path(of: document.text(line.value), path)
     }
     for line in index.pairs[section].map({ document.lines[$0] }) {
-      let path = path(line)
+      let path = keyPath(of: line)
       if keys[path] == nil {
         keyOrder.append(path)
         keys[path] = KeyWithLines(
-          section: around, lines: [], line: line, value: Array(document[line.value]))
+          section: sectionPath, lines: [], line: line, value: Array(document[line.value]))
       }
       keys[path]?.lines.append(line)
     }
-    // If the daemon merges sections, the last one counts.
+    // The loop above has taken the first line of each key; now the line that the daemon uses
+    // replaces it. Sections are read in order, so among merged sections the last one counts.
     for line in index.countingPairs(inSection: section, isCollected: { _ in false }) {
-      let path = path(line)
+      let path = keyPath(of: line)
       keys[path]?.line = line
       keys[path]?.value = Array(document[line.value])
     }
@@ -102,8 +109,9 @@ struct DocumentIndexForMerge {
   func changedSections(in new: Self) -> Set<ConfigurationPath> {
     var changed: Set<ConfigurationPath> = []
     for path in keyOrder + new.keyOrder where keys[path]?.value != new.keys[path]?.value {
-      for around in Self.chain(from: new.keys[path]?.section ?? keys[path]?.section) {
-        guard changed.insert(around).inserted else { break }
+      for sectionPath in Self.chain(from: new.keys[path]?.section ?? keys[path]?.section) {
+        // If a section is in the set already, so are those around it.
+        guard changed.insert(sectionPath).inserted else { break }
       }
     }
     return changed

@@ -15,6 +15,8 @@ struct MergePlan {
   private let base: DocumentIndexForMerge
   private let theirs: DocumentIndexForMerge
   private let mine: DocumentIndexForMerge
+
+  /// The side that the user has chosen for a conflict, by the conflict's path.
   private let choices: [ConfigurationPath: MergeChanges.Side]
 
   /// The sections that are added, removed or kept as a whole.
@@ -49,16 +51,21 @@ struct MergePlan {
     settled.insert(path)
 
     if isInMine, !isInBase {
+      // Added by `mine`.
       added.append(path)
     } else if isInMine, changed.mine.contains(path) {
+      // Changed by `mine`, but removed by `theirs`.
       let conflict = MergeConflict(path: path, theirs: .removed, mine: .changed)
       if choosesMine(in: conflict) { added.append(path) }
     } else if isInTheirs, changed.theirs.contains(path) {
+      // Removed by `mine`, but changed by `theirs`.
       let conflict = MergeConflict(path: path, theirs: .changed, mine: .removed)
       if choosesMine(in: conflict) { removed.append(path) }
     } else if isInTheirs {
+      // Removed by `mine`, and left alone by `theirs`.
       removed.append(path)
     }
+    // In all other cases `theirs` has removed the section, and it stays removed.
   }
 
   private mutating func decide(key path: ConfigurationPath) {
@@ -70,8 +77,10 @@ struct MergePlan {
     let baseValue = base.keys[path]?.value
     let theirValue = theirs.keys[path]?.value
     let myValue = mine.keys[path]?.value
-    guard myValue != baseValue, myValue != theirValue else { return }
-    if theirValue != baseValue {
+    let isChangedByMine = myValue != baseValue
+    guard isChangedByMine, myValue != theirValue else { return }
+    let isChangedByTheirs = theirValue != baseValue
+    if isChangedByTheirs {
       let conflict = MergeConflict(
         path: path, theirs: Self.remains(theirValue), mine: Self.remains(myValue))
       guard choosesMine(in: conflict) else { return }
@@ -97,12 +106,15 @@ struct MergePlan {
   var values: [ConfigurationPath: [UInt8]] {
     let removed = Set(removed)
     let added = Set(added)
-    func isIn(_ sections: Set<ConfigurationPath>, _ section: ConfigurationPath?) -> Bool {
+    func isWithin(_ section: ConfigurationPath?, anyOf sections: Set<ConfigurationPath>) -> Bool {
       !sections.isEmpty
         && DocumentIndexForMerge.chain(from: section).contains(where: sections.contains)
     }
-    var values = theirs.keys.filter { !isIn(removed, $0.value.section) }.mapValues(\.value)
-    for (path, key) in mine.keys where isIn(added, key.section) { values[path] = key.value }
+    let staying = theirs.keys.filter { !isWithin($0.value.section, anyOf: removed) }
+    var values = staying.mapValues(\.value)
+    for (path, key) in mine.keys where isWithin(key.section, anyOf: added) {
+      values[path] = key.value
+    }
     for (path, value) in changes { values[path] = value }
     return values
   }

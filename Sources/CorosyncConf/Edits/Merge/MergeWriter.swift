@@ -1,4 +1,6 @@
-/// Carries out a ``MergePlan`` in two passes, so that no edits overlap.
+/// Carries out a ``MergePlan``, which brings the changes of `mine` into the file `theirs`.
+///
+/// It takes two passes, so that no edits overlap: the reductions, and then the additions.
 struct MergeWriter {
   let plan: MergePlan
   let comments: CommentsToMerge
@@ -29,23 +31,23 @@ struct MergeWriter {
   /// Returns the edits that add the new keys, sections and comments.
   func additions(to theirs: DocumentIndexForMerge) -> [SourceEdit] {
     let lineEnd = theirs.document.lineEnd
-    // The comments above a new key or section are written with it, and the others at the end.
+    // A comment above a new key or section is written with it. The last loop writes all others.
     var unwritten = comments.added
-    func lines(before path: ConfigurationPath) -> [UInt8] {
+    func takeComments(before path: ConfigurationPath) -> [UInt8] {
       (unwritten.removeValue(forKey: .before(path)) ?? []).flatMap { $0 + lineEnd }
     }
     var edits: [SourceEdit] = []
     for (section, keys) in newKeys(in: theirs).sorted(by: { $0.key < $1.key }) {
       let style = KeyLineStyle(section: section, in: theirs.index)
       let new = keys.flatMap { path, value in
-        lines(before: path) + style.line(path.last.name, value)
+        takeComments(before: path) + style.line(path.last.name, value)
       }
       edits.append(InsertionPoint(inSection: section, of: theirs.index).insert(new))
     }
     for path in plan.added {
       let parent = theirs.lastSection(at: path.parent)
-      let gap = isSetOff(path) ? lineEnd : []
-      let new = gap + lines(before: path) + section(path, lineEnd)
+      let gap = hasBlankLineBefore(path) ? lineEnd : []
+      let new = gap + takeComments(before: path) + linesOfSection(path, lineEnd)
       edits.append(InsertionPoint(atEndOfSection: parent, of: theirs.document).insert(new))
     }
     for place in comments.places {
@@ -69,7 +71,7 @@ struct MergeWriter {
   }
 
   /// Returns the lines of a section with everything in it, as written in ``mine``.
-  private func section(_ path: ConfigurationPath, _ lineEnd: [UInt8]) -> [UInt8] {
+  private func linesOfSection(_ path: ConfigurationPath, _ lineEnd: [UInt8]) -> [UInt8] {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
       guard let lines = document.sections[section].lineIndices else { return [] }
@@ -80,7 +82,7 @@ struct MergeWriter {
   }
 
   /// Returns true if a section has a blank line before it in ``mine``.
-  private func isSetOff(_ path: ConfigurationPath) -> Bool {
+  private func hasBlankLineBefore(_ path: ConfigurationPath) -> Bool {
     guard let section = mine.sections[path]?.first,
       let open = mine.document.sections[section].openLine
     else { return false }
@@ -91,19 +93,25 @@ struct MergeWriter {
   private func point(for place: CommentsToMerge.Position, in theirs: DocumentIndexForMerge)
     -> InsertionPoint
   {
-    let around: ConfigurationPath?
-    switch place {
-    case .end(let section): around = section
-    case .before(let path):
-      let open = theirs.sections[path]?.first.flatMap { theirs.document.sections[$0].openLine }
-      let start = theirs.keys[path]?.line ?? open.map { theirs.document.lines[$0] }
-      if let start {
-        let index = theirs.document.lineIndex(at: start.range.lowerBound) ?? 0
-        return InsertionPoint(behind: index > 0 ? index - 1 : nil, in: theirs.document)
-      }
-      around = path.parent
+    func end(of section: ConfigurationPath?) -> InsertionPoint {
+      InsertionPoint(atEndOfSection: theirs.lastSection(at: section), of: theirs.document)
     }
-    let section = theirs.lastSection(at: around)
-    return InsertionPoint(atEndOfSection: section, of: theirs.document)
+    switch place {
+    case .end(let section): return end(of: section)
+    case .before(let path):
+      guard let line = line(at: path, in: theirs) else { return end(of: path.parent) }
+      let index = theirs.document.lineIndex(at: line.range.lowerBound) ?? 0
+      let lineBefore = index > 0 ? index - 1 : nil
+      return InsertionPoint(behind: lineBefore, in: theirs.document)
+    }
+  }
+
+  /// Returns the line of a key, or the line that opens a section; nil if the file has neither.
+  private func line(at path: ConfigurationPath, in file: DocumentIndexForMerge) -> Line? {
+    if let key = file.keys[path] { return key.line }
+    guard let section = file.sections[path]?.first,
+      let open = file.document.sections[section].openLine
+    else { return nil }
+    return file.document.lines[open]
   }
 }

@@ -24,6 +24,7 @@ public struct AddNode: EditOperation {
   /// True if host names are accepted as addresses.
   public let allowsHostNames: Bool
 
+  /// Networks of known size, in which an address that ends in .0 or .255 can be that of a host.
   package var knownNetworks: [IPNetwork] = []
 
   /// Creates the addition of a node.
@@ -55,12 +56,12 @@ public struct AddNode: EditOperation {
     try nodes.check(newName: name)
     let id = try checkedID(in: nodes)
     try checkAddresses(in: nodes)
-    let adjustment = QuorumSectionUpdater(nodes.configuration)
+    let quorumUpdater = QuorumSectionUpdater(nodes.configuration)
     let voteCount = votes ?? 1
     var edits = [try insertion(id, in: nodes)]
-    edits += try adjustment.nodeChangeEdits(
+    edits += try quorumUpdater.nodeChangeEdits(
       voteChange: Int64(voteCount), newNodeCount: nodes.nodes.count + 1)
-    edits += try adjustment.twoNodeEdits(secondNodeVotes: voteCount)
+    edits += try quorumUpdater.twoNodeEdits(secondNodeVotes: voteCount)
     return edits
   }
 
@@ -69,7 +70,7 @@ public struct AddNode: EditOperation {
   /// Throws ``EditError`` if the highest possible id is in use.
   public func nextID(in configuration: Configuration) throws(EditError) -> NodeID {
     let highest = configuration.nodeIDs.union(formerIDs).max()?.rawValue ?? 0
-    guard highest < Self.limit(configuration) else {
+    guard highest < Self.highestPossibleID(configuration) else {
       throw .refused(
         "the highest possible nodeid, \(highest), has already been used",
         instead: "choose one that has never been used")
@@ -77,7 +78,7 @@ public struct AddNode: EditOperation {
     return NodeID(rawValue: highest + 1)
   }
 
-  private static func limit(_ configuration: Configuration) -> UInt32 {
+  private static func highestPossibleID(_ configuration: Configuration) -> UInt32 {
     configuration.totem.transport == .knet ? 65535 : .max
   }
 
@@ -85,7 +86,7 @@ public struct AddNode: EditOperation {
 
   private func checkedID(in nodes: EditableNodes) throws(EditError) -> NodeID {
     guard let id else { return try nextID(in: nodes.configuration) }
-    let limit = Self.limit(nodes.configuration)
+    let limit = Self.highestPossibleID(nodes.configuration)
     guard (1...limit).contains(id.rawValue) else {
       throw .refused("\(id) is not a valid nodeid", instead: "use a number from 1 to \(limit)")
     }
@@ -125,6 +126,7 @@ public struct AddNode: EditOperation {
     let (last, model) = try nodes.lastSections()
     let allNodesHaveVotes = nodes.nodes.allSatisfy { $0.votes != nil }
     let addresses: [KeyValue] = addresses.sorted { $0.key < $1.key }.map { ($0.addressKey, $1) }
+    // If all other nodes have `quorum_votes`, the new one gets that key too, even with the default.
     let defaultVotes = allNodesHaveVotes ? "1" : nil
     let writtenVotes = votes.map { "\($0)" } ?? defaultVotes
     let pairs =

@@ -8,7 +8,7 @@ struct EditableNodes {
   var document: Document { index.document }
 
   /// The nodes with each id; several if they share it.
-  private let owners: [NodeID?: [Node]]
+  private let nodesByID: [NodeID?: [Node]]
 
   /// Reads the node list of a file.
   ///
@@ -22,10 +22,11 @@ struct EditableNodes {
       throw .refused(
         "the file has no nodelist", instead: "list its nodes in a nodelist section first")
     }
-    owners = Dictionary(grouping: configuration.nodes, by: \.id?.value)
+    nodesByID = Dictionary(grouping: configuration.nodes, by: \.id?.value)
     try refuseDividedSections()
   }
 
+  /// Throws if the daemon reads one section as several nodes.
   private func refuseDividedSections() throws(EditError) {
     var seen: Set<Int> = []
     for node in nodes {
@@ -48,13 +49,13 @@ struct EditableNodes {
   ///
   /// Throws ``EditError`` if no node has the id, or several nodes have it.
   func node(_ id: NodeID) throws(EditError) -> Node {
-    guard let node = owners[id]?.first else {
-      let known = owners.keys.compactMap(\.self).sorted().map { "\($0)" }.joined(separator: ", ")
+    guard let node = nodesByID[id]?.first else {
+      let known = nodesByID.keys.compactMap(\.self).sorted().map { "\($0)" }.joined(separator: ", ")
       throw .refused(
         "no node has nodeid \(id)",
         instead: known.isEmpty ? "give the nodes a nodeid first" : "the nodes have \(known)")
     }
-    if owners[id]?.count != 1 {
+    if nodesByID[id]?.count != 1 {
       throw .refused(
         "several nodes have nodeid \(id)", instead: "give each node a unique nodeid first")
     }
@@ -70,7 +71,8 @@ struct EditableNodes {
           instead: "give every node the nodeid that it currently uses (corosync-cmapctl "
             + "runtime.members)")
       }
-      if let other = owners[id]?.last, other !== node {
+      // If several nodes have the id, the first of them is reported together with the last.
+      if let other = nodesByID[id]?.last, other !== node {
         throw .refused(
           "nodes \(node.label) and \(other.label) have the same nodeid \(id)",
           instead: "give each node a unique nodeid first")
@@ -123,6 +125,8 @@ struct EditableNodes {
 
   /// Throws if `name` is no host name, or if another node has it as its name or its address on link
   /// 0.
+  ///
+  /// `node` is the node that is renamed; nil for a new node.
   func check(newName name: String, for node: Node? = nil) throws(EditError) {
     guard HostNameValidator.isPlausible(name) else {
       throw .refused(
