@@ -37,7 +37,7 @@ public struct ConfigurationDifference: Sendable {
       }
     }
 
-    /// True if the old or the new value, as given, must not be shown.
+    /// True if `value`, which is ``old`` or ``new``, is a secret and must not be shown.
     package func hides(_ value: CmapValue) -> Bool { secretValues.contains(value) }
   }
 
@@ -54,15 +54,16 @@ public struct ConfigurationDifference: Sendable {
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
     let oldNames = KeyPathByNodeIDBuilder(old, comparedWith: new)
     let newNames = KeyPathByNodeIDBuilder(new, comparedWith: old)
-    let before = oldNames.entries(of: old, in: sections)
-    let after = newNames.entries(of: new, in: sections)
+    let oldEntries = oldNames.entries(of: old, in: sections)
+    let newEntries = newNames.entries(of: new, in: sections)
+    // The secrets are searched for only if there is a change.
     lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
-    for (name, entry) in before.merging(after, uniquingKeysWith: { _, new in new }) {
-      let former = before[name]?.value
-      let value = after[name]?.value
-      if former == value { continue }
-      changes.append(Change(name: name, key: entry.key, old: former, new: value, secrets))
+    for (name, entry) in oldEntries.merging(newEntries, uniquingKeysWith: { _, new in new }) {
+      let oldValue = oldEntries[name]?.value
+      let newValue = newEntries[name]?.value
+      if oldValue == newValue { continue }
+      changes.append(Change(name: name, key: entry.key, old: oldValue, new: newValue, secrets))
     }
     self.changes = changes.sorted { $0.name < $1.name }
     items = DifferenceGrouper(from: old, oldNames, to: new, newNames).items(of: self.changes)

@@ -115,7 +115,9 @@ public struct HazardRuleSet: Sendable {
 
   /// These rules without those whose hazards arise only in a reload.
   package var besidesReload: HazardRuleSet {
-    HazardRuleSet(rules.filter { rule in !rule.ids.allSatisfy { $0.remedy != nil } })
+    // A hazard has a remedy if it can be avoided by applying the same file in another way than a
+    // plain reload. The others come from the new file itself.
+    HazardRuleSet(rules.filter { rule in rule.ids.contains { $0.remedy == nil } })
   }
 
   /// Returns the hazards of a change, in the order of the rules.

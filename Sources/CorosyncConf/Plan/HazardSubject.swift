@@ -47,9 +47,10 @@ public struct HazardSubject: Sendable {
   /// removed: other rules find these changes.
   var removedNodes: [Node] {
     guard !new.nodes.isEmpty else { return [] }
-    let formerNodes = NodeMatcher(old.nodes)
-    let renumbered = new.nodes.compactMap { formerNodes.first(like: $0)?.id?.value }
-    return old.nodes(notIn: new.nodeIDs.union(renumbered))
+    let oldNodes = NodeMatcher(old.nodes)
+    // The old ids of the machines that the new file still has, under whatever id.
+    let oldIDsOfStayingNodes = new.nodes.compactMap { oldNodes.first(like: $0)?.id?.value }
+    return old.nodes(notIn: new.nodeIDs.union(oldIDsOfStayingNodes))
   }
 }
 
@@ -61,12 +62,13 @@ extension HazardSubject {
   /// Returns true if a link has to be removed and added again, since the daemons refuse its change
   /// or apply only half of it.
   func replaces(_ link: LinkNumber) -> Bool {
-    let before = old.nodesByID
+    let oldNodes = old.nodesByID
     let isMoved = new.nodesByID.contains { id, node in
-      guard !disputedNodes.contains(id), let former = before[id]?.addresses[link],
-        let address = node.addresses[link]
+      // A disputed node is removed and added again, so its address needs no new link.
+      if disputedNodes.contains(id) { return false }
+      guard let oldAddress = oldNodes[id]?.addresses[link], let newAddress = node.addresses[link]
       else { return false }
-      return isAddress(address.value, otherThan: former.value, of: id, on: link)
+      return isAddress(newAddress.value, otherThan: oldAddress.value, of: id, on: link)
     }
     return isMoved || changesTransport(of: link) || changesPort(of: link)
   }

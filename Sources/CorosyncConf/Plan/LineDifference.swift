@@ -11,7 +11,9 @@ package struct LineDifference {
 
     let kind: Kind
 
-    /// The number of the line in the old content, from 1; `new` is that in the new content.
+    /// The numbers of the line in the old and the new content, from 1.
+    ///
+    /// For the content that lacks the line, this is the number of its next line.
     let old: Int
     let new: Int
     let line: ArraySlice<UInt8>
@@ -60,6 +62,7 @@ package struct LineDifference {
     var lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     if lines.last?.isEmpty == true { lines.removeLast() }
     guard keepsLineFeeds else { return lines }
+    // Each line is extended by its line feed, if it has one.
     return lines.map { bytes[$0.startIndex...].prefix($0.count + 1) }
   }
 
@@ -68,11 +71,12 @@ package struct LineDifference {
     _ old: [ArraySlice<UInt8>], _ new: [ArraySlice<UInt8>]
   ) -> (removed: Set<Int>, added: Set<Int>) {
     // Only the lines between the common start and the common end have to be compared.
-    let start = zip(old, new).prefix { $0 == $1 }.count
-    let end = zip(old.dropFirst(start).reversed(), new.dropFirst(start).reversed())
-      .prefix { $0 == $1 }.count
-    let before = old[start..<old.count - end]
-    let after = new[start..<new.count - end]
+    let commonStart = zip(old, new).prefix { $0 == $1 }.count
+    let oldRest = old.dropFirst(commonStart)
+    let newRest = new.dropFirst(commonStart)
+    let commonEnd = zip(oldRest.reversed(), newRest.reversed()).prefix { $0 == $1 }.count
+    let before = oldRest.dropLast(commonEnd)
+    let after = newRest.dropLast(commonEnd)
     guard max(before.count, after.count) <= searchLimit else {
       return (Set(before.indices), Set(after.indices))
     }
@@ -80,8 +84,8 @@ package struct LineDifference {
     var added: Set<Int> = []
     for change in after.difference(from: before) {
       switch change {
-      case .remove(let offset, _, _): removed.insert(start + offset)
-      case .insert(let offset, _, _): added.insert(start + offset)
+      case .remove(let offset, _, _): removed.insert(commonStart + offset)
+      case .insert(let offset, _, _): added.insert(commonStart + offset)
       }
     }
     return (removed, added)

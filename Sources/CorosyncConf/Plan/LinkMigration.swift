@@ -4,26 +4,27 @@
 /// link must carry the cluster's traffic: a link that stays, one that is removed only at the end, a
 /// new one, or else a temporary spare link.
 ///
-/// A link with old addresses exists until the last step. A node can undo that step by itself, but
-/// earlier steps only together with the others, so the nodes need this link if the new network fails.
+/// A link with the old addresses is kept until the last step, if necessary as a temporary fallback
+/// link. If the new network fails, the nodes need it to roll back: only the last step can be undone
+/// by each node alone, and all earlier ones only by the nodes together.
 struct LinkMigration {
   private let old: Configuration
   private let new: Configuration
 
   /// The nodes that all steps have.
-  private let nodes: Set<NodeID>
+  private let stayingNodes: Set<NodeID>
 
-  /// The nodes that are removed and added again: see ``HazardSubject/disputedNodes``.
+  /// The offline nodes whose addresses the members disagree on; they are removed and added again.
   private let disputed: Set<NodeID>
 
   /// The links that are removed and added again.
   private let replaced: [LinkNumber]
 
   /// The links that only the old configuration has.
-  private let leaving: [LinkNumber]
+  private let removedLinks: [LinkNumber]
 
   /// The links that only the new configuration has.
-  private let coming: [LinkNumber]
+  private let addedLinks: [LinkNumber]
 
   /// A link that exists only during the change.
   private struct TemporaryLink {
@@ -39,7 +40,7 @@ struct LinkMigration {
   /// number is free.
   private var fallback: TemporaryLink?
 
-  /// True if some of the ``nodes`` are not members.
+  /// True if some of the ``stayingNodes`` are not members.
   private let hasOfflineNodes: Bool
 
   init(_ subject: HazardSubject) throws(MigrationError) {
@@ -50,19 +51,19 @@ struct LinkMigration {
     self.new = new
 
     disputed = subject.disputedNodes
-    nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
+    stayingNodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
       .subtracting(subject.disputedNodes)
-    if nodes.isEmpty { throw .noCommonNode }
-    let members = subject.cluster?.joinedIDs ?? nodes
-    hasOfflineNodes = !nodes.isSubset(of: members)
+    if stayingNodes.isEmpty { throw .noCommonNode }
+    let members = subject.cluster?.joinedIDs ?? stayingNodes
+    hasOfflineNodes = !stayingNodes.isSubset(of: members)
 
     let common = subject.keptLinks
     replaced = common.filter { subject.replaces($0) }
-    leaving = old.links.filter { !common.contains($0) }
-    coming = new.links.filter { !common.contains($0) }
+    removedLinks = old.links.filter { !common.contains($0) }
+    addedLinks = new.links.filter { !common.contains($0) }
 
     switch carrier {
-    case .unchangedLink, .leavingLink, .newLink: break
+    case .unchangedLink, .linkRemovedLast, .newLink: break
     case .missing:
       guard let number = freeLinkNumber() else { throw .noSpareLink }
       spare = TemporaryLink(
@@ -86,17 +87,19 @@ extension LinkMigration {
   /// The kind of link that carries the traffic while the ``replaced`` links are down.
   private enum Carrier {
     case unchangedLink
-    case leavingLink
+    case linkRemovedLast
     case newLink
     /// Neither file has such a link, so a spare link is needed.
     case missing
   }
 
   private var carrier: Carrier {
-    let hasUnchangedLink = old.links.contains { !replaced.contains($0) && !leaving.contains($0) }
+    let hasUnchangedLink = old.links.contains {
+      !replaced.contains($0) && !removedLinks.contains($0)
+    }
     if hasUnchangedLink { return .unchangedLink }
-    if !leaving.isEmpty { return .leavingLink }
-    if !coming.isEmpty { return .newLink }
+    if !removedLinks.isEmpty { return .linkRemovedLast }
+    if !addedLinks.isEmpty { return .newLink }
     return .missing
   }
 
@@ -147,9 +150,10 @@ extension LinkMigration {
   /// Returns the steps; the last one leads to the new content.
   func steps() throws(MigrationError) -> [Migration.Step] {
     var list = MigrationStepsBuilder(old.document)
-    // While one of the disputed nodes is listed, some member refuses the file.
+    // The disputed nodes go first and together, because some member refuses any file that lists one
+    // of them. The nodes that the new file lacks follow one by one.
     try remove(old.nodes(in: disputed), &list)
-    for node in old.nodes(notIn: nodes.union(disputed)) { try remove([node], &list) }
+    for node in old.nodes(notIn: stayingNodes.union(disputed)) { try remove([node], &list) }
     try addLinks(&list)
     try replaceLinks(&list)
     try finish(&list)
@@ -173,8 +177,8 @@ extension LinkMigration {
     if !temporary.isEmpty {
       try list.add("add temporary \(text(of: temporary))", temporaryAdditions)
     }
-    if !coming.isEmpty {
-      try list.add("add \(text(of: coming))", coming.map { addition(of: $0, from: new) })
+    if !addedLinks.isEmpty {
+      try list.add("add \(text(of: addedLinks))", addedLinks.map { addition(of: $0, from: new) })
     }
   }
 
@@ -182,28 +186,30 @@ extension LinkMigration {
     guard !replaced.isEmpty else { return }
     let links = text(of: replaced)
     try list.add("remove \(links)", replaced.map { RemoveLink($0) })
-    // From here on the steps are made from the new content, so that its comments and layout are
-    // taken over too.
-    var later: [any EditOperation] = leaving.map { addition(of: $0, from: old) }
-    later += temporaryAdditions
+    // The replaced links come back by switching to the new content, which also takes over its
+    // comments and layout. That content lacks the links that must stay until the last step, so they
+    // are added to it.
+    var linksUntilLastStep: [any EditOperation] = removedLinks.map { addition(of: $0, from: old) }
+    linksUntilLastStep += temporaryAdditions
     list.document = try withoutNewNodes()
-    try list.add("add \(links) with \(replaced.count == 1 ? "its" : "their") new settings", later)
+    try list.add(
+      "add \(links) with \(replaced.count == 1 ? "its" : "their") new settings", linksUntilLastStep)
   }
 
   /// Adds the step that leads to the new file: it removes the last old links, and adds new nodes.
   private func finish(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
-    let removedLinks = temporary + leaving
+    let linksToRemove = temporary + removedLinks
     let addedNodes = new.nodes.filter { node in
       guard let id = node.id?.value else { return true }
-      return !nodes.contains(id)
+      return !stayingNodes.contains(id)
     }
     var titles: [String] = []
-    if !removedLinks.isEmpty { titles.append("remove \(text(of: removedLinks))") }
+    if !linksToRemove.isEmpty { titles.append("remove \(text(of: linksToRemove))") }
     if !addedNodes.isEmpty { titles.append("add \(Self.names(of: addedNodes))") }
 
     if !titles.isEmpty {
       list.add(titles.joined(separator: ", and "), leadingTo: new.document)
-    } else if try list.document.bytes == unversioned(new.document).bytes {
+    } else if try list.document.bytes == withOldVersion(new.document).bytes {
       // Only `config_version` is left, which needs no step of its own.
       list.endWith(new.document)
     } else {
@@ -215,7 +221,7 @@ extension LinkMigration {
   ///
   /// Only the last step has the new `config_version`. The caller raises the number whenever it
   /// writes a step.
-  private func unversioned(_ document: Document) throws(MigrationError) -> Document {
+  private func withOldVersion(_ document: Document) throws(MigrationError) -> Document {
     guard let version = old.totem.configVersion?.value else { return document }
     return try MigrationStepsBuilder.apply([SetConfigVersion(version)], to: document)
   }
@@ -224,11 +230,12 @@ extension LinkMigration {
   ///
   /// They have no address on the temporary links, or on the links that are removed at the end.
   private func withoutNewNodes() throws(MigrationError) -> Document {
-    let coming = new.nodesByID.keys.sorted().filter { !nodes.contains($0) }
-    let removals = coming.map { RemoveNode($0, settingTwoNode: false) }
-    return try MigrationStepsBuilder.apply(removals, to: unversioned(new.document))
+    let newIDs = new.nodesByID.keys.sorted().filter { !stayingNodes.contains($0) }
+    let removals = newIDs.map { RemoveNode($0, settingTwoNode: false) }
+    return try MigrationStepsBuilder.apply(removals, to: withOldVersion(new.document))
   }
 
+  /// Returns the operation that adds a link with its addresses and settings in a configuration.
   private func addition(of link: LinkNumber, from configuration: Configuration) -> AddLink {
     let interface = configuration.interfaces[link]
     return AddLink(
@@ -255,7 +262,7 @@ extension LinkMigration {
   private func addresses(
     of link: LinkNumber, in configuration: Configuration
   ) -> [NodeID: String] {
-    configuration.nodesByID.filter { nodes.contains($0.key) }
+    configuration.nodesByID.filter { stayingNodes.contains($0.key) }
       .compactMapValues { $0.addresses[link]?.value }
   }
 }

@@ -34,48 +34,58 @@ public struct Migration: Sendable, Hashable {
   /// corosync.
   public init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
     let hazards = rules.hazards(of: subject)
-    let isRefused = { (hazard: Hazard) in
-      hazard.kind == .refusedByReload && !hazard.isRemovedBySteps
-    }
-    if let hazard = hazards.first(where: isRefused) { throw .notInSteps(hazard) }
-    var changes = [Step(title: "apply the new configuration", bytes: subject.new.document.bytes)]
+    let unavoidableRefusal = hazards.first { $0.kind == .refusedByReload && !$0.isRemovedBySteps }
+    if let unavoidableRefusal { throw .notInSteps(unavoidableRefusal) }
+    var mainSteps = [Step(title: "apply the new configuration", bytes: subject.new.document.bytes)]
     if hazards.contains(where: \.isRemovedBySteps) {
-      changes = try Self.linkSteps(of: subject, rules)
+      mainSteps = try Self.linkSteps(of: subject, rules)
     }
     let needsVoteSteps = hazards.contains { $0.id == .votesJump }
     var steps: [Step] = []
     var before = subject.old
-    for change in changes {
-      let after = Configuration(before.document.withContent(change.bytes))
+    for mainStep in mainSteps {
+      let after = Configuration(before.document.withContent(mainStep.bytes))
+      // If the votes change by too much at once, smaller changes of the votes come first.
       if needsVoteSteps {
         steps += try VoteMigration(from: before, to: after, cluster: subject.cluster).steps()
       }
-      steps.append(change)
+      steps.append(mainStep)
       before = after
     }
     self.steps = steps
   }
 
-  /// Returns the steps that replace links, after one that pins host names if they need that.
+  /// Returns the steps that replace links.
+  ///
+  /// A daemon refuses to reload a file with a host name that no longer resolves to the address in
+  /// use. Such names are *pinned* first: replaced with the addresses in use.
   private static func linkSteps(of subject: HazardSubject, _ rules: HazardRuleSet)
     throws(MigrationError) -> [Step]
   {
-    let old = subject.old
-    var steps = try LinkMigration(subject).steps()
-    // A name that the first step removes is never resolved again.
-    let afterFirstStep = Configuration(old.document.withContent(steps.first?.bytes ?? []))
-    let names = old.unreliableNames(in: subject.cluster, subject.options.resolver).filter { name in
-      let isReplaced = name.isOutdated || subject.replaces(name.link)
-      return isReplaced && afterFirstStep.node(name.node)?.addresses[name.link] != nil
-    }
-    let pinned = subject.withoutHost(from: old.pinning(names))
-    if !names.isEmpty { steps = try LinkMigration(pinned).steps() }
+    let unpinnedSteps = try LinkMigration(subject).steps()
+    let names = namesToPin(in: subject, firstStep: unpinnedSteps.first)
+    let pinned = subject.withoutHost(from: subject.old.pinning(names))
+    let steps = names.isEmpty ? unpinnedSteps : try LinkMigration(pinned).steps()
     try check(steps, of: pinned, rules)
-    // With disputed nodes, no file can be loaded before the step that removes them.
-    guard !names.isEmpty, subject.disputedNodes.isEmpty else { return steps }
+
+    // No file can be loaded before the step that removes disputed nodes, so if there are any, that
+    // step also pins the names.
+    let needsPinningStep = !names.isEmpty && subject.disputedNodes.isEmpty
+    guard needsPinningStep else { return steps }
     let quoted = list(names.map { "\"\(redacted($0.written))\"" }.uniqued())
     let title = "replace \(quoted) with the \(names.count == 1 ? "address" : "addresses") in use"
     return [Step(title: title, bytes: pinned.old.document.bytes)] + steps
+  }
+
+  /// Returns the host names of the old file for which a daemon may refuse one of the steps.
+  private static func namesToPin(in subject: HazardSubject, firstStep: Step?) -> [NodeLocation] {
+    let old = subject.old
+    let afterFirstStep = Configuration(old.document.withContent(firstStep?.bytes ?? []))
+    return old.unreliableNames(in: subject.cluster, subject.options.resolver).filter { name in
+      guard name.isOutdated || subject.replaces(name.link) else { return false }
+      // A name that the first step removes is never resolved again.
+      return afterFirstStep.node(name.node)?.addresses[name.link] != nil
+    }
   }
 
   /// Throws if one of the steps has a hazard that the steps should avoid.

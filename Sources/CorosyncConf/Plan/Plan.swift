@@ -89,6 +89,7 @@ public final class Plan: Sendable {
     let difference = ConfigurationDifference(from: old, to: new, in: sections)
     let predictor = ReloadEffectPredictor(subject)
     let items = difference.items.map { Item($0, predictor) }.filter { !$0.isOnlyConfigVersion }
+    // Effects sort from the most dangerous to the least.
     self.items = items.sorted { $0.effect < $1.effect }
     steps = items.flatMap(\.steps).sorted { $0.change.name < $1.change.name }
     oldVersion = old.totem.configVersion?.value
@@ -98,9 +99,10 @@ public final class Plan: Sendable {
     refusals = faults.refusals
     startFaults = faults.startFaults
     hazards = rules.hazards(of: subject)
-    let stepsHelp = hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
+    let stepsAvoidHazard = hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
+    // Steps are pointless if the daemons refuse the new file, or if it adds a fault at their start.
     let needsSteps =
-      refusals.isEmpty && stepsHelp
+      stepsAvoidHazard && refusals.isEmpty
       && faults.newStartFaults(over: old, options: subject.options).isEmpty
     migration = needsSteps ? Self.migration(subject, rules) : nil
 
@@ -116,7 +118,9 @@ public final class Plan: Sendable {
     }
   }
 
-  /// Splits the change into several reloads; facts about the host are the same for all, and ignored.
+  /// Splits the change into several reloads; nil if a single one turns out to be enough.
+  ///
+  /// Facts about the host are ignored, because they are the same for all steps.
   private static func migration(
     _ subject: HazardSubject, _ rules: HazardRuleSet
   ) -> Result<Migration, MigrationError>? {
@@ -134,11 +138,13 @@ public final class Plan: Sendable {
     hazards.contains { hazard in
       switch hazard.remedy {
       case .fullStop: true
-      case .stepsOrFullStop: (try? migration?.get()) == nil
+      case .stepsOrFullStop: !hasWorkingMigration
       case .steps, .automatic, .simultaneousReload, .noWatchdog, nil: false
       }
     }
   }
+
+  private var hasWorkingMigration: Bool { if case .success? = migration { true } else { false } }
 
   /// True if the daemons refuse the reload.
   public var isRefused: Bool {
@@ -155,7 +161,8 @@ extension Plan.Item {
       case .key: steps.first?.effect ?? .none
       case .nodeRenumbered: .harmful
       case .nodeAdded, .nodeRemoved, .linkAdded, .linkRemoved:
-        // The reload adds or removes it, even if none of its keys has an effect.
+        // The most dangerous effect is the lowest. It is at least `live`, because the reload adds
+        // or removes the node or link even if none of its keys has an effect.
         steps.map(\.effect).reduce(ChangeEffect.live) { min($0, $1) }
       }
   }

@@ -18,7 +18,8 @@ public struct PlanText: Sendable {
   /// The added links whose addresses the caller shows; only their settings are listed here.
   package var linksShownElsewhere: Set<LinkNumber> = []
 
-  /// The keys that return to the value with which their daemon still runs.
+  /// The changed keys whose new value the daemon already uses, as after an edit that is undone
+  /// before a restart.
   package var keysInEffect: Set<String> = []
 
   /// Creates the text of a plan; `old` and `new` are the configurations that it was made from.
@@ -33,18 +34,18 @@ public struct PlanText: Sendable {
   ///
   /// Empty if only `config_version` changes.
   public var changes: [String] {
-    (items + derived + [restart, deviceRestart].compactMap(\.self) + quorum)
+    (itemLines + tokenTimeoutLines + [restart, deviceRestart].compactMap(\.self) + quorumLines)
       .flatMap { $0.wrapped(width) }
   }
 
   /// The effect on the votes, in lines; empty if there is none.
-  package var votes: [String] { quorum.flatMap { $0.wrapped(width) } }
+  package var votes: [String] { quorumLines.flatMap { $0.wrapped(width) } }
 
   /// The changed keys, nodes and links with their effects, the most dangerous first.
-  package var changedItems: [String] { items }
+  package var changedItems: [String] { itemLines }
 
   /// The effect on the token timeout, which no changed line shows; empty if there is none.
-  package var derivedChanges: [String] { derived }
+  package var derivedChanges: [String] { tokenTimeoutLines }
 
   /// The changes as facts, such as `link 1 added`, without their effects.
   package var differences: [String] {
@@ -55,7 +56,8 @@ public struct PlanText: Sendable {
 
   /// Returns the changes of a plan that takes steps, except those of the keys with these paths.
   ///
-  /// What a single reload would make of them is left out, because there is none.
+  /// Effects such as "reload fails" describe a single reload, and are left out here. Other effects,
+  /// such as a needed restart, are shown.
   package func changesInSteps(except paths: Set<String>) -> [String] {
     let items = listedItems.filter { item in
       !item.steps.allSatisfy { paths.contains($0.change.name) }
@@ -86,14 +88,15 @@ public struct PlanText: Sendable {
       .prefix(Self.hazardLimit).flatMap { "hint: \($0)".wrapped(width) }
   }
 
+  /// Returns the hazards of one kind, each after `word`; beyond the limit they are only counted.
   private func lines(of kind: Hazard.Kind, _ word: String) -> [String] {
     var counts: [Hazard.ID: Int] = [:]
     var lines: [String] = []
     for hazard in plan.hazards where hazard.kind == kind {
       counts[hazard.id, default: 0] += 1
       if counts[hazard.id, default: 0] > Self.hazardLimit { continue }
-      let word = hazard.isWarning ? "warning" : word
-      lines += "\(word): \(hazard.message) [\(hazard.id)]".wrapped(width)
+      let label = hazard.isWarning ? "warning" : word
+      lines += "\(label): \(hazard.message) [\(hazard.id)]".wrapped(width)
       if hazard.kind == .accepted { lines += "hint: \(hazard.advice)".wrapped(width, indent: 2) }
     }
     for (id, count) in counts.sorted(by: { $0.key.rawValue < $1.key.rawValue })
@@ -123,14 +126,18 @@ extension PlanText {
     }
   }
 
+  /// The plan's items, except added links of which the caller shows all there is to say.
   private var listedItems: [Plan.Item] {
     plan.items.filter { item in
-      guard case .linkAdded(let link, _) = item.kind else { return true }
-      return !linksShownElsewhere.contains(link) || !otherKeys(item).isEmpty
+      guard case .linkAdded(let link, _) = item.kind, linksShownElsewhere.contains(link) else {
+        return true
+      }
+      let hasSettings = !otherKeys(item).isEmpty
+      return hasSettings
     }
   }
 
-  private var items: [String] {
+  private var itemLines: [String] {
     var lines: [String] = []
     for effect in ChangeEffect.allCases {
       let items = listedItems.filter { $0.effect == effect }
@@ -232,7 +239,7 @@ extension PlanText {
   }
 
   /// A line about the token timeout in effect, which the daemon computes; empty if it stays.
-  private var derived: [String] {
+  private var tokenTimeoutLines: [String] {
     let before = old.timers
     let after = new.timers
     guard before.token != after.token else { return [] }
@@ -270,7 +277,7 @@ extension PlanText {
     return "takes effect when corosync-qdevice is restarted on \(names)"
   }
 
-  private var quorum: [String] {
+  private var quorumLines: [String] {
     guard let (before, after) = quorumStates else { return [] }
     var lines = ["quorum before: \(before)", "quorum after:  \(after)"]
     if let warning = plan.quorum.warning { lines.append("warning: \(warning)") }
@@ -284,6 +291,7 @@ extension PlanText {
     var after = plan.quorum.after.description
     if let votes = plan.memberVotes {
       let added = new.nodeIDs.subtracting(old.nodeIDs).count
+      // The failures that the cluster survives depend on the new nodes, which are not running yet.
       if added > 0, plan.quorum.after.isVoting, plan.quorum.after.survivesSomeNode {
         after += " once the new \(added == 1 ? "node has" : "nodes have") joined"
       }

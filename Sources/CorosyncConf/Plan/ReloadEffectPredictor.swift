@@ -16,22 +16,25 @@ struct ReloadEffectPredictor {
     guard let key = Catalogue.key(for: change.key) else { return .none }
     if let effect = effectByTransport(key) { return effect }
     let link = key.section == "totem.interface" ? link(of: change.key) : nil
+    // The default port depends on the link, so this key is compared by its own rule.
     if let link, key.name == "mcastport" { return portEffect(on: link) }
     if keepsValueInEffect(change, key) { return .alreadyInEffect }
     if let link, key.name == "knet_transport" {
       return subject.keptLinks.contains(link) ? .refused : .live
     }
-    return effect(of: change, key)
+    return effectByCatalogue(of: change, key)
   }
 
-  private func effect(of change: Change, _ key: CatalogueKey) -> ChangeEffect {
+  /// Returns the effect that the catalogue has for a key, with the exceptions for this change.
+  private func effectByCatalogue(of change: Change, _ key: CatalogueKey) -> ChangeEffect {
     switch key.effect(in: release) {
     case .live:
       if isUnseenLimit(change, key) || endsCompression(key) { return .restartShownAsNew }
-      // The device is new, so corosync-qdevice reads the key only when it starts.
+      // If the device is new, corosync-qdevice reads the heuristics only when it starts.
       let addsDevice = old.quorum.device == nil && new.quorum.device != nil
       if key.section == "quorum.device.heuristics", addsDevice { return .qdeviceRestart }
-      return staysInMap(change) || keepsLogFile(change) ? .restart : .live
+      let isRemovalIgnored = staysInMap(change) || keepsLogFile(change)
+      return isRemovalIgnored ? .restart : .live
     case .refused: return .refused
     case .refusedOnExistingLink: return addressEffect(change)
     case .dangerous:
@@ -40,8 +43,10 @@ struct ReloadEffectPredictor {
       let isAddedOrRemoved = change.old == nil || change.new == nil
       return isNode && isAddedOrRemoved ? .live : .harmful
     case .restartWithNotice:
-      let isKept = change.new != nil || staysInMap(change)
-      return isKept ? .restart : .restartShownAsNew
+      // The map keeps the old value of a changed key, but drops most keys that are removed.
+      let isRemoved = change.new == nil
+      let mapKeepsOldValue = !isRemoved || staysInMap(change)
+      return mapKeepsOldValue ? .restart : .restartShownAsNew
     case .restartSilently: return .restartShownAsNew
     case .qdeviceRestart:
       // votequorum follows some keys in the running map by itself.
@@ -87,17 +92,23 @@ struct ReloadEffectPredictor {
 
   /// Returns the effect of a key that the running transport does not use; nil for other keys.
   private func effectByTransport(_ key: CatalogueKey) -> ChangeEffect? {
-    guard key.isUsed, let former = old.totem.transport, !key.isUsed(by: former) else { return nil }
+    guard key.isUsed, let running = old.totem.transport, !key.isUsed(by: running) else {
+      return nil
+    }
+    // If the new transport uses the key, it takes effect with the restart that switches to it.
     let willBeUsed = new.totem.transport.map { key.isUsed(by: $0) } ?? true
     return willBeUsed ? .restartShownAsNew : ChangeEffect.none
   }
 
+  /// Returns true if the old and the new value mean the same, as when a default is written out.
   private func keepsValueInEffect(_ change: Change, _ key: CatalogueKey) -> Bool {
     // If only one of the files has a device, the device's defaults are not in effect in the other.
     if key.section.hasPrefix("quorum.device"), addsOrRemovesDevice { return false }
     guard let before = key.valueInEffect(change.old, in: old) else { return false }
-    // Binary values can differ and still have the same text.
-    return change.old?.text != change.new?.text && before == key.valueInEffect(change.new, in: new)
+    // Two different values can have the same text if they are not UTF-8. Comparing texts says
+    // nothing about them, so they count as changed.
+    if change.old?.text == change.new?.text { return false }
+    return before == key.valueInEffect(change.new, in: new)
   }
 
   private var addsOrRemovesDevice: Bool { (old.quorum.device == nil) != (new.quorum.device == nil) }
@@ -110,13 +121,15 @@ extension ReloadEffectPredictor {
   ///
   /// A reload refuses another address if both files have the node and the link.
   private func addressEffect(_ change: Change) -> ChangeEffect {
-    guard let old = change.old?.text, let new = change.new?.text else { return .live }
+    guard let oldAddress = change.old?.text, let newAddress = change.new?.text else { return .live }
+    // nodelist.node.POSITION.ringX_addr
     let parts = change.key.description.split(separator: ".")
     guard parts.count == 4, let position = Int(parts[2]),
       let link = LinkNumber(ofAddressKey: String(parts[3]))
     else { return .refused }
-    let node = self.new.nodes.first { $0.position == position }?.id?.value
-    return subject.isAddress(new, otherThan: old, of: node, on: link) ? .refused : .live
+    let node = new.nodes.first { $0.position == position }?.id?.value
+    return subject.isAddress(newAddress, otherThan: oldAddress, of: node, on: link)
+      ? .refused : .live
   }
 
   /// Returns the effect of a changed `mcastport`.
@@ -132,6 +145,7 @@ extension ReloadEffectPredictor {
     }
   }
 
+  /// Returns the link in `totem.interface.LINK.NAME`.
   private func link(of key: CmapKey) -> LinkNumber? {
     let parts = key.description.split(separator: ".")
     guard parts.count > 3, let number = UInt8(parts[2]) else { return nil }

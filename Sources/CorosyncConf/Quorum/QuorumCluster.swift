@@ -12,21 +12,25 @@ public struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
   public let settings: QuorumSettings
 
+  /// The state of each running node, by its *place*, which is its index in `settings.members`.
+  ///
+  /// Nodes in the same state form a *kind*, of which only one node is simulated, its *example*.
+  /// Before something happens to only some nodes of a kind, `divide` has to split that kind.
   var nodes: VotequorumOfAllNodes
 
-  /// The groups of running nodes that see each other; empty if no node runs.
-  ///
-  /// A node is given by its place, which is its index in `settings.members`.
+  /// The places of the running nodes, in groups that see each other; empty if no node runs.
   private(set) var groups: [[Int]] = []
+
+  /// The server of the quorum device; nil if there is none to simulate.
   var device: SimulatedQnetd?
 
   /// The settings that the nodes read at their last start or reload.
-  private var current: QuorumSettings
+  private var loadedSettings: QuorumSettings
 
   /// Creates a cluster in which no node runs yet.
   public init(_ settings: QuorumSettings) {
     self.settings = settings
-    current = settings
+    loadedSettings = settings
     nodes = VotequorumOfAllNodes(count: settings.members.count)
     let hasWorkingDevice = settings.device != nil && settings.deviceFault == nil
     device = hasWorkingDevice ? SimulatedQnetd() : nil
@@ -60,14 +64,15 @@ extension QuorumCluster {
     for group in changed { beginMembership(group) }
     var connected: Set<Int> = []
     if device != nil {
-      connected = Set(newGroups.joined().filter { isSeen($0, by: reach) })
+      connected = Set(newGroups.joined().filter { isNode(at: $0, among: reach) })
       askDevice(connected, changed: Set(changed.joined()))
     }
     for group in changed { nodes.change(nodes.kinds(of: group)) { $0.finishMembership() } }
     askDevice(connected, changed: [])
   }
 
-  /// Stops the nodes that are in no group, and lets the states of different groups diverge.
+  /// Stops the nodes that are in no group, and splits the kinds whose nodes get into different
+  /// groups.
   private mutating func separate(into newGroups: [[Int]]) {
     var groupOfPlace = [Int?](repeating: nil, count: settings.members.count)
     for (number, group) in newGroups.enumerated() {
@@ -87,12 +92,15 @@ extension QuorumCluster {
     let members = Set(group)
     return nodes.kinds(of: group).contains { kind in
       let former = nodes.examples[kind].members
-      return former != group && !members.isSuperset(of: former) && !members.isSubset(of: former)
+      if former == group { return false }
+      let losesMembers = !members.isSuperset(of: former)
+      return losesMembers && !members.isSubset(of: former)
     }
   }
 
-  private func isSeen(_ place: Int, by reach: Set<NodeID>?) -> Bool {
-    reach.map { $0.contains(settings.members[place].id) } ?? true
+  /// True if the node at a place has one of the ids; nil stands for all ids.
+  private func isNode(at place: Int, among ids: Set<NodeID>?) -> Bool {
+    ids.map { $0.contains(settings.members[place].id) } ?? true
   }
 
   /// Shuts nodes down cleanly; without `allow_downscale` this is like a failure.
@@ -101,7 +109,7 @@ extension QuorumCluster {
       guard nodes[place]?.rules.allowsDownscale == true else { continue }
       nodes.divide { $0 == place }
       nodes.change(nodes.kinds(of: [place])) { $0.setFlag(.leaving, true) }
-      tellOthers { $0 == place }
+      sendNodeInfo(from: { $0 == place })
     }
     form(partition.map { $0.subtracting(ids) })
   }
@@ -117,17 +125,18 @@ extension QuorumCluster {
   /// Votes and expected votes change at once, but not the options that are read only at a start.
   /// Nodes that are missing in the new settings keep running with their votes.
   public mutating func reload(_ new: QuorumSettings) {
-    current = new
-    // Equal nodes can differ from now on: a node that loses quorum for a moment gets it back from
-    // a node that hears of the votes earlier.
+    loadedSettings = new
+    // The order of the messages matters during a reload, so equal nodes can end in different
+    // states: one may lose quorum for a moment, while another has heard of the new votes in time.
     nodes.simulateEachSeparately()
-    let before = nodes
+    let beforeReload = nodes
     nodes.change { $0.reload(new, startedWith: settings) }
-    tellOthers { _ in true }
+    sendNodeInfo(from: { _ in true })
+    // Each node also tells its group if its own votes or its expected votes have changed.
     for group in groups {
       let kinds = nodes.kinds(of: group)
       for place in group {
-        guard let old = before[place], let now = nodes[place] else { continue }
+        guard let old = beforeReload[place], let now = nodes[place] else { continue }
         let votes = now.peers[place].votes
         let expected = now.rules.expected
         if votes != old.peers[place].votes {
@@ -167,6 +176,8 @@ extension QuorumCluster {
 }
 
 extension QuorumCluster {
+  /// Returns the places in each group; a node counts only in its first group, and no group is
+  /// empty.
   private func places(of partition: [Set<NodeID>]) -> [[Int]] {
     var isTaken = [Bool](repeating: false, count: settings.members.count)
     return partition.compactMap { group in
@@ -180,20 +191,22 @@ extension QuorumCluster {
 
   /// Starts nodes of one group; `areAlone` is true if no other node of the group runs.
   private mutating func start(_ places: [Int], areAlone: Bool) {
-    let listed = Set(VotequorumSettingsOfNode(settings).listed.compactMap(\.self))
-    let alike = Dictionary(grouping: places) { place in
+    let tieBreakers = Set(VotequorumSettingsOfNode(settings).listed.compactMap(\.self))
+    let placesBySettings = Dictionary(grouping: places) { place in
       NodeStartSettings(
-        votes: settings.members[place].votes, listed: listed.contains(place) ? place : nil)
+        votes: settings.members[place].votes,
+        tieBreakerPlace: tieBreakers.contains(place) ? place : nil)
     }
-    for places in alike.values.sorted(by: { $0[0] < $1[0] }) {
-      let example = started(at: places[0])
-      // Two kinds of nodes are simulated one by one, because their states can differ. A node that
-      // is quorate alone remembers itself as the node that breaks ties. A node that joins running
-      // nodes hears of their quorum either before or after its own message.
-      if example.isQuorate || !areAlone {
-        for place in places { nodes.start(started(at: place), at: [place]) }
+    for equalNodes in placesBySettings.values.sorted(by: { $0[0] < $1[0] }) {
+      let example = started(at: equalNodes[0])
+      // Equal nodes can still get different states. A node that is quorate alone remembers itself
+      // as the node that breaks ties. A node that joins running nodes hears of their quorum either
+      // before or after its own message.
+      let canDiffer = example.isQuorate || !areAlone
+      if canDiffer {
+        for place in equalNodes { nodes.start(started(at: place), at: [place]) }
       } else {
-        nodes.start(example, at: places)
+        nodes.start(example, at: equalNodes)
       }
     }
   }
@@ -203,9 +216,10 @@ extension QuorumCluster {
     let votes: UInt32
 
     /// The node's place if `auto_tie_breaker_node` lists it; otherwise nil.
-    let listed: Int?
+    let tieBreakerPlace: Int?
   }
 
+  /// Returns a node that has just started, and has formed a membership by itself.
   private func started(at place: Int) -> Votequorum {
     var node = Votequorum(own: place, of: settings)
     let isMasterWinsSet = settings.device?.masterWins ?? false
@@ -220,10 +234,10 @@ extension QuorumCluster {
   private mutating func beginMembership(_ group: [Int]) {
     let kinds = nodes.kinds(of: group)
     nodes.change(kinds) { $0.beginMembership(group) }
-    for info in group.compactMap({ nodes.info(of: $0) }) { tell(info, kinds) }
+    for info in group.compactMap({ nodes.info(of: $0) }) { deliver(info, toKinds: kinds) }
   }
 
-  private mutating func tell(_ info: Votequorum.NodeInfoMessage, _ kinds: [Int]) {
+  private mutating func deliver(_ info: Votequorum.NodeInfoMessage, toKinds kinds: [Int]) {
     nodes.change(kinds) { node in
       node.receive(info)
       node.receiveDevice(info)
@@ -231,18 +245,18 @@ extension QuorumCluster {
   }
 
   /// Sends the messages of some nodes to their groups, one after another.
-  private mutating func tellOthers(_ isSpeaking: (Int) -> Bool) {
+  private mutating func sendNodeInfo(from isSender: (Int) -> Bool) {
     for group in groups {
       let kinds = nodes.kinds(of: group)
-      for place in group where isSpeaking(place) {
-        if let info = nodes.info(of: place) { tell(info, kinds) }
+      for place in group where isSender(place) {
+        if let info = nodes.info(of: place) { deliver(info, toKinds: kinds) }
       }
     }
   }
 
   /// Lets corosync-qnetd decide; `changed` are the nodes with a new membership.
   private mutating func askDevice(_ connected: Set<Int>, changed: Set<Int>) {
-    guard let deviceSettings = current.device, var server = device else { return }
+    guard let deviceSettings = loadedSettings.device, var server = device else { return }
     let view = SimulatedQnetd.ReportedMemberships(
       groups: groups, connected: connected, changed: changed,
       quorate: Set(nodes.places.filter(nodes.isQuorate)),
@@ -256,6 +270,7 @@ extension QuorumCluster {
   /// Gives the device's votes to exactly these nodes; those for which that is new tell the others.
   private mutating func setDeviceVotes(on casting: Set<Int>) {
     nodes.divide { casting.contains($0) }
+    // The vote is set on the example of each kind, whose place is `own`.
     var changedExamples: Set<Int> = []
     for place in nodes.examples.map(\.own) {
       nodes.change(nodes.kinds(of: [place])) { node in
@@ -263,11 +278,12 @@ extension QuorumCluster {
       }
     }
     if changedExamples.isEmpty { return }
+    // All nodes of a changed kind send a message, not only its example.
     let changed = nodes.places.filter { place in
       guard let example = nodes[place] else { return false }
       return changedExamples.contains(example.own)
     }
-    let speakers = Set(changed)
-    tellOthers { speakers.contains($0) }
+    let senders = Set(changed)
+    sendNodeInfo(from: { senders.contains($0) })
   }
 }

@@ -32,8 +32,10 @@ extension QuorumSettings {
     if let part = lastStandingPart {
       return .splitBrain(.init(part: part, history: .coldStart, isInARow: true))
     }
-    // The search takes long for a list of more nodes than corosync can have as members.
-    guard (2...Node.highestCount).contains(members.count), !hasOneMajority else { return nil }
+    // The search would take too long for more nodes than corosync can have as members.
+    guard (2...Node.highestCount).contains(members.count) else { return nil }
+    if majorityRulesOutSplitBrain { return nil }
+    // A running pair with `two_node` splits by design, so only its cold start is tried.
     let starting = (History.coldStart, QuorumCluster(self))
     let clusters = isPairWithTwoNode ? [starting] : [(.running, running), starting]
     return firstSplitBrain(of: clusters).map { .splitBrain($0) }
@@ -41,11 +43,11 @@ extension QuorumSettings {
 
   /// The smallest part that becomes quorate after a start because only this part has the device.
   ///
-  /// Nil if there is no such part, or if the other nodes are not quorate at the same time.
+  /// With ffsplit, corosync-qdevice exits if it sees a node that does not have exactly 1 vote. So
+  /// it keeps running only in a part whose nodes have 1 vote each. Until all nodes have met,
+  /// corosync expects only the votes of the nodes, so the device's vote is an extra one.
   ///
-  /// With ffsplit, corosync-qdevice exits if it sees a node that does not have exactly 1 vote. It
-  /// keeps running in a part without such a node. Until all nodes have met, corosync expects only
-  /// the votes of the nodes, not those of the device.
+  /// Nil if there is no such part, or if the other nodes are not quorate at the same time.
   private var partWithOwnDevice: [NodeID]? {
     guard deviceFault == .ofNodeVotes, !isWaitingForAll else { return nil }
     let needed = Int(QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0)))
@@ -68,7 +70,7 @@ extension QuorumSettings {
     var cluster = QuorumCluster.running(self)
     var part = members.map(\.id).sorted()
     while part.count > 2 {
-      // As many nodes fail as a majority can spare.
+      // As many nodes fail as possible while the others are still a majority.
       part.removeLast((part.count - 1) / 2)
       cluster.form([Set(part)])
       cluster.passWindow()
@@ -87,14 +89,15 @@ extension QuorumSettings {
   ///
   /// A node needs more than half of the votes that it expected at its start, or of a higher number.
   /// A device, a tie breaker and `two_node` follow other rules.
-  private var hasOneMajority: Bool {
+  private var majorityRulesOutSplitBrain: Bool {
     guard isVoting, !isTwoNodeInEffect, effectiveTieBreaker == .off, device == nil else {
       return false
     }
-    let needed = QuorumCount.majority(of: VotequorumSettingsOfNode(self).expected)
-    let most = QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0))
-    let quorumFitsEightBits = most <= UInt32(UInt8.max)
-    return quorumFitsEightBits && 2 * needed > votesOfNodes
+    let lowestQuorum = QuorumCount.majority(of: VotequorumSettingsOfNode(self).expected)
+    let highestQuorum = QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0))
+    // The daemon keeps the quorum in eight bits, so a higher one wraps around to a low number.
+    let quorumFitsEightBits = highestQuorum <= UInt32(UInt8.max)
+    return quorumFitsEightBits && 2 * lowestQuorum > votesOfNodes
   }
 
   /// A split into two quorate parts; nil if none is found.
@@ -105,8 +108,9 @@ extension QuorumSettings {
     let roles = roles
     let limit = QuorumSurvey.caseLimit(nodes: members.count, roles: roles.count)
     let sizes = 1...(members.count / 2)
+    let limitPerSize = max(limit / sizes.count, 1)
     for size in sizes {
-      for kind in NodeCountsByRole.all(of: roles, total: size, limit: max(limit / sizes.count, 1)) {
+      for kind in NodeCountsByRole.all(of: roles, total: size, limit: limitPerSize) {
         let part = kind.nodes(of: roles)
         for (history, whole) in clusters {
           var cluster = whole

@@ -53,14 +53,14 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
   init(from old: Configuration, to new: Configuration, seen state: ClusterState?) {
     let isDead = old.quorum.device != nil && state?.isDeviceDead == true
     let isSameDevice = old.quorum.device?.net.host?.value == new.quorum.device?.net.host?.value
-    let written = QuorumSettings(old)
-    let running = written.withOptions(of: state?.quorum)
-    var wanted = QuorumSettings(new)
-    // An earlier change of the tie breaker may still wait for a restart. That is not an effect of
-    // this change.
-    if wanted.tieBreaker == written.tieBreaker { wanted.tieBreaker = running.tieBreaker }
+    let inOldFile = QuorumSettings(old)
+    let inDaemon = inOldFile.withOptions(of: state?.quorum)
+    var inNewFile = QuorumSettings(new)
+    // The daemon may still run with another tie breaker than the old file has, until its restart.
+    // If this change leaves the key alone, that difference must not show as its effect.
+    if inNewFile.tieBreaker == inOldFile.tieBreaker { inNewFile.tieBreaker = inDaemon.tieBreaker }
     self.init(
-      from: running, to: wanted,
+      from: inDaemon, to: inNewFile,
       isDeviceDead: (before: isDead, after: isDead && isSameDevice),
       offline: state.map { old.nodeIDs.subtracting($0.joinedIDs) } ?? [])
   }
@@ -89,6 +89,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
       isQuorateAfterReload = nil
       warning = nil
     } else if old == new {
+      // In a simulated cluster, that number is nil only if the whole cluster is not quorate.
       isQuorateAfterReload = before.survivedFailures != nil
       warning = nil
     } else {
@@ -106,11 +107,11 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     cluster.reload(new)
     let isQuorate = cluster.hasQuorum || !old.isVoting
     guard wasQuorate, !isQuorate else { return (isQuorate, nil) }
-    let need = cluster.verdicts.first.map(Self.need) ?? ""
+    let need = cluster.verdicts.first.map(Self.votesAndQuorum) ?? ""
     return (isQuorate, "the running nodes lose quorum at the reload: \(need)")
   }
 
-  private static func need(_ verdict: QuorumVerdict) -> String {
+  private static func votesAndQuorum(_ verdict: QuorumVerdict) -> String {
     "they have \(counted(verdict.votes, "vote")) and need \(verdict.quorum)"
   }
 
@@ -150,22 +151,25 @@ extension QuorumEffect.State: CustomStringConvertible {
     var cluster = QuorumCluster.running(settings)
     let canBeQuorate = cluster.hasQuorum
     let online = settings.ids.subtracting(offline)
-    if online != settings.ids { cluster.form([online], device: isDeviceDead ? [] : nil) }
+    let nodesSeeingDevice: Set<NodeID>? = isDeviceDead ? [] : nil  // nil means all.
+    if online != settings.ids { cluster.form([online], device: nodesSeeingDevice) }
     var surveyor = QuorumSurveyor(cluster, roles: settings.roles(among: online))
     surveyor.isDeviceDead = isDeviceDead
-    if !isVoting {
+    guard isVoting else {
+      // Without votequorum, even the last node acts as if it were quorate.
       survivedFailures = max(nodes - 1, 0)
-    } else if canBeQuorate {
+      survivesSomeNode = nodes > 1
+      isExact = true
+      return
+    }
+    if canBeQuorate {
+      // If the online nodes are not quorate now, no further node can fail.
       survivedFailures = surveyor.survivedAtOnce() ?? 0
     } else {
       survivedFailures = nil
     }
     isExact = surveyor.isComplete
-    if isVoting {
-      survivesSomeNode = cluster.hasQuorum && surveyor.survivesSomeNode()
-    } else {
-      survivesSomeNode = nodes > 1
-    }
+    survivesSomeNode = cluster.hasQuorum && surveyor.survivesSomeNode()
   }
 
   /// The state in words: `2 of 3 votes needed, 1 node can fail`.

@@ -1,8 +1,9 @@
-/// A change of the votes in a running cluster.
+/// Checks that a change of the votes in a running cluster can't cause split brain.
 ///
 /// While a change is loaded or undone, some nodes run the old file and some the new one. If the
 /// network splits between them at that moment, each part counts the votes by its own file. So every
-/// set of nodes that has quorum by one file must overlap every set that has it by the other.
+/// set of nodes that has quorum by one file must overlap every set that has it by the other. A
+/// change that breaks this rule is a *jump*.
 struct QuorumOverlapCheck {
   /// A node or the quorum device, which votes for only one part.
   private enum NodeOrDevice: Hashable {
@@ -35,7 +36,8 @@ struct QuorumOverlapCheck {
     // A removed node is off unless it is a member. A single new node is started after the change,
     // but several come from a prepared file, with which they may run already.
     let added = after.ids.subtracting(before.ids)
-    let nodes = staying.union(members).union(added.count > 1 ? added : [])
+    let mayRunAlready = added.count > 1 ? added : []
+    let nodes = staying.union(members).union(mayRunAlready)
     let assumedVote: ClusterState.DeviceVote = before.device == nil ? .missing : .cast
     let vote = cluster?.quorum?.device ?? assumedVote
     var present = Set(members.map(NodeOrDevice.node))
@@ -49,6 +51,7 @@ struct QuorumOverlapCheck {
   /// True if a part is quorate only with a majority of the votes of known nodes.
   private static func needsMajority(_ settings: QuorumSettings) -> Bool {
     guard settings.isVoting, settings.hasNodeList else { return false }
+    // `isCut` means that the quorum has overflowed its eight bits, and is less than a majority.
     return !settings.isTwoNodeInEffect && !settings.count.isCut
   }
 
@@ -67,7 +70,9 @@ struct QuorumOverlapCheck {
 extension QuorumOverlapCheck {
   /// The weight of each voter, and the weight that gives quorum.
   ///
-  /// A vote weighs 2, and the node that breaks ties weighs 1 more.
+  /// Weights count half votes, so that the tie breaker can be half a vote: a vote weighs 2, and the
+  /// node that breaks ties weighs 1 more. With 4 nodes the quorum is 3 votes, and the needed weight
+  /// is 5, which two nodes reach only if one of them breaks ties.
   private struct VotesWithTieBreak {
     let weights: [NodeOrDevice: Int]
     let needed: Int
@@ -103,7 +108,9 @@ extension QuorumOverlapCheck {
   ) -> [NodeID]? {
     let old = VotesWithTieBreak(old)
     let new = VotesWithTieBreak(new)
-    guard let part = part(of: voters, quorateBy: new, lightestBy: old) else { return nil }
+    guard let part = lightestQuoratePart(of: voters, quorateBy: new, lightestBy: old) else {
+      return nil
+    }
     let others = voters.filter { !part.contains($0) }
     guard old.hasQuorum(others) else { return nil }
     var nodes: [NodeID] = []
@@ -113,19 +120,23 @@ extension QuorumOverlapCheck {
 
   /// Returns the voters with quorum by `new` that weigh least by `old`; nil if none have quorum.
   ///
-  /// This is a knapsack problem, which is small because the quorum has only eight bits.
-  private static func part(
+  /// That part leaves the most old weight to the others. Finding it is a knapsack problem, in which
+  /// a voter's new weight is its gain and its old weight is its cost. The table is small because
+  /// the quorum has only eight bits.
+  private static func lightestQuoratePart(
     of voters: [NodeOrDevice], quorateBy new: VotesWithTieBreak, lightestBy old: VotesWithTieBreak
   ) -> Set<NodeOrDevice>? {
     let candidates = voters.filter { new[$0] > 0 }
-    // For each new weight, the least old weight of a part that reaches it; nil if none does.
+    // `leastCost[weight]`: the lowest cost at which the candidates so far gain at least `weight`;
+    // nil if they can't.
     var leastCost: [Int?] = [0] + Array(repeating: nil, count: new.needed)
-    // For each candidate and new weight, whether the candidate has lowered that cost.
+    // `isTaken[candidate][weight]`: true if that candidate has lowered `leastCost[weight]`.
     var isTaken: [[Bool]] = []
     for voter in candidates {
       let gain = new[voter]
       let cost = old[voter]
       var row = Array(repeating: false, count: leastCost.count)
+      // From the highest weight down, so that `costOfRest` never includes this voter already.
       for weight in leastCost.indices.reversed() {
         guard let costOfRest = leastCost[max(weight - gain, 0)] else { continue }
         let costWithVoter = costOfRest + cost
@@ -158,18 +169,22 @@ extension QuorumOverlapCheck {
   var stages: [QuorumSettings]? {
     guard VotesWithTieBreak(old).hasQuorum(present) else { return nil }
     var stages: [QuorumSettings] = []
-    var rest = path[...]
+    var remainingPath = path[...]
+    // Each round goes as far along the path as one reload safely can.
     while true {
-      let from = stages.last ?? old
+      let loaded = stages.last ?? old
       func isSafe(_ stage: QuorumSettings) -> Bool {
-        Self.jump(from: from, to: stage, among: possible) == nil
+        Self.jump(from: loaded, to: stage, among: possible) == nil
       }
       if isSafe(new) { return stages }
-      // Bisection may skip an unsafe stage, so the chosen one is checked again.
-      let near = rest.prefix(rest.prefixCount(where: isSafe))
-      guard let farthest = near.lastIndex(where: { isUsable($0) && isSafe($0) }) else { return nil }
-      stages.append(rest[farthest])
-      rest = rest[(farthest + 1)...]
+      // A binary search finds how far the stages are safe. It does not look at each of them, so the
+      // chosen one is checked again.
+      let reachable = remainingPath.prefix(remainingPath.prefixCount(where: isSafe))
+      guard let farthest = reachable.lastIndex(where: { isUsable($0) && isSafe($0) }) else {
+        return nil
+      }
+      stages.append(remainingPath[farthest])
+      remainingPath = remainingPath[(farthest + 1)...]
     }
   }
 
@@ -181,13 +196,14 @@ extension QuorumOverlapCheck {
     let goal = Self.votes(in: new)
     let voters = old.ids.union(new.ids).sorted().map(NodeOrDevice.node) + [.device]
     var path: [QuorumSettings] = []
+    // First the present voters gain votes and the absent ones lose them; then the reverse.
     let phases = [
       (isPresent: true, change: 1), (isPresent: false, change: -1),
       (isPresent: true, change: -1), (isPresent: false, change: 1),
     ]
     for (isPresent, change) in phases {
       for voter in voters where present.contains(voter) == isPresent {
-        // Votes that wrap at 32 bits would make the path endless.
+        // The length is limited, because a file can have billions of votes.
         while path.count < 1024 {
           let missing = goal[voter, default: 0] - votes[voter, default: 0]
           guard missing.signum() == change else { break }
@@ -199,18 +215,22 @@ extension QuorumOverlapCheck {
     return path
   }
 
+  /// Returns the old settings with these votes.
   private func settings(with votes: [NodeOrDevice: Int]) -> QuorumSettings {
     var settings = old
     for (place, member) in old.members.enumerated() {
       settings.members[place].votes = UInt32(clamping: votes[.node(member.id)] ?? 0)
     }
     settings.device?.votes = UInt32(clamping: votes[.device] ?? 0)
-    // Without the key, a node that is cut off does not expect the written votes of the device.
+    // Without `expected_votes`, a node that is cut off expects only the votes of the listed nodes.
+    // So the key is needed if the device or a new node has votes.
     let all = UInt32(clamping: votes.values.reduce(0, +))
-    if old.expectedVotes != nil || all != settings.votesOfNodes { settings.expectedVotes = all }
+    let hasVotesBeyondNodeList = all != settings.votesOfNodes
+    if old.expectedVotes != nil || hasVotesBeyondNodeList { settings.expectedVotes = all }
     return settings
   }
 
+  /// True if the cluster can run with a stage: it is valid and safe, and the members have quorum.
   private func isUsable(_ stage: QuorumSettings) -> Bool {
     let keepsDevice = stage.device?.votes != 0 && stage.deviceFault == old.deviceFault
     guard keepsDevice, stage.startFaults.isEmpty, !stage.count.isCut else { return false }

@@ -1,5 +1,6 @@
 extension QuorumSettings {
-  private static let madeUpLimit: UInt32 = 64
+  /// The most nodes that are invented for a file without a nodelist.
+  private static let inventedNodeLimit: UInt32 = 64
 
   /// Reads the settings as the daemon does when it starts.
   ///
@@ -12,7 +13,7 @@ extension QuorumSettings {
     }
     if members.isEmpty, let expected = quorum.expectedVotes?.value {
       let votes = max(quorum.votes?.value ?? 1, 1)
-      members = (0..<min(expected / votes, Self.madeUpLimit)).map { position in
+      members = (0..<min(expected / votes, Self.inventedNodeLimit)).map { position in
         let id = NodeID(rawValue: position + 1)
         return QuorumMember(id, label: "node \(id)", votes: votes)
       }
@@ -34,11 +35,14 @@ extension QuorumSettings {
   }
 
   /// The id of a node, or the one that the daemon gives it.
-  static func id(of node: Node) -> NodeID { node.id?.value ?? madeUpID(of: node) }
+  static func id(of node: Node) -> NodeID { node.id?.value ?? derivedID(of: node) }
 
   /// The id that the daemon gives to a node without `nodeid` under udp or udpu: the node's IPv4
   /// address as a number.
-  private static func madeUpID(of node: Node) -> NodeID {
+  ///
+  /// A node without such an address gets a placeholder, counted down from the highest id so that
+  /// it is unlikely to be that of another node.
+  private static func derivedID(of node: Node) -> NodeID {
     guard let address = node.addresses[.lowest],
       case .address(.v4(let number)) = IPOrHostName(address.value)
     else { return NodeID(rawValue: UInt32.max - UInt32(clamping: node.position)) }
@@ -77,6 +81,7 @@ extension AutoTieBreaker {
 extension QuorumDeviceSettings {
   init(_ device: QuorumDevice) {
     let isNet = device.model.value == "net"
+    // A missing algorithm means ffsplit, and an unknown one gives nil.
     let algorithm = device.net.algorithm.map { Algorithm(rawValue: $0.value) } ?? .ffsplit
     // To the daemon the highest number is the same as a missing key.
     let votes = device.votes.flatMap { $0.value == .max ? nil : $0.value }
@@ -115,6 +120,7 @@ extension QuorumSettings {
   public var needsTwoNode: Bool {
     let isPair = hasNodeList && members.count == 2 && members.allSatisfy { $0.votes == 1 }
     let decidesTies = twoNode || tieBreaker != .off || device != nil
-    return isVoting && isPair && !decidesTies && (expectedVotes ?? 2) == 2
+    let expectsBothVotes = expectedVotes == nil || expectedVotes == 2
+    return isVoting && isPair && !decidesTies && expectsBothVotes
   }
 }

@@ -70,7 +70,9 @@ public struct QuorumSurvey: Sendable, Hashable {
   /// True if all cases were checked.
   public let isComplete: Bool
 
-  /// The running cluster, whose members alone have ``roles``; nil if all nodes count as online.
+  /// The running cluster that was surveyed; nil if all nodes of the settings count as online.
+  ///
+  /// With a running cluster, ``roles`` has only its present members.
   package let live: LiveQuorum?
 
   /// The maximum number of cases that are checked for one question if all nodes are different.
@@ -81,7 +83,8 @@ public struct QuorumSurvey: Sendable, Hashable {
   /// The most cases that are checked for one question.
   static func caseLimit(nodes: Int, roles: Int) -> Int {
     let workPerCase = max(nodes * roles, 1)
-    return min(max(1_000_000 / workPerCase, 20), 1000)
+    let affordableCases = 1_000_000 / workPerCase
+    return min(max(affordableCases, 20), 1000)
   }
 
   /// Checks the failures and splits of a cluster.
@@ -103,7 +106,7 @@ public struct QuorumSurvey: Sendable, Hashable {
     (failures, lookedAt) = surveyor.failures()
     splits = surveyor.splits()
     survivedInARow = surveyor.survivedInARow()
-    // A cold start does not depend on what is down now.
+    // A cold start is surveyed with all nodes, even those that are offline in a running cluster.
     var ofAllNodes = live == nil ? surveyor : QuorumSurveyor(surveyor.settings)
     neededToStart = ofAllNodes.neededToStart()
     isComplete = surveyor.isComplete && ofAllNodes.isComplete

@@ -6,9 +6,9 @@ struct QuorumSurveyor {
   let roles: [QuorumRole]
   private let running: QuorumCluster
 
-  /// The running nodes.
+  /// The ids of the running nodes, and their number.
   private let ids: Set<NodeID>
-  private let count: Int
+  private let nodeCount: Int
 
   /// The most cases that are simulated for one question.
   private let limit: Int
@@ -30,8 +30,8 @@ struct QuorumSurveyor {
     settings = running.settings
     let nodes = roles.flatMap(\.nodes)
     ids = Set(nodes.map(\.id))
-    count = nodes.count
-    limit = QuorumSurvey.caseLimit(nodes: count, roles: roles.count)
+    nodeCount = nodes.count
+    limit = QuorumSurvey.caseLimit(nodes: nodeCount, roles: roles.count)
   }
 
   /// The decision of the whole cluster; all its numbers are 0 if the cluster has no nodes.
@@ -45,20 +45,23 @@ struct QuorumSurveyor {
   private var canLoseDevice: Bool { settings.device != nil && !isDeviceDead }
 
   /// Simultaneous failures, ordered by the number of nodes, as far as the limit allows.
+  ///
+  /// `lookedAt` is the highest number of failed nodes that was checked; one node always remains.
   mutating func failures() -> ([QuorumSurvey.Failure], lookedAt: Int) {
     var failures: [QuorumSurvey.Failure] = []
-    for total in 0..<max(count, 1) {
-      let kinds = NodeCountsByRole.all(of: roles, total: total, limit: limit)
+    for size in 0..<max(nodeCount, 1) {
+      let kinds = NodeCountsByRole.all(of: roles, total: size, limit: limit)
       if failures.count + kinds.count > limit {
         isComplete = false
-        return (failures, total - 1)
+        return (failures, size - 1)
       }
       for kind in kinds {
-        if total > 0 { failures.append(failure(kind, losesDevice: false)) }
+        // With no failed node, only the loss of the device is a failure.
+        if size > 0 { failures.append(failure(kind, losesDevice: false)) }
         if canLoseDevice { failures.append(failure(kind, losesDevice: true)) }
       }
     }
-    return (failures, max(count - 1, 0))
+    return (failures, max(nodeCount - 1, 0))
   }
 
   private func failure(_ kind: NodeCountsByRole, losesDevice: Bool) -> QuorumSurvey.Failure {
@@ -74,12 +77,12 @@ struct QuorumSurveyor {
   /// Every kind of split into two groups, ordered by the size of the smaller one.
   mutating func splits() -> [QuorumSurvey.Split] {
     var splits: [QuorumSurvey.Split] = []
-    guard count > 1 else { return [] }
-    for size in 1...(count / 2) {
+    guard nodeCount > 1 else { return [] }
+    for size in 1...(nodeCount / 2) {
       var seen: Set<NodeCountsByRole> = []
       for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
         // An even split is the same as the one with its halves swapped.
-        let isEven = 2 * size == count
+        let isEven = 2 * size == nodeCount
         if isEven, seen.contains(complement(of: kind)) { continue }
         guard splits.count < limit else {
           isComplete = false
@@ -110,23 +113,25 @@ struct QuorumSurveyor {
   /// The number of nodes that can fail at once, whichever they are, while the device is available.
   mutating func survivedAtOnce() -> Int? {
     guard running.hasQuorum else { return nil }
+    // With equal nodes only their number matters, which allows a faster search.
     if roles.count == 1 && !settings.twoNode { return survivedOfEqualNodes() }
     var tried = 0
-    for total in 1..<max(count, 1) {
-      for kind in NodeCountsByRole.all(of: roles, total: total, limit: limit) {
+    for size in 1..<max(nodeCount, 1) {
+      for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
         tried += 1
         guard tried < limit else {
           isComplete = false
-          return total - 1
+          return size - 1
         }
-        if !failure(kind, losesDevice: false).isSurvived { return total - 1 }
+        if !failure(kind, losesDevice: false).isSurvived { return size - 1 }
       }
     }
-    return max(count - 1, 0)
+    return max(nodeCount - 1, 0)
   }
 
+  /// True if there is at least one node whose failure the cluster survives.
   func survivesSomeNode() -> Bool {
-    count > 1
+    nodeCount > 1
       && NodeCountsByRole.all(of: roles, total: 1, limit: limit).contains {
         failure($0, losesDevice: false).isSurvived
       }
@@ -145,8 +150,9 @@ struct QuorumSurveyor {
   ///
   /// This works because further failures never bring quorum back.
   private func survivedOfEqualNodes() -> Int {
+    // The cluster survives `survived` failures, and loses quorum with `lost` failures.
     var survived = 0
-    var lost = count
+    var lost = nodeCount
     while lost - survived > 1 {
       let middle = (survived + lost) / 2
       if failure(NodeCountsByRole(counts: [middle]), losesDevice: false).isSurvived {
@@ -164,15 +170,16 @@ struct QuorumSurveyor {
   mutating func survivedInARow() -> Int {
     guard running.hasQuorum else { return 0 }
     // The clusters after `survived` failures, by the nodes that they have lost.
-    var level = [NodeCountsByRole(counts: roles.map { _ in 0 }): running]
+    var clusters = [NodeCountsByRole(counts: roles.map { _ in 0 }): running]
     var tried = 0
-    for survived in 0..<max(count - 1, 0) {
-      var next: [NodeCountsByRole: QuorumCluster] = [:]
-      for (lost, cluster) in level {
+    for survived in 0..<max(nodeCount - 1, 0) {
+      var afterNextFailure: [NodeCountsByRole: QuorumCluster] = [:]
+      for (lost, cluster) in clusters {
+        // One more node fails, from each role that still has one.
         for role in roles.indices where lost.counts[role] < roles[role].nodes.count {
           var kind = lost
           kind.counts[role] += 1
-          if next[kind] != nil { continue }
+          if afterNextFailure[kind] != nil { continue }
           tried += 1
           guard tried < limit else {
             isComplete = false
@@ -182,20 +189,20 @@ struct QuorumSurveyor {
           rest.form([ids.subtracting(kind.nodes(of: roles))])
           rest.passWindow()
           guard rest.hasQuorum else { return survived }
-          next[kind] = rest
+          afterNextFailure[kind] = rest
         }
       }
-      level = next
+      clusters = afterNextFailure
     }
-    return max(count - 1, 0)
+    return max(nodeCount - 1, 0)
   }
 
   /// The smallest number of nodes that become quorate if they start alone.
   mutating func neededToStart() -> Int? {
-    guard count > 0 else { return nil }
+    guard nodeCount > 0 else { return nil }
     var tried = 0
-    for total in 1...count {
-      for kind in NodeCountsByRole.all(of: roles, total: total, limit: limit) {
+    for size in 1...nodeCount {
+      for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
         tried += 1
         guard tried <= limit else {
           isComplete = false
@@ -203,7 +210,7 @@ struct QuorumSurveyor {
         }
         var cluster = QuorumCluster(settings)
         cluster.form([kind.nodes(of: roles)])
-        if cluster.hasQuorum { return total }
+        if cluster.hasQuorum { return size }
       }
     }
     return nil

@@ -2,14 +2,19 @@
 ///
 /// Source: corosync-qdevice's qnetd-algo-ffsplit.c, qnetd-algo-lms.c and qnetd-algo-2nodelms.c, and
 /// the node's side in qdevice-model-net.c. Heuristics are assumed to be off.
+///
+/// A node is given by its *place*: its index among all nodes, which are sorted by id.
 struct SimulatedQnetd: Sendable {
   /// The cluster after all connected nodes have reported their membership.
   struct ReportedMemberships {
+    /// The partitions.
     let groups: [[Int]]
+    /// The nodes that reach the server.
     let connected: Set<Int>
     /// The nodes with a new membership.
     let changed: Set<Int>
     let quorate: Set<Int>
+    /// The ids of all nodes, by place.
     let ids: [NodeID]
     let waitsForAll: Bool
     let settings: QuorumDeviceSettings
@@ -36,7 +41,7 @@ struct SimulatedQnetd: Sendable {
   private var answers: [Int: Answer] = [:]
 
   /// ffsplit: the nodes of the partition that had the vote last.
-  private var winners: Set<Int> = []
+  private var lastWinners: Set<Int> = []
 
   mutating func disconnect(_ places: [Int]) {
     for place in places {
@@ -54,8 +59,8 @@ struct SimulatedQnetd: Sendable {
     connected = view.connected
     switch view.settings.algorithm {
     case .ffsplit:
-      winners = Set(ffsplitWinners(in: view))
-      casting = view.connected.intersection(winners)
+      lastWinners = Set(ffsplitWinners(in: view))
+      casting = view.connected.intersection(lastWinners)
     case .lms, .twoNodeLMS:
       // A node gets a new answer only if it has just connected or its membership has changed, even
       // if all others are gone.
@@ -102,6 +107,7 @@ struct SimulatedQnetd: Sendable {
     return answers.contains { other, answer in answer == .vote && !group.contains(other) }
   }
 
+  /// Returns the answer of lms: the partition with the most connected nodes gets the vote.
   private func lmsAnswer(to place: Int, in view: ReportedMemberships) -> Answer {
     let parts = view.groups.map { $0.filter(view.connected.contains) }.filter { !$0.isEmpty }
     if parts.count == 1 { return .vote }
@@ -111,11 +117,12 @@ struct SimulatedQnetd: Sendable {
     let largest = parts.filter { $0.count == largestSize }
     if largest.count == 1 { return largest[0].contains(place) ? .vote : .noVote }
 
-    let own = parts.first { $0.contains(place) } ?? []
+    // Several partitions have the largest size, so the tie breaker decides.
+    let ownPart = parts.first { $0.contains(place) } ?? []
     let winsTie =
       switch view.settings.tieBreaker {
-      case .lowest: view.connected.min().map(own.contains) ?? false
-      case .highest: view.connected.max().map(own.contains) ?? false
+      case .lowest: view.connected.min().map(ownPart.contains) ?? false
+      case .highest: view.connected.max().map(ownPart.contains) ?? false
       // The server compares the id with that of the asking node, so only this node gets the vote.
       case .node(let id): view.ids[place] == id
       }
@@ -124,8 +131,9 @@ struct SimulatedQnetd: Sendable {
 
   private func twoNodeAnswer(to place: Int, in view: ReportedMemberships) -> Answer {
     if isLate(place, in: view) { return .tooLate }
-    let hasNoRival = view.group(of: place).count == 2 || view.connected.count == 1
-    if hasNoRival { return .vote }
+    let seesOtherNode = view.group(of: place).count == 2
+    let isOnlyClient = view.connected.count == 1
+    if seesOtherNode || isOnlyClient { return .vote }
     let winsTie =
       switch view.settings.tieBreaker {
       case .lowest: place == view.connected.min()
@@ -142,7 +150,8 @@ struct SimulatedQnetd: Sendable {
   /// Source: corosync-qdevice's qnetd-algo-ffsplit.c, `qnetd_algo_ffsplit_select_partition`.
   private func ffsplitWinners(in view: ReportedMemberships) -> [Int] {
     let candidates = view.groups.filter { group in
-      2 * group.count >= view.ids.count && group.contains(where: view.connected.contains)
+      let hasAtLeastHalf = 2 * group.count >= view.ids.count
+      return hasAtLeastHalf && group.contains(where: view.connected.contains)
     }
     // Only halves are ever compared, because a majority has no rival.
     var best = candidates.first ?? []
@@ -159,8 +168,8 @@ struct SimulatedQnetd: Sendable {
     if clients.count != rivalClients.count { return clients.count > rivalClients.count }
 
     if view.settings.keepsActivePartition {
-      let hadVote = clients.contains(where: winners.contains)
-      let rivalHadVote = rivalClients.contains(where: winners.contains)
+      let hadVote = clients.contains(where: lastWinners.contains)
+      let rivalHadVote = rivalClients.contains(where: lastWinners.contains)
       if hadVote != rivalHadVote { return hadVote }
     }
     return switch view.settings.tieBreaker {

@@ -5,16 +5,24 @@ extension Votequorum {
     if newMembers.count > 1 { setFlag(.first, false) }
     let lost = members == newMembers ? [] : Set(members).subtracting(newMembers).sorted()
     for index in lost { update(index) { $0.state = .dead } }
-    if lastManStanding, startsLastManTimer(count: newMembers.count, lost: !lost.isEmpty) {
+    if lastManStanding,
+      startsLastManTimer(memberCount: newMembers.count, hasLostMembers: !lost.isEmpty)
+    {
       isLastManTimerSet = true
     }
     previousMembers = members
     members = newMembers
   }
 
-  private func startsLastManTimer(count: Int, lost: Bool) -> Bool {
-    if lost, count >= Int(quorum) { return true }
-    return count <= Int(quorum) && rules.tieBreaker != .off && isMember(lowest)
+  /// True if a new membership starts the window of `last_man_standing`.
+  ///
+  /// Each node has one vote with that option, so the number of members is compared with the quorum.
+  private func startsLastManTimer(memberCount: Int, hasLostMembers: Bool) -> Bool {
+    let staysQuorateAfterLoss = hasLostMembers && memberCount >= Int(quorum)
+    if staysQuorateAfterLoss { return true }
+    // With a tie breaker the window also starts at or below the quorum, on the side of the lowest
+    // node.
+    return memberCount <= Int(quorum) && rules.tieBreaker != .off && isMember(lowest)
   }
 
   mutating func finishMembership() { recalculate(allowDecrease: false, byCurrentNodes: false) }
@@ -32,16 +40,19 @@ extension Votequorum {
     // A node without quorum takes over the expected votes of a quorate one.
     let followsSender = !isQuorate && info.flags.contains(.quorate)
     if followsSender { expected = info.expected }
+    // The sender's expected votes are recorded only if it is quorate, or if they are tracked.
+    // Otherwise this node assumes that the sender expects the same as itself.
     let isTrusted = info.flags.contains(.quorate) || rules.tracksExpectedVotes
-    let believed = isTrusted ? info.expected : expected
-    update(index) { $0.expected = believed }
+    let expectedBySender = isTrusted ? info.expected : expected
+    update(index) { $0.expected = expectedBySender }
     // last_man_standing works only if no node has more than one vote.
     if info.votes > 1 {
       lastManStanding = false
       isLastManTimerSet = false
     }
     let isNewNode = before.state == .unknown || info.flags.contains(.first)
-    if isNewNode || index == own || before != peers[index] {
+    let hasChanged = before != peers[index]
+    if isNewNode || index == own || hasChanged {
       recalculate(allowDecrease: isLeaving || followsSender, byCurrentNodes: isLeaving)
     }
     let flags = peers[index].flags
@@ -52,8 +63,10 @@ extension Votequorum {
   /// Receives the votes of the device in the message of a node.
   mutating func receiveDevice(_ info: NodeInfoMessage) {
     let before = deviceVotes
-    let isFollowed = !isQuorate && peers[info.node].flags.contains(.quorate)
-    deviceVotes = isFollowed ? info.deviceVotes : max(deviceVotes, info.deviceVotes)
+    // A node without quorum takes over the number of a quorate one; otherwise the higher one
+    // counts.
+    let followsSender = !isQuorate && peers[info.node].flags.contains(.quorate)
+    deviceVotes = followsSender ? info.deviceVotes : max(deviceVotes, info.deviceVotes)
     if before != deviceVotes { recalculate(allowDecrease: false, byCurrentNodes: false) }
   }
 
@@ -74,7 +87,7 @@ extension Votequorum {
   /// Receives the expected votes from a node whose configuration has changed.
   mutating func receiveExpectedVotes(_ votes: UInt32) {
     expectOfMembers(votes)
-    barrier = votes
+    downscaleBarrier = votes
     if rules.tracksExpectedVotes { expected = max(expected, trackingBarrier) }
     recalculate(allowDecrease: true, byCurrentNodes: false)
   }
@@ -104,7 +117,7 @@ extension Votequorum {
     }
     expected = rules.expected
     deviceVotes = rules.deviceVotes
-    barrier = rules.expected
+    downscaleBarrier = rules.expected
     if !rules.waitsForAll && isWaiting { setWaiting(false) }
   }
 }
@@ -120,13 +133,15 @@ extension Votequorum {
     if all > expected { expected = all }
     if rules.tracksExpectedVotes { trackingBarrier = max(trackingBarrier, expected) }
     let deviceCount: UInt32 = deviceVotes > 0 ? 1 : 0
-    let limit = byCurrentNodes ? present.count + deviceCount : 0
+    let voterCount = present.count + deviceCount
+    let newExpected = byCurrentNodes && voterCount > 0 ? voterCount : nil
     quorum = UInt8(
-      truncatingIfNeeded: neededVotes(allowDecrease: allowDecrease, expectingAtMost: limit))
-    if limit > 0 { expectOfMembers(limit) }
+      truncatingIfNeeded: neededVotes(allowDecrease: allowDecrease, newExpected: newExpected))
+    if let newExpected { expectOfMembers(newExpected) }
     decide(totalVotes)
   }
 
+  /// Sets the expected votes of all members; 0 changes nothing.
   mutating func expectOfMembers(_ votes: UInt32) {
     guard votes > 0 else { return }
     for index in peers.indices where peers[index].state == .member {
@@ -134,17 +149,24 @@ extension Votequorum {
     }
   }
 
-  /// The votes needed for quorum, before they are cut to eight bits; a limit of 0 means none.
-  mutating func neededVotes(allowDecrease: Bool, expectingAtMost limit: UInt32) -> UInt32 {
-    var limit = limit
-    if rules.allowsDownscale && allowDecrease && limit > 0 { limit = max(barrier, limit) }
-    let highest = limit > 0 ? limit : highestExpected()
-    let count = present.count + (hasDeviceVotes ? 1 : 0)
-    if rules.twoNode && count <= 2 { return 1 }
+  /// The votes needed for quorum, before they are cut to eight bits.
+  ///
+  /// `newExpected` takes the place of the highest expected votes of the members, if it is given.
+  private mutating func neededVotes(allowDecrease: Bool, newExpected: UInt32?) -> UInt32 {
+    let highest: UInt32
+    if let newExpected {
+      let isDownscaling = rules.allowsDownscale && allowDecrease
+      highest = isDownscaling ? max(downscaleBarrier, newExpected) : newExpected
+    } else {
+      highest = highestExpected()
+    }
+    let voterCount = present.count + (hasDeviceVotes ? 1 : 0)
+    if rules.twoNode && voterCount <= 2 { return 1 }
     let needed = max(QuorumCount.majority(of: highest), QuorumCount.majority(of: totalVotes))
     return allowDecrease ? needed : max(UInt32(quorum), needed)
   }
 
+  /// Decides if this node is quorate with these votes.
   private mutating func decide(_ votes: UInt32) {
     if isWaitingForAll {
       guard votes == expected else { return }
@@ -152,6 +174,7 @@ extension Votequorum {
     }
     let hasEnoughVotes = votes >= UInt32(quorum)
     if hasEnoughVotes {
+      // Remembers the nodes that break a later tie.
       lowest = peers.indices.first { $0 == own || peers[$0].state == .member }
       highest = peers.indices.last { $0 == own || peers[$0].state == .member }
     }

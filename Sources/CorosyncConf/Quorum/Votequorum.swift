@@ -18,8 +18,11 @@ struct Votequorum: Sendable, Hashable {
     let rawValue: UInt8
     static let quorate = Flags(rawValue: 1)
     static let leaving = Flags(rawValue: 2)
+    /// `wait_for_all` still withholds quorum.
     static let waiting = Flags(rawValue: 4)
+    /// The node has not been in a membership with others since its start.
     static let first = Flags(rawValue: 8)
+    /// The quorum device casts its votes on the node.
     static let deviceVotes = Flags(rawValue: 16)
     static let masterWins = Flags(rawValue: 32)
   }
@@ -34,11 +37,16 @@ struct Votequorum: Sendable, Hashable {
     let deviceVotes: UInt32
   }
 
+  /// The place of this node.
   private(set) var own: Int
+
+  /// The settings that this node has loaded.
   var rules: VotequorumSettingsOfNode
 
   /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
+
+  /// The sums over the ``peers`` that are members now.
   private(set) var present = MemberTotals()
 
   /// The votes of the quorum device, whether it casts them or not.
@@ -48,9 +56,14 @@ struct Votequorum: Sendable, Hashable {
   /// The votes needed for quorum.
   var quorum: UInt8 = 0
 
-  /// The daemon's `wait_for_all_status`.
+  /// The daemon's `wait_for_all_status`: true after a start or a loss of quorum, until all expected
+  /// votes are present.
   var isWaiting: Bool
+
+  /// True if `last_man_standing` is in effect; a member with several votes turns it off.
   var lastManStanding: Bool
+
+  /// True while the window of `last_man_standing` runs, after which the expected votes are lowered.
   var isLastManTimerSet = false
 
   /// The places of the lowest and the highest member when the votes were last enough for quorum.
@@ -62,7 +75,7 @@ struct Votequorum: Sendable, Hashable {
   var previousMembers: [Int] = []
 
   /// The expected votes below which `allow_downscale` does not go.
-  var barrier: UInt32
+  var downscaleBarrier: UInt32
 
   /// The highest expected votes so far, for `expected_votes_tracking`.
   var trackingBarrier: UInt32 = 0
@@ -74,7 +87,7 @@ struct Votequorum: Sendable, Hashable {
     deviceVotes = rules.deviceVotes
     isWaiting = rules.waitsForAll
     lastManStanding = settings.lastManStanding
-    barrier = rules.expected
+    downscaleBarrier = rules.expected
     let peer = Peer(
       state: .member, votes: settings.members[own].votes, expected: rules.expected,
       flags: isWaiting ? [.first, .waiting] : .first)
@@ -82,6 +95,7 @@ struct Votequorum: Sendable, Hashable {
     recalculate(allowDecrease: false, byCurrentNodes: false)
   }
 
+  /// The votes that this node expects.
   var expected: UInt32 {
     get { peers[own].expected }
     set { update(own) { $0.expected = newValue } }
@@ -89,15 +103,16 @@ struct Votequorum: Sendable, Hashable {
 
   var nodeInfo: NodeInfoMessage { nodeInfo(at: own) }
 
-  /// The message that the node at `place` sends about itself, if its state is equal to this one.
+  /// The message of this node, as if an equal node at `place` had sent it.
   func nodeInfo(at place: Int) -> NodeInfoMessage {
     NodeInfoMessage(
       node: place, votes: peers[own].votes, expected: expected, flags: peers[own].flags,
       deviceVotes: deviceVotes)
   }
 
-  /// The state of the node at `place`, which must have the same votes as this node and must always
-  /// have been together with it.
+  /// Returns the state of an equal node at `place`: this state, with the two nodes swapped.
+  ///
+  /// That node must have the same votes as this one, and must always have been together with it.
   func seen(from place: Int) -> Votequorum {
     guard place != own else { return self }
     var other = self
@@ -126,6 +141,7 @@ struct Votequorum: Sendable, Hashable {
     if isSet { peers[own].flags.insert(flag) } else { peers[own].flags.remove(flag) }
   }
 
+  /// Returns the highest expected votes of any member, and caches them in ``present``.
   mutating func highestExpected() -> UInt32 {
     if let highest = present.highestExpected { return highest }
     var highest: UInt32 = 0
@@ -146,8 +162,9 @@ struct Votequorum: Sendable, Hashable {
       if old.state == .member {
         votes &-= old.votes
         count -= 1
-        let isLess = new.state != .member || new.expected < old.expected
-        if isLess && old.expected == highestExpected { highestExpected = nil }
+        // If the member with the highest value leaves or lowers it, the next highest is unknown.
+        let leavesOrLowers = new.state != .member || new.expected < old.expected
+        if leavesOrLowers && old.expected == highestExpected { highestExpected = nil }
       }
       if new.state == .member {
         votes &+= new.votes

@@ -1,3 +1,4 @@
+/// Finds lines that corosync reads differently than they were meant, such as `token: 5000;`.
 enum LayoutRule: Rule {
   static let ids = CorrectedLayout.Fault.RuleName.allCases.map { RuleID(rawValue: $0.rawValue) }
   static let stage = RuleStage.parse
@@ -10,7 +11,8 @@ enum LayoutRule: Rule {
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" per line.",
     source: "coroparse.c parse_section, remove_whitespace")
 
-  /// The name of the findings without a repair: the text around a file may be what its owner wants.
+  /// The id of the only findings that have no repair: the owner may want to keep the text around a
+  /// file.
   static let withoutRepair = RuleID(
     rawValue: CorrectedLayout.Fault.RuleName.textAroundFile.rawValue)
 
@@ -31,12 +33,11 @@ enum LayoutRule: Rule {
     _ faults: [CorrectedLayout.Fault], _ severity: Diagnostic.Severity
   ) -> [Diagnostic] {
     let kinds = joinedKinds(of: faults)
-    let joined = Dictionary(grouping: faults.filter { kinds.contains($0.kind) }, by: \.kind)
+    let joinedFaults = Dictionary(grouping: faults.filter { kinds.contains($0.kind) }, by: \.kind)
     return faults.compactMap { fault in
-      guard let all = joined[fault.kind], let first = all.first else {
-        return finding([fault], severity)
-      }
-      return first.range == fault.range ? finding(all, severity) : nil
+      guard let allOfKind = joinedFaults[fault.kind] else { return finding([fault], severity) }
+      let isFirstOfKind = allOfKind.first?.range == fault.range
+      return isFirstOfKind ? finding(allOfKind, severity) : nil
     }
   }
 
@@ -56,7 +57,8 @@ enum LayoutRule: Rule {
     let more = others == 0 ? "" : " (\(counted(others, "more line")))"
     let edits = faults.flatMap(\.edits)
     var fixIts: [Diagnostic.FixIt] = []
-    if let title = title(fault.kind), !edits.isEmpty {
+    if let title = repairTitle(fault.kind), !edits.isEmpty {
+      // The repair is safe only if corosync refuses the lines, so that no cluster relies on them.
       fixIts.append(
         Diagnostic.FixIt(title, isSafe: severity == .error, changesMap: true, edits: edits))
     }
@@ -65,7 +67,7 @@ enum LayoutRule: Rule {
       fixIts: fixIts)
   }
 
-  private static func title(_ kind: CorrectedLayout.Fault.RuleName) -> String? {
+  private static func repairTitle(_ kind: CorrectedLayout.Fault.RuleName) -> String? {
     switch kind {
     case .textAroundFile: nil
     case .byteOrderMark: "remove the byte order mark"

@@ -27,6 +27,7 @@ enum LoggingValueUnknownRule: Rule {
     return subject.projection.entries(prefix: prefix).compactMap { entry in
       let name = entry.key.description.utf8
       let key = home?.key(name.span.extracting(droppingFirst: prefix.utf8.count))
+      // `subsys` names the section, and is no setting.
       guard let key, key.name != "subsys" else { return nil }
       return problem(entry, key, subject)
     }
@@ -40,6 +41,7 @@ enum LoggingValueUnknownRule: Rule {
     guard let constraint = key.constraint(.refusedAtStart, brokenBy: value, in: subject.release)
     else { return nil }
     let words = constraint.values.words
+    // The only such key without a list of words is `logfile`, which refuses only an empty path.
     if words.isEmpty {
       return finding(at: entry.origin.range, "\(key.name) is empty; set it to a path")
     }
@@ -52,6 +54,7 @@ enum LoggingValueUnknownRule: Rule {
   private static func fixIts(
     _ value: String, _ words: [String], _ range: Range<Int>, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
+    // Another spelling of on or off is certainly meant; a similar word is only a guess.
     let meant = OnOffWord(value)?.spelling(in: words)
     let word = meant ?? Catalogue.nearest(to: value, in: words).first
     guard let word, !range.isEmpty else { return [] }

@@ -19,24 +19,23 @@ enum ValueBreaksClusterHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     var found = faults(of: subject.new)
     // Each new node lengthens the derived ping interval, which is no reason to refuse the node.
-    if subject.new.nodes.count > subject.old.nodes.count,
-      subject.new.totem.token?.value == subject.old.totem.token?.value
-    {
-      found.removeAll { $0.kind == slowLinksKind }
-    }
+    let addsNodes = subject.new.nodes.count > subject.old.nodes.count
+    let keepsToken = subject.new.totem.token?.value == subject.old.totem.token?.value
+    if addsNodes, keepsToken { found.removeAll { $0.kind == slowLinksKind } }
     if found.isEmpty { return [] }
-    let former = faults(of: subject.old)
+    let oldFaults = faults(of: subject.old)
     let newOrWorse = found.filter { fault in
-      !former.contains { $0.kind == fault.kind && $0.degree >= fault.degree }
+      !oldFaults.contains { $0.kind == fault.kind && $0.degree >= fault.degree }
     }
     return newOrWorse.map { hazard($0.message, advice: $0.advice, at: $0.range) }
   }
 
   private static func faults(of file: Configuration) -> [Fault] {
     var faults = [netMTU(of: file)]
+    // The other faults need a second node; a file without a nodelist may have any number of them.
     if file.nodes.count != 1 {
       faults += [
-        sendJoin(of: file), wait("merge", file.totem.merge), wait("join", file.totem.join),
+        sendJoin(of: file), longWait("merge", file.totem.merge), longWait("join", file.totem.join),
         slowLinks(of: file), deadLinks(of: file), knetMTU(of: file),
       ]
     }
@@ -55,7 +54,7 @@ enum ValueBreaksClusterHazard: HazardRule {
       range: written.range)
   }
 
-  private static func wait(_ key: String, _ written: Sourced<Milliseconds>?) -> Fault? {
+  private static func longWait(_ key: String, _ written: Sourced<Milliseconds>?) -> Fault? {
     guard let written, written.value >= TimerTooHighRule.longWait else { return nil }
     return Fault(
       kind: key, degree: Int64(written.value.rawValue),
@@ -74,8 +73,8 @@ enum ValueBreaksClusterHazard: HazardRule {
 
   /// Returns the fault if even the fastest link takes a minute to come up.
   private static func slowLinks(of file: Configuration) -> Fault? {
-    guard let (link, ping) = pings(of: file).min(by: { $0.ping.startup < $1.ping.startup }),
-      ping.startup >= TimerTooHighRule.longWait.rawValue
+    let fastest = pings(of: file).min { $0.ping.timeToComeUp < $1.ping.timeToComeUp }
+    guard let (link, ping) = fastest, ping.timeToComeUp >= TimerTooHighRule.longWait.rawValue
     else { return nil }
     let interface = file.interfaces[link]
     let linkSetting = interface?.pingInterval?.range ?? interface?.pongCount?.range
@@ -87,8 +86,9 @@ enum ValueBreaksClusterHazard: HazardRule {
         "lower knet_ping_interval or knet_pong_count"
       }
     return Fault(
-      kind: slowLinksKind, degree: ping.startup,
-      message: "with a ping every \(ping.interval), link \(link) can take \(ping.startup / 1000) s "
+      kind: slowLinksKind, degree: ping.timeToComeUp,
+      message:
+        "with a ping every \(ping.interval), link \(link) can take \(ping.timeToComeUp / 1000) s "
         + "to come up after a restart",
       advice: advice, range: linkSetting ?? tokenSetting?.range)
   }
@@ -109,12 +109,12 @@ enum ValueBreaksClusterHazard: HazardRule {
 
   // MARK: Packets
 
-  /// The highest `netmtu` that the headers of totem use up.
+  /// The bytes that the headers of totem take; a `netmtu` up to this leaves no room for data.
   private static let totemHeaders: UInt32 = 101
 
   private static func netMTU(of file: Configuration) -> Fault? {
     guard let size = file.totem.netMTU, size.value != 0 else { return nil }
-    // A value that ends the daemon is an error of the file.
+    // A value that makes the daemon exit is reported by a lint rule instead.
     if ValueEndsDaemonRule.isFatal(netMTU: size.value) { return nil }
     let isTooSmall = size.value <= totemHeaders
     let isTooLarge = size.value > PacketSizeRule.limit(with: file.totem.transport)
@@ -135,16 +135,19 @@ enum ValueBreaksClusterHazard: HazardRule {
     let headers = (ipAndUDP: 28, knet: 26)
     var payload = size - headers.ipAndUDP - hashSizes[crypto.effectiveHash, default: 0]
     if crypto.effectiveCipher != "none" {
-      // One block is the salt, and the padding has at least one byte.
-      let block = 16
-      payload = (payload / block - 1) * block - 1
+      // Only whole blocks count. One block is the salt, and the padding has at least one byte.
+      let blockSize = 16
+      let dataBlocks = payload / blockSize - 1
+      payload = dataBlocks * blockSize - 1
     }
     var largestPacket = 65536
     if let netMTU = file.totem.netMTU?.value, netMTU != 0 {
       largestPacket = min(largestPacket, Int(netMTU))
     }
-    let bytesInAllFragments = (payload - headers.knet) * Int(UInt8.max)
+    let mostFragments = Int(UInt8.max)
+    let bytesInAllFragments = (payload - headers.knet) * mostFragments
     guard bytesInAllFragments < largestPacket else { return nil }
+    // A smaller MTU is worse, so the degree is negative.
     return Fault(
       kind: "knet_mtu", degree: Int64(-size),
       message: "with a knet_mtu of \(size), large messages need more than 255 fragments, and are "
@@ -158,7 +161,7 @@ extension Timers.Ping {
   /// The milliseconds between two rounds of libknet's heartbeat thread.
   private static let resolution: Int64 = 200
 
-  /// The milliseconds that really pass between two pings.
+  /// The milliseconds that really pass between two pings: the interval, rounded up to whole rounds.
   fileprivate var period: Int64 {
     let roundsPerPing = (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution
     return max(1, roundsPerPing) * Self.resolution
@@ -167,7 +170,7 @@ extension Timers.Ping {
   /// The milliseconds after which a link is up if its first ping is lost, as at a cold start.
   ///
   /// libknet counts pongs in 8 bits.
-  fileprivate var startup: Int64 { period * Int64(pongCount % 256 + 1) }
+  fileprivate var timeToComeUp: Int64 { period * Int64(pongCount % 256 + 1) }
 
   /// True if the last pong is too old by the time of the next ping.
   fileprivate var timesOutBetweenPings: Bool { timeout.rawValue <= period }

@@ -3,7 +3,10 @@
 ///
 /// A small object, so that thousands of files can be compared.
 public final class ClusterTraits: Sendable {
+  /// The cluster's name; empty if the file has none.
   let name: String
+
+  /// The place of the name, or of the section `totem` if the file has no name.
   let nameRange: Range<Int>
   let version: Sourced<UInt64>?
 
@@ -19,8 +22,10 @@ public final class ClusterTraits: Sendable {
   private let allAddresses: [NodeAddress]
   private let madeIdentities = LazyValue<AddressSet>()
 
-  /// Wraps the set so that Swift need not search all conformances at each start, as
-  /// ``ValueSinceRelease`` explains.
+  /// A plain wrapper for the set, which makes the program start faster.
+  ///
+  /// With the set itself as a generic argument, the Swift runtime would search all conformances at
+  /// each start.
   private struct AddressSet { let all: Set<IPOrHostName> }
 
   /// The multicast group of the cluster; nil unless the transport is udp.
@@ -41,7 +46,7 @@ public final class ClusterTraits: Sendable {
       uniqueKeysWithValues: configuration.links.map { ($0, configuration.port(of: $0)) })
     addresses = allAddresses.filter { address in
       switch address.meaning {
-      case .address(let own): own.specialKind == nil
+      case .address(let ip): ip.specialKind == nil
       case .name: true
       case .invalid: false
       }
@@ -61,6 +66,7 @@ extension CmapValue {
   /// A hash of the value, which is only comparable within one run of a program.
   fileprivate var code: UInt64 {
     if case .string(let bytes) = self { return bytes.span.code() }
+    // Negative numbers, fractions and binary values have no `unsigned`, and take the slower hash.
     return UInt64(type.rawValue).mixed(with: unsigned ?? UInt64(truncatingIfNeeded: hashValue))
   }
 }
@@ -73,12 +79,14 @@ extension ClusterTraits {
     init?(_ configuration: Configuration) {
       let written = configuration.interfaces[.lowest]?.multicastAddress?.value
       guard
-        let address = written ?? configuration.totem.clusterName.map({ Self.made(of: $0.value) })
+        let address = written
+          ?? configuration.totem.clusterName.map({ Self.defaultAddress(forCluster: $0.value) })
       else { return nil }
       self.address = IPOrHostName(address)
       port = configuration.port(of: .lowest)
     }
 
+    /// Returns the group with the same address, on a port that is higher by `distance`.
     func moved(by distance: Int) -> MulticastGroup {
       var group = self
       group.port += distance
@@ -88,13 +96,14 @@ extension ClusterTraits {
     /// Returns the multicast address that the daemon makes from a cluster's name.
     ///
     /// Source: totemconfig.c generate_cluster_id, get_cluster_mcast_addr.
-    private static func made(of name: String) -> String {
+    private static func defaultAddress(forCluster name: String) -> String {
       var id: UInt16 = 0
       for byte in name.utf8 {
         // The daemon adds each byte as a signed `char`.
         let signExtended = UInt16(bitPattern: Int16(Int8(bitPattern: byte)))
         id = (id &<< 1) &+ signExtended
       }
+      // The daemon really takes the remainder of 255, not of 256.
       return "239.192.\(id >> 8).\(id % 255)"
     }
   }

@@ -29,7 +29,7 @@ public enum CrossFileRules {
   public static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
     guard clusters.count > 1 else { return [] }
     let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }
-    let findings = names(files) + addresses(files) + multicast(files)
+    let findings = nameFindings(files) + addressFindings(files) + multicastFindings(files)
     func order(_ finding: CrossFileFinding) -> (file: Int, offset: Int, rule: String) {
       (finding.file, finding.diagnostic.range.lowerBound, finding.diagnostic.rule.rawValue)
     }
@@ -37,6 +37,7 @@ public enum CrossFileRules {
   }
 
   private struct FileWithTraits {
+    /// The index among the checked files.
     let file: Int
     let traits: ClusterTraits
 
@@ -44,6 +45,7 @@ public enum CrossFileRules {
       traits.name.isEmpty ? "a cluster without a name" : "cluster \"\(redacted(traits.name))\""
     }
 
+    /// Returns true if both files are of one cluster: they have its name and a common address.
     func isCopy(of other: FileWithTraits) -> Bool {
       traits.name == other.traits.name
         && !traits.identities.isDisjoint(with: other.traits.identities)
@@ -75,17 +77,17 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about clusters with the name of an earlier one, and about copies that differ.
-  private static func names(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
-    var first: [String: [FileWithTraits]] = [:]
+  private static func nameFindings(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
+    var clustersByName: [String: [FileWithTraits]] = [:]
     return clusters.compactMap { cluster in
       guard !cluster.traits.name.isEmpty else { return nil }
-      // A few clusters with each name are enough; more would only repeat their findings.
-      let known = first[cluster.traits.name] ?? []
-      if let original = known.first(where: { $0.isCopy(of: cluster) }) {
-        return difference(cluster, original)
+      let earlier = clustersByName[cluster.traits.name] ?? []
+      if let original = earlier.first(where: { $0.isCopy(of: cluster) }) {
+        return findingIfCopiesDiffer(cluster, original)
       }
-      if known.count < 8 { first[cluster.traits.name, default: []].append(cluster) }
-      guard let other = known.first else { return nil }
+      // Only a few clusters with each name are remembered, so that the search stays linear.
+      if earlier.count < 8 { clustersByName[cluster.traits.name, default: []].append(cluster) }
+      guard let other = earlier.first else { return nil }
       return finding(
         "cluster-name-shared", cluster, at: cluster.traits.nameRange,
         "cluster name \"\(redacted(cluster.traits.name))\" is also used by a cluster with "
@@ -94,7 +96,7 @@ public enum CrossFileRules {
     }
   }
 
-  private static func difference(_ copy: FileWithTraits, _ original: FileWithTraits)
+  private static func findingIfCopiesDiffer(_ copy: FileWithTraits, _ original: FileWithTraits)
     -> CrossFileFinding?
   {
     guard let version = copy.traits.version, let known = original.traits.version else { return nil }
@@ -108,8 +110,8 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about clusters with an address of an earlier cluster, one for each pair.
-  private static func addresses(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
-    let owners = owners(clusters)
+  private static func addressFindings(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
+    let owners = ownersOfRepeatedAddresses(clusters)
     if owners.isEmpty { return [] }
     var findings: [CrossFileFinding] = []
     for cluster in clusters {
@@ -139,14 +141,18 @@ public enum CrossFileRules {
   ) -> AddressOwner? {
     guard owners.count > 1, let first = owners.first else { return nil }
     guard first.cluster.file < cluster.file, !cluster.isCopy(of: first.cluster) else { return nil }
-    if address.isOnlyOneEverywhere { return first }
+    if address.isGloballyUnique { return first }
     // A private address that more than two clusters have is reused in separate networks.
     let mayShareNetwork = owners.count == 2 && cluster.isApart(from: first.cluster)
     return mayShareNetwork ? first : nil
   }
 
   /// Returns the first three clusters with each repeated address; copies of one file count once.
-  private static func owners(_ clusters: [FileWithTraits]) -> [IPOrHostName: [AddressOwner]] {
+  ///
+  /// Three are enough to tell whether exactly two clusters have an address.
+  private static func ownersOfRepeatedAddresses(
+    _ clusters: [FileWithTraits]
+  ) -> [IPOrHostName: [AddressOwner]] {
     let repeated = repeatedHashes(clusters)
     if repeated.isEmpty { return [:] }
     var owners: [IPOrHostName: [AddressOwner]] = [:]
@@ -177,13 +183,14 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about multicast clusters that receive each other's packets.
-  private static func multicast(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
-    var first: [ClusterTraits.MulticastGroup: FileWithTraits] = [:]
+  private static func multicastFindings(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
+    var firstUser: [ClusterTraits.MulticastGroup: FileWithTraits] = [:]
     return clusters.compactMap { cluster in
       guard let own = cluster.traits.group else { return nil }
-      let near = [own, own.moved(by: 1), own.moved(by: -1)]
-      let other = near.lazy.compactMap { first[$0] }.first
-      if first[own] == nil { first[own] = cluster }
+      // udp also uses the port below `mcastport`, so adjacent ports collide too.
+      let colliding = [own, own.moved(by: 1), own.moved(by: -1)]
+      let other = colliding.lazy.compactMap { firstUser[$0] }.first
+      if firstUser[own] == nil { firstUser[own] = cluster }
       guard let other, !cluster.isCopy(of: other) else { return nil }
       return finding(
         "multicast-shared", cluster, at: cluster.traits.nameRange,
@@ -211,7 +218,7 @@ public struct CrossFileFinding: Sendable, Hashable {
 extension NodeAddress {
   /// True if the address means the same machine in every network: it is neither private nor a
   /// short name.
-  fileprivate var isOnlyOneEverywhere: Bool {
+  fileprivate var isGloballyUnique: Bool {
     switch meaning {
     case .address(let address): !address.isPrivate
     case .name(let name): name.contains(".")

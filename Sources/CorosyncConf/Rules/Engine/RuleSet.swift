@@ -27,6 +27,7 @@ public struct RuleSet: Sendable {
 
   /// Returns the effect of the repairs for findings with a name; nil if no rule has it.
   package static func repair(of id: RuleID) -> RuleRepair? {
+    // One id of `LayoutRule` has no repair, unlike the rule's other ids.
     id == LayoutRule.withoutRepair ? .byHand : rule(id)?.repair
   }
 
@@ -48,6 +49,8 @@ public struct RuleSet: Sendable {
   /// for another repair or for a decision. If corosync reads some lines differently than they were
   /// meant, the rest of the file is checked as if those lines were corrected.
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
+    // `LayoutRule` is not applied like the other rules, because its corrections change the text
+    // that they check.
     let checksLayout = rules.contains { $0 is LayoutRule.Type }
     let findings =
       if checksLayout {
@@ -79,6 +82,8 @@ public struct RuleSet: Sendable {
   /// Returns the finding that makes all others pointless, such as a wrong encoding; nil if there is
   /// none.
   private static func findingAboutWholeText(among findings: [Diagnostic]) -> Diagnostic? {
+    // If there are several, the most basic one counts: another program's file, then unreadable
+    // text.
     if let foreign = findings.first(where: { $0.rule == UnrelatedFileRule.foreign }) {
       return foreign
     }

@@ -9,18 +9,19 @@ public struct RuleSubject: Sendable {
   /// Facts and choices beyond the file.
   public let options: RuleOptions
 
+  /// True if the file is checked as a running daemon reloads it, not as a daemon starts with it.
   private let isReload: Bool
 
   /// The transport; for an unknown value nil, or knet in releases before 3.1.0.
   let transport: Transport?
 
-  /// The versions of the file from which this one was made by corrections.
+  /// If this is a copy with a corrected layout: the earlier texts, whose secrets must stay hidden.
   private var originals: [Configuration] = []
 
   private let madeSecrets = LazyValue<Secrets>()
   private let madeKeys = LazyValue<[KeyInSection]>()
 
-  /// The marks that at least one key has.
+  /// The features that at least one key has, such as a dot in its name, by which rules skip a file.
   let marks: RulePrefilterFlags
 
   /// The keys that are unknown, in sections that are known.
@@ -78,6 +79,7 @@ public struct RuleSubject: Sendable {
   ///
   /// Names of users in that text are not looked up.
   func about(_ document: Document) -> RuleSubject {
+    // If the file equals its base, the corrections alone must not look like a change of it.
     let isChanged = base?.document.bytes != configuration.document.bytes
     var subject = RuleSubject(
       Configuration(document), base: isChanged ? base : nil, options: options, isReload: isReload)
@@ -103,21 +105,25 @@ public struct RuleSubject: Sendable {
     let sections = configuration.projection.sections
     let bytes = document.bytes
     var marks: RulePrefilterFlags = []
-    var unknown: [KeyInSection] = []
+    var possiblyUnknown: [KeyInSection] = []
     var codes: [UInt64] = []
     codes.reserveCapacity(document.lines.count)
     for (index, line) in document.lines.enumerated() where line.kind == .pair {
       let home = sections[line.section]
-      let own = RulePrefilterFlags(line, home, in: bytes)
-      marks.formUnion(own)
-      if own.contains(.unknown) { unknown.append(KeyInSection(line: index, of: configuration)) }
-      // A key's code has its section in the high 24 bits, so that the codes are nearly sorted, and
-      // a hash of its name in the low 40.
+      let marksOfLine = RulePrefilterFlags(line, home, in: bytes)
+      marks.formUnion(marksOfLine)
+      if marksOfLine.contains(.unknown) {
+        possiblyUnknown.append(KeyInSection(line: index, of: configuration))
+      }
+      // A repeated key is found as a repeated code. The code has the key's section in the high 24
+      // bits, so that the codes are nearly sorted, and a hash of its name in the low 40. Sections
+      // that share their keys count as one, by the hash of their path.
       let section = home.sharesKeys ? home.code : UInt64(line.section)
       let nameHash = bytes.span.extracting(line.name).code()
       codes.append((section << 40) | (nameHash >> 24))
     }
-    return (marks, unknown.filter(\.isUnknown), codes.hasRepetition)
+    // The mark only says that a key may be unknown; `isUnknown` decides.
+    return (marks, possiblyUnknown.filter(\.isUnknown), codes.hasRepetition)
   }
 
   /// The keys of the file, line by line.

@@ -13,10 +13,12 @@ struct ConfiguredLinks: Sendable {
 
   /// The links with settings that the daemon reads, each with the range of its first setting.
   ///
-  /// The dictionary's keys are `Int` for the reason that ``ValueSinceRelease`` names.
+  /// The link numbers are `Int`, not `UInt32`, because that dictionary makes the program start
+  /// faster.
   private(set) var settings: [Int: Range<Int>] = [:]
 
-  /// True if a link has a setting that is a text.
+  /// True if any link has a setting that is a string; rules about such settings stop early
+  /// otherwise.
   private(set) var hasTexts = false
 
   /// The links that the daemon configures, lowest first; it refuses those above 7.
@@ -44,7 +46,9 @@ struct ConfiguredLinks: Sendable {
     local = LocalNodeFinder.find(in: inMapOrder, options)
     let firstNode = nodes.first
     let firstNodeHasLink0 = firstNode?.position == 0 && firstNode?.linkAddresses.first?.link == 0
+    // `bindnetaddr` of link 0 counts only if the first node has no `ring0_addr`.
     ignoresBindAddress = firstNodeHasLink0 || projection["totem.interface.0.bindnetaddr"] == nil
+    // A reload always uses the node list; a start ignores it if the first node can't be identified.
     if isReload || configuration.nodeListCounts {
       for link in configuration.links { byLink[Int(link.rawValue)].reserveCapacity(nodes.count) }
       readAddresses(inMapOrder)
@@ -74,6 +78,7 @@ struct ConfiguredLinks: Sendable {
       let link = Int(number)
       if entry.value.type == .string { hasTexts = true }
       let name = entry.key.description
+      // With udp, a link counts as having settings only if it has the key `bindnetaddr`.
       if isUDP, name.split(separator: ".", maxSplits: 3).last != "bindnetaddr" { continue }
       if settings[link] == nil { settings[link] = entry.origin.range }
     }
@@ -147,15 +152,17 @@ extension [Node] {
   /// The nodes in the order of the daemon's map, which sorts their positions as text: 10 comes
   /// before 2.
   var inMapOrder: [Node] {
+    // Positions of one digit sort the same as numbers and as text.
     guard let last, last.position > 9 else { return self }
-    let orders = map { Self.order($0.position) }
-    return indices.sorted { orders[$0] < orders[$1] }.map { self[$0] }
+    let sortKeys = map { Self.textSortKey($0.position) }
+    return indices.sorted { sortKeys[$0] < sortKeys[$1] }.map { self[$0] }
   }
 
   /// Returns a value by which numbers sort as text.
   ///
-  /// It is the number with zeros appended up to 19 digits, and the count of its original digits.
-  private static func order(_ number: Int) -> (padded: UInt64, digits: Int) {
+  /// Zeros are appended up to 19 digits, so that 10 (100…0) comes before 2 (200…0). That makes 1
+  /// and 10 equal, so the original number of digits decides between them.
+  private static func textSortKey(_ number: Int) -> (padded: UInt64, digits: Int) {
     var scaled = UInt64(clamping: number)
     var digits = 19
     while scaled > 0, scaled < 1_000_000_000_000_000_000 {

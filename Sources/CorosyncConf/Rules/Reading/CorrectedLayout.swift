@@ -52,7 +52,7 @@ struct CorrectedLayout {
   let document: Document
 
   /// The edits, each with the position of its replacement in ``document``.
-  private let moves: [(place: Int, edit: SourceEdit)]
+  private let appliedEdits: [(correctedStart: Int, edit: SourceEdit)]
 
   /// Finds the places that one step corrects; nil if there are none.
   ///
@@ -71,18 +71,21 @@ struct CorrectedLayout {
     // Splitting lines can make many more of them than the file has.
     if step == .statements, FileSizeLimit.isExceeded(by: bytes) { return nil }
     self.document = Document(bytes, release: document.release)
+    // The bytes that the earlier edits have added; negative if they have removed more.
     var growth = 0
-    moves = edits.map { edit in
-      let place = edit.range.lowerBound + growth
+    appliedEdits = edits.map { edit in
+      let correctedStart = edit.range.lowerBound + growth
       growth += edit.replacement.count - edit.range.count
-      return (place, edit)
+      return (correctedStart, edit)
     }
   }
 }
 
 extension CorrectedLayout.PassKind {
+  /// Returns false if the step certainly finds nothing, so that it can be skipped.
   func mayBeNeeded(_ subject: RuleSubject) -> Bool {
-    self != .values || !subject.marks.isDisjoint(with: [.numberSign, .quoted])
+    guard self == .values else { return true }
+    return subject.marks.contains(.numberSign) || subject.marks.contains(.quoted)
   }
 }
 
@@ -93,25 +96,27 @@ extension CorrectedLayout {
   func inPlace(_ findings: [Diagnostic]) -> [Diagnostic] {
     findings.map { original in
       var finding = original.withoutFixIts
-      finding.range = inPlace(finding.range)
-      finding.notes = finding.notes.map { Diagnostic.Note(at: inPlace($0.range), $0.message) }
+      finding.range = originalRange(of: finding.range)
+      finding.notes = finding.notes.map {
+        Diagnostic.Note(at: originalRange(of: $0.range), $0.message)
+      }
       return finding
     }
   }
 
-  private func inPlace(_ range: Range<Int>) -> Range<Int> {
-    let start = inPlace(range.lowerBound)
+  private func originalRange(of range: Range<Int>) -> Range<Int> {
+    let start = originalOffset(of: range.lowerBound)
     if range.isEmpty { return start..<start }
-    let lastByte = inPlace(range.upperBound - 1)
+    let lastByte = originalOffset(of: range.upperBound - 1)
     return start..<max(start, lastByte + 1)
   }
 
   /// Returns the offset in the original file; inside a replacement, that of the replaced text.
-  private func inPlace(_ offset: Int) -> Int {
-    let earlierEdits = moves.prefixCount { $0.place <= offset }
+  private func originalOffset(of offset: Int) -> Int {
+    let earlierEdits = appliedEdits.prefixCount { $0.correctedStart <= offset }
     guard earlierEdits > 0 else { return offset }
-    let (place, edit) = moves[earlierEdits - 1]
-    let replacementEnd = place + edit.replacement.count
+    let (correctedStart, edit) = appliedEdits[earlierEdits - 1]
+    let replacementEnd = correctedStart + edit.replacement.count
     if offset < replacementEnd { return edit.range.lowerBound }
     return edit.range.upperBound + (offset - replacementEnd)
   }
@@ -135,31 +140,35 @@ extension CorrectedLayout.Fault {
         edits: isSecret ? [] : Self.moving(comment, above: line, document))
       return
     }
-    guard let (start, end) = Self.marks(around: document[line.value]) else { return nil }
+    guard let quoteLengths = Self.quoteLengths(around: document[line.value]) else { return nil }
     self.init(
       kind: .quotedValue, range: line.value,
       message: "the quotation marks are part of the value; remove them",
       edits: [
-        .remove(line.value.lowerBound..<line.value.lowerBound + start),
-        .remove(line.value.upperBound - end..<line.value.upperBound),
+        .remove(line.value.lowerBound..<line.value.lowerBound + quoteLengths.opening),
+        .remove(line.value.upperBound - quoteLengths.closing..<line.value.upperBound),
       ])
   }
 
   /// Returns the number of bytes in the quotation marks before and behind a value; nil if it has
   /// none.
-  private static func marks(around value: ArraySlice<UInt8>) -> (start: Int, end: Int)? {
+  private static func quoteLengths(around value: ArraySlice<UInt8>) -> (opening: Int, closing: Int)?
+  {
     guard let first = value.first, let last = value.last else { return nil }
-    if first < 0x80 {
+    let startsWithASCII = first < 0x80
+    if startsWithASCII {
       let startsWithQuote = first == UInt8(ascii: "\"") || first == UInt8(ascii: "'")
       let isQuoted = startsWithQuote && value.count >= 2 && first == last
       return isQuoted ? (1, 1) : nil
     }
-    guard last >= 0x80 else { return nil }
+    // Typographic marks take several bytes, and the opening one can differ from the closing one.
+    let endsWithASCII = last < 0x80
+    if endsWithASCII { return nil }
     let marks = quotationMarks.lazy.map { Array(String($0).utf8) }
-    let start = marks.first { value.starts(with: $0) }?.count
-    let end = marks.first { value.suffix($0.count).elementsEqual($0) }?.count
-    guard let start, let end, start + end <= value.count else { return nil }
-    return (start, end)
+    let opening = marks.first { value.starts(with: $0) }?.count
+    let closing = marks.first { value.suffix($0.count).elementsEqual($0) }?.count
+    guard let opening, let closing, opening + closing <= value.count else { return nil }
+    return (opening, closing)
   }
 
   /// The quotation marks that word processors and mail programs write for `"` and `'`.
@@ -172,12 +181,14 @@ extension CorrectedLayout.Fault {
   ///
   /// The byte before a value always exists: at least the colon is there.
   private static func comment(in range: Range<Int>, of document: Document) -> Int? {
+    // A fast search first, because most values have no `#` at all.
     guard let sign = document.bytes.firstIndex(of: .numberSign, in: range) else { return nil }
     return (sign..<range.upperBound).first {
       document.bytes[$0] == .numberSign && document.bytes[$0 - 1].isBlank
     }
   }
 
+  /// Returns the edits that move a comment, without the blanks before it, to a new line above.
   private static func moving(
     _ comment: Range<Int>, above line: Line, _ document: Document
   ) -> [SourceEdit] {

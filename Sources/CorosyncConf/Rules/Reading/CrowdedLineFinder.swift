@@ -9,15 +9,15 @@ struct CrowdedLineFinder {
   private lazy var secrets = Secrets(in: document)
   private var faults: [CorrectedLayout.Fault] = []
 
-  /// The offset of the brace that opens a section whose name is on a line above.
-  private var joinedBrace: Int?
+  /// The offset of a `{` on the next line to be read, if the line just read has its section's name.
+  private var braceOfPreviousName: Int?
 
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
-    var lines = CrowdedLineFinder(document)
+    var finder = CrowdedLineFinder(document)
     for (index, line) in document.lines.enumerated() where mayHaveSeveral(line, in: document) {
-      lines.read(index)
+      finder.read(index)
     }
-    return lines.faults
+    return finder.faults
   }
 
   private init(_ document: Document) {
@@ -28,17 +28,19 @@ struct CrowdedLineFinder {
 
   private mutating func read(_ index: Int) {
     let line = document.lines[index]
-    let brace = joinedBrace
-    joinedBrace = nil
+    let brace = braceOfPreviousName
+    braceOfPreviousName = nil
     guard line.range.count <= FileSizeLimit.correctedLine else { return }
-    var scanner = LineStatementSplitter(document, line, behind: brace)
-    guard scanner.run() else { return }
-    if let last = scanner.parts.last, last.kind == .name {
-      guard let brace = braceBelow(index) else { return }
-      joinedBrace = brace
-      reportBrace(at: brace, belowName: last.range)
+    var splitter = LineStatementSplitter(document, line, behind: brace)
+    let isUnderstood = splitter.run()
+    guard isUnderstood else { return }
+    // A bare name at the end of the line is that of a section, if a `{` follows on the next line.
+    if let last = splitter.parts.last, last.kind == .name {
+      guard let nextBrace = braceBelow(index) else { return }
+      braceOfPreviousName = nextBrace
+      reportBrace(at: nextBrace, belowName: last.range)
     }
-    reportStatements(scanner.parts, in: line, endingAt: scanner.end)
+    reportStatements(splitter.parts, in: line, endingAt: splitter.end)
   }
 
   private mutating func reportBrace(at brace: Int, belowName range: Range<Int>) {
@@ -73,14 +75,17 @@ struct CrowdedLineFinder {
 
   /// Returns true if a line can have more than one statement.
   ///
-  /// In a file that corosync can read, these are only lines with a semicolon at their end, or with
-  /// a colon in their value. One word with colons, such as an IPv6 address, is a single value.
+  /// In a file that corosync can't read, any line with a statement can.
   private static func mayHaveSeveral(_ line: Line, in document: Document) -> Bool {
     if !document.isWellFormed { return !line.isBlankOrComment }
-    guard line.kind == .pair, let last = line.value.last else { return false }
-    if document.bytes[last] == .semicolon { return true }
+    guard line.kind == .pair, let lastOffset = line.value.last else { return false }
+    if document.bytes[lastOffset] == .semicolon { return true }
+    // A second key would put a colon into the value.
     guard document.bytes.firstIndex(of: .colon, in: line.value) != nil else { return false }
-    return document[line.name].first == .closeBrace || document[line.value].contains { $0.isBlank }
+    // One word with colons, such as an IPv6 address, is a single value, unless a `}` starts the
+    // line.
+    let startsWithBrace = document[line.name].first == .closeBrace
+    return startsWithBrace || document[line.value].contains { $0.isBlank }
   }
 
   /// Returns the position of the `{` with which the next non-blank line starts; nil if it starts
@@ -98,6 +103,7 @@ struct CrowdedLineFinder {
     -> [SourceEdit]
   {
     let indent = Array(document[line.content].prefix(while: \.isBlank))
+    // The depth of the next part relative to the line; negative after it has closed a section.
     var depth = 0
     var edits: [SourceEdit] = []
     for (part, next) in zip(parts, parts.dropFirst()) {

@@ -1,7 +1,12 @@
 /// Splits a line into statements by their form.
 struct LineStatementSplitter {
   struct Token {
-    enum Kind { case open, close, pair, comment, name }
+    enum Kind {
+      /// `name {`, `}`, `key: value` and `# comment`.
+      case open, close, pair, comment
+      /// A name with nothing behind it, whose `{` may be on the next line.
+      case name
+    }
 
     let kind: Kind
     let range: Range<Int>
@@ -14,7 +19,9 @@ struct LineStatementSplitter {
   let end: Int
 
   private let bytes: [UInt8]
-  private var place: Int
+
+  /// The offset of the next byte to read.
+  private var position: Int
 
   /// True if corosync can't read the file: a brace in a value is then probably the end of a
   /// section.
@@ -30,29 +37,30 @@ struct LineStatementSplitter {
     var end = line.contentEnd
     while end > line.range.lowerBound, bytes[end - 1].isBlank { end -= 1 }
     self.end = end
-    place = line.range.lowerBound
+    position = line.range.lowerBound
     if let brace {
       parts = [Token(kind: .open, range: brace..<brace + 1)]
-      place = brace + 1
+      position = brace + 1
     }
   }
 
   /// Reads the line; returns false if a part of it is nothing that corosync knows.
   mutating func run() -> Bool {
     skipSeparators()
-    while place < end {
+    while position < end {
       guard readPart() else { return false }
       skipSeparators()
     }
     return true
   }
 
+  /// Reads one statement; returns false if it has none of the known forms.
   private mutating func readPart() -> Bool {
-    switch bytes[place] {
-    case .numberSign: add(.comment, from: place, to: end)
-    case .closeBrace: add(.close, from: place, to: place + 1)
+    switch bytes[position] {
+    case .numberSign: add(.comment, from: position, to: end)
+    case .closeBrace: add(.close, from: position, to: position + 1)
     default:
-      let start = place
+      let start = position
       let nameEnd = (start..<end).first { !Self.isLetter(bytes[$0]) } ?? end
       let next = (nameEnd..<end).first { !bytes[$0].isBlank } ?? end
       guard nameEnd > start else { return false }
@@ -69,7 +77,9 @@ struct LineStatementSplitter {
     return true
   }
 
-  /// Reads a value up to the next key, a closing brace or a semicolon behind a word.
+  /// Reads a value up to the next key or section, a closing brace or a semicolon behind a word.
+  ///
+  /// Returns false if the value has a `{` that opens no known section.
   private mutating func readValue(of name: Range<Int>, behind colon: Int) -> Bool {
     let text = String(decoding: bytes[name], as: UTF8.self)
     // Commands and secrets may contain keys, braces and semicolons as text.
@@ -79,12 +89,12 @@ struct LineStatementSplitter {
     }
     let valueStart = colon + 1
     var valueEnd = valueStart
-    place = valueStart
+    position = valueStart
     while let word = nextWord() {
       // A comment stays with the value here; a later step of the correction moves it.
       if bytes[word.lowerBound] == .numberSign {
         valueEnd = end
-        place = end
+        position = end
         break
       }
       if isBroken, bytes[word.lowerBound] == .closeBrace { break }
@@ -92,14 +102,21 @@ struct LineStatementSplitter {
       if !isFirstWord, startsKey(word) || startsSection(word) { break }
       if bytes[word].contains(.openBrace) { return false }
 
-      place = word.upperBound
-      while place > word.lowerBound, isTerminator(bytes[place - 1]) { place -= 1 }
-      if place > word.lowerBound { valueEnd = place }
-      let hasTerminator = place < word.upperBound
+      // The word belongs to the value, except for the `;` or `}` at its end, which are read next.
+      let textEnd = endWithoutTerminators(of: word)
+      if textEnd > word.lowerBound { valueEnd = textEnd }
+      position = textEnd
+      let hasTerminator = textEnd < word.upperBound
       if hasTerminator { break }
     }
     parts.append(Token(kind: .pair, range: name.lowerBound..<valueEnd))
     return true
+  }
+
+  private func endWithoutTerminators(of word: Range<Int>) -> Int {
+    var textEnd = word.upperBound
+    while textEnd > word.lowerBound, isTerminator(bytes[textEnd - 1]) { textEnd -= 1 }
+    return textEnd
   }
 
   /// Returns true if a byte at the end of a word does not belong to the value.
@@ -111,8 +128,9 @@ struct LineStatementSplitter {
     }
   }
 
+  /// Returns the next run of bytes without blanks, but does not move ``position``.
   private func nextWord() -> Range<Int>? {
-    guard let start = (place..<end).first(where: { !bytes[$0].isBlank }) else { return nil }
+    guard let start = (position..<end).first(where: { !bytes[$0].isBlank }) else { return nil }
     let wordEnd = (start..<end).first { bytes[$0].isBlank } ?? end
     return start..<wordEnd
   }
@@ -142,17 +160,18 @@ struct LineStatementSplitter {
 
   private mutating func add(_ kind: Token.Kind, from start: Int, to end: Int) {
     parts.append(Token(kind: kind, range: start..<end))
-    place = end
+    position = end
   }
 
   private mutating func skipSeparators() {
-    while place < end {
-      let endsStatement = bytes[place] == .semicolon && !parts.isEmpty
-      guard bytes[place].isBlank || endsStatement else { return }
-      place += 1
+    while position < end {
+      let endsStatement = bytes[position] == .semicolon && !parts.isEmpty
+      guard bytes[position].isBlank || endsStatement else { return }
+      position += 1
     }
   }
 
+  /// True for a byte that can be part of the name of a key or section.
   static func isLetter(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || "_.-".utf8.contains(byte)
   }
