@@ -13,7 +13,8 @@ enum Argument {
     try required(SharedDocument.behind(handle), "document")
   }
 
-  /// Returns the place for a result, which holds NULL until there is one.
+  /// Checks the pointer through which a function returns a result, and stores NULL there, so that
+  /// the caller finds NULL after a failure.
   static func result<Pointer>(_ place: UnsafeMutablePointer<Pointer?>?, _ name: String)
     throws(Failure) -> UnsafeMutablePointer<Pointer?>
   {

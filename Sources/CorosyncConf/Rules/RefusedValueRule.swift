@@ -21,22 +21,23 @@ package enum RefusedValueRule: Rule {
     let problems = subject.projection.problems.filter { $0.source == .main }
     if problems.isEmpty { return [] }
     let sections = subject.document.sections
-    let inner = Dictionary(
+    let firstSubsections = Dictionary(
       keepingFirst: sections.indices.compactMap { index in
-        sections[index].parent.map { ($0, index) }
+        sections[index].parent.map { parent in (parent, index) }
       })
     return problems.map { problem in
+      // A name that begins with the comment sign of another language was meant as a comment.
       if case .unstorableName = problem.kind,
         let marker = ForeignCommentMarker(atStartOf: subject.document[problem.range])
       {
         return Diagnostic(id(of: problem.kind), .error, at: problem.range, marker.message)
       }
-      guard let section = intruder(problem, inner, subject) else {
+      guard let section = crashingSection(of: problem, firstSubsections, subject) else {
         return finding(problem, subject.secrets)
       }
       return Diagnostic(
         id(of: problem.kind), .error, at: sections[section].name,
-        message(ofIntruder: subject.sections[section].path, subject.secrets))
+        message(ofCrashingSection: subject.sections[section].path, subject.secrets))
     }
   }
 
@@ -44,21 +45,24 @@ package enum RefusedValueRule: Rule {
   ///
   /// The crash itself comes later: at the closing brace of the enclosing section, or at a key.
   ///
-  /// `inner` maps the index of each section to that of its first subsection.
-  private static func intruder(
-    _ problem: ValueProblem, _ inner: [Int: Int], _ subject: RuleSubject
+  /// `firstSubsections` maps the index of each section to that of its first subsection.
+  private static func crashingSection(
+    of problem: ValueProblem, _ firstSubsections: [Int: Int], _ subject: RuleSubject
   ) -> Int? {
     let section = subject.document.lines[problem.line].section
     switch problem.kind {
     case .nestedLogger, .nestedInterface:
-      if subject.sections[section].known == nil { return section }
-      return inner[section]
-    case .memberOutsideInterface: return section > 0 ? section : nil
+      // The line is either in the unknown section itself, or in the known one around it.
+      let isInUnknownSection = subject.sections[section].known == nil
+      return isInUnknownSection ? section : firstSubsections[section]
+    case .memberOutsideInterface:
+      let isAtTopLevel = section == 0
+      return isAtTopLevel ? nil : section
     default: return nil
     }
   }
 
-  private static func message(ofIntruder path: String, _ secrets: Secrets) -> String {
+  private static func message(ofCrashingSection path: String, _ secrets: Secrets) -> String {
     "the section \"\(secrets.redacted(path))\" crashes this version of corosync; remove it"
   }
 
@@ -110,13 +114,14 @@ package enum RefusedValueRule: Rule {
     case .uidgidItem: "key \(key) is not allowed here; only \"uid\" and \"gid\" are"
     case .memberItem: "key \(key) is not allowed here; only \"memberaddr\" is"
     case .uidgidSubsection, .memberSubsection:
-      // The section's path ends with its own name.
+      // `key` is the section's path, and `range` its name. Without the name and the dot before it,
+      // the path is that of the enclosing section.
       "a section is not allowed in \"\(secrets.redacted(problem.key.dropLast(problem.range.count + 1)))\""
     case .uidgidForeignSection: "only \"uidgid\" sections are allowed in this directory, not \(key)"
     case .loggerWithoutSubsystem: "\"subsys\" is missing; add it with the subsystem's name"
     case .daemonWithoutName: "\"name\" is missing; add it with the daemon's name"
     case .nestedLogger, .nestedInterface, .memberOutsideInterface:
-      message(ofIntruder: String(decoding: problem.key, as: UTF8.self), secrets)
+      message(ofCrashingSection: String(decoding: problem.key, as: UTF8.self), secrets)
     }
   }
 }

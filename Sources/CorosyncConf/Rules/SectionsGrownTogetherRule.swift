@@ -16,12 +16,13 @@ enum SectionsGrownTogetherRule: Rule {
     let document = subject.document
     return SectionsSharingBraces.all(in: subject).map { found in
       let count = found.parts.count == 2 ? "two" : "\(found.parts.count)"
-      let second = found.parts[1][0]
+      let startOfFirst = found.parts[0][0]
+      let startOfSecond = found.parts[1][0]
       return finding(
-        at: second.nameRange.lowerBound..<second.valueRange.upperBound,
+        at: startOfSecond.nameRange.lowerBound..<startOfSecond.valueRange.upperBound,
         "\(count) \(found.noun)s in one section; insert \"}\" and "
           + "\"\(redacted(document[document.sections[found.section].name])) {\" between them",
-        notes: [Diagnostic.Note(at: found.parts[0][0].nameRange, "the first one begins here")],
+        notes: [Diagnostic.Note(at: startOfFirst.nameRange, "the first one begins here")],
         fixIts: fixIts(found, subject.index))
     }
   }
@@ -29,14 +30,14 @@ enum SectionsGrownTogetherRule: Rule {
   private static func fixIts(
     _ found: SectionsSharingBraces, _ index: DocumentIndex
   ) -> [Diagnostic.FixIt] {
-    guard index.children[found.section].isEmpty,
-      index.document.sections[found.section].closeLine != nil
-    else { return [] }
-    let places = found.parts.dropFirst().map { $0[0].line }
+    let hasSubsections = !index.children[found.section].isEmpty
+    let isClosed = index.document.sections[found.section].closeLine != nil
+    guard isClosed, !hasSubsections else { return [] }
+    let firstLinesOfNewSections = found.parts.dropFirst().map { part in part[0].line }
     return [
       Diagnostic.FixIt(
         "split the section", isSafe: found.isCertain, changesMap: true,
-        edits: index.dividing(found.section, before: places))
+        edits: index.dividing(found.section, before: firstLinesOfNewSections))
     ]
   }
 }
@@ -46,15 +47,15 @@ struct SectionsSharingBraces {
   /// A kind of section, with the keys that tell two sections of it apart.
   private struct IdentifyingKeys {
     let noun: String
-    let marks: Set<String>
+    let names: Set<String>
   }
 
   private static let kinds = [
     "nodelist.node": IdentifyingKeys(
       noun: "node",
-      marks: Set(["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" })),
-    "totem.interface": IdentifyingKeys(noun: "link", marks: ["linknumber", "ringnumber"]),
-    "logging.logger_subsys": IdentifyingKeys(noun: "subsystem", marks: ["subsys"]),
+      names: Set(["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" })),
+    "totem.interface": IdentifyingKeys(noun: "link", names: ["linknumber", "ringnumber"]),
+    "logging.logger_subsys": IdentifyingKeys(noun: "subsystem", names: ["subsys"]),
   ]
 
   /// The section's index in the document.
@@ -75,11 +76,13 @@ struct SectionsSharingBraces {
   static func all(in subject: RuleSubject) -> [SectionsSharingBraces] {
     guard subject.hasRepeatedKeys else { return [] }
     let keys = subject.keys.filter { kinds[$0.path] != nil }
-    return Dictionary(grouping: keys, by: \.section).sorted { $0.key < $1.key }.compactMap {
-      SectionsSharingBraces($0.key, $0.value, subject)
+    let keysBySection = Dictionary(grouping: keys, by: \.section)
+    return keysBySection.sorted { $0.key < $1.key }.compactMap { section, keys in
+      SectionsSharingBraces(section, keys, subject)
     }
   }
 
+  /// Nil unless the keys of a section describe several nodes, links or subsystems.
   private init?(_ section: Int, _ keys: [KeyInSection], _ subject: RuleSubject) {
     let parts = Self.parts(keys)
     guard parts.count > 1, let kind = Self.kinds[keys[0].path] else { return nil }
@@ -104,7 +107,7 @@ struct SectionsSharingBraces {
     // nothing but an address.
     let areBareAddresses = first.count == 1 && second.count == 1 && first[0].name.hasSuffix("_addr")
     guard sharedNames.count > 1 || areBareAddresses else { return false }
-    return sharedNames.intersection(kind.marks).contains { name in
+    return sharedNames.intersection(kind.names).contains { name in
       valuesDiffer(of: name, among: first + second, in: document)
     }
   }
@@ -113,17 +116,18 @@ struct SectionsSharingBraces {
   private static func isOnlyReading(
     _ parts: [[KeyInSection]], of kind: IdentifyingKeys, in document: Document
   ) -> Bool {
-    let names = parts.map { part in Set(part.map(\.name)) }
-    let marks = names.map { $0.intersection(kind.marks) }
-    let haveSameMarks = Set(marks).count == 1
-    guard names[0].count > 1, haveSameMarks else { return false }
+    let namesOfParts = parts.map { part in Set(part.map(\.name)) }
+    let identifiersOfParts = namesOfParts.map { $0.intersection(kind.names) }
+    let firstHasSeveralKeys = namesOfParts[0].count > 1
+    let haveSameIdentifiers = Set(identifiersOfParts).count == 1
+    guard firstHasSeveralKeys, haveSameIdentifiers else { return false }
 
-    let haveSameKeys = Set(names).count == 1
+    let haveSameKeys = Set(namesOfParts).count == 1
     let startWithSameKey = Set(parts.map { $0[0].name }).count == 1
     guard haveSameKeys || startWithSameKey else { return false }
 
     let keys = Array(parts.joined())
-    return marks[0].allSatisfy { valuesDiffer(of: $0, among: keys, in: document) }
+    return identifiersOfParts[0].allSatisfy { valuesDiffer(of: $0, among: keys, in: document) }
   }
 
   /// Returns true if no two keys with this name have the same value.

@@ -14,14 +14,16 @@ package enum SyntaxRule: Rule {
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     guard document.isWellFormed else {
-      return TemplateOrMergeMarker(document).map { [finding($0)] }
-        ?? problems(in: document, subject.secrets)
+      if let draft = TemplateOrMergeMarker(document) { return [finding(draft)] }
+      return problems(in: document, subject.secrets)
     }
-    // A template can consist of lines that corosync reads, with values that it refuses.
-    guard signs.contains(where: document.bytes.containsByte),
-      let draft = TemplateOrMergeMarker(document), !others.check(subject).isEmpty
+    // A template can consist of well-formed lines. It is reported only if corosync refuses it for
+    // another reason, such as a placeholder in place of a number.
+    guard signsOfDrafts.contains(where: document.bytes.containsByte),
+      let draft = TemplateOrMergeMarker(document)
     else { return [] }
-    return [finding(draft)]
+    let isRefused = !otherDaemonRules.check(subject).isEmpty
+    return isRefused ? [finding(draft)] : []
   }
 
   /// Returns the findings about a single file, which may be one of `uidgid.d`.
@@ -33,6 +35,8 @@ package enum SyntaxRule: Rule {
     if document.isWellFormed { return unreadNames(in: document) }
     if let draft = TemplateOrMergeMarker(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
+    // If a step of the correction finds faults, these are reported as the causes, together with the
+    // problems that the corrected text still has.
     let steps = [CorrectedLayout.PassKind.surroundings, .characters, .statements]
     guard let layout = steps.lazy.compactMap({ CorrectedLayout(document, $0) }).first else {
       return problems(in: document, secrets)
@@ -45,13 +49,15 @@ package enum SyntaxRule: Rule {
   /// The highest number of findings of each kind, since memory is needed for each of them.
   package static let limit = 1000
 
+  /// Returns a finding for each problem; beyond the ``limit`` of a kind, they are only counted.
   private static func problems(in document: Document, _ secrets: Secrets) -> [Diagnostic] {
     var findings: [Diagnostic] = []
-    var made: [SyntaxProblem.Kind: (count: Int, last: Int)] = [:]
+    // The number of findings of each kind, and the index of the last one.
+    var made: [SyntaxProblem.Kind: (count: Int, lastIndex: Int)] = [:]
     for problem in document.problems {
-      let (count, last) = made[problem.kind, default: (0, 0)]
+      let (count, lastIndex) = made[problem.kind, default: (0, 0)]
       if count == limit {
-        findings[last].unmadeCount += 1
+        findings[lastIndex].unmadeCount += 1
         continue
       }
       made[problem.kind] = (count + 1, findings.count)
@@ -68,12 +74,11 @@ package enum SyntaxRule: Rule {
   private static func unreadNames(in document: Document) -> [Diagnostic] {
     let steps = [CorrectedLayout.PassKind.surroundings, .characters]
     let layout = steps.lazy.compactMap { CorrectedLayout(document, $0) }.first
-    let faults = layout?.faults.filter { fault in
-      document.lineIndex(at: fault.range.lowerBound).map {
-        document.lines[$0].name.overlaps(fault.range)
-      } ?? false
+    let faultsInNames = layout?.faults.filter { fault in
+      guard let index = document.lineIndex(at: fault.range.lowerBound) else { return false }
+      return document.lines[index].name.overlaps(fault.range)
     }
-    return LayoutRule.findings(faults ?? [], .error)
+    return LayoutRule.findings(faultsInNames ?? [], .error)
   }
 
   /// Returns true if a finding is about the whole text, so that no other finding is useful.
@@ -95,10 +100,12 @@ package enum SyntaxRule: Rule {
       || finding.rule.rawValue == CorrectedLayout.Fault.RuleName.byteOrderMark.rawValue
   }
 
-  /// Characters for a quick test: a draft that corosync can read has at least one of them.
-  private static let signs = Array("<>|@%$".utf8)
+  /// Characters for a quick test: a well-formed template or merge has at least one of them.
+  private static let signsOfDrafts = Array("<>|@%$".utf8)
 
-  private static let others = RuleSet(RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
+  /// All other rules that find what the daemon refuses.
+  private static let otherDaemonRules = RuleSet(
+    RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
 
   private static func finding(_ draft: TemplateOrMergeMarker) -> Diagnostic {
     let message =
@@ -159,25 +166,30 @@ package enum SyntaxRule: Rule {
     if document[line].contains(0) {
       return "the line contains a NUL byte, which hides its end from corosync; remove the byte"
     }
-    // The daemon counts the CR of a line end.
+    // The count is without the line feed, but with a CR before it, as the daemon counts.
     let range = document.lines[problem.line].range
     let count = range.count - (document[range].last == UInt8(ascii: "\n") ? 1 : 0)
     return "the line has \(counted(count, "byte")), but corosync reads at most 510, even in "
       + "comments; shorten it"
   }
 
+  /// Returns the text of a problem in quotes, shortened and without secrets.
   private static func excerpt(
     of problem: SyntaxProblem, in document: Document, _ secrets: Secrets
   ) -> String {
+    let longest = 40
     let range = problem.range
-    let secret = secrets.start(inLine: document.lines[problem.line].range)
-    let bytes = document[range].prefix(max(0, (secret ?? range.upperBound) - range.lowerBound))
+    let startOfSecret = secrets.start(inLine: document.lines[problem.line].range)
+    let endOfPublicText = startOfSecret ?? range.upperBound
+    let publicText = document[range].prefix(max(0, endOfPublicText - range.lowerBound))
+    let shown = publicText.prefix(longest)
     // A line without a secret of its own can have one from another version of the file.
-    let text = secret == nil ? secrets.redacted(bytes.prefix(40)) : escaped(bytes.prefix(40))
+    let text = startOfSecret == nil ? secrets.redacted(shown) : escaped(shown)
+    let isCutAtSecret = publicText.count < range.count
     let end =
-      if bytes.count > 40 {
+      if publicText.count > longest {
         "…"
-      } else if bytes.count < range.count {
+      } else if isCutAtSecret {
         Secrets.replacement
       } else {
         ""

@@ -11,29 +11,37 @@ enum UnknownKeyRule: Rule {
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let unknown = subject.unknownKeys.map { ($0, $0.nearestNames) }
+    let unknown = subject.unknownKeys.map { key in (key, key.nearestNames) }
     if unknown.isEmpty { return [] }
-    let places = KeyNameClashIndex(subject)
-    let meant = Dictionary(
-      unknown.map { key, near in
-        (SuggestedKey(name: near.first, section: places.section(of: key)), 1)
-      },
-      uniquingKeysWith: +)
+    let clashes = KeyNameClashIndex(subject)
+    var lineCounts: [SuggestedKey: Int] = [:]
+    for (key, near) in unknown {
+      lineCounts[SuggestedKey(name: near.first, section: clashes.section(of: key)), default: 0] += 1
+    }
+
+    /// Returns the repair that uses the nearest name, unless another line has meant the same key.
+    func repairs(of key: KeyInSection, nearestName: String?) -> [Diagnostic.FixIt] {
+      guard let nearestName else { return [] }
+      let suggested = SuggestedKey(name: nearestName, section: clashes.section(of: key))
+      return lineCounts[suggested] == 1 ? fixIts(nearestName, key, clashes, subject) : []
+    }
+
     let refusedLines = Set(subject.projection.problems.filter { $0.source == .main }.map(\.line))
     return unknown.compactMap { key, near in
-      // The nearest name would enable a line that was meant to be disabled.
+      // A line with the comment sign of another language was meant to be disabled, so no name is
+      // suggested for it. If corosync refuses the line, another rule reports it.
       if let marker = ForeignCommentMarker(atStartOf: key.name.utf8) {
         return refusedLines.contains(key.line) ? nil : finding(at: key.nameRange, marker.message)
       }
-      if key.home.isFree, near.isEmpty { return nil }
-      if MisplacedKeyRule.homes(of: key) != nil { return nil }
+      let mayBeKeyOfOtherProgram = key.home.isFree && near.isEmpty
+      if mayBeKeyOfOtherProgram { return nil }
+      let isReportedAsMisplaced = MisplacedKeyRule.homes(of: key) != nil
+      if isReportedAsMisplaced { return nil }
       let proposal = near.isEmpty ? "remove it" : "did you mean \(quoted(near))?"
       return finding(
         at: key.nameRange,
         "key \"\(subject.secrets.redacted(key.name))\" is unknown \(key.place(subject.secrets)); \(proposal)",
-        fixIts: near.prefix(1).filter {
-          meant[SuggestedKey(name: $0, section: places.section(of: key))] == 1
-        }.flatMap { fixIts($0, key, places, subject) })
+        fixIts: repairs(of: key, nearestName: near.first))
     }
   }
 
@@ -49,9 +57,9 @@ enum UnknownKeyRule: Rule {
   ///
   /// Empty if the daemon refuses the value there.
   private static func fixIts(
-    _ name: String, _ key: KeyInSection, _ places: KeyNameClashIndex, _ subject: RuleSubject
+    _ name: String, _ key: KeyInSection, _ clashes: KeyNameClashIndex, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
-    if places.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
+    if clashes.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
     return subject.renaming(key, to: name) ?? []
   }
 }
@@ -82,6 +90,7 @@ extension KeyInSection {
   var isUnknown: Bool {
     // The manual writes `ringX_addr` for all links; it is no key itself.
     if name == "ringX_addr", path == "nodelist.node" { return true }
+    // Reserved names, and names with a dot, have rules of their own.
     guard ownEntry == nil, home.isKnown, !isReserved, !name.contains(".") else { return false }
     return !Self.ofTools.contains(fullPath)
   }
@@ -91,9 +100,11 @@ extension KeyInSection {
     path.isEmpty ? "at the top level" : "in section \"\(secrets.redacted(path))\""
   }
 
+  /// The names that were probably meant, the best one first; may be empty.
   var nearestNames: [String] {
     if let synonym { return [synonym] }
     let near = Catalogue.nearestKeys(to: name, inSection: path)
+    // Where other programs may keep their own keys, only a close name counts as a misspelling.
     let close = home.isFree ? near.filter { Catalogue.areClose(name, $0) } : near
     return close.isEmpty ? longerNames : close
   }
@@ -113,7 +124,8 @@ extension KeyInSection {
   /// `priority` is the end of `knet_link_priority`, and `vote` with an `s` is the end of
   /// `quorum_votes`.
   var longerNames: [String] {
-    guard name.utf8.count > 3, let section = home.known else { return [] }
+    let isLongEnoughToTell = name.utf8.count > 3
+    guard isLongEnoughToTell, let section = home.known else { return [] }
     return section.keys.compactMap { key in
       let endsWithName = key.name.hasSuffix("_\(name)") || key.name.hasSuffix("_\(name)s")
       guard endsWithName, key.retirement == nil, key.origin == .file else { return nil }

@@ -16,9 +16,12 @@ extension UInt8 {
   /// True for the bytes that isspace(3) accepts, and that `\s` matches in Perl.
   var isWhitespace: Bool { self == .space || (0x09...0x0D).contains(self) }
 
+  /// True for `0` to `9`; the subtraction wraps around for lower bytes, so one comparison is
+  /// enough.
   package var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 
-  /// True for an ASCII letter.
+  /// True for an ASCII letter: with the bit 0x20, which makes a capital letter small, it is one of
+  /// the 26 from `a` on.
   package var isLetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
 
   package var isAlphanumeric: Bool { isDigit || isLetter }
@@ -74,15 +77,19 @@ extension Span<UInt8> {
   func eight(at start: Int) -> UInt64 {
     guard start < count else { return 0 }
     if count >= 8 {
-      // Near the end, loads the last eight bytes and shifts out those before `start`.
-      let first = Swift.min(start, count - 8)
-      let number = bytes.unsafeLoadUnaligned(fromByteOffset: first, as: UInt64.self)
-      return number.bigEndian &<< (8 &* (start &- first))
+      // One load reads eight bytes. Near the end it has to begin before `start`, and the bytes in
+      // between are shifted out.
+      let loadStart = Swift.min(start, count - 8)
+      let number = bytes.unsafeLoadUnaligned(fromByteOffset: loadStart, as: UInt64.self)
+      let bytesBeforeStart = start &- loadStart
+      return number.bigEndian &<< (8 &* bytesBeforeStart)
     }
-    // A text that is too short for one load is read byte by byte.
+    // A text that is too short for one load is read byte by byte. Then the byte at `start` is
+    // shifted to the top.
     var number: UInt64 = 0
     for index in indices { number = number << 8 | UInt64(self[index]) }
-    return number &<< (8 &* (8 &- count &+ start))
+    let unusedBytes = 8 &- count
+    return number &<< (8 &* (unusedBytes &+ start))
   }
 
   /// Compares the bytes of two texts: negative if this one sorts first, 0 if they are equal.
@@ -93,22 +100,27 @@ extension Span<UInt8> {
         return Int(memcmp(first, second, Swift.min(left.count, right.count)))
       }
     }
+    // If one text begins with the other, the shorter one sorts first.
     return order == 0 ? count - other.count : order
   }
 
   /// A hash of the bytes; with `ignoringCase` it is the same for small and capital ASCII letters.
   package func code(ignoringCase: Bool = false) -> UInt64 {
-    let smallLetters: UInt64 = ignoringCase ? 0x2020_2020_2020_2020 : 0
+    // The bit 0x20 in each byte makes capital letters small.
+    let lowerCaseBits: UInt64 = ignoringCase ? 0x2020_2020_2020_2020 : 0
     var code = UInt64(truncatingIfNeeded: count)
-    for part in 0..<(count + 7) / 8 { code = code.mixed(with: eight(at: 8 &* part) | smallLetters) }
+    let wordCount = (count + 7) / 8
+    for word in 0..<wordCount { code = code.mixed(with: eight(at: 8 &* word) | lowerCaseBits) }
     return code
   }
 }
 
 extension UInt64 {
   /// A hash of two numbers.
+  ///
+  /// The factors only spread the bits: they are the prime of FNV, and 2^64 by the golden ratio.
   func mixed(with other: UInt64) -> UInt64 {
-    let product = (self &* 0x100_0000_01B3 ^ other).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
+    let product = ((self &* 0x100_0000_01B3) ^ other).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
     return product.high ^ product.low
   }
 }

@@ -24,7 +24,8 @@ public struct Document: Sendable {
   /// Documents that operations make inherit this.
   package var isOfProxmox: Bool?
 
-  /// The tool or platform that the user has named for a file that no cluster runs here.
+  /// The tool or platform that the user has named for the file, if it is not that of a cluster on
+  /// this machine.
   ///
   /// Documents that operations make inherit this.
   package var profile: Profile?
@@ -85,7 +86,8 @@ public struct Document: Sendable {
   /// The end of the file counts as part of the last line. Returns nil if the file is empty.
   public func lineIndex(at offset: Int) -> Int? {
     guard !lines.isEmpty else { return nil }
-    return max(0, lines.prefixCount { $0.range.lowerBound <= offset } - 1)
+    let begunLineCount = lines.prefixCount { $0.range.lowerBound <= offset }
+    return max(0, begunLineCount - 1)
   }
 
   /// The line and column of the byte at `offset`, which can be the end of the file.
@@ -94,9 +96,11 @@ public struct Document: Sendable {
     let line = lines[index]
     let hasLineEnd = line.contentEnd < line.range.upperBound
     if hasLineEnd, offset >= line.range.upperBound {
+      // The end of a file that ends with a line feed is at the start of one more line.
       return SourcePosition(line: line.number + 1, column: 1)
     }
-    // A long physical line that starts with NUL is several lines here; the column is in the whole.
+    // A long physical line that starts with NUL is split into several lines with the same number.
+    // The column counts from the first of them.
     while index > 0, lines[index - 1].number == line.number { index -= 1 }
     return SourcePosition(line: line.number, column: offset - lines[index].range.lowerBound + 1)
   }
@@ -168,7 +172,9 @@ public struct Line: Sendable, Hashable {
 
 /// A section of a configuration: `name { … }`, or the top level that holds all others.
 public struct Section: Sendable, Hashable {
-  /// The length in bytes from which the daemon refuses a path; one less at the top level.
+  /// The length in bytes from which the daemon refuses a path.
+  ///
+  /// At the top level it refuses a name that is one byte shorter, since it always counts a dot.
   package static let pathLimit = 255
 
   /// The name, trimmed as the daemon does; empty for the top level.

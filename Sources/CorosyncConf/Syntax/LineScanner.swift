@@ -11,39 +11,50 @@ struct LineScanner {
   private(set) var trimmed: Range<Int>
 
   /// True if the byte 0xA0 counts as a blank.
-  private let blankA0: Bool
+  private let treatsA0AsBlank: Bool
 
   /// True if there is a NUL before the line end.
-  private let isCut: Bool
+  private let isCutByNUL: Bool
 
   /// Scans a line of a file; `hasNUL` is true if the file has a NUL anywhere.
-  init(range: Range<Int>, in bytes: [UInt8], hasNUL: Bool, blankA0: Bool) {
+  init(range: Range<Int>, in bytes: [UInt8], hasNUL: Bool, treatsA0AsBlank: Bool) {
     self.range = range
-    self.blankA0 = blankA0
-    var end = range.upperBound
-    if end > range.lowerBound, bytes[end - 1] == .lineFeed { end -= 1 }
-    let endsLine = end < range.upperBound
-    if endsLine || end == bytes.count {
-      if end > range.lowerBound, bytes[end - 1] == .carriageReturn { end -= 1 }
+    self.treatsA0AsBlank = treatsA0AsBlank
+
+    // The text of the line ends before its LF, and before a CR at the end of the line or the file.
+    var textEnd = range.upperBound
+    if textEnd > range.lowerBound, bytes[textEnd - 1] == .lineFeed { textEnd -= 1 }
+    let hasLineFeed = textEnd < range.upperBound
+    if hasLineFeed || textEnd == bytes.count {
+      if textEnd > range.lowerBound, bytes[textEnd - 1] == .carriageReturn { textEnd -= 1 }
     }
-    // A CR at the end of the file is not a line end, but the daemon removes it.
-    contentEnd = endsLine ? end : range.upperBound
-    var visible = end
-    if hasNUL, let nul = bytes.firstIndex(of: 0, in: range.lowerBound..<end) { visible = nul }
-    isCut = visible < end
-    // To the daemon the line ends at the NUL, so it removes a CR there too.
-    if isCut, visible > range.lowerBound, bytes[visible - 1] == .carriageReturn { visible -= 1 }
-    trimmed = range.lowerBound..<visible
+    // The daemon removes a CR at the end of the file, but without LF it is no line end.
+    contentEnd = hasLineFeed ? textEnd : range.upperBound
+
+    // To the daemon the line ends at the first NUL, so it removes a CR there too.
+    var visibleEnd = textEnd
+    if hasNUL, let nul = bytes.firstIndex(of: 0, in: range.lowerBound..<textEnd) {
+      visibleEnd = nul
+    }
+    isCutByNUL = visibleEnd < textEnd
+    if isCutByNUL, visibleEnd > range.lowerBound, bytes[visibleEnd - 1] == .carriageReturn {
+      visibleEnd -= 1
+    }
+    // `trim` can only be called once all properties have a value.
+    trimmed = range.lowerBound..<visibleEnd
     trimmed = trim(trimmed, bytes)
   }
 
   /// True if the daemon reports "Line too long": the line does not fit into its buffer, or a NUL
   /// hides the line end.
   func isTooLong(limit: Int, in bytes: [UInt8]) -> Bool {
+    // A line that starts with NUL is empty to the daemon.
     if range.isEmpty || bytes[range.lowerBound] == 0 { return false }
-    let endsFile = range.upperBound == bytes.count && bytes[range.upperBound - 1] != .lineFeed
-    if endsFile { return range.count >= limit }
-    return range.count > limit || isCut
+    let endsFileWithoutLineFeed =
+      range.upperBound == bytes.count && bytes[range.upperBound - 1] != .lineFeed
+    // The limit includes a line feed, so a line without one may only have one byte less.
+    if endsFileWithoutLineFeed { return range.count >= limit }
+    return range.count > limit || isCutByNUL
   }
 
   /// The kind of the line, its name, and the text behind the separator.
@@ -67,9 +78,9 @@ struct LineScanner {
 
   /// Splits the line at its separator into the name and the rest.
   ///
-  /// For the daemon the name ends one byte before the rest, not at the separator. If a blank
-  /// follows the separator, the name includes the separator until it is trimmed. Trimming never
-  /// removes the first byte: `: v` has the key `:`.
+  /// The daemon ends the name one byte before the rest, and then trims it. So `key: v` first has
+  /// the name `key:`, and then `key`. This only matters in a line that starts with the separator,
+  /// because trimming keeps the first byte: `: v` has the name `:`, but `:v` has an empty one.
   private func split(at separator: Int, _ bytes: [UInt8]) -> (name: Range<Int>, rest: Range<Int>) {
     let rest = trim(separator + 1..<trimmed.upperBound, bytes)
     let nameEnd = rest.isEmpty ? separator : rest.lowerBound - 1
@@ -77,7 +88,7 @@ struct LineScanner {
   }
 
   private func isBlank(_ byte: UInt8) -> Bool {
-    byte == 0xA0 ? blankA0 : byte.isBlank
+    byte == 0xA0 ? treatsA0AsBlank : byte.isBlank
   }
 
   private func trim(_ range: Range<Int>, _ bytes: [UInt8]) -> Range<Int> {

@@ -73,6 +73,7 @@ struct JSONParser {
       try skipDigits()
     }
     let text = String(decoding: bytes[start..<offset], as: UTF8.self)
+    // Only unsigned integers keep their value; no argument takes another kind of number.
     return UInt64(text).map { .integer($0) } ?? .otherNumber
   }
 
@@ -86,6 +87,7 @@ struct JSONParser {
   /// Reads the rest of a string, after its opening quote.
   private mutating func string() throws(Failure) -> String {
     var content: [UInt8] = []
+    // The bytes below 0x20 are control characters, which a string may only have as escapes.
     while let byte = next, byte >= 0x20 {
       offset += 1
       switch byte {
@@ -103,6 +105,7 @@ struct JSONParser {
       offset += 1
       return String(character)
     }
+    // `\uXXXX` is a code unit of UTF-16, and some characters need two of them.
     var units = [try codeUnit()]
     if UTF16.isLeadSurrogate(units[0]), take("\\") { units.append(try codeUnit()) }
     guard let character = String(validating: units, as: UTF16.self) else {

@@ -6,7 +6,7 @@ struct LookalikeCharacterFinder {
     let range: Range<Int>
     let kind: CorrectedLayout.Fault.RuleName
 
-    /// The text that was meant.
+    /// The text that was meant, which replaces the range; empty if the range is to be removed.
     let text: String
     let message: String
   }
@@ -16,6 +16,8 @@ struct LookalikeCharacterFinder {
   private var found: [Match] = []
 
   /// The start of the value: behind the colon, or behind a character that was meant as one.
+  ///
+  /// It is the end of the line as long as neither was found.
   private var valueStart: Int
 
   /// True if the value is a command or has a path, so that most characters are allowed in it.
@@ -24,31 +26,34 @@ struct LookalikeCharacterFinder {
   /// True once the line's first equals sign was read; only the first can be meant as the colon.
   private var isBehindEqualsSign = false
 
-  /// The offset behind the last code of several characters; reading skips the rest of that code.
+  /// The offset behind the last terminal code or garbled character that was found.
+  ///
+  /// These consist of several characters, and only the first of them is examined.
   private var codeEnd = 0
 
-  /// Returns the replacements for each line that is no comment, and for the byte order mark of the
-  /// file; none if there are too many.
+  /// Returns the faults in all lines but comments; none if they need too many replacements.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
     let hasEqualsSign = document.bytes.containsByte(equalsSign)
-    guard hasEqualsSign || !harmless.containsAll(document.bytes.span) else { return [] }
+    // A quick test, at which nearly all files end.
+    if !hasEqualsSign, harmless.containsAll(document.bytes.span) { return [] }
     var faults: [CorrectedLayout.Fault] = []
-    var count = 0
+    var replacementCount = 0
     for line in document.lines where !line.isBlankOrComment {
       guard line.range.count <= FileSizeLimit.correctedLine else { continue }
       let mayHaveEqualsForColon = hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
       guard mayHaveEqualsForColon || document[line.content].contains(where: isSuspicious) else {
         continue
       }
-      let characters = LookalikeCharacterFinder(in: line, of: document)
-      count += characters.found.count
-      if count > FileSizeLimit.edits { return [] }
-      faults += characters.faults
+      let finder = LookalikeCharacterFinder(in: line, of: document)
+      replacementCount += finder.found.count
+      if replacementCount > FileSizeLimit.edits { return [] }
+      faults += finder.faults
     }
     return faults
   }
 
-  /// Returns true if a byte can belong to such a character, or start a code of HTML or Markdown.
+  /// Returns true if a byte can belong to a lookalike character, or start a code of HTML or
+  /// Markdown.
   private static func isSuspicious(_ byte: UInt8) -> Bool {
     let isControl =
       byte < 0x20 && byte != 0 && byte != .tab && byte != .lineFeed && byte != .carriageReturn
@@ -71,6 +76,7 @@ struct LookalikeCharacterFinder {
 // MARK: A line
 
 extension LookalikeCharacterFinder {
+  /// Reads a line character by character, and collects the matches in `found`.
   private init(in line: Line, of document: Document) {
     self.document = document
     self.line = line
@@ -78,7 +84,7 @@ extension LookalikeCharacterFinder {
     if line.kind == .pair { beginValue(at: line.value.lowerBound) }
     let name = line.kind == .pair ? line.name : line.content
     let isSecret = Secrets.hides(document.text(name))
-    // A secret may have any character.
+    // The value of a secret key may have any character, so reading ends before it.
     let end = isSecret && line.kind == .pair ? line.value.lowerBound : line.contentEnd
     var parser = Unicode.UTF8.ForwardParser()
     var bytes = document[line.range.lowerBound..<end].makeIterator()
@@ -89,14 +95,15 @@ extension LookalikeCharacterFinder {
         read(Unicode.UTF8.decode(encoded), at: place..<place + encoded.count)
         place += encoded.count
       case .error(let length):
-        // A no-break space of Latin-1, which later releases take for a blank.
+        // The byte 0xA0 is no UTF-8, but the no-break space of Latin-1. It is a fault unless this
+        // release takes it for a blank.
         if length == 1, document.bytes[place] == 0xA0, !document.release.treatsA0AsBlank {
           read("\u{A0}", at: place..<place + 1)
         }
         place += length
       case .emptyInput: return
       }
-      // This character was meant as the colon, so the secret begins behind it.
+      // If the character just read was meant as the colon, the secret begins behind it.
       if isSecret, found.last?.text == ":" { return }
     }
   }
@@ -110,7 +117,8 @@ extension LookalikeCharacterFinder {
 
   private mutating func read(_ character: Unicode.Scalar, at range: Range<Int>) {
     let place = range.lowerBound
-    if place < codeEnd { return }
+    let isWithinLastCode = place < codeEnd
+    if isWithinLastCode { return }
     if let end = endOfTerminalCode(at: place) {
       addTerminalCode(at: place..<end)
     } else if let code = garbledCharacter(at: place) {
@@ -199,6 +207,7 @@ extension LookalikeCharacterFinder {
     return rest.startIndex + 1
   }
 
+  /// Records a match; if it was meant as the key's colon, the value begins behind it.
   private mutating func add(
     _ kind: CorrectedLayout.Fault.RuleName, _ range: Range<Int>, _ text: String, _ message: String
   ) {
@@ -206,6 +215,7 @@ extension LookalikeCharacterFinder {
     if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }
   }
 
+  /// True if the line has a key `exec_NAME`, whose value is a command of the device's heuristics.
   private var isCommand: Bool {
     document[line.content].drop(while: \.isBlank).starts(with: "exec_".utf8)
   }
@@ -254,7 +264,8 @@ extension LookalikeCharacterFinder {
       let distanceFromASCII: UInt32 = 0xFEE0
       return Unicode.Scalar(character.value - distanceFromASCII).map { String($0) }
     }
-    if character.properties.generalCategory == .dashPunctuation || character == "\u{2212}" {
+    let minusSign: Unicode.Scalar = "\u{2212}"
+    if character.properties.generalCategory == .dashPunctuation || character == minusSign {
       return "-"
     }
     if let text = Self.typeset[character] { return text }
@@ -283,6 +294,7 @@ extension LookalikeCharacterFinder {
     ("\\_", "_", "\"\\_\" is the Markdown escape for \"_\"; remove the backslash"),
   ]
 
+  /// The ASCII characters that Cyrillic, Greek and other characters look like.
   private static let lookAlikes: [Unicode.Scalar: String] = {
     let sets: KeyValuePairs = [
       ":": "\u{2236}\u{A789}\u{2D0}\u{FE55}\u{FE13}", "{": "\u{FE5B}\u{2774}",
@@ -305,10 +317,11 @@ extension LookalikeCharacterFinder {
 extension LookalikeCharacterFinder {
   /// Reads a character reference or a tag that begins at a place, if there is one.
   private mutating func readHTML(at place: Int) {
-    let limit = min(place + 80, line.contentEnd)
+    let longestCode = 80
+    let limit = min(place + longestCode, line.contentEnd)
     let isTag = document.bytes[place] == UInt8(ascii: "<")
-    let sign = isTag ? UInt8(ascii: ">") : .semicolon
-    guard let end = document.bytes.firstIndex(of: sign, in: place..<limit) else { return }
+    let terminator = isTag ? UInt8(ascii: ">") : .semicolon
+    guard let end = document.bytes.firstIndex(of: terminator, in: place..<limit) else { return }
     let code = String(decoding: document.bytes[place + 1..<end], as: UTF8.self).lowercased()
     guard let text = isTag ? Self.text(ofTag: code) : Self.text(ofReference: code) else { return }
     let advice =
@@ -323,6 +336,8 @@ extension LookalikeCharacterFinder {
         + advice)
   }
 
+  /// Returns the text for a reference such as `nbsp`, `#58` or `#x3a`; nil unless that is ASCII or
+  /// a blank.
   private static func text(ofReference code: String) -> String? {
     if let text = references[code] { return text }
     guard code.first == "#" else { return nil }

@@ -1,8 +1,9 @@
 /// The part of a file that is not a configuration of corosync.
 ///
-/// This is the only place that decides if a file may be written: see ``Document/objection(to:)``. A
-/// broken configuration has no such part. It is judged as it was meant, with its encoding, line
-/// ends, characters and braces corrected.
+/// This is the only place that decides if a file may be written: see ``Document/objection(to:)``.
+///
+/// A configuration that is merely broken must not count as foreign. So a file is judged as it was
+/// meant: with its encoding, line ends, characters and braces corrected.
 struct NonCorosyncFilePart {
   enum Kind {
     /// The file belongs to another program, even if it has a configuration inside.
@@ -27,8 +28,8 @@ struct NonCorosyncFilePart {
     // Nearly all files end here, without the search for corrections.
     if Self.isPlainConfiguration(document) { return nil }
     let decoded = TextFormatFaultFinder.decoding(document)
-    if let remaining = decoded.remaining {
-      self.init(.otherFormat, remaining.message)
+    if let faultWithoutRepair = decoded.remaining {
+      self.init(.otherFormat, faultWithoutRepair.message)
       return
     }
     var meant = decoded.text
@@ -50,14 +51,16 @@ struct NonCorosyncFilePart {
   /// True if corosync can read a text, which has its main sections and nothing around them.
   private static func isPlainConfiguration(_ document: Document) -> Bool {
     guard document.isWellFormed, document.hasMainSection else { return false }
-    let hasTopLevelKey = document.lines.contains { $0.section == 0 && $0.kind == .pair }
+    let hasTopLevelKey = document.lines.contains { $0.isAtTopLevel && $0.kind == .pair }
     return !hasTopLevelKey && otherLines(in: document, isReadable: true).isEmpty
   }
 
   /// Finds sections and keys that show that a corrected text belongs to another program.
   private static func foreignSections(of meant: Document) -> Self? {
     if meant.hasMainSection || meant.misopenedSection != nil { return nil }
-    if let lack = lack(of: meant) { return Self(.otherProgram, otherProgram(lack)) }
+    if let reason = reasonAgainstSections(of: meant) {
+      return Self(.otherProgram, otherProgram(reason))
+    }
     guard hasOtherKeys(meant) else { return nil }
     return Self(.otherKeys, otherProgram("it has other keys, and no \"totem {\""))
   }
@@ -104,7 +107,7 @@ struct NonCorosyncFilePart {
   /// The reason why a text without a main section is not for corosync; nil if it may be.
   ///
   /// Other programs have sections such as `logging`, `net` and `device` too.
-  private static func lack(of document: Document) -> String? {
+  private static func reasonAgainstSections(of document: Document) -> String? {
     if document.hasOnlyOtherLines { return noSections }
     let names = Set(document.sections.lazy.filter { $0.depth == 1 }.map { document[$0.name] })
     let areAllKnown = names.allSatisfy { Document.isNameOfSection($0) }
@@ -114,19 +117,24 @@ struct NonCorosyncFilePart {
   /// True if at least half of the statements in sections are no keys of corosync there.
   private static func hasOtherKeys(_ document: Document) -> Bool {
     let statements = document.lines.filter {
-      $0.section > 0 && [.pair, .invalid].contains($0.kind)
+      !$0.isAtTopLevel && [.pair, .invalid].contains($0.kind)
     }
-    let known = statements.count { line in
-      let text = document[line.content].drop(while: \.isBlank)
-      let name = String(decoding: text.prefix(while: LineStatementSplitter.isLetter), as: UTF8.self)
-      // A section may be outside of its usual parent.
-      let suffix = "." + document.text(document.sections[line.section].name)
-      return Catalogue.sections.contains { section in
-        ".\(section.name)".hasSuffix(suffix)
-          && Catalogue.key(name, inSection: section.name)?.isWildcard == false
-      }
+    let knownCount = statements.count { startsWithKnownKey($0, in: document) }
+    return !statements.isEmpty && knownCount * 2 <= statements.count
+  }
+
+  /// True if the first word of a line is a key that corosync has in a section of the same name.
+  private static func startsWithKnownKey(_ line: Line, in document: Document) -> Bool {
+    let text = document[line.content].drop(while: \.isBlank)
+    let name = String(decoding: text.prefix(while: LineStatementSplitter.isLetter), as: UTF8.self)
+    // The section may be outside of its usual parent, so only the end of its path is compared.
+    let suffix = "." + document.text(document.sections[line.section].name)
+    return Catalogue.sections.contains { section in
+      guard ".\(section.name)".hasSuffix(suffix),
+        let key = Catalogue.key(name, inSection: section.name)
+      else { return false }
+      return !key.isWildcard
     }
-    return !statements.isEmpty && known * 2 <= statements.count
   }
 
   /// The lines outside of all sections that a configuration can't have, even a broken one.
@@ -137,12 +145,15 @@ struct NonCorosyncFilePart {
       var name: ArraySlice<UInt8> { document[line.name] }
       switch line.kind {
       case .open where document.sections[line.section].depth == 1:
-        return !name.allSatisfy(LineStatementSplitter.isLetter)
-      case .pair where line.section == 0:
+        let isOneWord = name.allSatisfy(LineStatementSplitter.isLetter)
+        return !isOneWord
+      case .pair where line.isAtTopLevel:
         if LineStatementSplitter.isKey(document.text(line.name)) { return false }
         let looksLikeKey = !line.value.isEmpty && name.allSatisfy(LineStatementSplitter.isLetter)
-        return !isReadable || !looksLikeKey || opensTextOfYAML(line, in: document)
-      case .invalid where line.section == 0: return !isBrokenBrace(document[line.content])
+        // In a file that corosync can read, this may be a key with an unknown name.
+        let mayBeUnknownKey = isReadable && looksLikeKey && !opensTextOfYAML(line, in: document)
+        return !mayBeUnknownKey
+      case .invalid where line.isAtTopLevel: return !isBrokenBrace(document[line.content])
       default: return false
       }
     }
@@ -154,6 +165,7 @@ struct NonCorosyncFilePart {
     let name = text.prefix(while: LineStatementSplitter.isLetter)
     let rest = text[name.endIndex...].drop(while: \.isBlank)
     if name.isEmpty { return rest.allSatisfy { $0.isBlank || "{}[]();".utf8.contains($0) } }
+    // Only a bracket or a comment may follow the name.
     if let next = rest.first, !"{[(#".utf8.contains(next) { return false }
     return Document.isNameOfSection(name)
   }
@@ -161,11 +173,16 @@ struct NonCorosyncFilePart {
   /// True for a line such as `content: |`, below which YAML has the text of a file.
   private static func opensTextOfYAML(_ line: Line, in document: Document) -> Bool {
     let value = document[line.value]
-    guard line.section == 0, let first = value.first, "|>".utf8.contains(first) else {
+    guard line.isAtTopLevel, let first = value.first, "|>".utf8.contains(first) else {
       return false
     }
     return value.dropFirst().allSatisfy { $0.isDigit || "+-".utf8.contains($0) }
   }
+}
+
+extension Line {
+  /// True if the line is outside of all sections.
+  fileprivate var isAtTopLevel: Bool { section == 0 }
 }
 
 extension Document {
@@ -181,7 +198,8 @@ extension Document {
 
   /// The reason why this text must not be written in some way; nil if it may be.
   package func objection(to writing: WritingCommandKind) -> EditError? {
-    // A cluster may be running with any file that corosync can read, and has to stay changeable.
+    // A strict check also refuses text around the sections, and templates. A cluster may be running
+    // with any file that corosync can read, so such a file can always be installed and edited.
     let isStrict =
       switch writing {
       case .install: false
@@ -189,12 +207,15 @@ extension Document {
       case .rewrite: true
       }
     if let content = NonCorosyncFilePart(self) {
+      let removeText = "remove that text first"
       switch content.kind {
       case .otherProgram, .otherFormat: return .refused(content.reason)
-      case .otherKeys where writing != .install: return .refused(content.reason)
-      case .otherLines where isStrict, .strayLine where writing == .rewrite:
-        return .refused(content.reason, instead: "remove that text first")
-      case .otherKeys, .otherLines, .strayLine: break
+      case .otherKeys:
+        if writing != .install { return .refused(content.reason) }
+      case .otherLines:
+        if isStrict { return .refused(content.reason, instead: removeText) }
+      case .strayLine:
+        if writing == .rewrite { return .refused(content.reason, instead: removeText) }
       }
     }
     guard isStrict else { return nil }

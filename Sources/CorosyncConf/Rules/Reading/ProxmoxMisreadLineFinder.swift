@@ -18,7 +18,9 @@ struct ProxmoxMisreadLineFinder {
   }
 
   private let configuration: Configuration
-  private var kinds: [NameInSection: Line.Kind] = [:]
+
+  /// For each name that was read so far, whether its last line was a key or opened a section.
+  private var kindsOfNames: [NameInSection: Line.Kind] = [:]
 
   private var document: Document { configuration.document }
 
@@ -30,8 +32,10 @@ struct ProxmoxMisreadLineFinder {
     let refused = Set(document.problems.map(\.line) + configuration.projection.problems.map(\.line))
     var reader = ProxmoxMisreadLineFinder(configuration: configuration)
     return document.lines.enumerated().compactMap { index, line in
-      let clash = reader.clash(at: line)
-      guard !refused.contains(index), let fault = reader.fault(of: line, clash) else { return nil }
+      // The name of a refused line is recorded too, since later lines can clash with it.
+      let clash = reader.recordName(of: line)
+      if refused.contains(index) { return nil }
+      guard let fault = reader.worstFault(of: line, clash: clash) else { return nil }
       let range =
         switch line.kind {
         case .pair: line.name.lowerBound..<line.value.upperBound
@@ -46,11 +50,12 @@ struct ProxmoxMisreadLineFinder {
     }
   }
 
-  /// Returns the worse of a line's own fault and `clash`, that of its repeated name.
-  private func fault(of line: Line, _ clash: Fault?) -> Fault? {
+  /// Returns the worse of two faults: that of the line's words, and the `clash` of its name with an
+  /// earlier line.
+  private func worstFault(of line: Line, clash: Fault?) -> Fault? {
     let words = document[line.range].prefix { $0 != .numberSign }.split(
       whereSeparator: \.isWhitespace)
-    let own: Fault? =
+    let faultOfWords: Fault? =
       switch line.kind {
       case .pair: fault(ofKey: line, words)
       case .open: fault(ofSection: line, words)
@@ -58,19 +63,20 @@ struct ProxmoxMisreadLineFinder {
       case .blank, .comment: words.isEmpty ? nil : Self.hiddenCharacter
       case .invalid: nil
       }
-    if case .unreadable? = own { return own }
-    return clash ?? own
+    if case .unreadable? = faultOfWords { return faultOfWords }
+    return clash ?? faultOfWords
   }
 
   private func fault(ofKey line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
     let name = document[line.name]
     let value = document[line.value]
     guard words.first == name + [.colon] else { return fault(beforeValueOf: line) }
-    switch words.count {
-    case 1: return .unreadable("a key without a value", instead: "add one, or remove the key")
-    case 2 where words[1] == value: return nil
-    case 2 where value.contains(.numberSign): return .misread("truncates a value at \"#\"")
-    case 2: return .misread("reads a different value because of an invisible character")
+    let wordsInValue = words.count - 1
+    switch wordsInValue {
+    case 0: return .unreadable("a key without a value", instead: "add one, or remove the key")
+    case 1 where words[1] == value: return nil
+    case 1 where value.contains(.numberSign): return .misread("truncates a value at \"#\"")
+    case 1: return .misread("reads a different value because of an invisible character")
     default:
       let isCommand = name.starts(with: "exec_".utf8)
       let advice =
@@ -90,7 +96,8 @@ struct ProxmoxMisreadLineFinder {
     if between.first?.isBlank == true {
       return .unreadable("a space before the colon", instead: "remove it")
     }
-    if between.count == 1, !line.value.isEmpty {
+    let isOnlyColon = between.count == 1
+    if isOnlyColon, !line.value.isEmpty {
       return .unreadable("a colon without a space after it", instead: "add one")
     }
     return Self.hiddenCharacter
@@ -116,11 +123,13 @@ struct ProxmoxMisreadLineFinder {
     return .unreadable("a name with a space or \"#\" in it", instead: "use a single word")
   }
 
+  /// The fault of a line whose words are not as expected, although no visible cause was found.
   private static let hiddenCharacter = Fault.unreadable(
     "an invisible character in this line", instead: "retype the line")
 
-  /// Records the name of a line, and returns the fault if that name is taken in its section.
-  private mutating func clash(at line: Line) -> Fault? {
+  /// Records the name of a line; returns a fault if an earlier line of its section has that name,
+  /// or if a key has the name of one of the ``expectedSections``.
+  private mutating func recordName(of line: Line) -> Fault? {
     let enclosingSection: Int? =
       switch line.kind {
       case .pair: line.section
@@ -131,12 +140,13 @@ struct ProxmoxMisreadLineFinder {
     let name = document.text(line.name)
     let parent = configuration.projection.sections[section].path
     let path = parent.isEmpty ? name : "\(parent).\(name)"
-    let former = kinds.updateValue(
+    let earlierKind = kindsOfNames.updateValue(
       line.kind, forKey: NameInSection(section: section, name: document[line.name]))
-    switch (former, line.kind) {
+    switch (earlierKind, line.kind) {
     case (.open?, .open) where !Self.repeatable.contains(name):
       return .unreadable("a second section of this name", instead: "keep only one")
     case (.open?, .pair), (.pair?, .open): return Self.keyForSection
+    // A dotted name such as `totem.interface` has such a path too, but is only a key to the parser.
     case (nil, .pair) where Self.expectedSections.contains(path) && !name.contains("."):
       return Self.keyForSection
     case (.pair?, .pair) where RepeatableKey(names: path) != nil:

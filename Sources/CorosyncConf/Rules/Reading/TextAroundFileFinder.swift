@@ -3,13 +3,15 @@
 enum TextAroundFileFinder {
   /// Returns a fault for each such line outside of all sections.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
+    // The words such as `EOF` that the shell commands so far have named behind `<<`.
     var hereDocumentEnds: Set<[UInt8]> = []
     return candidateLines(in: document).compactMap { index in
       let line = document.lines[index]
       if line.kind == .comment { return nil }
       let text = document[line.content].drop(while: \.isBlank)
       if let fault = forumMark(in: text, of: line) { return fault }
-      guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
+      let isOutsideSections = line.section == 0
+      guard isOutsideSections, line.kind == .pair || line.kind == .invalid else { return nil }
       if let word = endOfHereDocument(text) { hereDocumentEnds.insert(word) }
       let endsHereDocument = hereDocumentEnds.contains(Array(text))
       let name = endsHereDocument ? "the end of a command" : Self.name(ofMark: text)
@@ -25,7 +27,8 @@ enum TextAroundFileFinder {
   private static func candidateLines(in document: Document) -> [Int] {
     let lines = document.lines
     guard document.isWellFormed else { return Array(lines.indices) }
-    // If corosync can read the file, only its first lines and its last one can be such lines.
+    // If corosync can read the file, copied text can only be in its first or last line, or in lines
+    // at its start that look like keys, as the headers of a mail do.
     let first = lines.firstIndex { $0.kind != .blank }
     let last = lines.lastIndex { $0.kind != .blank }
     var candidates = [first, last].compactMap(\.self)
@@ -37,6 +40,7 @@ enum TextAroundFileFinder {
   /// of the file.
   private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> CorrectedLayout.Fault?
   {
+    // A quick test: every mark has at least six bytes, and begins with a bracket or a brace.
     guard text.count > 5, text.first?.isAlphanumeric == false else { return nil }
     let mark: ArraySlice<UInt8>
     if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
@@ -48,10 +52,11 @@ enum TextAroundFileFinder {
     } else {
       return nil
     }
+    let isAloneOnLine = mark.count == text.count
     return CorrectedLayout.Fault(
       kind: .textAroundFile, range: mark.indices,
       message: "\"\(escaped(mark))\" is forum markup, not part of the file; remove it",
-      edits: [.remove(mark.count == text.count ? line.range : mark.indices)])
+      edits: [.remove(isAloneOnLine ? line.range : mark.indices)])
   }
 
   private static let forumMarks = [
@@ -92,6 +97,7 @@ enum TextAroundFileFinder {
   /// Returns true if a line begins with a shell's prompt: `root@ash:~# `, `[root@ash ~]# `, `$ `,
   /// `PS C:\> `.
   private static func isPrompt(_ line: ArraySlice<UInt8>) -> Bool {
+    // A prompt ends with one of these signs, as the last character of a word.
     let sign = line.indices.first { index in
       guard "#$%>".utf8.contains(line[index]) else { return false }
       return index + 1 == line.endIndex || line[index + 1].isBlank
@@ -102,7 +108,8 @@ enum TextAroundFileFinder {
     if before.starts(with: "PS ".utf8) { return true }
     // "From: Ash <ash@example.net>" is a line of a mail.
     if line[sign] == UInt8(ascii: ">"), before.contains(where: \.isBlank) { return false }
-    return before.contains(UInt8(ascii: "@")) || before.last == UInt8(ascii: "]")
+    let namesUserAndHost = before.contains(UInt8(ascii: "@"))
+    return namesUserAndHost || before.last == UInt8(ascii: "]")
   }
 
   /// Returns the end marker, `EOF`, of a line such as `cat >corosync.conf <<EOF`; nil for other

@@ -1,14 +1,24 @@
 extension TextFormatFaultFinder {
+  /// Finds lines that end in something else than a line feed, or have a sign before it.
   static func lineEnds(_ document: Document) -> Diagnostic? {
     if let found = carriageReturns(document) ?? shownLineEnds(document) { return found }
     if document.isWellFormed { return nil }
-    // With other line ends, the whole file is a single line.
-    guard document.lines.count <= 2 else { return signBehindLines(document) }
+    // With other line ends, the file has hardly any line feed, and so at most two lines.
+    let hasHardlyAnyLineFeed = document.lines.count <= 2
+    return hasHardlyAnyLineFeed ? otherSeparator(document) : signBehindLines(document)
+  }
+
+  /// The fewest lines that must show a fault; fewer may have it by chance.
+  private static let fewestCases = 3
+
+  /// Finds one of the ``separators`` in place of line feeds.
+  private static func otherSeparator(_ document: Document) -> Diagnostic? {
     for (separator, name) in separators {
       let places = document.bytes.places(of: separator)
-      guard places.count > 2 else { continue }
+      guard places.count >= fewestCases else { continue }
       var edits = places.map { SourceEdit(range: $0, replacement: [.lineFeed]) }
-      if separator.first == UInt8(ascii: "\\") { edits += unescaping(document.bytes) }
+      let isEscapeSequence = separator.first == UInt8(ascii: "\\")
+      if isEscapeSequence { edits += unescaping(document.bytes) }
       return wrongLineEnds(
         "the lines end in \(name), so corosync reads the file as a single line", edits)
     }
@@ -27,7 +37,7 @@ extension TextFormatFaultFinder {
   /// Finds the signs that `cat -A` prints for line ends and tabs.
   private static func shownLineEnds(_ document: Document) -> Diagnostic? {
     let sign = UInt8(ascii: "$")
-    guard document.lines.count > 2,
+    guard document.lines.count >= fewestCases,
       document.lines.allSatisfy({ document[$0.content].last == sign })
     else { return nil }
     let ends = document.lines.map { line -> SourceEdit in
@@ -72,7 +82,8 @@ extension TextFormatFaultFinder {
   /// each line feed; and several before a line feed.
   private static func carriageReturns(_ document: Document) -> Diagnostic? {
     let bytes = document.bytes
-    // If the first carriage return is part of a Windows line end, the others are not examined.
+    // The first carriage return decides: if it is part of a Windows line end, or the last byte of
+    // the file, the line ends count as correct.
     guard let first = bytes.firstIndex(of: .carriageReturn, in: 0..<bytes.count),
       first + 1 < bytes.count, bytes[first + 1] != .lineFeed
     else { return nil }
@@ -81,7 +92,8 @@ extension TextFormatFaultFinder {
     let behindLineFeeds = document.lines.map(\.range.lowerBound).filter { start in
       start > 0 && bytes[start...].first == .carriageReturn
     }
-    if behindLineFeeds.count > 2, behindLineFeeds.count == lineCount - 1 {
+    let startAllLinesButFirst = behindLineFeeds.count == lineCount - 1
+    if startAllLinesButFirst, behindLineFeeds.count >= fewestCases {
       return wrongLineEnds(
         "each line feed is followed by a carriage return, which is part of the next name",
         behindLineFeeds.map { .remove($0..<$0 + 1) })
@@ -89,12 +101,13 @@ extension TextFormatFaultFinder {
 
     let (alone, repeated) = repairsOfCarriageReturns(in: bytes)
     let edits = alone + repeated
-    if alone.count >= lineCount {
+    let areMostLineEndsAlone = alone.count >= lineCount
+    if areMostLineEndsAlone {
       return wrongLineEnds(
         "the lines end in carriage returns alone, so corosync reads the file as a single line",
         edits)
     }
-    if alone.count > 2, document.becomesReadable(with: edits) {
+    if alone.count >= fewestCases, document.becomesReadable(with: edits) {
       return wrongLineEnds(
         "some lines end in carriage returns alone, so corosync joins them", edits)
     }

@@ -31,11 +31,14 @@ enum TextFormatFaultFinder {
     return mailCoding(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document)
   }
 
-  /// Returns a text after the repairs of its form, and the fault that has no repair, if any.
+  /// Repairs the form of a text.
+  ///
+  /// `remaining` is the fault at which that ended, because it can't be repaired; nil otherwise.
   static func decoding(_ document: Document) -> (text: Document, remaining: Diagnostic?) {
     var text = document
     // A text can be damaged several times, such as a mail that was saved as UTF-16.
-    for _ in 0..<3 {
+    let mostRepairs = 3
+    for _ in 0..<mostRepairs {
       guard let fault = finding(in: text) else { break }
       guard let edits = fault.fixIts.first?.edits, let bytes = try? edits.apply(to: text.bytes),
         !FileSizeLimit.isExceeded(by: bytes)
@@ -45,7 +48,9 @@ enum TextFormatFaultFinder {
     return (text, nil)
   }
 
-  /// Creates a finding at the first place that shows the fault; without edits it has no repair.
+  /// Creates a finding at the first place that shows the fault.
+  ///
+  /// `title` and `edits` are those of its repair; without edits it has none.
   static func finding(
     _ kind: RuleName, at range: Range<Int>, _ message: String, _ title: String = "",
     _ edits: [SourceEdit] = []
@@ -85,6 +90,7 @@ extension TextFormatFaultFinder {
 
   /// Finds the capital letter with which a word processor or a phone begins each line.
   private static func capitals(_ document: Document) -> Diagnostic? {
+    // The ranges of the names of all keys and sections.
     let names = document.lines.lazy.map(\.name).filter { !$0.isEmpty }
     let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
     let areAllCapitalized = names.allSatisfy { capitals.contains(document.bytes[$0.lowerBound]) }
@@ -105,6 +111,7 @@ extension TextFormatFaultFinder {
   private static func encoding(_ document: Document) -> Diagnostic? {
     guard let encoding = WideTextEncoding(of: document.bytes) else { return nil }
     let text = encoding.decoded(document.bytes)
+    // U+FFFD stands for bytes that could not be decoded, which a repair would lose.
     let isWhole = !text.unicodeScalars.contains("\u{FFFD}")
     return finding(
       .encoding, at: 0..<encoding.markLength,
