@@ -29,6 +29,7 @@ extension Drawing {
   var quorumText: String? {
     guard let quorum else { return nil }
     let needed = "\(quorum.needed) of \(counted(quorum.expected, "vote")) needed"
+    // Only a running daemon reports these two.
     guard let present = quorum.present, let isQuorate = quorum.isQuorate else {
       return needed + (quorum.isStartable ? "" : "; corosync does NOT start with it")
     }
@@ -79,11 +80,12 @@ extension Drawing {
 
   private var meanings: [(state: LinkState, meaning: String)] {
     let isShared = mode == .active || mode == .rr
+    let hasStandbyLinks = !isShared && links.count > 1
     return [
       (.own, "this node"),
       (.carrying, "connected, carries traffic"),
       (.standby, "connected, standby"),
-      (.first, isShared || links.count < 2 ? "carries traffic" : "first choice"),
+      (.first, hasStandbyLinks ? "first choice" : "carries traffic"),
       (.next, "standby"),
       (.down, "NOT connected"),
       (.unknown, "unknown"),

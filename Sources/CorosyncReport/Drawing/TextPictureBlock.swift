@@ -2,18 +2,25 @@ import CorosyncConf
 
 /// One block of a text picture: as many links side by side as fit into the width, with all nodes
 /// below each other.
+///
+/// Each link is a column with a vertical line, its *rail*. A horizontal *wire* leads from the name
+/// of each node across the columns, and has a *sign* for the node's state where it meets a rail.
 struct TextPictureBlock {
   private let drawing: Drawing
   private let style: TextStyle
+
+  /// The indices in ``Drawing/links`` of the links in this block.
   private let links: Range<Int>
   private let nameWidth: Int
+
+  /// The width of the column of each link in this block.
   private let widths: [Int]
 
   /// True if there is an empty line between two nodes.
   private let isLoose: Bool
 
   /// The number of columns from the sign of a node to its address.
-  private static let lead = 3
+  private static let addressOffset = 3
 
   /// The number of columns of the wire from a name to the first link.
   private static let wireWidth = 3
@@ -21,27 +28,34 @@ struct TextPictureBlock {
   /// Up to this many nodes are drawn with empty lines between them.
   private static let looseNodes = 10
 
+  /// The fewest blanks between the texts of two links.
+  private static let columnGap = 3
+
   /// Divides the links among as few blocks as the width allows; each block has at least one.
+  ///
+  /// `isLoose` asks for empty lines between the nodes, if there are only a few.
   static func bands(_ drawing: Drawing, width: Int, style: TextStyle, isLoose: Bool)
     -> [TextPictureBlock]
   {
-    let names = drawing.nodes.flatMap { self.names($0, style).map(displayWidth) }.max() ?? 0
-    let nameWidth = min(max(names, 4), max(8, width / 3))
+    let widestName = drawing.nodes.flatMap { names($0, style).map(displayWidth) }.max() ?? 0
+    // The names get at least 4 columns, and at most a third of the width, or 8 if that is more.
+    let nameLimit = max(8, width / 3)
+    let nameWidth = min(max(widestName, 4), nameLimit)
     let room = width - nameWidth - wireWidth
-    let wanted = drawing.links.indices.map { min(room, columnWidth($0, drawing, style)) }
+    let columnWidths = drawing.links.indices.map { min(room, columnWidth($0, drawing, style)) }
     var bands: [TextPictureBlock] = []
     var start = 0
-    while start < wanted.count {
+    while start < columnWidths.count {
       var end = start + 1
-      var taken = wanted[start]
-      while end < wanted.count, taken + wanted[end] <= room {
-        taken += wanted[end]
+      var taken = columnWidths[start]
+      while end < columnWidths.count, taken + columnWidths[end] <= room {
+        taken += columnWidths[end]
         end += 1
       }
       bands.append(
         TextPictureBlock(
           drawing: drawing, style: style, links: start..<end, nameWidth: nameWidth,
-          widths: Array(wanted[start..<end]),
+          widths: Array(columnWidths[start..<end]),
           isLoose: isLoose && drawing.nodes.count <= looseNodes))
       start = end
     }
@@ -52,9 +66,9 @@ struct TextPictureBlock {
   private static func columnWidth(_ link: Int, _ drawing: Drawing, _ style: TextStyle) -> Int {
     let addresses = drawing.nodes.map { address($0.stations[link], style) }
     let head = header(drawing.links[link], in: drawing)
-    let widest = max(
-      addresses.map(displayWidth).max().map { $0 + lead } ?? 0, head.map(displayWidth).max() ?? 0)
-    return widest + 3
+    let addressWidth = addresses.map { addressOffset + displayWidth($0) }.max() ?? 0
+    let headWidth = head.map(displayWidth).max() ?? 0
+    return max(addressWidth, headWidth) + columnGap
   }
 
   private static func header(_ link: DrawnLink, in drawing: Drawing) -> [String] {
@@ -111,7 +125,7 @@ struct TextPictureBlock {
     let names = Self.names(node, style).flatMap { LineWrapping.pieces($0, width: nameWidth) }
     let cells = links.enumerated().map { column, link in
       LineWrapping.pieces(
-        Self.address(node.stations[link], style), width: widths[column] - Self.lead - 1)
+        Self.address(node.stations[link], style), width: widths[column] - Self.addressOffset - 1)
     }
     let height = max(names.count, cells.map(\.count).max() ?? 1)
     return (0..<height).map { line in
@@ -121,20 +135,21 @@ struct TextPictureBlock {
 
   /// Returns the line with a node's signs, and the wire from its name to the last link it is on.
   private func firstRow(of node: DrawnNode, _ name: String, _ cells: [[String]]) -> String {
-    let last = links.last { node.stations[$0].address != nil }
+    // The wire ends at the last link on which the node has an address; without one there is none.
+    let lastLink = links.last { node.stations[$0].address != nil }
     var line = LineWrapping.padded(
-      "\(name) ", to: nameWidth + Self.wireWidth, with: last == nil ? " " : style.wire)
+      "\(name) ", to: nameWidth + Self.wireWidth, with: lastLink == nil ? " " : style.wire)
     for (column, link) in links.enumerated() {
       let state = node.stations[link].state
-      let gap = link == last ? "" : " "
+      let gap = link == lastLink ? "" : " "
       let text =
         if state == .absent {
           style.rail(drawing.links[link])
         } else {
           "\(style.sign(state))\(style.wire) \(cells[column][0])\(gap)"
         }
-      let isCrossed = last.map { link < $0 } ?? false
-      line += LineWrapping.padded(text, to: widths[column], with: isCrossed ? style.wire : " ")
+      let wireContinues = lastLink.map { link < $0 } ?? false
+      line += LineWrapping.padded(text, to: widths[column], with: wireContinues ? style.wire : " ")
     }
     return line
   }

@@ -57,17 +57,22 @@ struct EditorText: Sendable {
     let end = max(start, offset(of: range.end))
     // Start one line earlier: if that line ends with `\r`, a `\n` at the start of the change forms
     // one line end with it.
-    let firstLine = max(line(at: start) - 1, 0)
-    let lineAfter = line(at: end) + 1
-    let oldEnd = lineAfter < starts.count ? starts[lineAfter] : bytes.count
+    let firstLine = max(lineIndex(at: start) - 1, 0)
+    let lineAfter = lineIndex(at: end) + 1
+    let endOfLastLine = lineAfter < starts.count ? starts[lineAfter] : bytes.count
 
     let growth = text.utf8.count - (end - start)
     bytes.replaceSubrange(start..<end, with: text.utf8)
 
-    // The line ends in the changed lines decide where the lines up to `lineAfter` start.
-    let newStarts = Self.starts(in: bytes, starts[firstLine]..<oldEnd + growth)
-    starts.replaceSubrange(firstLine + 1..<min(lineAfter + 1, starts.count), with: newStarts)
-    for later in starts.indices.dropFirst(firstLine + 1 + newStarts.count) {
+    // Each line end in the changed lines gives the start of the next line. These replace the starts
+    // behind that of `firstLine`, up to and including that of `lineAfter`.
+    let changedLines = starts[firstLine]..<endOfLastLine + growth
+    let newStarts = Self.starts(in: bytes, changedLines)
+    let outdated = firstLine + 1..<min(lineAfter + 1, starts.count)
+    starts.replaceSubrange(outdated, with: newStarts)
+
+    // All later lines have only moved.
+    for later in starts.indices.dropFirst(outdated.lowerBound + newStarts.count) {
       starts[later] += growth
     }
   }
@@ -75,7 +80,7 @@ struct EditorText: Sendable {
   // MARK: Places
 
   /// Returns the index of the line that contains the byte at an offset.
-  private func line(at offset: Int) -> Int {
+  private func lineIndex(at offset: Int) -> Int {
     starts.prefixCount { $0 <= offset } - 1
   }
 
@@ -96,12 +101,13 @@ struct EditorText: Sendable {
   func offset(of position: LSPPosition) -> Int {
     let line = line(position.line)
     var offset = line.lowerBound
-    var left = max(position.character, 0)
+    var unitsLeft = max(position.character, 0)
     while offset < line.upperBound {
       let length = Self.length(ofCharacter: bytes[offset])
+      // A character of four bytes is two UTF-16 units.
       let utf16Length = length == 4 ? 2 : 1
-      left -= encoding == .utf8 ? length : utf16Length
-      if left < 0 { return offset }
+      unitsLeft -= encoding == .utf8 ? length : utf16Length
+      if unitsLeft < 0 { return offset }
       offset += length
     }
     return offset
@@ -118,7 +124,7 @@ struct EditorText: Sendable {
   }
 
   func position(of offset: Int) -> LSPPosition {
-    let line = line(at: offset)
+    let line = lineIndex(at: offset)
     let before = bytes[starts[line]..<offset]
     if encoding == .utf8 { return LSPPosition(line: line, character: before.count) }
     var count = 0

@@ -5,15 +5,15 @@ final class FileOpenInEditor {
   let uri: String
   let version: Int?
   let text: EditorText
-  private let standard: EditorCheckMode
+  private let checkMode: EditorCheckMode
 
   private(set) lazy var isTooLarge = FileSizeLimit.isExceeded(by: text.bytes)
 
   /// The meaning of the text; that of an empty file if the text is too large.
   private(set) lazy var configuration = Configuration(
-    Document(isTooLarge ? [] : text.bytes, release: standard.release))
+    Document(isTooLarge ? [] : text.bytes, release: checkMode.release))
   private(set) lazy var findings =
-    isTooLarge ? [Self.tooLarge] : standard.findings(in: configuration, named: uri)
+    isTooLarge ? [Self.tooLarge] : checkMode.findings(in: configuration, named: uri)
 
   private static let tooLarge = Diagnostic(
     "file-too-large", .error, at: 0..<0, "the file has \(FileSizeLimit.excess), and is not checked")
@@ -21,30 +21,32 @@ final class FileOpenInEditor {
   var secrets: Secrets { configuration.secrets }
   var document: Document { configuration.document }
 
-  init(_ uri: String, version: Int?, _ text: EditorText, _ standard: EditorCheckMode) {
+  init(_ uri: String, version: Int?, _ text: EditorText, _ checkMode: EditorCheckMode) {
     self.uri = uri
     self.version = version
     self.text = text
-    self.standard = standard
+    self.checkMode = checkMode
   }
 
   /// Returns the file after some changes.
   func changed(by changes: [LSPFileChangedParameters.Change], version: Int?) -> FileOpenInEditor {
     var text = text
     for change in changes { text.replace(change.range, with: change.text) }
-    return FileOpenInEditor(uri, version: version, text, standard)
+    return FileOpenInEditor(uri, version: version, text, checkMode)
   }
 
   // MARK: Findings
 
+  /// The notification that gives the editor all findings.
   var notice: JSONObject {
-    LSPServerMessageBuilder.findings(findings.map(shown), of: uri, version: version)
+    LSPServerMessageBuilder.findings(findings.map(lspDiagnostic), of: uri, version: version)
   }
 
-  private func shown(_ finding: Diagnostic) -> JSONObject {
+  private func lspDiagnostic(_ finding: Diagnostic) -> JSONObject {
     let notes = finding.notes.map { note -> JSONObject in
       ["location": place(note.range), "message": note.message]
     }
+    // The protocol has 1 for an error, and 2 for a warning.
     let severity = finding.severity == .error ? 1 : 2
     return [
       "range": text.range(finding.range), "severity": severity, "code": finding.rule.rawValue,
@@ -72,7 +74,7 @@ final class FileOpenInEditor {
     }
   }
 
-  func shown(_ edits: [SourceEdit]) -> [LSPTextEdit] {
+  func lspEdits(_ edits: [SourceEdit]) -> [LSPTextEdit] {
     edits.map {
       LSPTextEdit(
         range: text.range($0.range), newText: String(decoding: $0.replacement, as: UTF8.self))
@@ -85,6 +87,8 @@ final class FileOpenInEditor {
 
   /// Returns the repairs for findings in the lines of a range, without those whose text would show
   /// a secret.
+  ///
+  /// `isVersioned` is true if the editor accepts edits that name the version of the text.
   func fixes(in range: LSPRange, versioned isVersioned: Bool) -> [JSONObject] {
     findings(in: range).flatMap { finding in
       let best = finding.fixIts.firstIndex(where: \.isSafe)
@@ -92,8 +96,8 @@ final class FileOpenInEditor {
         if secrets.areTold(by: fix.edits) { return nil }
         let title = fix.title + (fix.isSafe ? "" : loss(by: fix))
         return [
-          "title": title, "kind": Self.fixKind, "diagnostics": [shown(finding)],
-          "isPreferred": index == best, "edit": change(shown(fix.edits), versioned: isVersioned),
+          "title": title, "kind": Self.fixKind, "diagnostics": [lspDiagnostic(finding)],
+          "isPreferred": index == best, "edit": change(lspEdits(fix.edits), versioned: isVersioned),
         ]
       }
     }
@@ -115,12 +119,13 @@ final class FileOpenInEditor {
   private func loss(by fix: Diagnostic.FixIt) -> String {
     let texts = fix.edits.lazy.filter { !$0.range.isEmpty }.map { [self] edit in
       let excerpt = Excerpt(edit.range, in: document, secrets).marked.drop { $0 == " " }
-      let isLonger =
+      let spansLines =
         document.lineIndex(at: edit.range.lowerBound)
         != document.lineIndex(at: edit.range.upperBound - 1)
-      return "\"\(excerpt)\(isLonger ? " …" : "")\""
+      return "\"\(excerpt)\(spansLines ? " …" : "")\""
     }
-    if texts.isEmpty { return " (may not be what was intended)" }
+    let onlyInserts = texts.isEmpty
+    if onlyInserts { return " (may not be what was intended)" }
     let verb = fix.edits.allSatisfy(\.replacement.isEmpty) ? "removes" : "instead of"
     let excerpts = texts.prefix(3).joined(separator: ", ")
     let ellipsis = texts.count > 3 ? ", …" : ""
@@ -170,9 +175,11 @@ extension FileOpenInEditor {
 
   /// The sections of the file, with nodes and links by their names.
   var outline: [LSPDocumentSymbol] {
-    let names = names
-    var inner = [[LSPDocumentSymbol]](repeating: [], count: document.sections.count)
-    // Each section comes after the one around it, so the inner ones are complete first.
+    let labels = labels
+    // The symbols in each section, by its index, the last one first.
+    var children = [[LSPDocumentSymbol]](repeating: [], count: document.sections.count)
+    // Each section comes after the one around it. So going backwards, a section has all of its
+    // children before it is added to its parent.
     for (index, section) in document.sections.enumerated().reversed() {
       guard let parent = section.parent, let open = section.openLine,
         section.depth <= Self.depthLimit
@@ -180,24 +187,25 @@ extension FileOpenInEditor {
       let start = document.lines[open].content.lowerBound
       let end = section.closeLine.map { document.lines[$0].contentEnd } ?? text.bytes.count
       let ownName = section.name.isEmpty ? "{" : secrets.redacted(document[section.name])
-      inner[parent].append(
+      children[parent].append(
         LSPDocumentSymbol(
-          name: names[index] ?? ownName,
-          kind: names[index] == nil ? .section : .thing, range: text.range(start..<end),
-          selectionRange: text.range(section.name), children: inner[index].reversed()))
+          name: labels[index] ?? ownName,
+          kind: labels[index] == nil ? .section : .thing, range: text.range(start..<end),
+          selectionRange: text.range(section.name), children: children[index].reversed()))
     }
-    return inner[0].reversed()
+    let topLevel = 0
+    return children[topLevel].reversed()
   }
 
   /// The labels of repeatable sections such as nodes and links, by the section's index.
-  private var names: [Int: String] {
+  private var labels: [Int: String] {
     let nodes = configuration.nodes.keyed(by: \.position)
-    return configuration.projection.instances.reduce(into: [:]) { names, instance in
+    return configuration.projection.instances.reduce(into: [:]) { labels, instance in
       switch instance.role {
       case .node(let position):
-        names[instance.section] = "node \(escaped(nodes[position]?.label ?? "without a key"))"
-      case .interface(let link): names[instance.section] = "link \(link)"
-      case .loggerSubsystem(let name): names[instance.section] = "logger_subsys \(redacted(name))"
+        labels[instance.section] = "node \(escaped(nodes[position]?.label ?? "without a key"))"
+      case .interface(let link): labels[instance.section] = "link \(link)"
+      case .loggerSubsystem(let name): labels[instance.section] = "logger_subsys \(redacted(name))"
       default: break
       }
     }

@@ -35,6 +35,7 @@ struct LSPClientMessage: Decodable {
     }
     guard let method = try? fields.decode(String.self, forKey: .method) else {
       let error = LanguageServerError(.invalidRequest, "the message has no method")
+      // Without an id, this is neither a request nor a notification, so decoding fails as a whole.
       if id == nil { throw error }
       call = .failure(error)
       return

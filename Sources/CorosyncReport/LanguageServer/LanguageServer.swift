@@ -12,7 +12,7 @@ package struct LanguageServer {
   private let layout: (_ path: String?) -> Layout
 
   /// Returns the checks for a file; the path is nil for a text that is in no file.
-  private let standard: (_ path: String?) -> EditorCheckMode
+  private let checkMode: (_ path: String?) -> EditorCheckMode
 
   private var messages = LSPMessageBuffer()
 
@@ -39,7 +39,7 @@ package struct LanguageServer {
     standard: @escaping (_ path: String?) -> EditorCheckMode
   ) {
     self.layout = layout
-    self.standard = standard
+    checkMode = standard
   }
 
   /// Reads data from an editor, which may be several messages or a part of one, and returns the
@@ -51,7 +51,7 @@ package struct LanguageServer {
       do throws(LanguageServerError) {
         answers += answer(try read(message.get()))
       } catch {
-        if error.isChangeLost { answers += forget() }
+        if error.isChangeLost { answers += closeAllTexts() }
         answers += Self.framed(LSPServerMessageBuilder.response(to: nil, error: error))
       }
     }
@@ -86,31 +86,34 @@ package struct LanguageServer {
   private mutating func answer(_ message: LSPClientMessage) -> [UInt8] {
     do throws(LanguageServerError) {
       let call = try message.call.get()
-      guard let id = message.id else { return take(call) }
+      guard let id = message.id else { return handleNotification(call) }
       return Self.framed(LSPServerMessageBuilder.response(to: id, result: try result(of: call)))
     } catch {
-      let lost = error.isChangeLost ? forget() : []
-      // A notification gets no answer.
-      guard let id = message.id else { return lost }
-      return lost + Self.framed(LSPServerMessageBuilder.response(to: id, error: error))
+      let notifications = error.isChangeLost ? closeAllTexts() : []
+      // A message without an id is a notification, which gets no answer.
+      guard let id = message.id else { return notifications }
+      return notifications + Self.framed(LSPServerMessageBuilder.response(to: id, error: error))
     }
   }
 
   /// Handles a notification, and returns the notifications that it causes.
-  private mutating func take(_ call: LSPClientMessage.Method) -> [UInt8] {
+  private mutating func handleNotification(_ call: LSPClientMessage.Method) -> [UInt8] {
     switch call {
     case .exit: hasEnded = true
-    case .open(let open) where abilities != nil:
+    case .open(let open):
+      // Before `initialize`, the encoding of positions is not known.
+      guard let abilities else { break }
       let file = open.textDocument
-      let text = EditorText(file.text, abilities?.encoding ?? .utf16)
+      let text = EditorText(file.text, abilities.encoding)
       set(
-        FileOpenInEditor(file.uri, version: file.version, text, standard(Self.path(of: file.uri))))
+        FileOpenInEditor(file.uri, version: file.version, text, checkMode(Self.path(of: file.uri))))
     case .change(let change):
       let file = change.textDocument
       guard let old = files[file.uri] else { break }
       set(old.changed(by: change.contentChanges, version: file.version))
     case .close(let file):
       guard files.removeValue(forKey: file.textDocument.uri) != nil else { break }
+      // An empty list makes the editor remove the findings that it shows.
       return Self.framed(LSPServerMessageBuilder.findings([], of: file.textDocument.uri))
     default: break
     }
@@ -123,8 +126,8 @@ package struct LanguageServer {
   }
 
   /// Closes all texts after a change of one of them was lost, since findings would be in wrong
-  /// places.
-  private mutating func forget() -> [UInt8] {
+  /// places; returns the notifications that remove their findings.
+  private mutating func closeAllTexts() -> [UInt8] {
     let notices = files.keys.sorted().flatMap {
       Self.framed(LSPServerMessageBuilder.findings([], of: $0))
     }
@@ -149,13 +152,14 @@ package struct LanguageServer {
       return nil
     case .fixes(let wanted):
       let file = try file(wanted.textDocument)
+      // The editor may ask only for some kinds of actions, by the beginnings of their names.
       let isWanted =
         wanted.context.only?.contains { FileOpenInEditor.fixKind.hasPrefix($0) } ?? true
       return isWanted ? file.fixes(in: wanted.range, versioned: abilities.takesVersions) : []
     case .hover(let place): return try file(place.textDocument).hover(at: place.position)
     case .complete(let place):
       return try file(place.textDocument)
-        .completions(at: place.position, withCursor: abilities.takesSnippets)
+        .completions(at: place.position, takesSnippets: abilities.takesSnippets)
     case .define(let place): return try file(place.textDocument).otherPlaces(at: place.position)
     case .format(let wanted): return try formatted(try file(wanted.textDocument))
     case .outline(let wanted): return try file(wanted.textDocument).outline
@@ -179,7 +183,7 @@ package struct LanguageServer {
     do {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
       let format = FormatDocument(layout(Self.path(of: file.uri)))
-      return file.shown(try format.edits(in: file.configuration.index))
+      return file.lspEdits(try format.edits(in: file.configuration.index))
     } catch {
       throw LanguageServerError(.failed, "\(error)")
     }

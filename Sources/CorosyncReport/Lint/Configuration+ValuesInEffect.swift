@@ -20,8 +20,10 @@ extension Configuration {
     let sections = index.sections(key.section)
     if key.section == "totem.interface" {
       return links.map { link in
-        let own = sections.filter { index.linkNumber(ofInterface: $0) == Int(link.rawValue) }
-        return valueInEffect(of: key, named: name, in: own, link: Int(link.rawValue))
+        let sectionsOfLink = sections.filter {
+          index.linkNumber(ofInterface: $0) == Int(link.rawValue)
+        }
+        return valueInEffect(of: key, named: name, in: sectionsOfLink, link: Int(link.rawValue))
       }
     }
     let isRepeated = RepeatableSection(names: key.section) != nil
@@ -29,17 +31,18 @@ extension Configuration {
     return sections.map { valueInEffect(of: key, named: name, in: [$0], link: nil) }
   }
 
+  /// Returns the value that corosync computes, else the last one in `sections`, else the default.
   private func valueInEffect(
     of key: CatalogueKey, named name: String, in sections: [Int], link: Int?
   ) -> ValueInEffect {
-    let line = sections.reversed().lazy.compactMap { self.index.pair(name, inSection: $0) }.first
-    let written = line.map { document.text($0.value) }
-    let explicit = computedValue(of: key, link: link) ?? written
-    let value = explicit ?? literalDefault(of: key)
+    let lastLine = sections.reversed().lazy.compactMap { self.index.pair(name, inSection: $0) }
+      .first
+    let written = lastLine.map { document.text($0.value) }
+    let value = computedValue(of: key, link: link) ?? written ?? literalDefault(of: key)
 
     let section = sections.first.map { document.sections[$0].name }
     let outermost = String(key.section.prefix { $0 != "." })
-    let range = line?.value ?? section ?? place(ofSection: outermost)
+    let range = lastLine?.value ?? section ?? place(ofSection: outermost)
 
     var description = "\(key.section).\(name)"
     if let link { description += " of link \(link)" }
@@ -87,7 +90,7 @@ extension Configuration {
     let tree = ConfigurationTree(projection, showsSecrets: showsSecrets)
     guard case .section(let members) = tree else { return tree }
     let totem = ConfigurationTree.Member("totem", effectiveTotem)
-    // A section "effective" in the file is left out; corosync does not know such a section.
+    // If the file itself has a section "effective", it is left out, since that name is taken here.
     let own = members.filter { $0.name != "effective" }
     return .section(own + [ConfigurationTree.Member("effective", .section([totem]))])
   }

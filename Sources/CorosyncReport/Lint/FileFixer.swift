@@ -1,6 +1,9 @@
 import CorosyncConf
 
 /// Repairs a file in rounds, and keeps a round only if it helps and does no harm.
+///
+/// A round is harmful if the daemon refuses the file for a new reason afterwards. It is then tried
+/// again with fewer repairs, until the harmful one is found and can be left out.
 struct FileFixer {
   /// The highest number of rounds, and of harmful repairs that are skipped.
   ///
@@ -27,6 +30,7 @@ struct FileFixer {
   private var file: ConfigurationWithFindings
   private var refusals: [RuleID: Int]
 
+  /// The contents that the file has had, to end repairs that undo each other.
   private var seenContents: Set<[UInt8]>
 
   /// The rules whose repairs have left as many findings as there were.
@@ -68,7 +72,7 @@ struct FileFixer {
     for found in file.findings where !harmfulRepairs.contains(found.fingerprint) {
       let finding = found.diagnostic
       if futileRules.contains(finding.rule) { continue }
-      if round.applied.count == roundSize { break }
+      if let roundSize, round.applied.count == roundSize { break }
       guard let fix = finding.fixIts.first(where: { $0.isSafe || isUnsafeAllowed }),
         round.selection.take(fix)
       else { continue }
@@ -93,17 +97,19 @@ struct FileFixer {
 
   /// Returns true if the daemon refuses the file for a reason that it did not have before.
   private func isHarmful(_ round: Round, _ refusalsAfterwards: [RuleID: Int]) -> Bool {
-    // Before this repair, the text could not be checked at all.
+    // A repair of the whole text, such as of its encoding, only reveals refusals that were there.
     if round.applied.contains(where: \.rule.isAboutWholeText) { return false }
     let hasNewRefusal = refusalsAfterwards.contains { rule, count in
       count > refusals[rule, default: 0]
     }
     guard hasNewRefusal else { return false }
+    // With several repairs it is not known which one has caused that, so the round must be split.
     if round.applied.count > 1 { return true }
     // Repairing one refusal may reveal a second one that the first had hidden; that is no harm.
     let repairsRefusal = round.applied.contains { refusals[$0.rule] != nil }
     let hasMoreRefusals = refusalsAfterwards.values.reduce(0, +) > refusals.values.reduce(0, +)
-    return !repairsRefusal || hasMoreRefusals
+    let onlyRevealsRefusal = repairsRefusal && !hasMoreRefusals
+    return !onlyRevealsRefusal
   }
 
   /// Halves the next round, until the harmful repair is alone in it and can be left out.

@@ -49,6 +49,7 @@ public struct FileReport: Sendable {
   public var hasPassed: Bool { failure == nil && !findings.contains(where: failsCheck) }
 
   private func failsCheck(_ finding: LintFinding) -> Bool {
+    // The more severe one of two severities sorts first.
     finding.severity <= failsOn && !toleratedRules.contains(finding.rule)
   }
 
@@ -122,21 +123,22 @@ public struct CrossFileCheck: Sendable {
   private static let cacheLimit = 64
 
   /// The indices of the reports that were compared.
-  private let files: [Int]
+  private let reportIndices: [Int]
 
-  /// The findings; the file numbers in them are positions in ``files``.
+  /// The findings; the file numbers in them are positions in ``reportIndices``.
   private let findings: [CrossFileFinding]
 
   /// The indices of the reports whose files have to be read again, in order; may be empty.
   public var candidates: [Int] {
-    Set(findings.flatMap { [files[$0.file], files[$0.otherFile]] }).sorted()
+    Set(findings.flatMap { [reportIndices[$0.file], reportIndices[$0.otherFile]] }).sorted()
   }
 
   /// Compares the files of the reports; of several files with the same content, only the first
   /// counts.
   public init(_ reports: [FileReport]) {
-    files = reports.indices.filter { reports[$0].traits != nil }.uniqued { reports[$0].content }
-    findings = CrossFileRules.check(files.compactMap { reports[$0].traits })
+    let configurations = reports.indices.filter { reports[$0].traits != nil }
+    reportIndices = configurations.uniqued { reports[$0].content }
+    findings = CrossFileRules.check(reportIndices.compactMap { reports[$0].traits })
   }
 
   /// Adds the findings to their reports.
@@ -150,36 +152,38 @@ public struct CrossFileCheck: Sendable {
   ) {
     // Many findings refer to the same few files.
     var cache: [Int: (Document, Secrets)] = [:]
-    func read(_ file: Int) -> (Document, Secrets)? {
-      if let known = cache[file] { return known }
-      guard let document = source(file).map({ Document($0.bytes) }) else { return nil }
+    func read(_ index: Int) -> (Document, Secrets)? {
+      if let known = cache[index] { return known }
+      guard let document = source(index).map({ Document($0.bytes) }) else { return nil }
       if cache.count == Self.cacheLimit { cache = [:] }
-      cache[file] = (document, Secrets(in: document))
-      return cache[file]
+      cache[index] = (document, Secrets(in: document))
+      return cache[index]
     }
-    let byFile = Dictionary(grouping: findings) { files[$0.file] }
-    for (file, findings) in byFile.sorted(by: { $0.key < $1.key }) {
-      guard let source = source(file) else { continue }
-      let linter = linter(file)
-      let document = Document(source.bytes, release: linter.options.release)
+    let findingsByReport = Dictionary(grouping: findings) { reportIndices[$0.file] }
+    for (index, findingsOfFile) in findingsByReport.sorted(by: { $0.key < $1.key }) {
+      guard let file = source(index) else { continue }
+      let fileLinter = linter(index)
+      let options = fileLinter.options
+      let document = Document(file.bytes, release: options.release)
       let secrets = Secrets(in: document)
-      var maker = FingerprintMaker(document, identity: source.identity)
-      var suppressions = reports[file].suppressions
+      var maker = FingerprintMaker(document, identity: file.identity)
+      var suppressions = reports[index].suppressions
       var added: [LintFinding] = []
-      for found in findings {
+      for found in findingsOfFile {
         let fingerprint = maker.next(for: found.diagnostic)
-        guard linter.options.shows(found.diagnostic), !linter.options.daemonOnly else { continue }
-        if let baseline = linter.baseline, baseline.contains(fingerprint) { continue }
+        guard options.shows(found.diagnostic), !options.daemonOnly else { continue }
+        if let baseline = fileLinter.baseline, baseline.contains(fingerprint) { continue }
         if suppressions.suppress(found.diagnostic, in: document) { continue }
-        guard let (other, otherSecrets) = read(files[found.otherFile]) else { continue }
+        let otherIndex = reportIndices[found.otherFile]
+        guard let (other, otherSecrets) = read(otherIndex) else { continue }
         let note = LintFinding.Note(
-          found.otherPlace, in: other, otherSecrets, file: reports[files[found.otherFile]].file)
+          found.otherPlace, in: other, otherSecrets, file: reports[otherIndex].file)
         added.append(
           LintFinding(
-            found.diagnostic, in: document, secrets, file: source.name, fingerprint: fingerprint,
+            found.diagnostic, in: document, secrets, file: file.name, fingerprint: fingerprint,
             otherNotes: [note]))
       }
-      reports[file].add(added)
+      reports[index].add(added)
     }
   }
 }

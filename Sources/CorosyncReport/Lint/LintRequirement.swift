@@ -44,7 +44,9 @@ struct LintRequirement: Sendable, Hashable {
     }
   }
 
-  /// The parts of a template that must be known to judge it.
+  /// The keys of a template that must be free of variables for this requirement to be judged.
+  ///
+  /// These are the key itself, and those from which corosync computes its value in effect.
   var inputs: [KeysDependingOnVariables.PathReadByRule] {
     guard case .key(let key, let name) = subject else { return RuleReach.nodeCount }
     let own = [KeysDependingOnVariables.PathReadByRule.values("\(key.section).\(name)")]
@@ -57,6 +59,7 @@ struct LintRequirement: Sendable, Hashable {
     return isTimer ? own + RuleReach.timers : own
   }
 
+  /// `value` is nil for a key that is not set, which only meets `!=`.
   private func isMet(by value: String?) -> Bool {
     guard let value else { return comparison == .unequal }
     guard let comparison else { return true }
@@ -104,6 +107,7 @@ extension LintRequirement {
 
   /// Reads the text after `require:`.
   init(parsing text: String) throws(InputError) {
+    // The text has the form `PATH OPERATOR VALUES # REASON`.
     let parts = Array(text.utf8).split(
       separator: .numberSign, maxSplits: 1, omittingEmptySubsequences: false)
     reason = parts.dropFirst().map { String(decoding: $0.trimmed, as: UTF8.self) }.joined()
@@ -121,6 +125,7 @@ extension LintRequirement {
       }
     let words = LintSettingsText.words(String(decoding: operands, as: UTF8.self))
     if case .key(let key, _) = subject {
+      // A duration with a unit becomes the number that the key would have for it.
       values = words.map { key.number(ofDuration: $0) ?? $0 }
     } else {
       values = words
@@ -170,6 +175,7 @@ extension LintRequirement {
 
   /// Throws if no configuration can have the value.
   private func check(_ value: String) throws(InputError) {
+    // The counts of nodes and links are always numbers.
     var needsNumber = true
     if case .key(let key, let name) = subject {
       let allowed = key.meantValues(in: .newest)

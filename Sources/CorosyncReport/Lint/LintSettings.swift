@@ -100,9 +100,11 @@ extension LintSettings {
     for line in LintSettingsText.lines(of: bytes) { try? read(line, &seen, .unchecked) }
   }
 
+  /// Reads one line; `seen` has the keys of the lines before it.
   private mutating func read(
     _ content: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: KnownRuleNames
   ) throws(InputError) {
+    // Skips empty lines, comments, and the line with which a document of YAML begins.
     guard let first = content.first, first != .numberSign, !content.equals("---") else { return }
     guard let colon = content.firstIndex(of: .colon) else {
       throw InputError("expected \"key: value\", but found \"\(escaped(content.prefix(40)))\"")
@@ -111,12 +113,15 @@ extension LintSettings {
       .lowercased().replacing("_", with: "-")
     let value = String(decoding: content[(colon + 1)...].trimmed, as: UTF8.self)
     let isList = ["select", "ignore", "files", "exclude", "require"].contains(key)
-    guard seen.insert(key).inserted || isList else {
+    let isFirstLineOfKey = seen.insert(key).inserted
+    guard isFirstLineOfKey || isList else {
       throw InputError("\"\(escaped(key))\" is given twice")
     }
     // An empty `select` would hide every finding.
     let selectsNothing = key == "select" && LintSettingsText.words(value).isEmpty
-    if value.isEmpty || selectsNothing, Self.keys.contains(key) {
+    let lacksValue = value.isEmpty || selectsNothing
+    // An unknown key gets its own error in `set`.
+    if lacksValue, Self.keys.contains(key) {
       throw InputError("\"\(key)\" has no value; put it on the same line")
     }
     try set(key, value, names)

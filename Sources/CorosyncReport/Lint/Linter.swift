@@ -79,71 +79,93 @@ public struct Linter: Sendable {
 
   /// Checks a file that was already read as a configuration.
   func check(_ configuration: Configuration, _ source: LintSource) -> ConfigurationWithFindings {
+    let document = configuration.document
     let change = ChangeFromLintBase(source, as: configuration, options.rules)
-    let base = change?.versionBase
-    let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
-    let asPlainFile = rules.check(configuration, replacing: base, options: options.rules)
-    let templateCheck = TemplateCheck(rules: rules, options: options)
+    let asPlainFile = activeRules.check(
+      configuration, replacing: change?.versionBase, options: options.rules)
+    // Nil unless the file is a template.
     let asTemplate = templateCheck.result(
       for: configuration, named: source.name, asPlainFile: asPlainFile)
     let all = asTemplate?.findings ?? completed(asPlainFile, about: configuration)
     let isAboutWholeText = all.contains(where: \.rule.isAboutWholeText)
-    let isDraft = asTemplate != nil || isAboutWholeText
-    let document = configuration.document
+    let isTemplate = asTemplate != nil && !isAboutWholeText
+    let isDraft = isTemplate || isAboutWholeText
+
     var suppressions = SuppressionList(document)
     var kept = all.filter { !suppressions.suppress($0, in: document) }
     if !options.daemonOnly, !isDraft {
-      if options.shows(OldReleaseFileCheck.id) {
-        let joined = OldReleaseFileCheck.joined(kept, in: configuration) {
-          rules.check($0, options: options.rules)
-        }
-        kept = joined.filter {
-          $0.rule != OldReleaseFileCheck.id || !suppressions.suppress($0, in: document)
-        }
-      }
-      if let change, change.wasTemplate {
-        let known = Set(all.map(\.rule))
-        kept += change.findings(asTemplate: templateCheck, besides: all).filter {
-          !known.contains($0.rule)
-        }
-      } else {
-        kept += change?.findings(besides: asPlainFile) ?? []
-      }
-      kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
+      kept = joiningFindingsOfOldRelease(kept, in: configuration, &suppressions)
+      if let change { kept += findings(about: change, besides: all, asPlainFile: asPlainFile) }
+      // This comes last, when it is known which comments have suppressed nothing.
+      kept += suppressions.complaints(idle: idleRules(hasBase: change != nil), ruleNames)
         .withRepairsThatFit(document).withAllowedRepairs(in: document)
       kept = kept.sortedByPosition()
-    } else if !options.daemonOnly, !isAboutWholeText, let change {
+    } else if !options.daemonOnly, isTemplate, let change {
       kept = (kept + change.findings(asTemplate: templateCheck, besides: all)).sortedByPosition()
     }
+
     var fingerprints = FingerprintMaker(document, identity: source.identity)
-    let findings = kept.filter(options.shows).map {
+    let shown = kept.filter(options.shows).map {
       ConfigurationWithFindings.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
     }
-    func isKnown(_ finding: ConfigurationWithFindings.Finding) -> Bool {
-      guard let baseline, baseline.contains(finding.fingerprint) else { return false }
-      // If a baseline covered a finding about a change, it would accept every later change there.
-      let rule = finding.diagnostic.rule
-      let isAboutChange = LintHazardDescription[rule] != nil || rule == "config-version-not-raised"
-      return !isAboutChange
+    var knownCount = 0
+    for finding in shown where isCoveredByBaseline(finding) {
+      knownCount += 1 + finding.diagnostic.unmadeCount
     }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
-      findings: findings.filter { !isKnown($0) },
-      knownCount: findings.reduce(0) { $0 + (isKnown($1) ? 1 + $1.diagnostic.unmadeCount : 0) },
-      isDraft: isDraft, isTemplate: asTemplate != nil && !isAboutWholeText,
-      uncheckedParts: asTemplate?.uncheckedParts ?? [])
+      findings: shown.filter { !isCoveredByBaseline($0) }, knownCount: knownCount,
+      isDraft: isDraft, isTemplate: isTemplate, uncheckedParts: asTemplate?.uncheckedParts ?? [])
   }
 
-  /// Returns the findings of the rules with those of the team's requirements, or else the one
-  /// finding about a text of another kind.
+  private var activeRules: RuleSet { options.daemonOnly ? RuleSet.daemonOnly : rules }
+  private var templateCheck: TemplateCheck { TemplateCheck(rules: activeRules, options: options) }
+
+  /// In a file for corosync 1 or 2, replaces the findings about its old lines by a single one.
+  private func joiningFindingsOfOldRelease(
+    _ findings: [Diagnostic], in configuration: Configuration, _ suppressions: inout SuppressionList
+  ) -> [Diagnostic] {
+    guard options.shows(OldReleaseFileCheck.id) else { return findings }
+    let joined = OldReleaseFileCheck.joined(findings, in: configuration) { repaired in
+      activeRules.check(repaired, options: options.rules)
+    }
+    // The new finding can be suppressed too; the others have passed the suppressions already.
+    return joined.filter { finding in
+      guard finding.rule == OldReleaseFileCheck.id else { return true }
+      return !suppressions.suppress(finding, in: configuration.document)
+    }
+  }
+
+  /// Returns the findings about the change to a file that is no template now.
+  ///
+  /// `all` are the findings about the file itself, and `asPlainFile` only those of the rules.
+  private func findings(
+    about change: ChangeFromLintBase, besides all: [Diagnostic], asPlainFile: [Diagnostic]
+  ) -> [Diagnostic] {
+    guard change.wasTemplate else { return change.findings(besides: asPlainFile) }
+    let reportedRules = Set(all.map(\.rule))
+    return change.findings(asTemplate: templateCheck, besides: all).filter {
+      !reportedRules.contains($0.rule)
+    }
+  }
+
+  private func isCoveredByBaseline(_ finding: ConfigurationWithFindings.Finding) -> Bool {
+    guard let baseline, baseline.contains(finding.fingerprint) else { return false }
+    // If a baseline covered a finding about a change, it would accept every later change there.
+    let rule = finding.diagnostic.rule
+    let isAboutChange = LintHazardDescription[rule] != nil || rule == "config-version-not-raised"
+    return !isAboutChange
+  }
+
+  /// Adds the findings of the team's requirements to those of the rules.
+  ///
+  /// For a text of another kind, such as a log, returns only the finding that says what it is.
   private func completed(_ found: [Diagnostic], about configuration: Configuration) -> [Diagnostic]
   {
     let document = configuration.document
-    if !found.isEmpty, !found.contains(where: SyntaxRule.hidesSections),
-      let other = OtherProgramFileDetector.finding(in: document)
-    {
-      return [other]
-    }
+    // If a wrong encoding or the like hides the sections, that is the cause to report.
+    let mayBeOtherText = !found.isEmpty && !found.contains(where: SyntaxRule.hidesSections)
+    if mayBeOtherText, let other = OtherProgramFileDetector.finding(in: document) { return [other] }
     guard document.isWellFormed, !found.contains(where: \.rule.isAboutWholeText) else {
       return found
     }
@@ -151,14 +173,19 @@ public struct Linter: Sendable {
   }
 
   /// Returns the rules that can't find anything because a profile or an older file is missing.
+  ///
+  /// A comment that suppresses one of them is not reported as unused.
   private func idleRules(hasBase: Bool) -> Set<RuleID> {
     let profile = options.rules.profile
     // A comment that accepts a change stays in the file after the change is merged.
     var idle = Set(LintHazardDescription.all.map(\.id))
     if !hasBase { idle.insert("config-version-not-raised") }
     if options.requirements.isEmpty { idle.insert(LintRequirement.id) }
-    if profile?.guide == nil { idle.insert("differs-from-guide") }
-    if profile == nil || profile?.guide != nil { idle.insert("read-differently") }
+    // A profile is either a platform, which has a guide, or a tool, which reads the file itself.
+    let isForPlatform = profile?.guide != nil
+    let isForTool = profile != nil && !isForPlatform
+    if !isForPlatform { idle.insert("differs-from-guide") }
+    if !isForTool { idle.insert("read-differently") }
     if profile != .proxmox {
       idle.formUnion(["link-without-interface", "fenced-while-forming", "two-node-on-proxmox"])
       idle.insert("config-version-missing")
@@ -253,12 +280,13 @@ public struct LintOptions: Sendable {
   public init() {}
 
   func shows(_ finding: Diagnostic) -> Bool {
+    // The more severe one of two severities sorts first.
     finding.severity <= severity && shows(finding.rule)
   }
 
   /// Returns true if the findings of this rule are shown.
   func shows(_ rule: RuleID) -> Bool {
-    !ignored.contains(rule) && selected?.contains(rule) ?? true
+    !ignored.contains(rule) && (selected?.contains(rule) ?? true)
   }
 }
 

@@ -7,18 +7,19 @@ enum OldReleaseFileCheck {
   static let id: RuleID = "old-release-file"
 
   /// The rules that find lines that only older releases read.
-  private static let leftovers: Set<RuleID> = [
+  private static let rulesAboutOldLines: Set<RuleID> = [
     "retired-key", "retired-section", "member-section", "key-of-other-transport",
   ]
 
   /// All rules whose faults a conversion fixes; some of these faults alone don't show that a file
   /// is old.
-  private static let followers: Set<RuleID> = leftovers.union([
+  private static let rulesFixedByConversion: Set<RuleID> = rulesAboutOldLines.union([
     "node-list-missing", "node-name-missing", "too-many-links", "interface-repeated",
     "bindnetaddr-with-node-list", "crypto-without-knet", "ttl-without-multicast",
     "transport-deprecated", "traffic-unprotected", "quorum-provider-missing",
   ])
 
+  /// The rules among these whose findings many current files have too.
   private static let minor: Set<RuleID> = ["transport-deprecated", "traffic-unprotected"]
 
   /// Returns the findings about a file.
@@ -29,23 +30,26 @@ enum OldReleaseFileCheck {
     _ findings: [Diagnostic], in configuration: Configuration,
     check: (Configuration) -> [Diagnostic]
   ) -> [Diagnostic] {
-    let own = replaced(among: findings, in: configuration)
-    guard let first = own.first else { return findings }
-    // Half a conversion would only take away what `convert` needs.
-    let fixIts = repair(own.compactMap(\.fixIts.first)).filter { fixIt in
+    let replacedFindings = replaced(among: findings, in: configuration)
+    guard let first = replacedFindings.first else { return findings }
+    // A repair is only offered if it converts the whole file. Otherwise it would remove lines from
+    // which `convert` could still take the nodes and links.
+    let fixIts = repair(replacedFindings.compactMap(\.fixIts.first)).filter { fixIt in
       convertsCompletely(fixIt, configuration.document, with: findings, check: check)
     }
-    let isRefused = own.contains { $0.severity == .error }
+    let isRefused = replacedFindings.contains { $0.severity == .error }
     let effect = isRefused ? "does not start with it" : "ignores parts of it"
     let joined = Diagnostic(
       id, isRefused ? .error : .warning, at: first.range,
       "the file is for corosync 1 or 2, and corosync 3 \(effect); "
-        + advice(for: configuration, replacing: own),
+        + advice(for: configuration, replacing: replacedFindings),
       fixIts: fixIts)
-    return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
+    return (findings.filter { !rulesFixedByConversion.contains($0.rule) } + [joined])
+      .sortedByPosition()
   }
 
-  /// Returns true if the file is not an old one after a repair, and has no new kind of error.
+  /// Returns true if, after a repair, the file is no old one, and has neither an error that a
+  /// conversion would fix nor a new kind of error.
   private static func convertsCompletely(
     _ fixIt: Diagnostic.FixIt, _ document: Document, with findings: [Diagnostic],
     check: (Configuration) -> [Diagnostic]
@@ -53,17 +57,18 @@ enum OldReleaseFileCheck {
     guard let bytes = try? fixIt.edits.apply(to: document.bytes) else { return false }
     let repaired = Configuration(Document(bytes, release: document.release))
     let remaining = check(repaired)
-    guard replaced(among: remaining, in: repaired).isEmpty else { return false }
+    let isStillOld = !replaced(among: remaining, in: repaired).isEmpty
+    if isStillOld { return false }
     let remainingErrors = errors(among: remaining)
-    return remainingErrors.isDisjoint(with: followers)
+    return remainingErrors.isDisjoint(with: rulesFixedByConversion)
       && remainingErrors.isSubset(of: errors(among: findings))
   }
 
   /// Returns the command to run; `convert` must be given the nodes that the file does not list.
-  private static func advice(for configuration: Configuration, replacing own: [Diagnostic])
+  private static func advice(for configuration: Configuration, replacing findings: [Diagnostic])
     -> String
   {
-    let hasMembers = own.contains { $0.rule == "member-section" }
+    let hasMembers = findings.contains { $0.rule == "member-section" }
     if hasMembers || !configuration.nodes.isEmpty { return "run \"corosync-edit convert FILE\"" }
     return "it has no nodelist, so run \"corosync-edit convert FILE\" with \"--node NAME=ADDRESS\" "
       + "for each node"
@@ -73,19 +78,20 @@ enum OldReleaseFileCheck {
   private static func replaced(among findings: [Diagnostic], in configuration: Configuration)
     -> [Diagnostic]
   {
-    guard findings.contains(where: { leftovers.contains($0.rule) }) else { return [] }
-    let own = findings.filter { followers.contains($0.rule) }
-    guard own.count(where: { !minor.contains($0.rule) }) > 1,
-      ConvertToKnet.isForOldRelease(configuration.index)
-    else { return [] }
-    return own
+    guard findings.contains(where: { rulesAboutOldLines.contains($0.rule) }) else { return [] }
+    let fixed = findings.filter { rulesFixedByConversion.contains($0.rule) }
+    let hasSeveralSignsOfAge = fixed.count(where: { !minor.contains($0.rule) }) > 1
+    guard hasSeveralSignsOfAge, ConvertToKnet.isForOldRelease(configuration.index) else {
+      return []
+    }
+    return fixed
   }
 
   private static func errors(among findings: [Diagnostic]) -> Set<RuleID> {
     Set(findings.filter { $0.severity == .error }.map(\.rule))
   }
 
-  /// Returns the repair that is possible without knowing the nodes.
+  /// Combines repairs into one, without those that conflict with an earlier one; may be empty.
   private static func repair(_ fixIts: [Diagnostic.FixIt]) -> [Diagnostic.FixIt] {
     var selection = CompatibleFixes()
     for fixIt in fixIts { _ = selection.take(fixIt) }

@@ -1,6 +1,8 @@
 import CorosyncConf
 
-/// Recognizes texts that are taken for a configuration, and would get a finding for each line.
+/// Recognizes texts that were mistaken for a configuration, such as a log or a script.
+///
+/// The rules would report each of their lines; one finding that names the kind of text says more.
 struct OtherProgramFileDetector {
   static let id: RuleID = "file-of-other-program"
 
@@ -22,12 +24,14 @@ struct OtherProgramFileDetector {
   /// True if corosync can read a text, and no line is outside of the sections or like one of YAML.
   private static func isPlainConfiguration(_ document: Document) -> Bool {
     let bytes = document.bytes
+    // A `<` may belong to the here-document of a script.
     guard document.isWellFormed, !document.hasAngle else { return false }
     return document.lines.allSatisfy { line in
       if line.name.isEmpty { return true }
       let isListItem = bytes[line.name.lowerBound] == UInt8(ascii: "-")
       let isKubernetesKind = line.name.count == 4 && bytes[line.name].equals("kind")
-      return line.section > 0 && !isListItem && !isKubernetesKind
+      let isInSection = line.section > 0
+      return isInSection && !isListItem && !isKubernetesKind
     }
   }
 
@@ -37,6 +41,7 @@ struct OtherProgramFileDetector {
     }
   }
 
+  /// Returns a finding about a line; nil if there is no line.
   private func finding(at line: ArraySlice<UInt8>?, _ message: String) -> Diagnostic? {
     line.map { Diagnostic(Self.id, .error, at: $0.indices, message) }
   }
@@ -55,13 +60,16 @@ struct OtherProgramFileDetector {
 
   private var cmapctl: Diagnostic? {
     let line = firstOfMost { line in
+      // A line has the form `KEY (TYPE) = VALUE`.
       let words = line.split(maxSplits: 3, whereSeparator: \.isBlank)
       return words.count > 2 && words[1].has("(") && words[2].equals("=")
     }
     return finding(at: line, "this is the output of corosync-cmapctl; \(Self.useFile)")
   }
 
-  /// Lines with which the outputs of commands begin; `pvecm` also prints those of the next one.
+  /// The lines with which the outputs of commands begin.
+  ///
+  /// The order matters: the output of `pvecm status` also has the two headings that follow its own.
   private static let headings = [
     ("Cluster information", "pvecm status"),
     ("Quorum information", "corosync-quorumtool or pvecm status"),

@@ -144,6 +144,7 @@ public struct ClusterPage: Sendable {
       } else if failures.isRefused {
         "corosync refuses the file"
       } else {
+        // Without a change, the state "after" it is that of the file.
         QuorumEffect(from: failures.settings, to: failures.settings).after.description
       }
     let hasLostQuorum = drawing.quorum?.isQuorate == false
@@ -151,6 +152,7 @@ public struct ClusterPage: Sendable {
   }
 
   private var factAboutFindings: HTML {
+    // An outage counts as an error. Of two severities, the more severe one sorts first.
     let worst = outages.isEmpty ? report.findings.map(\.severity).min() : .error
     let look =
       switch worst {
@@ -162,6 +164,7 @@ public struct ClusterPage: Sendable {
   }
 
   private func fact(about plan: Plan) -> HTML {
+    // `accepted` hazards are those that a reload accepts, although they harm the cluster.
     let isDangerous = plan.hazards.contains { $0.kind == .accepted }
     let text =
       if plan.isRefused {
@@ -180,10 +183,12 @@ public struct ClusterPage: Sendable {
       return count == 0 ? nil : counted(count, severity.rawValue)
     }
     let parts = drawing.device?.isVoting == false ? "nodes, links or devices" : "nodes or links"
+    // Up to two outages are named; more are only counted.
     words += outages.count > 2 ? ["\(outages.count) \(parts) are down"] : outages
     return words.isEmpty ? "nothing found" : words.joined(separator: ", ")
   }
 
+  /// Returns an item of the summary; `id` is that of its section, and `look` a class of the style.
   private func fact(_ id: String, _ title: String, _ text: String, _ look: String) -> HTML {
     "<li><a href=\"#\(id)\">\(title)</a> <span class=\"\(look)\">\(text)</span></li>"
   }

@@ -10,7 +10,8 @@ package struct QuorumOptionsText {
     names = NodeAndRoleLabels(settings)
   }
 
-  /// Returns the lines `nodes:`, `votes:` and `device:`.
+  /// Returns the lines `nodes:`, `votes:` and `device:`; `whole` is the verdict on the whole
+  /// cluster.
   func head(_ whole: QuorumVerdict) -> [String] {
     let expected = "\(whole.expectedVotes) expected, \(whole.quorum) needed"
     var lines = nodes + ["votes:   \(expected)"]
@@ -60,7 +61,8 @@ package struct QuorumOptionsText {
           + "both stay quorate, and fencing has to stop one of them.")
     }
     if settings.isWaitingForAll {
-      let cause = settings.waitForAll == nil ? " (enabled by two_node)" : ""
+      let isSetInFile = settings.waitForAll != nil
+      let cause = isSetInFile ? "" : " (enabled by two_node)"
       texts.append(
         "wait_for_all\(cause): a node that starts or has lost quorum becomes quorate only together "
           + "with all others, or when it joins a quorate partition.")

@@ -52,6 +52,8 @@ struct SurvivedFailuresTable {
     let key: String?
 
     /// True if the row stands for all cases of its size, not only for those of certain nodes.
+    ///
+    /// Only such a row is described in the general words of its key.
     private var coversItsSize: Bool { what == key }
 
     fileprivate func canBeMerged(with other: Row) -> Bool {
@@ -59,6 +61,7 @@ struct SurvivedFailuresTable {
     }
   }
 
+  /// The number of rows that are shown of a long list of cases of the same size.
   private static let linesOfOneKind = 6
 
   private let survey: QuorumSurvey
@@ -80,14 +83,16 @@ struct SurvivedFailuresTable {
   /// The rows about nodes that fail together with the device; empty if there is no device.
   var deviceFailures: [Row] { rows(losingDevice: true) }
 
+  /// Returns the rows by the number of nodes that fail; once all cases lose quorum, one row stands
+  /// for all larger failures.
   private func rows(losingDevice: Bool) -> [Row] {
     let failures = survey.failures.filter { $0.isDeviceLost == losingDevice }
     let bySize = Dictionary(grouping: failures, by: \.size)
     var rows: [Row] = []
-    for (size, kinds) in bySize.sorted(by: { $0.key < $1.key }) {
-      rows += self.rows(kinds, size: size, losingDevice: losingDevice)
+    for (size, ofSize) in bySize.sorted(by: { $0.key < $1.key }) {
+      rows += self.rows(of: ofSize, size: size, losingDevice: losingDevice)
       let larger = failures.filter { $0.size > size }
-      let isHopeless = !(kinds + larger).contains(where: \.isSurvived)
+      let isHopeless = !(ofSize + larger).contains(where: \.isSurvived)
       if isHopeless, larger.count > 1 {
         let more = what("any \(size + 1) or more nodes", losingDevice: losingDevice)
         return rows + [Row(what: more, result: .notQuorate, key: nil)]
@@ -96,14 +101,16 @@ struct SurvivedFailuresTable {
     return rows
   }
 
-  private func rows(_ kinds: [QuorumSurvey.Failure], size: Int, losingDevice: Bool) -> [Row] {
+  /// Returns one row if all failures of a size have the same result, otherwise one for each.
+  private func rows(of failures: [QuorumSurvey.Failure], size: Int, losingDevice: Bool) -> [Row] {
     let key = what(size == 0 ? nil : names.any(size), losingDevice: losingDevice)
-    if Set(kinds.map(\.isSurvived)).count == 1, let example = kinds.first {
-      let haveSameVotes = Set(kinds.map { votes($0.verdict) }).count == 1
+    let haveSameResult = Set(failures.map(\.isSurvived)).count == 1
+    if haveSameResult, let example = failures.first {
+      let haveSameVotes = Set(failures.map { votes($0.verdict) }).count == 1
       let shown = haveSameVotes ? votes(example.verdict) : ""
       return [Row(what: key, votes: shown, result: result(example.verdict), key: key)]
     }
-    let rows = kinds.map { failure in
+    let rows = failures.map { failure in
       Row(
         what: what(names.kind(failure.counts), losingDevice: losingDevice),
         votes: votes(failure.verdict), result: result(failure.verdict), key: key)
@@ -113,6 +120,7 @@ struct SurvivedFailuresTable {
     }
   }
 
+  /// Describes what fails; `nodes` is nil if no node does.
   private func what(_ nodes: String?, losingDevice: Bool) -> String {
     guard losingDevice else { return nodes ?? "nothing" }
     return nodes.map { "the device, \($0)" } ?? "the device alone"
@@ -132,6 +140,7 @@ struct SurvivedFailuresTable {
   ///
   /// `summary` returns the result to show in that last row.
   private static func shortened(_ rows: [Row], _ summary: (ArraySlice<Row>) -> String) -> [Row] {
+    // A single further row would take as much room as its summary.
     guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
     let rest = rows.dropFirst(linesOfOneKind)
     return rows.prefix(linesOfOneKind)
@@ -146,7 +155,9 @@ struct SurvivedFailuresTable {
     let texts = [ofNodesOnly, withDevice].compactMap(text(ofLosses:))
     let start = "quorum is lost on failure of"
     if !texts.isEmpty { return "\(start) \(texts.joined(separator: "; or "))" }
-    if survey.lookedAt + 1 < onlineCount {
+    // `lookedAt` is the largest failure that was simulated. That of all nodes needs no simulation.
+    let hasUnsimulatedFailures = survey.lookedAt + 1 < onlineCount
+    if hasUnsimulatedFailures {
       return "\(start) more than \(counted(survey.lookedAt, "node")); the exact number was not "
         + "determined"
     }
@@ -164,7 +175,8 @@ struct SurvivedFailuresTable {
       other.isDeviceLost == first.isDeviceLost && other.size == first.size
     }
     var nodes: String
-    if losses.count == alike.count {
+    let doAllLoseQuorum = losses.count == alike.count
+    if doAllLoseQuorum {
       nodes = names.any(first.size)
     } else {
       nodes = losses.prefix(3).map { names.kind($0.counts) }.joined(separator: ", or ")
@@ -175,6 +187,8 @@ struct SurvivedFailuresTable {
 
   // MARK: Splits
 
+  /// The rows about splits into two partitions, by the size of the smaller one, which is the
+  /// second.
   var splits: [Row] {
     let bySize = Dictionary(grouping: survey.splits) { $0.groups[1].count }
     return bySize.keys.sorted().flatMap { size in rows(splits: bySize[size] ?? []) }
@@ -182,7 +196,8 @@ struct SurvivedFailuresTable {
 
   /// Returns the rows; if there are many, neighbouring sizes with the same result become one row.
   static func merged(_ rows: [Row]) -> [Row] {
-    guard rows.count > 8 else { return rows }
+    let mostUnmergedRows = 8
+    guard rows.count > mostUnmergedRows else { return rows }
     var merged: [[Row]] = []
     for row in rows {
       if let previous = merged.last?.last, row.canBeMerged(with: previous) {
@@ -192,6 +207,7 @@ struct SurvivedFailuresTable {
       }
     }
     return merged.flatMap { group -> [Row] in
+      // Only three or more rows are worth merging.
       guard group.count > 2, let first = group.first, let last = group.last else { return group }
       let what = "\(first.what) … \(last.what.replacing("any ", with: ""))"
       return [Row(what: what, result: first.result.kind, key: first.key)]
@@ -232,12 +248,14 @@ struct SurvivedFailuresTable {
   /// half, or else its first node.
   private func mark(of half: Int, in split: QuorumSurvey.Split) -> String {
     // `split.counts` has the number of nodes of each role in the second half.
-    let more = zip(survey.roles, split.counts).map { role, inSecond in
+    // The result has the half's number of nodes for each role in which it leads, and 0 for others.
+    let leadingCounts = zip(survey.roles, split.counts).map { role, inSecond in
       let inFirst = role.nodes.count - inSecond
       let (own, other) = half == 1 ? (inSecond, inFirst) : (inFirst, inSecond)
       return own > other ? own : 0
     }
-    return more.allSatisfy { $0 == 0 } ? names.name(split.groups[half][0]) : names.kind(more)
+    let areHalvesAlike = leadingCounts.allSatisfy { $0 == 0 }
+    return areHalvesAlike ? names.name(split.groups[half][0]) : names.kind(leadingCounts)
   }
 }
 

@@ -8,7 +8,8 @@ struct ChangeFromLintBase {
   private var old: Configuration { subject.old }
   private var new: Configuration { subject.new }
 
-  /// The content above whose `config_version` the new one must be.
+  /// The content whose `config_version` the new content must exceed: the former content, or that in
+  /// the branch into which the change goes, if its version is higher.
   let versionBase: Configuration
 
   /// Nil if the source has no former content, or if only the layout has changed, as it does by `fmt`.
@@ -21,7 +22,8 @@ struct ChangeFromLintBase {
     }
     name = source.name
     subject = HazardSubject(from: old, to: new, options: options)
-    // git merges two changes that raise the version to the same number without a conflict.
+    // If two changes raise the version to the same number, git merges them without a conflict. So
+    // the version in the target branch counts too.
     let version = { (file: Configuration) in file.totem.configVersion?.value ?? 0 }
     if let target = source.target.map(read), version(target) > version(old) {
       versionBase = target
@@ -40,8 +42,10 @@ struct ChangeFromLintBase {
 
   /// True if the former content is a template, whatever the present one is.
   var wasTemplate: Bool {
-    old.document.objection(to: .rewrite) != nil
-      && (try? TemplateScanner(old.document.bytes, path: name))?.hasEffectiveTag == true
+    guard !old.document.isPlainConfiguration,
+      let scanner = try? TemplateScanner(old.document.bytes, path: name)
+    else { return false }
+    return scanner.hasEffectiveTag
   }
 
   /// Like ``findings(besides:)``, for a file that is or was a template.
@@ -49,14 +53,19 @@ struct ChangeFromLintBase {
     withoutAccepted(check.findings(from: old, to: new, named: name, besides: faults))
   }
 
+  /// Drops the findings that a comment in the new file suppresses.
+  ///
+  /// A comment only accepts the change that adds it, and only with a reason. A finding at any other
+  /// such comment stays, and gets a note.
   private func withoutAccepted(_ found: [Diagnostic]) -> [Diagnostic] {
     if found.isEmpty { return [] }
-    // A comment accepts only the change that brings it, and not every later one at its line.
-    var current = SuppressionList(new.document, addedSince: old.document)
-    var all = SuppressionList(new.document)
-    return found.filter { !current.suppress($0, in: new.document) }.compactMap { finding in
-      guard all.suppress(finding, in: new.document) else { return finding }
-      // A fixed `config_version` is a lasting choice, in a template as in a plain file.
+    var addedComments = SuppressionList(new.document, addedSince: old.document)
+    var allComments = SuppressionList(new.document)
+    return found.compactMap { finding in
+      if addedComments.suppress(finding, in: new.document) { return nil }
+      let hasOtherComment = allComments.suppress(finding, in: new.document)
+      guard hasOtherComment else { return finding }
+      // Not to raise `config_version` is a lasting choice, so here an older comment counts too.
       if finding.rule == "config-version-not-raised" { return nil }
       let note =
         "the comment above this line has no reason, or the reason of an earlier change; give a new "
@@ -68,13 +77,14 @@ struct ChangeFromLintBase {
   }
 
   private func allFindings(besides faults: [Diagnostic]) -> [Diagnostic] {
-    guard old.document.objection(to: .rewrite) == nil else { return [] }
+    guard old.document.isPlainConfiguration else { return [] }
     guard Self.hasClearNodes(old) else {
       let message =
         "the change can't be checked, because the previous file has invalid syntax, nodeids or "
         + "addresses; check it on a node: \(command: "corosync-edit apply \(path: name) --dry-run")"
       return [Diagnostic("change-not-judged", .warning, at: new.place(ofSection: "totem"), message)]
     }
+    // The mistakes of the new file have findings of their own.
     guard Self.hasClearNodes(new) else { return [] }
     return HazardFindings(subject: subject, file: name).findings(besides: faults)
   }
@@ -87,13 +97,16 @@ struct ChangeFromLintBase {
 
   /// Returns false for a file whose mistake, or its repair, would look like a change of the nodes.
   private static func hasClearNodes(_ file: Configuration) -> Bool {
-    file.document.isWellFormed && file.document.objection(to: .rewrite) == nil
+    file.document.isWellFormed && file.document.isPlainConfiguration
       && !rulesAboutNodes.check(file).contains { $0.severity == .error }
   }
 
 }
 
 extension Document {
+  /// False for a template, for a file of another program, and for one with other text in it.
+  fileprivate var isPlainConfiguration: Bool { objection(to: .rewrite) == nil }
+
   /// The content in the standard layout, with plain line ends; nil if it can't be formatted.
   fileprivate var formattedBytes: [UInt8]? {
     (try? FormatDocument().apply(to: self))?.bytes.filter { $0 != .carriageReturn }

@@ -6,6 +6,7 @@ struct ComparedTemplate {
   struct Setting {
     /// The text of a line, and the conditions and loops under which it is written.
     struct Form: Hashable {
+      /// A hash of the code of these conditions and loops, by which two versions are matched.
       let branch: Int
       let text: [UInt8]
     }
@@ -28,15 +29,20 @@ struct ComparedTemplate {
     /// The hashes of the branches that are written.
     var branches: Set<Int> = []
 
-    /// Returns the paths of the keys that differ in more than literals.
+    /// Returns the paths of the keys whose change from another version depends on variables.
     func pathsDependingOnVariables(comparedTo other: Settings) -> Set<String> {
-      let common = branches.intersection(other.branches)
-      func forms(of settings: Settings) -> [String: [Setting.Form]] {
-        let uncertain = settings.all.filter { !$0.isCertain || !common.contains($0.form.branch) }
+      let commonBranches = branches.intersection(other.branches)
+
+      /// The lines whose values are uncertain, or whose branch only one version has, by their
+      /// paths.
+      func uncertainForms(of settings: Settings) -> [String: [Setting.Form]] {
+        let uncertain = settings.all.filter { setting in
+          !setting.isCertain || !commonBranches.contains(setting.form.branch)
+        }
         return Dictionary(grouping: uncertain, by: \.path).mapValues { $0.map(\.form) }
       }
-      let own = forms(of: self)
-      let others = forms(of: other)
+      let own = uncertainForms(of: self)
+      let others = uncertainForms(of: other)
       let changed = Set(own.keys).union(others.keys).filter { own[$0] != others[$0] }
       return changed.union(pathsUnderOtherConditions(than: other))
     }
@@ -46,8 +52,9 @@ struct ComparedTemplate {
       let theirBranches = other.branchesByPath
       return branchesByPath.compactMap { path, ours in
         let theirs = theirBranches[path] ?? []
-        let hasMoved = !ours.isSubset(of: theirs) && !theirs.isSubset(of: ours)
-        return hasMoved ? path : nil
+        let hasEnteredBranch = !ours.isSubset(of: theirs)
+        let hasLeftBranch = !theirs.isSubset(of: ours)
+        return hasEnteredBranch && hasLeftBranch ? path : nil
       }
     }
 
@@ -58,6 +65,7 @@ struct ComparedTemplate {
     func forms(at path: String) -> [Setting.Form] { all.filter { $0.path == path }.map(\.form) }
   }
 
+  /// One text that the template can make, with one branch of each block.
   struct Variant {
     let text: TemplateVariant
     let document: Document
@@ -99,6 +107,8 @@ struct ComparedTemplate {
     return variants.min { distance($0) < distance($1) }
   }
 
+  /// Records the hashes of a branch and of those within it; `outer` is that of the branch around
+  /// it.
   private mutating func addHashes(of branch: Template.Branch, within outer: Int) {
     let hash = [outer, branch.conditionHash].hashValue
     hashes[branch.id] = hash
@@ -109,20 +119,21 @@ struct ComparedTemplate {
 
   private func settings(of text: TemplateVariant, _ document: Document) -> Settings {
     let prefixes = document.sectionPrefixes
+    // The names of the keys below the current line, by the index of their section.
     var laterKeys: [Int: Set<String>] = [:]
     var lastFirst: [Setting] = []
     // Going backwards shows which lines a later one of the same section overrides.
     for line in document.lines.reversed() where line.kind == .pair {
       let facts = text.facts(of: line)
       let key = document.text(line.name)
-      let isLast = laterKeys[line.section, default: []].insert(key).inserted
+      let isLastOfKey = laterKeys[line.section, default: []].insert(key).inserted
       let origin = text.origin(of: line.value)
       let source = template.bytes[text.origin(of: line.name)] + template.bytes[origin]
       let form = Setting.Form(branch: hashes[facts.branch] ?? 0, text: Self.normalized(source))
       lastFirst.append(
         Setting(
           path: prefixes[line.section] + key, form: form,
-          isCertain: isLast && facts.unknown == .nothing, line: line, origin: origin))
+          isCertain: isLastOfKey && facts.unknown == .nothing, line: line, origin: origin))
     }
     return Settings(
       all: lastFirst.reversed(), branches: Set(text.lines.compactMap { hashes[$0.branch] }))

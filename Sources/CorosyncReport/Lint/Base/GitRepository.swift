@@ -15,7 +15,8 @@ struct GitRepository: Sendable, Hashable {
     if PmxcfsProbe.hangs(at: path) {
       throw InputError(FileSystemError(call: "lstat", path: path, errno: .timedOut).description)
     }
-    // git is asked last, because in a hook it takes any folder for the top one.
+    // The search for `.git` comes first. git is only asked if that fails, because within a hook it
+    // reports the folder in which it runs as the top one.
     var folder = path
     while folder.removeLastComponent() {
       if access(folder.appending(".git").string, F_OK) == 0 {
@@ -75,7 +76,8 @@ struct GitRepository: Sendable, Hashable {
       let header = rest[..<end].split(separator: .space).map(\.firstWord)
       rest = rest[(end + 1)...]
       guard header.count == 3, let size = Int(header[2]) else { continue }
-      guard size < rest.count else { break }
+      let isCutOff = size >= rest.count
+      if isCutOff { break }
       contents[header[0]] = Array(rest.prefix(size))
       rest = rest.dropFirst(size + 1)
     }
@@ -86,6 +88,7 @@ struct GitRepository: Sendable, Hashable {
   private func read(_ arguments: String...) throws(InputError) -> [UInt8] {
     let answer = try Self.run(arguments, in: top)
     if answer.isSuccess { return answer.output }
+    // The remote of a partial clone is marked as its "promisor".
     guard let remote = try remote(),
       try run("config", "--bool", "remote.\(remote).promisor").text.lastLine == "true"
     else { throw InputError("git can't read its files\(answer.gitReason)") }
@@ -104,12 +107,14 @@ struct GitRepository: Sendable, Hashable {
     return names.contains("origin") ? "origin" : names.first
   }
 
-  /// Returns the end of a message that says how to get the whole history of a commit, or else of all
+  /// Returns the end of a message that says how to fetch missing history.
+  ///
+  /// If `name` is the full id of a commit, the command fetches that commit, and otherwise all
   /// branches.
   func adviceToFetch(_ name: String = "") throws(InputError) -> String {
     guard let remote = try remote() else { return "; add a remote that has it, and fetch it" }
     let options = try isShallow() ? ["--unshallow"] : []
-    // After a forced push, a commit can be on no branch.
+    // An id is fetched by itself, because after a forced push its commit may be on no branch.
     let isID = name.count >= 40 && name.allSatisfy(\.isHexDigit)
     let wanted = isID ? name : "+refs/heads/*:refs/remotes/\(remote)/*"
     let words = ["git", "fetch"] + options + [remote, wanted]

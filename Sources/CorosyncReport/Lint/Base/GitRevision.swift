@@ -21,6 +21,7 @@ final class GitRevision: Sendable {
   /// The ids of the symbolic links at the start of the change, by their paths.
   private let links: [String: String]
 
+  /// The files of the commit that the working tree lacks; nil until they are first needed.
   private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
 
   /// Finds the commit; throws an error that says what to fetch if the repository lacks it.
@@ -35,15 +36,18 @@ final class GitRevision: Sendable {
       links = [:]
       return
     }
+    // In `A...B`, A is the branch into which the change goes, and B the end of the change.
     let target = try Self.commit(range.from, in: repository)
     let end = try Self.commit(range.to, in: repository)
-    if range.to != "HEAD", try !repository.run("merge-base", "--is-ancestor", end, "HEAD").isSuccess
-    {
-      throw InputError(
-        "lint reads the working tree, which is not at \"\(escaped(range.to))\"; run: "
-          + "\(command: "git checkout \(range.to)")")
+    if range.to != "HEAD" {
+      let isInWorkingTree = try repository.run("merge-base", "--is-ancestor", end, "HEAD").isSuccess
+      guard isInWorkingTree else {
+        throw InputError(
+          "lint reads the working tree, which is not at \"\(escaped(range.to))\"; run: "
+            + "\(command: "git checkout \(range.to)")")
+      }
     }
-    let start = range.isDirect ? target : try Self.mergeBase(target, end, in: repository)
+    let start = range.hasTwoDots ? target : try Self.mergeBase(target, end, in: repository)
     (files, links) = try repository.tree(of: start)
     targetFiles = start == target ? [:] : try repository.tree(of: target).files
   }
@@ -89,6 +93,8 @@ final class GitRevision: Sendable {
   }
 
   /// Returns the path in the commit of the file at an absolute path; nil if the commit has none.
+  ///
+  /// If the commit has a symbolic link there, the result is the file to which that leads.
   private func formerFile(at path: FilePath) throws(InputError) -> String? {
     var path = path
     guard path.removePrefix(repository.top) else { return nil }
@@ -105,16 +111,15 @@ final class GitRevision: Sendable {
     throw InputError("\"\(escaped(path))\" has \(FileSizeLimit.excess) there")
   }
 
+  /// Reads the removed files only once; a failure is remembered too.
   private func removedFiles() throws(InputError) -> RemovedFiles {
-    try removed.withLock { known in
-      let found =
-        known
-        ?? Result { () throws(InputError) in
-          try readRemovedFiles()
-        }
-      known = found
+    let result = removed.withLock { cached -> Result<RemovedFiles, InputError> in
+      if let cached { return cached }
+      let found = Result { () throws(InputError) in try readRemovedFiles() }
+      cached = found
       return found
-    }.get()
+    }
+    return try result.get()
   }
 
   private func readRemovedFiles() throws(InputError) -> RemovedFiles {
@@ -143,7 +148,8 @@ final class GitRevision: Sendable {
     return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
   }
 
-  private static func sides(of text: String) -> (from: String, to: String, isDirect: Bool) {
+  /// Splits `A...B`, `A..B` or `A`; a side that is missing is `HEAD`.
+  private static func sides(of text: String) -> (from: String, to: String, hasTwoDots: Bool) {
     guard let dots = text.firstRange(of: "...") ?? text.firstRange(of: "..") else {
       return (text, "HEAD", false)
     }

@@ -17,11 +17,13 @@ struct HazardFindings {
     let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
     let hazards = allHazards.filter { hazard in
       if let range = hazard.range, wrongValues.contains(range) { return false }
-      return LintHazardDescription[hazard.id] != nil
+      let isReportedByLint = LintHazardDescription[hazard.id] != nil
+      return isReportedByLint
     }
     let advice = SafeChangeCommands(file: file, subject, hazards)
     let links = linksByAddress
     var findings: [Diagnostic] = []
+    // The changed addresses of one link become a single finding.
     var moves: [LinkNumber: [Hazard]] = [:]
     for hazard in hazards {
       if hazard.id == .linkAddressChanged, let link = hazard.range.flatMap({ links[$0] }) {
@@ -43,8 +45,9 @@ struct HazardFindings {
     return hazards
   }
 
-  /// Returns one finding about the first hazard, with notes about the others, so that one comment
-  /// suppresses the move of a link.
+  /// Returns one finding about the first hazard, with notes about the others.
+  ///
+  /// So a single comment in the file can suppress all of them.
   private func finding(about hazards: [Hazard], _ advice: SafeChangeCommands) -> [Diagnostic] {
     guard let first = hazards.first, let rule = LintHazardDescription[first.id] else { return [] }
     let notes = hazards.dropFirst().compactMap { other in
@@ -67,12 +70,15 @@ struct HazardFindings {
 
   /// Returns the hazards of nodes that keep their nodeid under another name.
   private func renamed(besides known: [Hazard]) -> [Hazard] {
-    let places = Set(known.map(\.range))
-    let before = Dictionary(keepingFirst: old.nodes.map { ($0.id?.value, $0) })
+    let placesWithHazard = Set(known.map(\.range))
+    let oldNodesByID = Dictionary(keepingFirst: old.nodes.map { ($0.id?.value, $0) })
     return new.nodes.compactMap { node -> Hazard? in
       guard let id = node.id, let name = node.name else { return nil }
-      guard let former = before[id.value]?.name, former.value != name.value else { return nil }
-      let hasHazardAlready = places.contains(name.range) || places.contains(id.range)
+      guard let former = oldNodesByID[id.value]?.name, former.value != name.value else {
+        return nil
+      }
+      let hasHazardAlready =
+        placesWithHazard.contains(name.range) || placesWithHazard.contains(id.range)
       if hasHazardAlready { return nil }
       return Hazard(
         .nodeRenamed, .accepted,
@@ -86,17 +92,19 @@ struct HazardFindings {
 
   /// Returns the hazards of nodes that get both another name and another nodeid at their address.
   private func renamedAndRenumbered(besides known: [Hazard]) -> [Hazard] {
-    let places = Set(known.map(\.range))
-    let staying = Set(new.nodes.map(\.id?.value))
-    var removed: [String: Node] = [:]
-    for node in old.nodes where !staying.contains(node.id?.value) {
-      for address in node.addresses { removed[address.value.value] = node }
+    let placesWithHazard = Set(known.map(\.range))
+    let newIDs = Set(new.nodes.map(\.id?.value))
+    var removedNodesByAddress: [String: Node] = [:]
+    for node in old.nodes where !newIDs.contains(node.id?.value) {
+      for (_, address) in node.addresses { removedNodesByAddress[address.value] = node }
     }
     return new.nodes.compactMap { node -> Hazard? in
-      let formers = node.addresses.compactMap { removed[$0.value.value] }
-      guard let id = node.id, !places.contains(id.range), let former = formers.first else {
-        return nil
+      let formerOwners = node.addresses.compactMap { _, address in
+        removedNodesByAddress[address.value]
       }
+      guard let id = node.id, let former = formerOwners.first else { return nil }
+      // A nodeid for which a standard rule has found a hazard gets no second one.
+      if placesWithHazard.contains(id.range) { return nil }
       return Hazard(
         .nodeIDChanged, .accepted,
         "the address of \(former.quotedMention) gets a new name and nodeid \(id.value), "
@@ -108,7 +116,8 @@ struct HazardFindings {
   /// Returns the hazards of values that are only read at a start, and on which all nodes must agree.
   private func needingFullStop(besides known: [Hazard]) -> [Hazard] {
     if known.contains(where: { $0.remedy == .fullStop }) { return [] }
-    // corosync runs with only one version, so a change of it is a mistake or the repair of one.
+    // corosync accepts only one `totem.version`, so a change of it is a mistake or the repair of
+    // one.
     let changes = Restart.changesNeedingFullStop(in: subject).filter { $0.name != "totem.version" }
     return changes.map { change in
       Hazard(
@@ -122,12 +131,14 @@ struct HazardFindings {
 
   /// The hazard that the old nodes have too few votes after the reload; empty if they have enough.
   private var lossOfQuorum: [Hazard] {
-    guard QuorumCluster(loading: old, over: old, seen: nil).hasQuorum else { return [] }
+    let hadQuorum = QuorumCluster(loading: old, over: old, seen: nil).hasQuorum
+    guard hadQuorum else { return [] }
     // A node that only gets another nodeid has a finding of its own.
     let hasSameNodes =
       new.nodes.count == old.nodes.count
       && Set(new.nodes.map(\.label)) == Set(old.nodes.map(\.label))
     if hasSameNodes { return [] }
+    // The old nodes that remain form one partition; there is no verdict if none remains.
     guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
       let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
       return [
@@ -138,14 +149,15 @@ struct HazardFindings {
     }
     if verdict.isQuorate { return [] }
     let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
-    let known = Set(old.nodes.map(\.id?.value))
+    let oldIDs = Set(old.nodes.map(\.id?.value))
+    let firstAddedNode = new.nodes.first { !oldIDs.contains($0.id?.value) }
     return [
       Hazard(
         .quorumLost, .accepted,
         "the cluster loses quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
           + "\(needed) are needed after the change",
         advice: "change fewer votes at a time",
-        at: new.nodes.first { !known.contains($0.id?.value) }?.id?.range)
+        at: firstAddedNode?.id?.range)
     ]
   }
 }

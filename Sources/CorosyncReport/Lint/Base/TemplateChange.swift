@@ -32,6 +32,7 @@ struct TemplateChange {
 
   // MARK: Keys
 
+  /// The keys that identify a node.
   private static let identityPaths = paths(
     ["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" },
     in: "nodelist.node")
@@ -56,6 +57,7 @@ struct TemplateChange {
     names.map { "\(section).\($0)" }
   }
 
+  /// True if no variable affects the votes in either version.
   private var areVotesKnown: Bool {
     [old, new].allSatisfy { $0.unknowns.areKnown(RuleReach.votes) }
   }
@@ -65,8 +67,8 @@ struct TemplateChange {
   private var findingsAboutVariables: [Diagnostic] {
     var uncertain = new.settings.pathsDependingOnVariables(comparedTo: old.settings)
     if !areVotesKnown { uncertain.formUnion(Self.votePaths) }
-    return (Self.identityPaths + Self.networkPaths + Self.votePaths).filter(uncertain.contains)
-      .compactMap(findingAboutVariables)
+    let dangerousPaths = Self.identityPaths + Self.networkPaths + Self.votePaths
+    return dangerousPaths.filter(uncertain.contains).compactMap(findingAboutVariables)
   }
 
   private func findingAboutVariables(at path: String) -> Diagnostic? {
@@ -103,13 +105,18 @@ struct TemplateChange {
 
   private static let versionRule = RuleSet.standard.only(["config-version-not-raised"])
 
+  /// Judges the change of one variant as that of a plain file.
+  ///
+  /// For that, both versions are turned into sample files. Placeholders get sample values, and keys
+  /// whose change depends on variables are left out, except those that identify a node.
   private func findingsAboutLiterals(in variant: ComparedTemplate.Variant) -> [Diagnostic] {
-    guard let former = old.counterpart(of: variant) else { return [] }
-    let uncertain = variant.settings.pathsDependingOnVariables(comparedTo: former.settings)
+    guard let oldVariant = old.counterpart(of: variant) else { return [] }
+    let uncertain = variant.settings.pathsDependingOnVariables(comparedTo: oldVariant.settings)
     var samples = TemplateSamples(omitting: uncertain.subtracting(Self.identityPaths))
-    let before = samples.file(of: former)
+    let before = samples.file(of: oldVariant)
     let after = samples.file(of: variant)
-    guard former.settings.all.map(\.form) != variant.settings.all.map(\.form) else { return [] }
+    let hasSameSettings = oldVariant.settings.all.map(\.form) == variant.settings.all.map(\.form)
+    if hasSameSettings { return [] }
     guard before.document.isWellFormed, after.document.isWellFormed else {
       // A mistake in the new version has a finding of its own.
       if before.document.isWellFormed { return [] }
@@ -119,10 +126,14 @@ struct TemplateChange {
     let subject = HazardSubject(from: before, to: after, options: options.rules)
     let areNodesComparable = uncertain.isDisjoint(with: Self.identityPaths)
     var found = HazardFindings(subject: subject, file: "FILE").findings(besides: [])
-      .filter { holds($0.rule, areNodesComparable: areNodesComparable) }
-    if variant.settings.all.contains(where: { $0.path == "totem.config_version" && $0.isCertain }) {
+      .filter { holdsForRenderedFiles($0.rule, areNodesComparable: areNodesComparable) }
+    let hasLiteralVersion = variant.settings.all.contains { setting in
+      setting.path == "totem.config_version" && setting.isCertain
+    }
+    if hasLiteralVersion {
       found += Self.versionRule.check(after, replacing: before, options: options.rules)
     }
+    // The keys that need not have the same values in the rendered files as in the samples.
     let sampled = Set(variant.settings.all.filter { !$0.isCertain }.map(\.path)).union(uncertain)
     return found.map { finding in
       let place = Self.place(of: finding, in: after.document, madeFrom: variant)
@@ -152,11 +163,14 @@ struct TemplateChange {
     }
   }
 
-  /// Returns false if a hazard of the sample files need not be one of the rendered files.
-  private func holds(_ rule: RuleID, areNodesComparable: Bool) -> Bool {
+  /// Returns true if a hazard of the sample files is to be reported for the template.
+  ///
+  /// `areNodesComparable` is true if no change of a name, nodeid or address depends on variables.
+  private func holdsForRenderedFiles(_ rule: RuleID, areNodesComparable: Bool) -> Bool {
     // `TemplateNodeChange` finds these, even in values that are only partly literal.
     if rule == .nodeIDChanged || rule == .linkAddressChanged { return false }
     if Self.rulesAboutVotes.contains(rule) { return areVotesKnown && areNodesComparable }
-    return areNodesComparable || LintHazardDescription[rule]?.section != "nodelist"
+    let isAboutNodes = LintHazardDescription[rule]?.section == "nodelist"
+    return isAboutNodes ? areNodesComparable : true
   }
 }

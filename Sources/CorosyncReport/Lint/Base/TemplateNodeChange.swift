@@ -17,6 +17,7 @@ struct TemplateNodeChange {
       let own = literalPrefix.lowercased()
       let others = other.literalPrefix.lowercased()
       guard isLiteral, other.isLiteral else {
+        // A placeholder can continue a text in any way, so only the beginnings can tell.
         return !own.hasPrefix(others) && !others.hasPrefix(own)
       }
       if let address = IPAddress(own) { return address != IPAddress(others) }
@@ -25,7 +26,10 @@ struct TemplateNodeChange {
     }
   }
 
-  /// A key of a node that is recognized by another one of its keys.
+  /// One key of one node, such as "the `ring0_addr` of the node with `name: uno`".
+  ///
+  /// Any key of a node may change. So each key has a slot under every other line that can identify
+  /// its node.
   private struct Slot: Hashable {
     /// The identifying line, such as `name: uno`.
     let node: String
@@ -51,8 +55,10 @@ struct TemplateNodeChange {
     var findings: [Diagnostic] = []
     for slot in slots {
       guard let (removed, added) = replacement(in: slot) else { continue }
-      // A node that takes over the nodeid of another one brings its addresses along.
-      if slot.node.hasPrefix("nodeid"), formerValues.contains(added.text) { continue }
+      // If a nodeid now has an address that the old template has too, the address has not changed:
+      // its node has taken over that nodeid.
+      let isIdentifiedByNodeID = slot.node.hasPrefix("nodeid")
+      if isIdentifiedByNodeID, formerValues.contains(added.text) { continue }
       findings.append(Self.finding(about: slot.key, from: removed, to: added))
     }
     return findings.uniqued(on: \.range)
@@ -89,19 +95,25 @@ struct TemplateNodeChange {
   private static func values(in template: Template) -> [Slot: [Value]] {
     var values: [Slot: [Value]] = [:]
     for number in 0..<template.root.variantCount {
-      var occurrences: [String: Int] = [:]
-      for node in nodes(in: TemplateVariant(number, of: template, mode: .twoIterations)) {
-        for identifier in ["name", "nodeid", "ring0_addr"] {
-          guard let label = node[identifier].map({ "\(identifier): \($0.text)" }) else { continue }
-          let occurrence = occurrences[label, default: 0]
-          occurrences[label] = occurrence + 1
-          for (key, value) in node where key != identifier && comparedKeys.contains(key) {
-            values[Slot(node: label, occurrence: occurrence, key: key), default: []].append(value)
-          }
+      let variant = TemplateVariant(number, of: template, mode: .twoIterations)
+      addValues(in: variant, to: &values)
+    }
+    return values
+  }
+
+  private static func addValues(in variant: TemplateVariant, to values: inout [Slot: [Value]]) {
+    var occurrences: [String: Int] = [:]
+    for node in nodes(in: variant) {
+      for identifyingKey in ["name", "nodeid", "ring0_addr"] {
+        guard let identity = node[identifyingKey] else { continue }
+        let line = "\(identifyingKey): \(identity.text)"
+        let occurrence = occurrences[line, default: 0]
+        occurrences[line] = occurrence + 1
+        for (key, value) in node where key != identifyingKey && comparedKeys.contains(key) {
+          values[Slot(node: line, occurrence: occurrence, key: key), default: []].append(value)
         }
       }
     }
-    return values
   }
 
   /// The values of each node, by the names of their keys.
@@ -110,14 +122,15 @@ struct TemplateNodeChange {
     var nodes: [Int: [String: Value]] = [:]
     for line in document.lines where line.kind == .pair {
       let facts = variant.facts(of: line)
-      let prefix = facts.value.prefix { $0.byte != nil }
+      let literalPrefix = facts.value.prefix { $0.byte != nil }
+      let hasPlaceholder = literalPrefix.count < facts.value.count
       // A value that is unknown without a placeholder was put together from several branches.
-      let isMixed = facts.unknown == .value && prefix.count == facts.value.count
-      guard document[document.sections[line.section].name].equals("node"),
-        facts.unknown != .linkNumber, !isMixed
-      else { continue }
+      let isFromSeveralBranches = facts.unknown == .value && !hasPlaceholder
+      let hasUnknownKey = facts.unknown == .linkNumber
+      let isInNode = document[document.sections[line.section].name].equals("node")
+      guard isInNode, !hasUnknownKey, !isFromSeveralBranches else { continue }
       nodes[line.section, default: [:]][document.text(line.name)] = Value(
-        text: text(of: facts.value[...]), literalPrefix: text(of: prefix),
+        text: text(of: facts.value[...]), literalPrefix: text(of: literalPrefix),
         range: variant.origin(of: line.value))
     }
     return nodes.sorted { $0.key < $1.key }.map(\.value)

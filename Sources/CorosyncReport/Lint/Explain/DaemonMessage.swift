@@ -85,7 +85,7 @@ extension DaemonMessage: Encodable {
 /// that varies; a `*` at the end is not needed. The indented lines below have the severity with the
 /// meaning (`critical:` to `notice:`), the advice (`do:`), and the rules of `lint` that find the
 /// cause (`rules:`). `== PROGRAM ...` names the programs that print the messages below it, or none
-/// for any program.
+/// for any program. A line that is indented twice continues the line above it.
 enum KnownLogMessages {
   /// All messages, each with the explanation of its cause.
   static let messages = causes.enumerated().flatMap { number, cause in cause.messages(number) }
@@ -94,17 +94,23 @@ enum KnownLogMessages {
     let text = [configuration, running, links, device, proxmox, joining, machine, workloads, tools]
     var causes: [Cause] = []
     var programs: [String] = []
+    // The name of the field that a further indented line continues.
     var field = ""
+    let fieldIndent = "  "
+    let continuationIndent = "    "
     for line in text.flatMap({ $0.utf8.split(separator: .lineFeed) }).map(Substring.init) {
       if line.hasPrefix("==") {
         programs = line.dropFirst(2).split(separator: " ").map(String.init)
-      } else if line.hasPrefix("    ") {
-        causes[causes.count - 1].fields[field]? += " " + line.dropFirst(4)
-      } else if line.hasPrefix("  ") {
-        field = String(line.dropFirst(2).prefix { $0 != ":" })
-        causes[causes.count - 1].fields[field] = String(line.dropFirst(field.count + 4))
+      } else if line.hasPrefix(continuationIndent) {
+        causes[causes.count - 1].fields[field]? += " " + line.dropFirst(continuationIndent.count)
+      } else if line.hasPrefix(fieldIndent) {
+        let content = line.dropFirst(fieldIndent.count)
+        field = String(content.prefix { $0 != ":" })
+        causes[causes.count - 1].fields[field] = String(content.dropFirst("\(field): ".count))
       } else {
-        if causes.last?.fields.isEmpty != true { causes.append(Cause(programs: programs)) }
+        // The messages of a cause can take several lines; the first field ends them.
+        let continuesCause = causes.last?.fields.isEmpty ?? false
+        if !continuesCause { causes.append(Cause(programs: programs)) }
         causes[causes.count - 1].patterns += line.split(separator: " | ").map(String.init)
       }
     }
@@ -120,6 +126,7 @@ enum KnownLogMessages {
 
     func messages(_ number: Int) -> [DaemonMessage] {
       let rules = (fields["rules"] ?? "").split(separator: ", ").map { RuleID(rawValue: "\($0)") }
+      // One of the fields is named after the severity, and has the meaning.
       return fields.flatMap { name, meaning -> [DaemonMessage] in
         guard let severity = DaemonMessage.Severity(rawValue: name) else { return [] }
         return patterns.map {

@@ -62,10 +62,11 @@ public struct KeyExplanation: Sendable, Encodable {
       ("reload", reload), ("retired", retirement), ("note", note),
       ("see", manPages.joined(separator: ", ")), ("source", source),
     ]
+    let nameWidth = 12
     return ["\(key): \(summary)"]
       + facts.compactMap { name, value in
         guard let value, !value.isEmpty else { return nil }
-        return "  \(name):" + String(repeating: " ", count: 12 - name.count) + value
+        return "  \(name):" + String(repeating: " ", count: nameWidth - name.count) + value
       }
   }
 }
@@ -100,7 +101,9 @@ extension ValueSet {
     }
   }
 
-  /// The values in words, for a set within another one; inner sets are joined by commas.
+  /// The values in words, for one of the alternatives of a `oneOf`.
+  ///
+  /// If that alternative is a `oneOf` itself, only its keywords are listed.
   private var plainWords: String {
     if case .oneOf = self { return words.joined(separator: ", ") }
     return inWords ?? "any string"

@@ -21,10 +21,12 @@ struct LogLine {
   init(_ line: [UInt8]) {
     let bytes = line.first?.isBlank == true ? Array(line.drop(while: \.isBlank)) : line
     let length = Self.timeLength(bytes)
-    time = length > 0 ? bytes[..<length] : nil
+    let hasTime = length > 0
+    time = hasTime ? bytes[..<length] : nil
     let rest = bytes[length...].drop(while: \.isBlank)
+    // Without a time, a first word such as `error:` could be taken for the name of a program.
     (programs, message) =
-      length > 0 ? Self.split(afterTime: rest) : Self.split(atProgram: rest, needsNumber: true)
+      hasTime ? Self.split(afterTime: rest) : Self.split(atProgram: rest, needsProcessID: true)
   }
 
   private typealias Split = (programs: [String], message: ArraySlice<UInt8>)
@@ -32,20 +34,24 @@ struct LogLine {
   /// Splits the rest of a line that begins with a time.
   private static func split(afterTime bytes: ArraySlice<UInt8>) -> Split {
     if let own = inDeviceFormat(bytes) ?? inPacemakerFormat(bytes) { return own }
-    return split(atProgram: withoutHostName(bytes), needsNumber: false)
+    return split(atProgram: withoutHostName(bytes), needsProcessID: false)
   }
 
   /// Drops `uno` from `uno corosync[12]: MESSAGE`; returns other text as it is.
   private static func withoutHostName(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     let startsWithTag = bytes.first == UInt8(ascii: "[")
-    if startsWithTag || programName(bytes, needsNumber: true) != nil { return bytes }
+    if startsWithTag { return bytes }
+    let startsWithProgram = programName(bytes, needsProcessID: true) != nil
+    if startsWithProgram { return bytes }
+    // The first word counts as a host name only if the name of a program follows it.
     let behindHost = withoutFirstWord(bytes)
-    return programName(behindHost, needsNumber: false) == nil ? bytes : behindHost
+    let isFollowedByProgram = programName(behindHost, needsProcessID: false) != nil
+    return isFollowedByProgram ? behindHost : bytes
   }
 
   /// Splits `corosync[12]: MESSAGE`, or else a message whose tag shows its program.
-  private static func split(atProgram bytes: ArraySlice<UInt8>, needsNumber: Bool) -> Split {
-    if let name = programName(bytes, needsNumber: needsNumber) {
+  private static func split(atProgram bytes: ArraySlice<UInt8>, needsProcessID: Bool) -> Split {
+    if let name = programName(bytes, needsProcessID: needsProcessID) {
       return ([String(decoding: name, as: UTF8.self)], withoutFirstWord(bytes))
     }
     if let (name, tag) = taggedProgram(bytes) { return ([name], bytes[tag...]) }
@@ -73,7 +79,8 @@ struct LogLine {
     }
     var words = bytes.split(maxSplits: 2, whereSeparator: \.isBlank)
     guard words.count == 3 else { return nil }
-    // The name is padded to 20 columns, so no blank follows `pacemaker-schedulerd`.
+    // Both formats have four parts. The name is padded to 20 columns, which `pacemaker-schedulerd`
+    // fills: its process id follows without a blank, and has to be split off.
     if words[1].starts(with: "pacemaker".utf8), let id = words[1].firstIndex(of: UInt8(ascii: "["))
     {
       words = [words[0], words[1][..<id], words[1][id...], words[2]]
@@ -83,8 +90,10 @@ struct LogLine {
     guard words.count == 4 else { return nil }
     let name: ArraySlice<UInt8>
     if words[1].starts(with: "pacemaker".utf8), isProcessID(words[2]) {
+      // HOST NAME [ID] MESSAGE
       name = words[1]
     } else if isProcessID(words[0]), words[2].last == .colon {
+      // [ID] HOST NAME: MESSAGE
       name = words[2].dropLast()
     } else {
       return nil
@@ -95,32 +104,34 @@ struct LogLine {
   /// Returns the length of `Nov 21 04:05:06`, `2026-11-21T04:05:06+01:00` or `2026-11-21 04:05:06`;
   /// 0 if the line begins with no time.
   private static func timeLength(_ bytes: [UInt8]) -> Int {
+    /// Returns true if `HH:MM:SS` seems to be at a place.
     func hasTime(at place: Int) -> Bool {
       bytes.count >= place + 8 && bytes[place].isDigit && bytes[place + 2] == .colon
         && bytes[place + 5] == .colon
     }
     guard let first = bytes.first else { return 0 }
-    // The time of day follows `Nov 21 ` or `2026-11-21T`.
-    let start = first.isLetter ? 7 : 11
+    // The time of day follows the date.
+    let start = first.isLetter ? "Nov 21 ".utf8.count : "2026-11-21T".utf8.count
     guard first.isAlphanumeric, hasTime(at: start) else { return 0 }
     return bytes[start...].firstIndex(where: \.isBlank) ?? bytes.count
   }
 
   /// Returns the name in `corosync[12]:` or `kernel:`; nil for other words.
   ///
-  /// With `needsNumber`, only a name with a process id counts.
+  /// With `needsProcessID`, only a name with a process id counts.
   private static func programName(
-    _ bytes: ArraySlice<UInt8>, needsNumber: Bool
+    _ bytes: ArraySlice<UInt8>, needsProcessID: Bool
   ) -> ArraySlice<UInt8>? {
     let word = bytes.prefix { !$0.isBlank }
     guard word.last == .colon else { return nil }
-    let name = word.dropLast().prefix { $0 != UInt8(ascii: "[") }
-    let hasNumber = name.endIndex < word.endIndex - 1
-    if needsNumber, !hasNumber { return nil }
+    let beforeColon = word.dropLast()
+    let name = beforeColon.prefix { $0 != UInt8(ascii: "[") }
+    let hasProcessID = name.count < beforeColon.count
+    if needsProcessID, !hasProcessID { return nil }
     return name.isEmpty ? nil : name
   }
 
-  /// The tags of corosync that are known without the blanks that fill them up.
+  /// corosync pads its tags with blanks, as in `[KNET  ]`; these count even without the blanks.
   private static let corosyncTags = [
     "MAIN", "TOTEM", "KNET", "QUORUM", "VOTEQ", "QB", "CFG", "CMAP", "CPG", "SERV", "WD",
   ]

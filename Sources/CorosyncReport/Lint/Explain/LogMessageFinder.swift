@@ -28,17 +28,22 @@ struct LogMessageFinder: Sendable {
 
   private let known: [DaemonMessage]
   private let knownPrograms: Set<String>
-  private let texts: [LogMessagePattern]
+
+  /// The pattern of each message in `known`.
+  private let patterns: [LogMessagePattern]
+
+  private static let bucketCount = 1 << 12
+
   /// The indices of messages, by the hash of their first three bytes.
   private let buckets: [[Int]]
 
   init(_ messages: [DaemonMessage]) {
     known = messages
     knownPrograms = Set(messages.flatMap(\.programs))
-    texts = messages.map { LogMessagePattern($0.pattern) }
-    var buckets: [[Int]] = Array(repeating: [], count: 1 << 12)
-    for (index, text) in texts.enumerated() {
-      if let hash = Self.hash(text.start, at: 0) { buckets[hash].append(index) }
+    patterns = messages.map { LogMessagePattern($0.pattern) }
+    var buckets: [[Int]] = Array(repeating: [], count: Self.bucketCount)
+    for (index, pattern) in patterns.enumerated() {
+      if let hash = Self.hash(pattern.start, at: 0) { buckets[hash].append(index) }
     }
     self.buckets = buckets
   }
@@ -59,7 +64,7 @@ struct LogMessageFinder: Sendable {
   /// If the line doesn't show which program printed it, short texts that any program could print
   /// are ignored.
   func message(inLog line: LogLine) -> DaemonMessage? {
-    let leastWeight = line.programs.isEmpty ? 24 : 0
+    let leastWeight = line.programs.isEmpty ? Self.leastWeightWithoutProgram : 0
     let credible = matches(in: line).filter { match in
       match.weight >= leastWeight || isDistinctive(known[match.index])
     }
@@ -70,21 +75,21 @@ struct LogMessageFinder: Sendable {
   private func matches(in line: LogLine) -> [Match] {
     var matches = allMatches(in: line)
     guard matches.count > 1 else { return matches }
-    // If a whole message and a longer one that is cut off begin at the same place, the longer one
-    // has matched more text, so it competes as a whole one.
+    // Normally a whole message beats one that is cut off. But if both begin at the same place, only
+    // the amount of matched text is to decide, so both are marked as whole.
     let placesOfWhole = Set(matches.filter { !$0.isCutOff }.map(\.place))
     for position in matches.indices where placesOfWhole.contains(matches[position].place) {
       matches[position].isCutOff = false
     }
-    let causes = matches.filter { !Self.generalTexts.contains(known[$0.index].pattern) }
-    return causes.isEmpty ? matches : causes
+    let specific = matches.filter { !Self.generalTexts.contains(known[$0.index].pattern) }
+    return specific.isEmpty ? matches : specific
   }
 
   /// Compares the known messages with the line at the start of each of its words.
   private func allMatches(in line: LogLine) -> [Match] {
     let text = LogMessagePattern.folded(line.message)
     var matches: [Match] = []
-    // The last byte before a position that is no blank.
+    // The last byte before `place` that is no blank. The start of the line counts like a colon.
     var previous = UInt8.colon
     for place in text.indices {
       let byte = text[place]
@@ -93,8 +98,8 @@ struct LogMessageFinder: Sendable {
       let startsWord = place == 0 || !text[place - 1].isAlphanumeric
       guard startsWord, let hash = Self.hash(text, at: place) else { continue }
       for index in buckets[hash] {
-        guard texts[index].mayFollowWords || Self.endsClause(previous),
-          let (weight, isCutOff) = texts[index].match(in: text, at: place),
+        guard patterns[index].mayFollowWords || Self.endsClause(previous),
+          let (weight, isCutOff) = patterns[index].match(in: text, at: place),
           isPrinted(known[index], by: line)
         else { continue }
         let match = Match(index: index, weight: weight, place: place, isCutOff: isCutOff)
@@ -104,19 +109,27 @@ struct LogMessageFinder: Sendable {
     return matches
   }
 
-  /// Returns false if a line may well be complete, and only end like the beginning of a message.
+  /// Returns true if a line was probably cut off within a message, and does not just happen to end
+  /// with the same words as that message begins.
   private func isCredible(cutOff match: Match, in text: [UInt8], of line: LogLine) -> Bool {
-    if line.programs.contains(where: known[match.index].programs.contains) { return true }
-    guard line.programs.allSatisfy(knownPrograms.contains) else { return false }
+    let isFromProgramOfMessage = line.programs.contains(where: known[match.index].programs.contains)
+    if isFromProgramOfMessage { return true }
+    let isFromUnknownProgram = !line.programs.allSatisfy(knownPrograms.contains)
+    if isFromUnknownProgram { return false }
     if match.weight >= Self.unmistakableWeight { return true }
-    if Self.systemErrors.contains(where: text[match.place...].equals) { return false }
-    // Pacemaker puts the name of the function in parentheses before the level.
+    let endsWithSystemError = Self.systemErrors.contains(where: text[match.place...].equals)
+    if endsWithSystemError { return false }
+    // Otherwise the match must begin the message. Only a level may come before it, and the name of
+    // a function in parentheses, as Pacemaker prints it.
     return text[..<match.place].split(separator: .space).allSatisfy { word in
       word.has("(") || Self.levels.contains(where: word.equals)
     }
   }
 
-  /// The length of text from which a line does not end like a message by chance.
+  /// The bytes of fixed text that a match needs in a line that doesn't show its program.
+  private static let leastWeightWithoutProgram = 24
+
+  /// A match with this many bytes of fixed text is no coincidence, even if it is cut off.
   private static let unmistakableWeight = 32
 
   /// The texts of strerror(3) with which a known message begins.
@@ -149,8 +162,10 @@ struct LogMessageFinder: Sendable {
   /// quotation mark.
   private static func endsClause(_ byte: UInt8) -> Bool { ":].!()'\"`,-*".utf8.contains(byte) }
 
+  /// Returns the index of the bucket for the three bytes at a place; nil if fewer are left.
   private static func hash(_ text: [UInt8], at place: Int) -> Int? {
     guard place + 3 <= text.count else { return nil }
-    return ((Int(text[place]) * 31 + Int(text[place + 1])) * 31 + Int(text[place + 2])) & 0xFFF
+    let hash = (Int(text[place]) * 31 + Int(text[place + 1])) * 31 + Int(text[place + 2])
+    return hash % bucketCount
   }
 }

@@ -17,6 +17,10 @@ struct LogMessagePattern {
   /// The highest number of bytes that a `*` covers.
   private static let gap = 256
 
+  /// The bytes that must match in a line that is cut off within ``start``, or behind it.
+  private static let leastWeightIfCutInStart = 16
+  private static let leastWeightIfCutLater = 20
+
   init(_ pattern: String) {
     var text = Self.folded(Array(pattern.utf8)[...])
     mayFollowWords = text.first == UInt8(ascii: "*")
@@ -45,13 +49,16 @@ struct LogMessagePattern {
   /// Returns how many bytes of the message's fixed text match at a position; nil if the message is
   /// not there.
   ///
-  /// The line may be cut off within the message if enough of the message is left.
+  /// The line may be cut off within the message if enough of the message is left. Such a match
+  /// weighs one byte less than it has matched, so that it loses against a whole message that has
+  /// matched as much.
   func match(in text: [UInt8], at place: Int) -> (weight: Int, isCutOff: Bool)? {
     guard Self.has(start, in: text, at: place) else {
-      let left = text.count - place
-      let isCutOff =
-        left >= 16 && left < start.count && Self.has(start[..<left], in: text, at: place)
-      return isCutOff ? (left - 1, true) : nil
+      let bytesLeft = text.count - place
+      guard bytesLeft >= Self.leastWeightIfCutInStart, bytesLeft < start.count,
+        Self.has(start[..<bytesLeft], in: text, at: place)
+      else { return nil }
+      return (weight: bytesLeft - 1, isCutOff: true)
     }
     var position = place + start.count
     var weight = start.count
@@ -59,8 +66,9 @@ struct LogMessagePattern {
     for (number, piece) in rest.enumerated() {
       let isLast = number == rest.count - 1
       guard let end = end(of: piece, in: text, from: position, isLast: isLast) else {
-        let isCutOff = weight >= 20 && Self.isCut(text[position...], before: piece)
-        return isCutOff ? (weight - 1, true) : nil
+        guard weight >= Self.leastWeightIfCutLater, Self.isCut(text[position...], before: piece)
+        else { return nil }
+        return (weight: weight - 1, isCutOff: true)
       }
       position = end
       weight += piece.count
@@ -68,6 +76,9 @@ struct LogMessagePattern {
     return (weight, false)
   }
 
+  /// Finds the piece behind a `*` that begins at `start`; returns its end, or nil if it is missing.
+  ///
+  /// The last piece of a message counts only where the message can end.
   private func end(of piece: [UInt8], in text: [UInt8], from start: Int, isLast: Bool) -> Int? {
     let last = min(text.count - piece.count, start + Self.gap)
     guard start <= last else { return nil }
@@ -81,7 +92,8 @@ struct LogMessagePattern {
   private static func isCut(_ rest: ArraySlice<UInt8>, before piece: [UInt8]) -> Bool {
     let endsInVaryingWord = !rest.contains(.space)
     if endsInVaryingWord { return true }
-    // One or two bytes could be like the start of the piece by chance.
+    // Otherwise the line must end with the start of the piece: with at least three bytes of it,
+    // since one or two could match by chance.
     let end = rest.suffix(piece.count)
     return end.indices.dropLast(2).contains { start in piece.starts(with: end[start...]) }
   }

@@ -30,14 +30,17 @@ public struct LogSummary: Sendable {
   /// The number of lines that were read.
   public private(set) var lineCount = 0
 
-  /// The entries, by the number of their cause.
+  // A start of corosync or pmxcfs always logs some warnings until the node has quorum. These are
+  // counted apart. All three tables are by the number of the cause.
+
+  /// The messages other than the usual ones of a start.
   private var found: [Int: Entry] = [:]
 
   /// The usual messages of the starts that have reached quorum.
-  private var ofStarts: [Int: Entry] = [:]
+  private var ofSuccessfulStarts: [Int: Entry] = [:]
 
   /// The usual messages of a start that has not reached quorum yet; nil if none is in progress.
-  private var ofThisStart: [Int: Entry]?
+  private var ofStartInProgress: [Int: Entry]?
 
   /// The start of a line whose end has not arrived yet.
   private var pending: [UInt8] = []
@@ -49,18 +52,25 @@ public struct LogSummary: Sendable {
   ///
   /// The warnings that occur at every start come last.
   public var entries: [Entry] {
-    // Without quorum the start has failed, but its warnings are still rather results than causes.
-    let unfinished = (ofThisStart ?? [:]).filter { found[$0.key] == nil }
-    let usual = ofStarts.filter { found[$0.key] == nil && unfinished[$0.key] == nil }
-    func ordered(_ entries: some Sequence<Entry>) -> [Entry] {
-      let entries = entries.sorted { $0.line < $1.line }
-      return DaemonMessage.Severity.allCases.flatMap { severity in
-        entries.filter { $0.message.severity == severity }
-      }
+    // Each cause is listed once: from the first of the three tables that has it.
+    let ofFailedStart = (ofStartInProgress ?? [:]).filter { cause, _ in found[cause] == nil }
+    let harmless = ofSuccessfulStarts.filter { cause, _ in
+      found[cause] == nil && ofFailedStart[cause] == nil
     }
-    let all = ordered(found.values)
-    return all.filter { $0.message.severity != .notice } + ordered(unfinished.values)
-      + all.filter { $0.message.severity == .notice } + ordered(usual.values)
+    let others = Self.ordered(found.values)
+    let faults = others.filter { $0.message.severity != .notice }
+    let notices = others.filter { $0.message.severity == .notice }
+    // If a start never reached quorum, its usual warnings matter. But they are results rather than
+    // causes, so they follow the other faults.
+    return faults + Self.ordered(ofFailedStart.values) + notices + Self.ordered(harmless.values)
+  }
+
+  /// Returns entries by severity, and then in the order of the log.
+  private static func ordered(_ entries: some Sequence<Entry>) -> [Entry] {
+    let byLine = entries.sorted { $0.line < $1.line }
+    return DaemonMessage.Severity.allCases.flatMap { severity in
+      byLine.filter { $0.message.severity == severity }
+    }
   }
 
   /// Reads the next piece of the log.
@@ -98,10 +108,12 @@ public struct LogSummary: Sendable {
   /// Counts a line, either as a usual message of the start in progress or as a finding.
   private mutating func record(_ entry: Entry) {
     let pattern = entry.message.pattern
-    if Self.beginningsOfStart.contains(pattern), ofThisStart == nil { ofThisStart = [:] }
-    let isStarting = ofThisStart != nil
+    if Self.beginningsOfStart.contains(pattern), ofStartInProgress == nil {
+      ofStartInProgress = [:]
+    }
+    let isStarting = ofStartInProgress != nil
     if isStarting, Self.usualAtStart.contains(where: pattern.hasPrefix) {
-      ofThisStart?.add(entry)
+      ofStartInProgress?.add(entry)
       return
     }
     found.add(entry)
@@ -109,11 +121,11 @@ public struct LogSummary: Sendable {
   }
 
   private mutating func endSuccessfulStart() {
-    for var usual in (ofThisStart ?? [:]).values {
+    for var usual in (ofStartInProgress ?? [:]).values {
       usual.isOfStart = true
-      ofStarts.add(usual)
+      ofSuccessfulStarts.add(usual)
     }
-    ofThisStart = nil
+    ofStartInProgress = nil
   }
 
   private static let beginningsOfStart = [

@@ -98,6 +98,7 @@ public struct RuleDescription: Sendable, Encodable {
   /// True if `--fix` repairs the fault of the example without `--unsafe`.
   private var hasSafeRepair: Bool {
     guard let example, let rule = RuleSet.rule(RuleID(rawValue: rule)) else {
+      // Of the findings that no rule of the `RuleSet` makes, only this one has an unsafe repair.
       return rule != OldReleaseFileCheck.id.rawValue
     }
     let configuration = Configuration(Document(Array(example.utf8)))

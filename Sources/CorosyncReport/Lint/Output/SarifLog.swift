@@ -91,6 +91,7 @@ public struct SarifLog: Encodable, Sendable {
     var literal = ""
     for scalar in text.unicodeScalars {
       switch scalar {
+      // A brace is doubled: it is appended here, and again below.
       case "{", "}": literal.unicodeScalars.append(scalar)
       case "[", "]", "\\": if mayHaveLink { literal += "\\" }
       default: break

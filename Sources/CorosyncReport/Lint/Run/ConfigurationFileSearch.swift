@@ -4,10 +4,11 @@ import SystemPackage
 
 /// The configuration files at some paths, and in the directories among them.
 struct ConfigurationFileSearch {
+  /// The treatment of a file that is given directly, not through its directory.
   enum Scope {
-    /// A file that is given directly, not through its directory, may have any name and content.
+    /// The file may have any name and content.
     case named
-    /// Such a file is skipped unless a search of the working directory would find it.
+    /// The file is skipped unless a search of the working directory would find it.
     case discovered
     /// Like `named`, but the settings exclude nothing.
     case everything
@@ -21,10 +22,12 @@ struct ConfigurationFileSearch {
 
   /// The reports about directories that could not be searched.
   private var failures: [FileReport] = []
+
+  /// The searched directories that have no configuration file, not even an excluded one.
   private var emptyFolders: [String] = []
 
   /// The searched directories in which the settings exclude something, and no file is left.
-  private var emptiedFolders: [String] = []
+  private var fullyExcludedFolders: [String] = []
 
   /// The number of files and directories that settings files exclude.
   private(set) var excludedCount = 0
@@ -44,23 +47,33 @@ struct ConfigurationFileSearch {
     self.settings = settings
     self.scope = scope
     var found: Set<String> = []
-    for path in paths where scope != .discovered || isDiscovered(path) {
-      // Hooks name the changed files, so the settings apply to named files too.
-      if path != "-", isExcluded(FilePath(path)) {
+    for path in paths {
+      if scope == .discovered, !isDiscovered(path) { continue }
+      if path == "-" {
+        found.insert(path)
+      } else if isExcluded(FilePath(path)) {
+        // Hooks name the changed files, so the settings apply to named files too.
         excludedCount += 1
-      } else if path != "-", kind(of: FilePath(path)) == .directory {
-        let excludedBefore = excludedCount
-        let inside = search(FilePath(path))
-        if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
-        if inside.isEmpty, excludedCount > excludedBefore { emptiedFolders.append(path) }
-        found.formUnion(inside)
+      } else if kind(of: FilePath(path)) == .directory {
+        found.formUnion(searchNotingIfEmpty(path))
       } else {
         found.insert(path)
       }
     }
-    let input = found.remove("-").map { [$0] } ?? []
-    let sorted = input + found.sorted(by: Self.isBefore)
-    files = paths.count > 1 || hasLinks ? distinct(sorted) : sorted
+    let standardInput = found.remove("-").map { [$0] } ?? []
+    let sorted = standardInput + found.sorted(by: Self.isBefore)
+    let mayHaveRepetitions = paths.count > 1 || hasLinks
+    files = mayHaveRepetitions ? distinct(sorted) : sorted
+  }
+
+  /// Returns the files in a directory; if there are none, records the directory with the reason.
+  private mutating func searchNotingIfEmpty(_ folder: String) -> [String] {
+    let excludedBefore = excludedCount
+    let found = search(FilePath(folder))
+    guard found.isEmpty else { return found }
+    let hasExcludedSome = excludedCount > excludedBefore
+    if hasExcludedSome { fullyExcludedFolders.append(folder) } else { emptyFolders.append(folder) }
+    return []
   }
 
   /// The directories without files and those that can't be searched, as reports of unreadable
@@ -75,7 +88,7 @@ struct ConfigurationFileSearch {
   /// unreadable files.
   var emptiedByExclusions: [FileReport] {
     guard files.isEmpty else { return [] }
-    return emptiedFolders.map { folder in
+    return fullyExcludedFolders.map { folder in
       FileReport(
         file: folder,
         failure: "there is no configuration file in \"\(escaped(folder))\" that is not excluded")
@@ -93,7 +106,7 @@ struct ConfigurationFileSearch {
     scope != .everything && settings.excludes(path)
   }
 
-  /// Returns false for a file that a search would pass over.
+  /// Returns true if a search would find a file; also true for a directory and the standard input.
   private func isDiscovered(_ text: String) -> Bool {
     let path = FilePath(text)
     guard text != "-", let name = path.lastComponent,
@@ -101,11 +114,12 @@ struct ConfigurationFileSearch {
     else { return true }
     var directory = settings.absolute(path).removingLastComponent()
     let entry = settings.entry(for: directory.string)
+    // This makes `directory` relative if it is in the working directory.
+    let isInWorkingDirectory = directory.removePrefix(settings.absolute("."))
     let isHidden =
-      directory.removePrefix(settings.absolute("."))
-      && directory.components.contains { $0.string.hasPrefix(".") }
+      isInWorkingDirectory && directory.components.contains { $0.string.hasPrefix(".") }
     if isHidden { return false }
-    // Settings that can't be read may ask for any file.
+    // A settings file that can't be read may ask for any file, so it is kept, and its error shown.
     let isBrokenSettings = entry.failure != nil && name.string == LintSettings.fileName
     return isBrokenSettings || isWanted(path, name, entry)
   }
@@ -114,16 +128,19 @@ struct ConfigurationFileSearch {
   ///
   /// That is the first path without a symbolic link, or else the first path.
   private func distinct(_ paths: [String]) -> [String] {
-    var files: [FilePath: (path: String, isPlain: Bool)] = [:]
+    var choices: [FilePath: (path: String, hasLink: Bool)] = [:]
     for path in paths {
       let named = settings.absolute(FilePath(path))
       let resolved: FilePath? = path == "-" ? "-" : try? fileSystem.resolve(FilePath(path))
       let real = resolved ?? named
-      let isPlain = named == real
-      if let earlier = files[real], earlier.isPlain || !isPlain { continue }
-      files[real] = (path, isPlain)
+      let hasLink = named != real
+      if let earlier = choices[real] {
+        let isBetter = earlier.hasLink && !hasLink
+        guard isBetter else { continue }
+      }
+      choices[real] = (path, hasLink)
     }
-    let chosen = Set(files.values.map(\.path))
+    let chosen = Set(choices.values.map(\.path))
     return paths.filter { chosen.contains($0) }
   }
 
@@ -160,6 +177,7 @@ struct ConfigurationFileSearch {
         continue
       }
       let entry = settings.entry(for: folder.string)
+      // `home` is the directory with the settings file that applies to `folder`.
       if let home = entry.home, [folder, "."].map(settings.absolute).contains(home) {
         usedSettings[home.string] = entry.settings
       }
@@ -169,18 +187,20 @@ struct ConfigurationFileSearch {
         let isCandidate =
           status.kind == .directory ? !name.string.hasPrefix(".") : isWanted(path, name, entry)
         guard isCandidate else { continue }
-        if entry.home != nil, isExcluded(path) {
+        let hasSettingsFile = entry.home != nil
+        if hasSettingsFile, isExcluded(path) {
           excludedCount += 1
           continue
         }
         switch status.kind {
-        // Links to folders are not followed, because they may lead in a circle.
         case .directory: waiting.append(path)
         case .regular: found.append(path.string)
-        // A link that leads nowhere is reported as a file that can't be read.
         case .symbolicLink:
           hasLinks = true
-          if (kind(of: path) ?? .regular) == .regular { found.append(path.string) }
+          // Links to folders are not followed, because they may lead in a circle. A link that leads
+          // nowhere is kept, so that it is reported as a file that can't be read.
+          let target = kind(of: path)
+          if target == .regular || target == nil { found.append(path.string) }
         default: break
         }
       }

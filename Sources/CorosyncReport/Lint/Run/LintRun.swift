@@ -11,14 +11,18 @@ package struct LintRun: Sendable {
 
   /// The choices of the command line, which override those of settings files.
   package var overrides = LintSettings()
+
+  /// The kind of repairs that are wanted; nil if the files are only checked.
   package var repair: FileRepairResult.Request?
 
   /// True if files that are named directly are skipped unless a search would find them.
   package var discovers = false
 
   /// The linter whose options apply unless a settings file changes them.
-  private var standard: Linter
+  private var defaultLinter: Linter
   private let settings: LintSettingsFinder
+
+  /// The argument of `--base`: a revision, a directory or a file; nil if no change is checked.
   private let baseName: String?
 
   /// The baseline that has to be written; nil if there is none, or if it stays.
@@ -29,12 +33,14 @@ package struct LintRun: Sendable {
 
   /// Reads the baseline; throws if it can't be used.
   ///
-  /// A missing baseline is written, unless `needsBaseline` is true: it would hide all findings.
+  /// The run writes the baseline file if that is missing, or if `updatesBaseline` is true. With
+  /// `needsBaseline`, as in CI, a missing file is an error instead: a new one would hide all
+  /// findings.
   package init(
     _ linter: Linter, base: String? = nil, baselineFile: String? = nil,
     updatesBaseline: Bool = false, needsBaseline: Bool = false
   ) throws {
-    standard = linter
+    defaultLinter = linter
     settings = LintSettingsFinder(linter.ruleNames)
     home = settings.absolute(baselineFile.map { FilePath($0).removingLastComponent() } ?? ".")
     if let baselineFile {
@@ -44,8 +50,8 @@ package struct LintRun: Sendable {
           "the baseline \"\(escaped(baselineFile))\" is missing, and in CI a new one would hide all findings; "
             + "write it with --update-baseline, and commit it")
       }
-      standard.baseline = updatesBaseline ? nil : stored
-      if standard.baseline == nil { newBaselineFile = baselineFile }
+      defaultLinter.baseline = updatesBaseline ? nil : stored
+      if updatesBaseline || stored == nil { newBaselineFile = baselineFile }
     }
     baseName = base
   }
@@ -65,24 +71,19 @@ package struct LintRun: Sendable {
     result.releases = Set(files.compactMap { try? linter(for: $0).options.release })
     for start in stride(from: 0, to: files.count, by: Self.batch) {
       let batch = files[start...].prefix(Self.batch)
-      let count = batch.count
       if case .revision(let revision) = base { revision.load(batch) }
-      let slots = Mutex([(FileReport, FileRepairResult?)?](repeating: nil, count: count))
-      DispatchQueue.concurrentPerform(iterations: count) { offset in
-        let checked = check(batch[start + offset], against: base)
-        slots.withLock { $0[offset] = checked }
-      }
-      let checked = slots.withLock { $0.compactMap { $0 } }
-      result.files += checked.map(\.0)
-      result.repairs += checked.compactMap(\.1)
-      progress(start + count, files.count)
+      let checked = checkInParallel(batch, against: base)
+      result.files += checked.map(\.report)
+      result.repairs += checked.compactMap(\.repairs)
+      progress(start + batch.count, files.count)
     }
     if base != nil {
       result.uncomparedCount = result.files.count { $0.failure == nil && !$0.hasBase }
     }
     result.warnings = search.patternWarnings + result.repairs.flatMap(\.warnings)
     completeAcrossFiles(&result.files)
-    if let newBaselineFile, repair?.isWritten != false {
+    let onlyShowsRepairs = repair?.isWritten == false
+    if let newBaselineFile, !onlyShowsRepairs {
       let found = Baseline(result.files)
       result.warnings += try found.write(to: newBaselineFile)
       result.recordedCount = found.count
@@ -95,10 +96,10 @@ package struct LintRun: Sendable {
   package func linter(for file: String) throws -> Linter {
     let entry = settings.entry(for: LintSettingsFinder.folder(of: FilePath(file).string))
     if let failure = entry.failure { throw InputError(failure) }
-    var linter = standard
+    var linter = defaultLinter
     linter.options.apply(entry.settings)
     linter.options.apply(overrides)
-    // An editor asks about any file that it opens.
+    // An editor asks about any file that it opens, even an excluded one; no rule is selected then.
     if file != "-", entry.home != nil, settings.excludes(FilePath(file)) {
       linter.options.selected = []
     }
@@ -107,19 +108,35 @@ package struct LintRun: Sendable {
 
   private func source(_ file: String) throws -> LintSource {
     var path = settings.absolute(FilePath(file))
+    // The path of a file outside of `home` stays absolute.
     _ = path.removePrefix(home)
     let identity = file == "-" ? file : path.string
     let bytes = try InputReader.content(of: file)
     return LintSource(name: file, identity: identity, bytes: bytes)
   }
 
-  private func check(_ file: String, against base: LintBase?) -> (FileReport, FileRepairResult?) {
+  private typealias CheckedFile = (report: FileReport, repairs: FileRepairResult?)
+
+  /// Returns the results in the order of the files.
+  private func checkInParallel(_ files: ArraySlice<String>, against base: LintBase?)
+    -> [CheckedFile]
+  {
+    let slots = Mutex([CheckedFile?](repeating: nil, count: files.count))
+    DispatchQueue.concurrentPerform(iterations: files.count) { offset in
+      let checked = check(files[files.startIndex + offset], against: base)
+      slots.withLock { $0[offset] = checked }
+    }
+    return slots.withLock { filled in filled.compactMap { $0 } }
+  }
+
+  private func check(_ file: String, against base: LintBase?) -> CheckedFile {
     do {
       let linter = try linter(for: file)
       var source = try source(file)
       if let base { source = try base.completing(source) }
-      let made = repair.map { FileRepairResult(&source, with: linter, $0) }
-      return (linter.lint(source), made)
+      // The repairs change `source`, so the report has the findings that remain.
+      let repairs = repair.map { request in FileRepairResult(&source, with: linter, request) }
+      return (linter.lint(source), repairs)
     } catch {
       return (FileReport(file: file, failure: "\(error)"), nil)
     }
@@ -131,7 +148,7 @@ package struct LintRun: Sendable {
       // The standard input can't be read a second time.
       files[index] == "-" ? nil : try? source(files[index])
     } linter: { index in
-      (try? linter(for: files[index])) ?? standard
+      (try? linter(for: files[index])) ?? defaultLinter
     }
   }
 }

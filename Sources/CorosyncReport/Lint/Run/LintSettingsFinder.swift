@@ -15,6 +15,8 @@ final class LintSettingsFinder: Sendable {
 
     /// The absolute path of the directory with the settings file; nil if there is none.
     let home: FilePath?
+
+    /// The reason why the settings file can't be used; nil if it can, or if there is none.
     let failure: String?
 
     init(settings: LintSettings = LintSettings(), home: FilePath? = nil, failure: String? = nil) {
@@ -62,13 +64,15 @@ final class LintSettingsFinder: Sendable {
     while !folder.isEmpty {
       let entry = entry(for: folder)
       var relative = path
-      // A folder whose settings can't be read may be on a file system that hangs.
+      // The search ends at settings that can't be read, since their file system may hang.
       guard entry.failure == nil, let home = entry.home, relative.removePrefix(home) else { break }
       while !relative.isEmpty {
         if entry.settings.excluded.contains(where: { $0.matches(relative.string) }) { return true }
         relative.removeLastComponent()
       }
-      folder = isRepositoryTop(home.string) ? "" : Self.folder(of: home.string)
+      // Settings files further up in the repository can exclude the path too.
+      if isRepositoryTop(home.string) { break }
+      folder = Self.folder(of: home.string)
     }
     return false
   }
@@ -79,6 +83,7 @@ final class LintSettingsFinder: Sendable {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
+  /// Reads the settings file in a directory itself; nil if it has none.
   private func read(in folder: String) -> FolderSettings? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
     let names = try? BoundedFileSystem().names(in: FilePath(folder)).map(\.string)
@@ -88,7 +93,7 @@ final class LintSettingsFinder: Sendable {
         + "\"\(LintSettings.fileName)\", as \"key: value\" lines"
       return FolderSettings(home: FilePath(folder), failure: failure)
     }
-    // A folder that can't be listed may still have the file.
+    // `names` is nil if the folder can't be listed; it may still have the file then.
     if let names, !names.contains(LintSettings.fileName) { return nil }
     do {
       guard let bytes = try InputReader.readIfPresent(path) else { return nil }
@@ -112,6 +117,7 @@ final class LintSettingsFinder: Sendable {
     }
   }
 
+  /// Returns true for names such as `.corosync_edit` and `.corosync-edit.yml`.
   private static func isNearName(_ name: String) -> Bool {
     guard name.hasPrefix("."), name != LintSettings.fileName else { return false }
     let letters = name.lowercased().filter { !"._-".contains($0) }

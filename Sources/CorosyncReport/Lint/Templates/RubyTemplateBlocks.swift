@@ -9,13 +9,17 @@ struct RubyTemplateBlocks {
 
   private var rest: ArraySlice<UInt8>
 
-  /// False behind a value, where `if` is a modifier and opens no block.
+  /// True where a value or a statement can begin, and false directly behind a value.
+  ///
+  /// Behind a value, as in `puts x if y`, `if` is a modifier and opens no block.
   private var expectsValue = true
 
-  /// True if the next `do`, or in Puppet the next `{`, belongs to a block that is open already.
+  /// True between a keyword that has opened a block and the body of that block, as in `while x do`.
+  ///
+  /// The next `do`, or in Puppet the next `{`, then only begins the body and opens no second block.
   private var isInHead = false
 
-  /// True if conditions have braces, and no `end`.
+  /// True for code of Puppet, whose conditions have braces and no `end`; false for Ruby.
   private let isPuppet: Bool
 
   init(_ code: ArraySlice<UInt8>, isPuppet: Bool) {
@@ -54,20 +58,24 @@ struct RubyTemplateBlocks {
     rest = rest.drop(while: \.isOfWord)
     let startsStatement = expectsValue
     expectsValue = ["do", "then", "else", "begin", "and", "or", "not", "if", "when"].contains(word)
-    // The key of a hash.
-    if rest.has(":") { return }
+    let isKeyOfHash = rest.has(":")
+    if isKeyOfHash { return }
     switch word {
-    case "if" where startsStatement || isPuppet, "unless" where startsStatement || isPuppet:
-      open(.optional, hasHead: isPuppet)
+    case "if", "unless":
+      // Puppet has no modifiers.
+      if startsStatement || isPuppet { open(.optional, hasHead: isPuppet) }
     case "for" where startsStatement: open(.loop, hasHead: true)
     case "while" where startsStatement, "until" where startsStatement:
       open(.optional, hasHead: true)
     case "case": open(isPuppet ? .plain : .choice, hasHead: isPuppet)
     case "begin": open(.optional)
     case "def": open(.captured)
+    // Any block that is passed to a method may run any number of times, as that of `each` does.
     case "do": if isInHead { isInHead = false } else { open(.loop) }
     case "else", "elsif", "when", "rescue":
-      guard word != "rescue" || startsStatement else { return }
+      let isModifier = word == "rescue" && !startsStatement
+      if isModifier { return }
+      // The branches of a block that begins within this code have no text of the template.
       if !isInOwnBlock { kinds.append(.branch(isLast: word == "else")) }
       isInHead = isPuppet
     case "end": close()
@@ -75,6 +83,7 @@ struct RubyTemplateBlocks {
     }
   }
 
+  /// Reads a byte that belongs to no word, literal or comment.
   private mutating func read(sign: UInt8) {
     switch Unicode.Scalar(sign) {
     case " ", "\t", "\r": return
@@ -93,6 +102,7 @@ struct RubyTemplateBlocks {
       return
     default: break
     }
+    // A value ends with a closing bracket, or with the `?` of a method such as `empty?`.
     let endsPuppetBlock = isPuppet && sign == .closeBrace
     let endsValue = ")]}?".utf8.contains(sign) && !endsPuppetBlock
     expectsValue = !endsValue
@@ -103,6 +113,7 @@ struct RubyTemplateBlocks {
     isInHead = hasHead
   }
 
+  /// Ends a block; one that began within this code leaves no trace.
   private mutating func close() {
     if isInOwnBlock { kinds.removeLast() } else { kinds.append(.close()) }
   }

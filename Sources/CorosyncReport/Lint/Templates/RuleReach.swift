@@ -20,6 +20,9 @@ enum RuleReach {
   /// The reach of a rule; one that is not listed here depends on the whole file.
   init(_ rule: RuleID) { self = Self.known[rule.rawValue] ?? .inputs([.values("")]) }
 
+  // Groups of keys that rules read. A path also stands for all paths that begin with it, so
+  // `totem.crypto_` covers several keys, and the empty path covers the whole file.
+
   static let transport: [KeysDependingOnVariables.PathReadByRule] = [.values("totem.transport")]
   static let families = transport + [.values("totem.ip_version")]
   static let crypto =
@@ -38,6 +41,7 @@ enum RuleReach {
   static let links =
     transport + linkNumbers + [.kindsOfNodes, .presence("nodelist.node.ring")]
 
+  /// Returns the values of keys in a section; `names` are separated by spaces.
   private static func values(_ names: String, in section: String)
     -> [KeysDependingOnVariables.PathReadByRule]
   {
@@ -60,6 +64,7 @@ enum RuleReach {
       names.split(whereSeparator: \.isWhitespace).map { (String($0), reach) }
     })
 
+  /// The reach of the rules, whose names are separated by white space.
   private static let table: [(reach: RuleReach, names: String)] = [
     (
       .layout,

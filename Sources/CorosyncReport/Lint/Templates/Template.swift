@@ -1,4 +1,7 @@
 /// A template as a tree of text, placeholders, and blocks with branches.
+///
+/// A block is a condition or a loop. A *variant* is one text that the template can make, with one
+/// branch of each block.
 struct Template {
   /// The deepest nesting of conditions and loops that is checked.
   static let depthLimit = 32
@@ -26,7 +29,8 @@ struct Template {
 
     /// The number of variants that are needed to write each branch within this one once.
     ///
-    /// Blocks that follow each other share variants, so the number is a sum and not a product.
+    /// A block needs the sum of the counts of its branches. Blocks that follow each other share
+    /// variants, so the block that needs the most decides.
     var variantCount = 1
 
     /// The number of sections that the text opens, less those that it closes.
@@ -53,7 +57,10 @@ struct Template {
     /// True if one of these tags may skip the rest of the enclosing loop's body.
     var skipsIteration = false
 
-    /// The variables with which every iteration starts anew: only loop assignments change them.
+    /// The variables that only a `set` of Jinja in this loop body changes.
+    ///
+    /// Jinja forgets such an assignment, so every iteration starts with their values before the
+    /// loop.
     var iterationVariables: Set<String> {
       var variables: Set<String> = []
       for case .loopAssignment(let assignment) in parts { variables.insert(assignment.variable) }
@@ -66,13 +73,14 @@ struct Template {
   var root = Branch(id: 0)
   var hasLoop = false
 
-  /// The variables with which a loop of Jinja tries to count.
+  /// The variables with which a loop of Jinja tries to count; in vain, because Jinja forgets a
+  /// `set` after each iteration.
   var lostCounters: Set<String> = []
 
   /// True if a condition decides how many sections are open after it.
   var hasUnevenCondition = false
 
-  /// The highest number of literals that a placeholder has.
+  /// The highest number of literal values that the code of one placeholder may write.
   var literalCount = 0
 
   /// The number of places at which the text opens a section `node`.
@@ -82,8 +90,11 @@ struct Template {
   ///
   /// A variant with a missing brace may then be one that the conditions never make.
   var hasConditionalBraces: Bool {
+    guard unevenBlocks.count > 1 else { return false }
     let counts = unevenBlocks.joined() + [root.openedSections]
-    return unevenBlocks.count > 1 && counts.contains { $0 > 0 } && counts.contains { $0 < 0 }
+    let someOpenSections = counts.contains { $0 > 0 }
+    let someCloseSections = counts.contains { $0 < 0 }
+    return someOpenSections && someCloseSections
   }
 
   /// A condition whose branches leave different numbers of sections open.
@@ -97,9 +108,12 @@ struct Template {
     let selectsIteration: Bool
   }
 
+  /// The conditions whose first branch differs from another path, for findings about their tags.
   var unbalancedConditions: [UnbalancedCondition] = []
 
-  /// For each block whose branches open different numbers of sections, these numbers.
+  /// For each condition or loop whose paths open different numbers of sections, these numbers.
+  ///
+  /// A negative number means that a path closes sections.
   var unevenBlocks: [[Int]] = []
 }
 

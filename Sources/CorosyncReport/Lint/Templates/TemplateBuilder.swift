@@ -135,7 +135,8 @@ struct TemplateBuilder {
     }
     openBlocks.append(OpenBlock(tag: tag, kind: kind, outerBranch: current, conditions: [tag.code]))
     startBranch()
-    // A Ruby block that is no known loop still sets its parameters.
+    // A Ruby block that is no known loop still sets its parameters. It is not known which of the
+    // names in the tag these are, so all count as assigned.
     if kind == .loop, TemplateLoop(tag.code) == nil {
       addAssignment(to: TemplateCode.variables(in: tag.code.lexemes[...]))
     }
@@ -171,12 +172,14 @@ struct TemplateBuilder {
     }
     let branches = branches(of: block, endingAt: tag.range)
     current = block.outerBranch
-    // A variant takes the same branch in both iterations of a loop, but the template need not.
+    // After the block, the variables of all its branches count as assigned, not only those of the
+    // branch that a variant takes: in a loop, each iteration may take another branch.
     addAssignment(to: Set(branches.flatMap(\.assignedVariables)))
     if branches.contains(where: \.skipsIteration) { current.skipsIteration = true }
     if branches[0].loop != nil { template.hasLoop = true }
 
     switch block.kind {
+    // The body is written elsewhere or in another form, so the block counts as unknown text.
     case .captured: current.parts.append(.placeholder(TemplatePlaceholder(at: block.tag.range)))
     // The text between `case` and the first `when` is never written.
     case .choice where branches.count > 1: try addBlock(block, Array(branches.dropFirst()))
@@ -190,6 +193,7 @@ struct TemplateBuilder {
     let knownInputs = block.conditions.compactMap(\.inputs)
     let areAllInputsKnown = knownInputs.count == block.conditions.count
     let inputs = areAllInputsKnown ? Set(knownInputs.joined()) : nil
+    // A branch is selected by its own condition, and by the failure of all those before it.
     var conditionsSoFar = Hasher()
     for index in branches.indices {
       conditionsSoFar.combine(block.conditions[index].lexemes)
@@ -210,7 +214,8 @@ struct TemplateBuilder {
     noteUnbalancedCondition(in: block, branches)
     countOpenedSections(in: block, branches)
     current.parts.append(.block(branches))
-    current.variantCount = max(current.variantCount, branches.reduce(0) { $0 + $1.variantCount })
+    let variantsOfBlock = branches.reduce(0) { $0 + $1.variantCount }
+    current.variantCount = max(current.variantCount, variantsOfBlock)
     guard current.variantCount <= Template.variantLimit else {
       throw error(
         at: block.tag,
@@ -229,8 +234,8 @@ struct TemplateBuilder {
   {
     guard block.kind == .optional || block.kind == .choice else { return }
     let first = branches[0].openedSectionsOnFirstPath
-    // A single branch is compared with writing nothing. Several branches without an `else` may
-    // still cover all cases.
+    // A single branch is compared with writing nothing, which opens 0 sections. Several branches
+    // are only compared with each other, since they may cover all cases even without an `else`.
     let others = branches.count == 1 ? [0] : branches.dropFirst().map(\.openedSectionsOnFirstPath)
     guard let other = others.first(where: { $0 != first }) else { return }
     let isInLoop = openBlocks.contains { $0.kind == .loop }
@@ -250,7 +255,8 @@ struct TemplateBuilder {
       current.openedSections += counts[0]
     } else {
       template.unevenBlocks.append(counts)
-      if branches[0].loop == nil { template.hasUnevenCondition = true }
+      let isCondition = branches[0].loop == nil
+      if isCondition { template.hasUnevenCondition = true }
     }
   }
 }

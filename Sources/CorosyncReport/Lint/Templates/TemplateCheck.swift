@@ -43,20 +43,25 @@ package struct TemplateCheck {
   /// `asPlainFile` has the findings of the rules about the file as it is.
   func result(for file: Configuration, named name: String, asPlainFile: [Diagnostic]) -> Result? {
     let bytes = file.document.bytes
-    let isNamed = Self.withoutExtension(name) != nil
-    let isRecognized = asPlainFile.first?.rule == Self.id
-    lazy var hasRubyTag = file.document.hasAngle && bytes[...].includes("<%")
     // corosync itself reads the file of this machine, and fills nothing in.
     guard options.rules.machine == nil else { return nil }
-    if !isRecognized, asPlainFile.contains(where: SyntaxRule.isAboutWholeText) { return nil }
-    lazy var looksLikeERB = !asPlainFile.isEmpty && hasRubyTag
-    guard isNamed || isRecognized || looksLikeERB else { return nil }
+    let hasTemplateExtension = Self.withoutExtension(name) != nil
+    let isReportedAsTemplate = asPlainFile.first?.rule == Self.id
+    // Any other finding about the whole text, such as a wrong encoding, has to be corrected first.
+    if !isReportedAsTemplate, asPlainFile.contains(where: SyntaxRule.isAboutWholeText) {
+      return nil
+    }
+    let isMeantAsTemplate = hasTemplateExtension || isReportedAsTemplate
+    lazy var hasFindingsAndRubyTag =
+      !asPlainFile.isEmpty && file.document.hasAngle && bytes[...].includes("<%")
+    guard isMeantAsTemplate || hasFindingsAndRubyTag else { return nil }
     do {
       let scanner = try TemplateScanner(bytes, path: name)
-      guard scanner.hasEffectiveTag || isRecognized else { return nil }
-      return result(for: try Template(bytes, scanner.tokens), file)
+      guard scanner.hasEffectiveTag || isReportedAsTemplate else { return nil }
+      return checkVariants(of: try Template(bytes, scanner.tokens), file)
     } catch {
-      guard isNamed || isRecognized else { return nil }
+      // A file that only has a `<%` somewhere is a plain file after all.
+      guard isMeantAsTemplate else { return nil }
       let finding =
         OtherProgramFileDetector.finding(in: file.document)
         ?? Diagnostic(Self.id, .error, at: error.range, error.message)
@@ -81,8 +86,9 @@ package struct TemplateCheck {
     let changes = TemplateChange(from: before, to: after, options).findings
       .filter { !wrongValues.contains($0.range) }
     if changes.isEmpty { return [] }
-    // No cluster runs a file with such an error, and its correction would look like a change.
-    let faultsOfBoth = faults + result(for: before, old).findings
+    // If an error in either version makes the nodes unclear, no cluster runs that version, and the
+    // error or its correction would only look like a change of the nodes.
+    let faultsOfBoth = faults + checkVariants(of: before, old).findings
     return faultsOfBoth.contains(where: Self.makesNodesUnclear) ? [] : changes
   }
 
@@ -111,7 +117,8 @@ package struct TemplateCheck {
     let requirement: String?
   }
 
-  private func result(for template: Template, _ file: Configuration) -> Result {
+  /// Applies the rules to each variant, in each mode of expanding the template.
+  private func checkVariants(of template: Template, _ file: Configuration) -> Result {
     var unknowns = KeysDependingOnVariables()
     var candidates: [PossibleFinding] = []
     var hasBalancedBraces = true
@@ -145,8 +152,9 @@ package struct TemplateCheck {
     keepingCertain candidates: [PossibleFinding], _ unknowns: KeysDependingOnVariables,
     of template: Template, _ file: Configuration
   ) -> Result {
-    let known = Set(candidates.map(\.inputs)).filter(unknowns.areKnown)
-    var certain = candidates.filter { known.contains($0.inputs) }.uniqued(on: \.key).map(\.finding)
+    let knownInputs = Set(candidates.map(\.inputs)).filter(unknowns.areKnown)
+    var certain = candidates.filter { knownInputs.contains($0.inputs) }
+      .uniqued(on: \.key).map(\.finding)
     if !unknowns.areKnown(RuleReach.nodeCount) {
       certain = certain.map(Self.namingAssumedNodeCount)
     }
@@ -163,9 +171,10 @@ package struct TemplateCheck {
     func part(at tag: Range<Int>, _ message: String) -> UncheckedPart {
       UncheckedPart(line: document.position(of: tag.lowerBound).line, message: message)
     }
-    var parts = unknowns.tagsForLines.map { prefix, tag in
+    var parts = unknowns.tagsForLines.map { sectionPath, tag in
+      let isAtTopLevel = sectionPath.isEmpty
       let skipped =
-        if prefix.isEmpty {
+        if isAtTopLevel {
           "sections, so rules about missing sections and the whole file"
         } else {
           "keys, so rules that need the other keys of its section"
@@ -186,10 +195,9 @@ package struct TemplateCheck {
     }
     let hidden = hiddenFindings(behind: found, in: configuration.document)
     let all = (found + hidden).map { ($0, RuleReach($0.rule)) } + required
-    return all.compactMap { finding, reach in
-      filter.inputs(of: finding, reach).map {
-        PossibleFinding(finding: filter.inTemplate(finding), inputs: $0)
-      }
+    return all.compactMap { finding, reach -> PossibleFinding? in
+      guard let inputs = filter.inputs(of: finding, reach) else { return nil }
+      return PossibleFinding(finding: filter.inTemplate(finding), inputs: inputs)
     }
   }
 
@@ -208,6 +216,7 @@ package struct TemplateCheck {
   }
 
   private static func finding(aboutJoiningTag tag: ArraySlice<UInt8>) -> Diagnostic {
+    // The minus is next to a delimiter of two characters, as in `{%-` and `-%}`.
     let startsWithMinus = tag.has("{") && tag.dropFirst(2).has("-")
     let hasMinus = startsWithMinus || tag.suffix(3).has("-")
     let advice =
@@ -221,6 +230,7 @@ package struct TemplateCheck {
       "two lines are joined at this tag; \(advice)")
   }
 
+  /// Says in a finding about timers that it assumes two nodes, if their real number is not known.
   private static func namingAssumedNodeCount(_ finding: Diagnostic) -> Diagnostic {
     guard case .timing = RuleReach(finding.rule) else { return finding }
     return Diagnostic(
@@ -228,15 +238,21 @@ package struct TemplateCheck {
       notes: finding.notes)
   }
 
-  /// Returns the findings about values that don't count, because a later line has the same key.
+  /// Returns the findings about values that the rules have skipped, because a later line overrides
+  /// them.
   ///
-  /// A variant has the bodies of all conditions without `else`, even if they exclude each other.
+  /// A variant has the bodies of all conditions without `else`, even if they exclude each other. So
+  /// such a value may well count in a rendered file. It is checked with the later lines blanked
+  /// out.
   private func hiddenFindings(behind found: [Diagnostic], in document: Document) -> [Diagnostic] {
-    let counting = found.filter { $0.rule == "duplicate-key" }.flatMap(\.notes)
-    let lines = Set(counting.compactMap { document.lineIndex(at: $0.range.lowerBound) })
-    if lines.isEmpty { return [] }
+    // The note of a `duplicate-key` is at the line that takes effect.
+    let notes = found.filter { $0.rule == "duplicate-key" }.flatMap(\.notes)
+    let overridingLines = Set(notes.compactMap { document.lineIndex(at: $0.range.lowerBound) })
+    if overridingLines.isEmpty { return [] }
     var bytes = document.bytes
-    for place in lines.lazy.flatMap({ document.lines[$0].content }) { bytes[place] = .space }
+    for index in overridingLines {
+      for place in document.lines[index].content { bytes[place] = .space }
+    }
     let rest = Configuration(Document(bytes, release: options.release))
     return rules.check(rest, options: options.rules).filter {
       if case .line = RuleReach($0.rule) { true } else { false }

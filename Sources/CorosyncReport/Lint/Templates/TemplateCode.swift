@@ -38,18 +38,19 @@ struct TemplateCode {
     let readsCurrentElement = lexemes.first == "."
     if readsCurrentElement || hasInterpolation || callsFunction { return nil }
     if hasSideEffect || !assignedVariables.isEmpty { return nil }
+    // The length of a Jinja loop is the same in all of its iterations.
     if lexemes == ["loop", ".", "length"] { return [] }
     return lexemes.isEmpty ? nil : Self.variables(in: lexemes[...])
   }
 
   /// The variables that the code may modify; if in doubt, a variable is included.
   var assignedVariables: Set<String> {
-    let isDefinition = ["set", "def", "macro", "do", "import", "from"].contains(lexemes.first)
-    guard !hasSideEffect else { return Self.variables(in: lexemes[...]) }
-    guard let sign = lexemes.indices.last(where: isAssignment) else {
-      return isDefinition ? Self.variables(in: lexemes[...]) : []
+    if hasSideEffect { return Self.variables(in: lexemes[...]) }
+    if let lastEqualsSign = lexemes.indices.last(where: isAssignment) {
+      return Self.variables(in: lexemes[..<lastEqualsSign])
     }
-    return Self.variables(in: lexemes[..<sign])
+    let isDefinition = ["set", "def", "macro", "do", "import", "from"].contains(lexemes.first)
+    return isDefinition ? Self.variables(in: lexemes[...]) : []
   }
 
   /// True if the code may skip the rest of a loop's body.
@@ -60,7 +61,7 @@ struct TemplateCode {
     var variables: Set<String> = []
     for index in lexemes.indices where isName(lexemes[index]) {
       let before = lexemes[..<index].suffix(2)
-      // Two dots are a range.
+      // A name behind a dot is an attribute or method, but two dots make a range, as in `1..n`.
       let isMember = before.last == "." && before != [".", "."]
       if !isMember { variables.insert(lexemes[index]) }
     }
@@ -84,6 +85,7 @@ struct TemplateCode {
     return lexemes.indices.contains { index in
       let ahead = lexemes[index...].prefix(3)
       let appends = ahead.starts(with: ["<", "<"])
+      // In Ruby the name of a mutating method ends with `!`: `.sort!`, but not `.size != 1`.
       let callsMutatingMethod =
         ahead.first == "." && ahead.last == "!" && lexemes.dropFirst(index + 3).first != "="
       return appends || callsMutatingMethod
@@ -93,15 +95,19 @@ struct TemplateCode {
   /// True if a function or macro is called, as opposed to a filter or method.
   private var callsFunction: Bool {
     lexemes.indices.dropLast().contains { index in
-      lexemes[index + 1] == "(" && Self.isName(lexemes[index])
-        && !["Array", "Integer", "if", "and", "or", "not"].contains(lexemes[index])
-        && !["|", "."].contains(lexemes[..<index].last)
+      let name = lexemes[index]
+      guard lexemes[index + 1] == "(", Self.isName(name) else { return false }
+      let isConversionOrKeyword = ["Array", "Integer", "if", "and", "or", "not"].contains(name)
+      let isFilterOrMethod = ["|", "."].contains(lexemes[..<index].last)
+      return !isConversionOrKeyword && !isFilterOrMethod
     }
   }
 
   /// Returns true for a `=` that is no part of an operator such as `!=`, `=~` or `=>`.
   private func isAssignment(at index: Int) -> Bool {
-    lexemes[index] == "=" && !["=", "!", "<", ">"].contains(lexemes[..<index].last)
-      && !["=", "~", ">"].contains(lexemes.dropFirst(index + 1).first)
+    guard lexemes[index] == "=" else { return false }
+    let endsOperator = ["=", "!", "<", ">"].contains(lexemes[..<index].last)
+    let beginsOperator = ["=", "~", ">"].contains(lexemes.dropFirst(index + 1).first)
+    return !endsOperator && !beginsOperator
   }
 }

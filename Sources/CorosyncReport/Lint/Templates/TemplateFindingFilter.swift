@@ -5,10 +5,15 @@ struct TemplateFindingFilter {
   private let variant: TemplateVariant
   private let document: Document
   private let nodeCount: Int
+
+  /// The text of the template itself, read as a configuration.
   private let file: Configuration
 
-  /// False if the braces of the variant don't match, but those of the template may.
-  private let hasTrueSections: Bool
+  /// True if the sections of the variant are those of a file that the template can really make.
+  ///
+  /// If conditions open and close sections, a variant with unbalanced braces may combine branches
+  /// that never occur together.
+  private let hasRealSections: Bool
 
   /// `configuration` is the text of the variant, and `file` that of the template.
   init(
@@ -19,7 +24,7 @@ struct TemplateFindingFilter {
     document = configuration.document
     nodeCount = configuration.nodes.count
     self.file = file
-    hasTrueSections = document.hasBalancedBraces || !template.hasConditionalBraces
+    hasRealSections = document.hasBalancedBraces || !template.hasConditionalBraces
   }
 
   /// Returns the finding that makes all others useless, at its place in the template.
@@ -32,20 +37,24 @@ struct TemplateFindingFilter {
     }
     // Variables may stand for the sections that show whose file this is.
     let hasUnknownSections = variant.lines.contains { $0.unknown == .sectionName }
-    return whole.rule == OtherProgramFileDetector.id && hasUnknownSections ? nil : inTemplate(whole)
+    if whole.rule == OtherProgramFileDetector.id, hasUnknownSections { return nil }
+    return inTemplate(whole)
   }
 
   /// Returns the inputs that must be known for a finding to hold; nil if it is uncertain anyway.
+  ///
+  /// The list is empty for a finding that holds whatever the variables are.
   func inputs(
     of finding: Diagnostic, _ reach: RuleReach
   ) -> [KeysDependingOnVariables.PathReadByRule]? {
     guard let line = line(at: finding.range) else { return nil }
     guard isRevealedByMode(finding, reach) else { return nil }
     if case .layout = reach { return [] }
-    guard hasTrueSections else { return nil }
+    guard hasRealSections else { return nil }
     if case .braces = reach { return [] }
     guard !quotesSecret(finding) else { return nil }
-    // These findings point at an address, but are about its link number.
+    // A finding about a placeholder is uncertain, unless the text around that is wrong by itself.
+    // The exceptions point at an address, but are only about the link number in its key.
     let isAboutKey = ["link-0-missing", "udp-without-link-0", "too-many-links"].contains(
       finding.rule)
     if touchesUnknown(finding.range), !isAboutKey {
@@ -82,7 +91,10 @@ struct TemplateFindingFilter {
     }
   }
 
-  /// Returns false for findings that only the variants with one pass can decide.
+  /// Returns true if a finding counts in a variant of this mode.
+  ///
+  /// The variants with one pass decide all findings. The other modes only add to them: a second
+  /// iteration shows mistakes of loops, and a literal shows its own mistakes.
   private func isRevealedByMode(_ finding: Diagnostic, _ reach: RuleReach) -> Bool {
     switch (variant.mode, reach) {
     case (.onePass, _), (.twoIterations, .braces): true
@@ -112,7 +124,7 @@ struct TemplateFindingFilter {
     case "totem-version": return .line
     case "hash-weak" where variant.isSample(at: line.value.lowerBound):
       return .inputs(RuleReach.transport)
-    // Whether a nodeid exists depends on the nodes.
+    // A list with commas or without a number is wrong by itself; other values depend on the nodes.
     case "tie-breaker-node" where value.contains(",") || !value.contains(where: \.isNumber):
       return .inputs(RuleReach.tieBreaker)
     case "node-id-missing": return .inputs(RuleReach.transport)
@@ -190,9 +202,11 @@ struct TemplateFindingFilter {
     document.lineIndex(at: range.lowerBound).map { document.lines[$0] }
   }
 
+  /// Returns true if a range includes a part of its line that depends on variables.
   private func touchesUnknown(_ range: Range<Int>) -> Bool {
     guard let line = line(at: range) else { return false }
     return switch variant.facts(of: line).unknown {
+    // A line that is unknown as a whole is empty in the variant.
     case .nothing, .everything: false
     case .value, .linkNumber:
       range.upperBound > line.name.upperBound || variant.isSample(at: range.lowerBound)
@@ -203,8 +217,11 @@ struct TemplateFindingFilter {
   /// True if the finding is about a secret that only the text of the template shows to be one.
   private func quotesSecret(_ finding: Diagnostic) -> Bool {
     let start = variant.origin(of: finding.range).lowerBound
-    guard !file.secrets.isEmpty, let index = file.document.lineIndex(at: start),
-      let secret = file.secrets.start(inLine: file.document.lines[index].range), secret <= start
+    guard !file.secrets.isEmpty, let index = file.document.lineIndex(at: start) else {
+      return false
+    }
+    let lineOfTemplate = file.document.lines[index].range
+    guard let startOfSecret = file.secrets.start(inLine: lineOfTemplate), startOfSecret <= start
     else { return false }
     guard let line = line(at: finding.range) else { return true }
     // If the variant has the name of a secret key too, the rule has hidden the value itself.

@@ -35,6 +35,9 @@ struct TemplateRepetitionCheck {
     }
   }
 
+  // In these keys, lines with the same `condition` are certain to be written together; 0 stands for
+  // no condition.
+
   private struct WrittenValue: Hashable {
     let identifier: Identifier
     let value: [TemplateCell.Content]
@@ -57,6 +60,7 @@ struct TemplateRepetitionCheck {
   /// The findings, at their places in the template.
   var findings: [Diagnostic] { repeatedValues + overwrittenValues + misplacedLoops }
 
+  /// The nodeids, names, addresses and link numbers for which the same expression is written twice.
   private var repeatedValues: [Diagnostic] {
     var firstLines: [WrittenValue: Line] = [:]
     return document.lines.compactMap { line in
@@ -77,8 +81,10 @@ struct TemplateRepetitionCheck {
   {
     let place = variant.origin(of: line.value)
     let firstPlace = variant.origin(of: first.value)
-    let notes = place == firstPlace ? [] : [Diagnostic.Note(at: firstPlace, "first used here")]
+    let isRepeatedByLoop = place == firstPlace
+    let notes = isRepeatedByLoop ? [] : [Diagnostic.Note(at: firstPlace, "first used here")]
     if line.section == first.section {
+      // Within one section, only the same address under two keys is a mistake of this kind.
       guard identifier == .address, document[line.name] != document[first.name] else { return nil }
       return finding(
         "address-on-two-links", at: place,
@@ -87,7 +93,7 @@ struct TemplateRepetitionCheck {
     let owner = sectionName(of: line)
     let noun = identifier.rawValue
     let message =
-      if place == firstPlace {
+      if isRepeatedByLoop {
         "the loop gives more than one \(owner) the same \(noun); \(loopAdvice(at: place))"
       } else {
         "another \(owner) gets the same \(noun); give each \(owner) its own"
@@ -128,13 +134,16 @@ struct TemplateRepetitionCheck {
     let repeated = document.lines.filter { line in
       let facts = variant.facts(of: line)
       let opensList = line.kind == .open && sectionName(of: line) == "nodelist"
-      guard opensList || identifier(of: line) != nil, facts.unknown != .linkNumber else {
-        return false
-      }
+      guard opensList || identifier(of: line) != nil else { return false }
+      // `ring{{ n }}_addr` is meant to be repeated within a node.
+      if facts.unknown == .linkNumber { return false }
+      // A line that opens a section has the index of that section, which differs each time. So a
+      // `nodelist` counts as written into the top level.
+      let section = opensList ? 0 : line.section
       let written = WrittenLine(
-        origin: variant.origin(of: line.name), section: opensList ? 0 : line.section,
-        condition: facts.condition)
-      return !seen.insert(written).inserted
+        origin: variant.origin(of: line.name), section: section, condition: facts.condition)
+      let isFirstTime = seen.insert(written).inserted
+      return !isFirstTime
     }
     return repeated.uniqued(on: \.section).map { line in
       let place = variant.origin(of: line.name)
@@ -159,14 +168,17 @@ struct TemplateRepetitionCheck {
     Diagnostic(rule, RuleSet.rule(rule)?.severity ?? .error, at: place, message, notes: notes)
   }
 
-  /// The condition of a line, disregarding those around the template's only section `node`: they
-  /// hold for every node of the cluster.
+  /// The number of the condition under which a line is written; 0 for none.
+  ///
+  /// If the template has only one section `node`, a condition around that whole section holds for
+  /// every node of the cluster, and so counts as none.
   private func condition(of line: Line) -> Int {
     let own = variant.facts(of: line).condition
     guard template.nodeSectionCount == 1, sectionName(of: line) == "node",
       let opening = document.sections[line.section].openLine
     else { return own }
-    return own == variant.facts(of: document.lines[opening]).condition ? 0 : own
+    let conditionOfSection = variant.facts(of: document.lines[opening]).condition
+    return own == conditionOfSection ? 0 : own
   }
 
   private func identifier(of line: Line) -> Identifier? {

@@ -62,6 +62,7 @@ struct TemplateScanner {
 
   /// Reads the tag at the position; returns false if there is none.
   private mutating func readTag() throws(TemplateError) -> Bool {
+    // A quick test: no tag begins with a letter, a digit or a blank.
     guard !bytes[position].isAlphanumeric, !bytes[position].isBlank else { return false }
     if dialect.doublesBraces, readDoubledBrace() { return true }
     if let syntax = syntaxAtPosition() { return try readDelimitedTag(syntax) }
@@ -94,7 +95,9 @@ struct TemplateScanner {
     return nil
   }
 
-  /// Reads `{{` or `}}` as one brace of text, and a tag that writes nothing.
+  /// Reads `{{` or `}}` in a dialect where that stands for a single brace.
+  ///
+  /// The first brace stays in the text, and the second one becomes a tag that writes nothing.
   private mutating func readDoubledBrace() -> Bool {
     guard rest.has("{{") || rest.has("}}") else { return false }
     position += 1
@@ -126,12 +129,15 @@ struct TemplateScanner {
     let code = content.trimming { $0.isSpace || "-+~".utf8.contains($0) }
     let kinds = syntax.meaning(of: code, in: dialect)
 
-    // A placeholder may begin with a newline of its own, so the one before it is kept.
-    if syntax.hasWhitespaceControl, content.has("-"), kinds != [.placeholder] {
+    // `{%-` removes the white space before the tag. Before a placeholder it is kept anyway, since
+    // the value may begin with a newline of its own.
+    let startsWithMinus = content.has("-")
+    if syntax.hasWhitespaceControl, startsWithMinus, kinds != [.placeholder] {
       trimWhitespace(before: tag)
     }
     let hasCommentSign = syntax == .jinjaComment || content.has("#")
     if hasCommentSign, kinds == [.silent] {
+      // The words of a comment are not passed on as code.
       addTag(kinds, upTo: tag.upperBound)
     } else {
       // The sign in `<%= name %>` is no part of the expression.
@@ -154,7 +160,8 @@ struct TemplateScanner {
       if let content = syntax.content(atStartOf: bytes[opening.upperBound...]) { return content }
       unclosedDelimiters[syntax.opening] = opening
     }
-    // A comment can have the delimiters of another language, and `{#` can be a brace and a comment.
+    // In a comment of corosync, the delimiter may be plain text. And `{#` may be the brace of a
+    // section with such a comment behind it.
     if line == .comment || syntax == .jinjaComment { return nil }
     throw TemplateError(
       range: unclosedDelimiters[syntax.opening, default: opening],

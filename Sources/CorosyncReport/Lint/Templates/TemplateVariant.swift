@@ -9,7 +9,7 @@ struct TemplateVariant {
     enum UnknownPart {
       case nothing
       case value
-      /// A part of the key's name, and maybe its value.
+      /// The number in a key such as `ring{{ n }}_addr`, and maybe its value.
       case linkNumber
       case sectionName
       /// The line stands for any number of lines; it is empty in the variant.
@@ -69,16 +69,21 @@ struct TemplateVariant {
   }
 
   /// True if a byte stands for a placeholder, and not for itself.
+  ///
+  /// The origin of such a byte is the whole tag, while that of any other is a single byte.
   func isSample(at place: Int) -> Bool { place < origins.count && origins[place].count > 1 }
 
   func facts(of line: Line) -> LineFacts { lines[line.number - 1] }
 
+  /// Adds a line; each cell is a byte of text, or a placeholder, whose `byte` is nil.
   private mutating func add(_ cells: [TemplateCell]) {
     let visible = cells.filter { !$0.isSpace }
     let (unknown, key) = classify(cells, visible: visible)
     if unknown == .value, key == "transport" { hasUnknownTransport = true }
     var isBehindName = false
-    for cell in cells where unknown != .everything || cell.isSpace {
+    for cell in cells {
+      // Of a line that is unknown as a whole, only the white space is written.
+      if unknown == .everything, !cell.isSpace { continue }
       if cell.byte == .colon || cell.byte == .openBrace { isBehindName = true }
       let text =
         if let byte = cell.byte {
@@ -94,6 +99,7 @@ struct TemplateVariant {
       bytes.append(.lineFeed)
       origins.append(last.origin)
     }
+    // Inner branches and conditions have higher numbers than those around them.
     lines.append(
       LineFacts(
         branch: visible.map(\.branch).max() ?? 0, condition: visible.map(\.condition).max() ?? 0,
@@ -139,16 +145,18 @@ struct TemplateVariant {
   private func unknown(inLineWithoutName cells: [TemplateCell], visible: [TemplateCell])
     -> LineFacts.UnknownPart
   {
+    // A line without a placeholder, or with a closing brace, is taken as it is.
     guard let lastPlaceholder = cells.lastIndex(where: { $0.byte == nil }),
       !visible.contains(where: { $0.byte == .closeBrace })
     else { return .nothing }
-    // Ansible writes its header with this filter.
+    // A tag such as `{{ ansible_managed | comment }}`, alone on its line, writes only comments.
     if visible.count == 1,
       source[visible[0].origin].filter({ !$0.isSpace })[...].includes("|comment")
     {
       return .nothing
     }
-    // A word and a placeholder are a key and its value without the colon.
+    // `token {{ x }}` and `token={{ x }}` are a key and its value, with the colon missing. Any
+    // other line may stand for anything.
     guard let firstByte = visible[0].byte, firstByte.isOfWord else { return .everything }
     let separator = cells[lastPlaceholder - 1]
     let lacksColon = separator.isSpace || separator.byte == UInt8(ascii: "=")
