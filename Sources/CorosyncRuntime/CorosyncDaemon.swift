@@ -49,13 +49,13 @@ public final class CorosyncDaemon: Sendable {
   public func set(
     _ key: CmapKey, to value: CmapValue, in map: CmapMap = .configuration, within limit: Duration
   ) throws(RuntimeError) {
-    try withMap(map, within: limit) { (map, policy) throws(RuntimeError) in
+    try withMap(map, within: limit) { (connection, policy) throws(RuntimeError) in
       let site = CallSite(.cmapSet, .key(key))
       // The daemon would silently cut the string at its first NUL.
-      guard value.stringBytes?.contains(0) != true else {
+      if let text = value.stringBytes, text.contains(0) {
         throw .callFailed(site, .invalidParameter)
       }
-      let handle = map.handle
+      let handle = connection.handle
       let bytes = value.storage
       let type = cmap_value_types_t(rawValue: value.type.rawValue)
       try policy.run(site) { cmap_set(handle, key.description, bytes, bytes.count, type) }
@@ -68,9 +68,9 @@ public final class CorosyncDaemon: Sendable {
   /// cmap_delete(3).
   @discardableResult
   public func delete(_ key: CmapKey, within limit: Duration) throws(RuntimeError) -> Bool {
-    try withMap(.configuration, within: limit) { (map, policy) throws(RuntimeError) in
+    try withMap(.configuration, within: limit) { (connection, policy) throws(RuntimeError) in
       let site = CallSite(.cmapDelete, .key(key))
-      let handle = map.handle
+      let handle = connection.handle
       return try policy.run(site, tolerating: .notExist) { cmap_delete(handle, key.description) }
     }
   }
@@ -127,11 +127,11 @@ public final class CorosyncDaemon: Sendable {
           return QuorumStatus(info)
         }
       } catch {
+        // If the connection can't be opened, either the daemon or only its quorum provider is
+        // missing. The map shows which of the two; without a daemon, reading it throws too.
         guard case .callFailed(let site, let code) = error, site.call == .votequorumInitialize,
           code == .library || code == .notSupported
         else { throw error }
-        // A missing provider gives the same error as a missing daemon. The map shows which of the
-        // two is missing.
         let hasProvider = try session.withCmap(.configuration, policy) {
           (handle) throws(RuntimeError) in
           try handle.value(of: "quorum.provider", policy) != nil

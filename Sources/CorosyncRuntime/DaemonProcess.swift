@@ -82,10 +82,9 @@ struct DaemonArguments {
       guard argument.hasPrefix("-") else { continue }
       var letters = argument.dropFirst()
       while let letter = letters.popFirst() {
-        guard DaemonArguments.valued.contains(letter) else {
-          if letter == "t" || letter == "v" { endsAtOnce = true }
-          continue
-        }
+        if letter == "t" || letter == "v" { endsAtOnce = true }
+        guard DaemonArguments.valued.contains(letter) else { continue }
+        // The value is the rest of this argument, as in `-cFILE`, or else the next argument.
         let value = letters.isEmpty ? rest.next() : String(letters)
         if letter == "c" { configurationFile = value }
         break

@@ -49,6 +49,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case .callFailed(let site, let code) where site.call == .cfgReload && code != .tryAgain:
       true
     case .callFailed(let site, let code):
+      // `CS_ERR_LIBRARY` means that the connection was lost.
       code == .library && site.call.changesDaemon
     case .noQuorumProvider, .unexpectedAnswer, .noLibrary, .outOfResources:
       false
@@ -63,11 +64,11 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
         + (Self.advice(for: code, at: site).map { "\($0) (\(code.name))" } ?? code.description)
     case .deadlinePassed(nil, _):
       "corosync did not answer earlier calls within the deadline"
-    case .deadlinePassed(let site?, false):
+    case .deadlinePassed(let site?, wasSent: false):
       "\(site): the deadline passed before corosync took the request, try again later"
-    case .deadlinePassed(let site?, true) where outcomeIsUnknown:
+    case .deadlinePassed(let site?, wasSent: true) where outcomeIsUnknown:
       "\(site): no answer from corosync within the deadline, the request may still be carried out"
-    case .deadlinePassed(let site?, true):
+    case .deadlinePassed(let site?, wasSent: true):
       "\(site): no answer from corosync within the deadline"
     case .noQuorumProvider:
       "no quorum provider: corosync runs without 'quorum.provider: corosync_votequorum'"
@@ -127,6 +128,8 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// A new case of ``DaemonCall`` would break callers that switch over all of them.
   private var internalFunction: String?
 
+  /// The call that unregisters the quorum device; its errors mean the same as those of
+  /// `votequorum_setexpected`, which stands in for it.
   static var unregisterDevice: CallSite {
     var site = CallSite(.votequorumSetExpected)
     site.internalFunction = "votequorum_qdevice_unregister"

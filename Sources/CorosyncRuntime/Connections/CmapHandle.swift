@@ -5,6 +5,7 @@ import CorosyncStore
 
 /// A connection to one of the daemon's maps.
 struct CmapHandle: DaemonHandle, ~Copyable {
+  /// The open connection; despite its name, this type holds one of cmap as well.
   private let service: CfgOrVotequorumHandle
   /// The changes that the daemon has reported; alive until the handle is closed.
   private let log = ChangeLog()
@@ -34,20 +35,24 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   ) throws(RuntimeError) -> CmapValue? {
     let site = CallSite(.cmapGet, .key(key))
     reserve(length)
-    // A value can grow between the calls for its length and for its content.
-    for _ in 0..<8 {
+    // A value can grow between the calls for its length and for its content, so both are repeated.
+    let mostAttempts = 8
+    for _ in 0..<mostAttempts {
       var count = buffer.count
       var type = CMAP_VALUETYPE_INT8
       let code = try policy.attempt(site) {
+        // The call may be repeated, and each one overwrites `count`.
         count = buffer.count
         return cmap_get(handle, key.description, &buffer, &count, &type)
       }
       switch code {
       case .ok: return try decode(count, type, site)
       case .notExist: return nil
+      // The buffer is too small.
       case .invalidParameter: break
       default: throw .callFailed(site, code)
       }
+      // Without a buffer, the call only returns the length of the value.
       var needed = 0
       let exists = try policy.run(site, tolerating: .notExist) {
         cmap_get(handle, key.description, nil, &needed, nil)
@@ -99,6 +104,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     var name = [CChar](repeating: 0, count: Int(CMAP_KEYNAME_MAXLEN) + 1)
     var length = 0
     var type = CMAP_VALUETYPE_INT8
+    // `CS_ERR_NO_SECTIONS` marks the end of the iteration.
     let exists = try policy.run(site, tolerating: .noSections) {
       cmap_iter_next(handle, iteration, &name, &length, &type)
     }
@@ -116,7 +122,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     let receiver = Unmanaged.passUnretained(log).toOpaque()
     try policy.run(CallSite(.cmapTrack, .prefix(prefix))) {
       LibqbHandleTableLock.pass {
-        cmap_track_add(handle, prefix, kinds, Self.note, receiver, &tracker)
+        cmap_track_add(handle, prefix, kinds, Self.logChange, receiver, &tracker)
       }
     }
   }
@@ -127,6 +133,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   ) throws(RuntimeError) -> [CmapChange] {
     while descriptor.waitForInput(until: end) {
       let site = CallSite(.cmapDispatch)
+      // This calls `logChange` for each change that has arrived.
       try policy.run(site) { cmap_dispatch(handle, CS_DISPATCH_ALL) }
       defer { log.changes = [] }
       if !log.changes.isEmpty { return log.changes }
@@ -135,7 +142,8 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     return []
   }
 
-  private static let note: cmap_notify_fn_t = { _, _, _, name, new, old, log in
+  /// The callback of the trackers; its last argument is the ``ChangeLog``.
+  private static let logChange: cmap_notify_fn_t = { _, _, _, name, new, old, log in
     guard let name, let log else { return }
     let bytes = UnsafeRawBufferPointer(start: name, count: strlen(name))
     guard let key = CmapKey(bytes: bytes) else { return }

@@ -4,9 +4,9 @@ import Synchronization
 
 /// The connections of one thread, each opened when it is first needed.
 ///
-/// A connection is taken out of the session while it is used, and put back only after a success. So
-/// after an error the next operation opens a new connection. A connection whose daemon has ended is
-/// replaced before it is used.
+/// A connection is taken out of its property while it is used, and put back only after a success.
+/// So after an error the next operation opens a new connection. A connection whose daemon has ended
+/// is replaced before it is used.
 struct ThreadConnections: ~Copyable {
   private var configuration: CmapHandle?
   private var statistics: CmapHandle?
@@ -43,6 +43,8 @@ struct ThreadConnections: ~Copyable {
     }
   }
 
+  /// Runs `body` with the connection in `place`, or with a `new` one; keeps it only after a
+  /// success.
   private static func use<Handle: DaemonHandle & ~Copyable, Value>(
     _ place: inout Handle?, or new: @autoclosure () throws(RuntimeError) -> Handle,
     _ body: (inout Handle) throws(RuntimeError) -> Value

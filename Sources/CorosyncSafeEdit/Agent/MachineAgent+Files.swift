@@ -32,6 +32,8 @@ extension MachineAgent {
   }
 
   /// Records the present files for a rollback, and writes those of a cluster; returns warnings.
+  ///
+  /// If the request is repeated, the first record stays, since only that has the original files.
   func replaceFiles(with new: FilesForNewcomer) throws -> [String] {
     let path = FilePath(LocalDaemonProcess.defaultFile)
     var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
@@ -43,17 +45,20 @@ extension MachineAgent {
     return try take(new)
   }
 
+  /// Returns what a rollback needs: the present configuration, and the key file to remove.
   private func formerFiles(at path: FilePath, besides new: FilesForNewcomer) throws
     -> JobFolder.ReplacedFiles
   {
     let file = Configuration(Document(Array(new.configuration)))
-    var keyPath = new.key == nil ? file.keyPath : file.pathForReceivedKey
+    var newKeyPath = new.key == nil ? file.keyPath : file.pathForReceivedKey
     // If the machine already has this key, a rollback must not remove it.
-    if let path = keyPath, try Self.holds(Array(new.key ?? Data()), path, files) { keyPath = nil }
+    if let keyPath = newKeyPath, try Self.holds(Array(new.key ?? Data()), keyPath, files) {
+      newKeyPath = nil
+    }
     return JobFolder.ReplacedFiles(
       configuration: try files.contentIfPresent(of: path).map { Data($0) },
       permissions: try resolveIfPresent(path).map { try files.status(at: $0).permissions } ?? 0o644,
-      newKey: keyPath)
+      newKey: newKeyPath)
   }
 
   /// Undoes ``replaceFiles(with:)``.
@@ -62,7 +67,8 @@ extension MachineAgent {
     if machine.report().isRunning { try machine.perform(.stop, .corosync) }
     let path = try configurationPath
     if let bytes = replaced.configuration.map({ Array($0) }) {
-      // A change that was cut short would otherwise be finished later.
+      // Closes a change that was cut short; a later recovery would finish it, and undo the
+      // rollback.
       _ = try? live(path.string).editor().recover(isKeeping: true)
       if try files.contentIfPresent(of: path) != bytes {
         try files.putWhole(bytes, at: path, permissions: replaced.permissions)
@@ -80,21 +86,23 @@ extension MachineAgent {
     guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
     let bytes = Array(new.configuration)
     let configuration = Configuration(Document(bytes))
-    let hasKey = configuration.totem.crypto.key != nil
+    // A file with `totem.key` has the key itself in it, so not everybody may read it.
+    let hasInlineKey = configuration.totem.crypto.key != nil
     if let key = new.key {
       try Self.put(key: Array(key), for: configuration, access: new.keyAccess?.here, in: files)
     }
-    let ofMember = new.configurationAccess?.here
-    let access = hasKey ? ofMember?.forSecret : ofMember
+    // The file gets the access rights that it has on a member, if these were sent.
+    let accessOnMember = new.configurationAccess?.here
+    let access = hasInlineKey ? accessOnMember?.forSecret : accessOnMember
     guard let path = try resolveIfPresent(FilePath(LocalDaemonProcess.defaultFile)) else {
       try files.putWhole(
-        bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644,
-        access: access)
+        bytes, at: FilePath(LocalDaemonProcess.defaultFile),
+        permissions: hasInlineKey ? 0o600 : 0o644, access: access)
       return []
     }
     if let access {
       try files.setAccess(access, at: path)
-    } else if hasKey {
+    } else if hasInlineKey {
       try files.makePrivate(path)
     }
     return try replaceConfiguration(with: bytes, command: new.command)
@@ -102,8 +110,10 @@ extension MachineAgent {
 
   /// Replaces an existing `corosync.conf` as a recorded change; returns warnings.
   private func replaceConfiguration(with bytes: [UInt8], command: String) throws -> [String] {
-    // Only the sender knows what the user has forced, so it must check any content that the cluster
-    // has never run: that of a new cluster, of a restart with a change, and of a moved network.
+    // Most checks are waived here, as for a rollback, because only the sender knows what the user
+    // has forced. So the sender must check any content that the cluster has never run: that of a
+    // new cluster, of a restart with a change, and of a moved network. Hard links are still
+    // refused.
     var options = EditOptions()
     options.waiveChecksForRollback()
     options.forcedChecks.remove(.hardLinks)
@@ -135,7 +145,11 @@ extension MachineAgent {
 }
 
 extension Configuration {
-  /// The path for a key that a member has sent, which it does only if its corosync uses one.
+  /// The path for a key that a member has sent.
+  ///
+  /// A member sends a key only if its corosync uses one. If the file needs none by the rules of
+  /// this release, that corosync may be newer, so the file is read by the rules of the next
+  /// release.
   fileprivate var pathForReceivedKey: String? {
     keyPath ?? Configuration(Document(document.bytes, release: .next)).keyPath
   }

@@ -47,7 +47,9 @@ package struct MachineAgent {
       _ = try machine.putPacemakerAside()
       return .done(doubts: try take(new))
     case .leave: return .done(doubts: try putFilesAside())
+    // This request only asks whether a command is at work on this machine.
     case .machine(.look(_, _, onlyTurn: true), _): return TurnLock.isHeld(in: state) ? .busy : nil
+    // Slow tasks run without the lock, so that no job has to wait for them.
     case .machine(let task, _) where task.takesLong: return try perform(task)
     case .machine(let task, let run): return try performExclusively(task, of: run)
     default: throw NodeRefusal("it was asked as a machine, not as a node")
@@ -59,11 +61,14 @@ package struct MachineAgent {
   {
     let writesRecord = if case .record = task { true } else { false }
     return try folder.exclusively(makingFolder: writesRecord) {
+      // If the record of that job is gone already, there is nothing to close.
       if case .closeRecord(let id) = task, try folder.record()?.id != id { return nil }
       if let run { try require(run) }
+      // The stop is noted, so that `doctor` can later name the command that has caused it.
       if case .service(.corosync, .stop) = task, let job = try folder.record() {
         PlannedStopLog(in: state).add(job.command, at: machine.clock.now())
       }
+      // A rehearsal of links may still hold the ports that corosync needs.
       if case .service(.corosync, .start) = task { machine.network.awaitEndOfRehearsal() }
       return try perform(task)
     }
@@ -71,11 +76,13 @@ package struct MachineAgent {
 
   /// Throws if the machine is not in this job, or if a later program has taken the job over.
   private func require(_ run: JobRecord.Run) throws {
-    guard let own = try folder.record()?.run, own.job == run.job else {
+    guard let recorded = try folder.record()?.run, recorded.job == run.job else {
       throw NodeRefusal("it has no record of this job")
     }
-    guard own.number < run.number || own == run else {
-      throw NodeRefusal("process \(own.process) on \(escaped(own.node)) has taken the job over")
+    let isLaterRun = run.number > recorded.number
+    guard isLaterRun || run == recorded else {
+      throw NodeRefusal(
+        "process \(recorded.process) on \(escaped(recorded.node)) has taken the job over")
     }
   }
 
@@ -124,6 +131,7 @@ package struct MachineAgent {
       }
       return .output(Data(key))
     case .putKey(let key, let path):
+      // A temporary key file gets the access rights of the file that it will replace.
       let replaced = FilePath(TemporaryKeyFilePath(path: path)?.place ?? path)
       try files.putKey(Array(key), at: FilePath(path), access: files.fileAccess(at: replaced))
     case .dropNewKeys(let place): try dropNewKeys(of: place)
@@ -141,9 +149,9 @@ package struct MachineAgent {
 
   /// Writes the record of a job; `replaced` is the id of another job whose record may be dropped.
   private func write(_ record: JobRecord, replacing replaced: String?) throws {
-    let ownID = try folder.record()?.id
-    let dropsOtherJob = ownID == replaced && ownID != record.id
-    if ownID == nil || dropsOtherJob {
+    let recordedID = try folder.record()?.id
+    let dropsOtherJob = recordedID == replaced && recordedID != record.id
+    if recordedID == nil || dropsOtherJob {
       try folder.clear()
     } else {
       try require(record.run)
@@ -153,11 +161,13 @@ package struct MachineAgent {
 
   private func closeRecord() throws {
     // If a rollback was killed and the job was then finished, its temporary file is still there.
-    if (try? folder.replacedFiles()) != nil {
+    let hasReplacedFiles = (try? folder.replacedFiles()) != nil
+    if hasReplacedFiles {
       try files.removeWhole(files.temporary(for: configurationPath))
     }
-    // A repair may have brought the file to the end of a series.
-    if try folder.record()?.repair != nil { try? live().closeEndedSeries() }
+    // A repair may have given the file the last content of a series of changes, which ends that.
+    let isRepair = try folder.record()?.repair != nil
+    if isRepair { try? live().closeEndedSeries() }
     try folder.clear()
   }
 
@@ -224,6 +234,7 @@ package struct MachineAgent {
     do {
       try machine.perform(action, service)
     } catch  where service == .corosync && action == .start {
+      // If the file is the cause, this throws a better reason than that of the failed start.
       try check(stateWithFile().bytes)
       throw error
     }
@@ -236,6 +247,7 @@ package struct MachineAgent {
     }
   }
 
+  /// Removes the temporary key files that were to replace the key file at `place`.
   private func dropNewKeys(of place: String) throws {
     let directory = FilePath(place).removingLastComponent()
     var paths: [String] = []
@@ -246,9 +258,8 @@ package struct MachineAgent {
       if TemporaryKeyFilePath(path: path)?.place == place { paths.append(path) }
     }
     if paths.isEmpty { return }
-    guard try !hasOpenChange(), try stateWithFile().configuration?.namesNewKeyFile != true else {
-      throw NodeRefusal("it may still need the new key file")
-    }
+    let mayBeNeeded = try hasOpenChange() || stateWithFile().configuration?.namesNewKeyFile == true
+    if mayBeNeeded { throw NodeRefusal("it may still need the new key file") }
     for path in paths { try files.removeWhole(FilePath(path)) }
   }
 }

@@ -24,7 +24,8 @@ struct MachineRepairer {
 
   /// Carries out a request; returns its output.
   func perform(_ task: RepairTask) throws -> Data {
-    var path: String?
+    // Where the task has saved what it replaces; that is the output of all tasks that write.
+    var savedPath: String?
     switch task {
     case .readFacts(let request): return try JSONEncoder().encode(facts(request))
     case .readJoinProgress(let file):
@@ -34,26 +35,26 @@ struct MachineRepairer {
       return try JSONEncoder().encode(
         files.fileAccess(at: FilePath(file)).map(PortableFileAccess.init))
     case .replaceFile(let bytes, let file, let copies, let command, let access):
-      path = try save(FilePath(file), as: "corosync.conf", in: copies)
+      savedPath = try save(FilePath(file), as: "corosync.conf", in: copies)
       try write(Array(bytes), to: FilePath(file), by: command, access: access?.here)
     case .replaceKey(let key, let file, let copies, let access):
-      path = try save(FilePath(file), as: "authkey", in: copies)
+      savedPath = try save(FilePath(file), as: "authkey", in: copies)
       let place = try tolerating(.noSuchFileOrDirectory, try files.resolve(FilePath(file)))
       try files.putKey(Array(key), at: place ?? FilePath(file), access: access?.here)
     case .replaceSharedFile(let bytes, let copies):
-      path = try replaceSharedFile(with: Array(bytes), copies: copies)
+      savedPath = try replaceSharedFile(with: Array(bytes), copies: copies)
     case .saveDatabase(let copies):
-      path = try save(Pmxcfs.database, as: "config.db", in: copies)
+      savedPath = try save(Pmxcfs.database, as: "config.db", in: copies)
       _ = try save(FilePath("\(Pmxcfs.database)-wal"), as: "config.db-wal", in: copies)
     case .saveEdit(let bytes, let name, let copies):
-      path = try store(Array(bytes), as: name, in: copies)
-    case .putPacemakerAside: path = try machine.putPacemakerAside()
+      savedPath = try writeCopy(Array(bytes), as: name, in: copies)
+    case .putPacemakerAside: savedPath = try machine.putPacemakerAside()
     case .reload:
       guard try machine.daemon?.reload(within: .seconds(20)) == .accepted else {
         throw NodeRefusal("corosync did not accept the reload")
       }
     }
-    return Data((path ?? "").utf8)
+    return Data((savedPath ?? "").utf8)
   }
 
   private func process(_ command: String = NodeAgent.command) -> ProcessFacts {
@@ -84,19 +85,21 @@ extension MachineRepairer {
       try? RunningConfiguration(of: $0, release: .newest, within: LocalDaemonProcess.askLimit)
     }
     if let running { addLoadedKeys(of: running, to: &facts) }
-    let daemon = running == nil ? nil : machine.daemon
+    let isRunning = running != nil
+    // A daemon that has not answered is not asked again.
+    let daemon = isRunning ? machine.daemon : nil
     let cluster = try? daemon?.state(within: LocalDaemonProcess.askLimit)
     if let cluster { addMembership(of: cluster, to: &facts) }
 
     let entries = try entries()
-    let verified = entries.first { $0.stage == .verified }
+    let lastVerified = entries.first { $0.stage == .verified }
     for path in request.keyPaths.sorted() {
-      facts.keys[path] = key(at: path, after: verified, isRunning: running != nil)
+      facts.keys[path] = key(at: path, after: lastVerified, isRunning: isRunning)
     }
 
     let resolver = request.isPreliminary == true ? machine.impatientResolver : machine.resolver
     if let resolver {
-      addLookups(for: request, by: resolver, isRunning: running != nil, to: &facts)
+      addLookups(for: request, by: resolver, isRunning: isRunning, to: &facts)
     }
     if let file = running?.configuration, file.hasHostNames, let cluster {
       resolver?.prefetch(file.hostNames)
@@ -108,7 +111,7 @@ extension MachineRepairer {
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
     facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
     facts.proxmox = proxmox()
-    // The state of the machine reports a record that can't be read.
+    // If the record can't be read, that is ignored here, since the state of the machine reports it.
     facts.logins = try? JobFolder(in: state, clock: machine.clock).record()?.logins
     facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
     return facts
@@ -160,7 +163,9 @@ extension MachineRepairer {
       connected: Set(machine.connectedPeers(in: file).map(\.rawValue)))
   }
 
-  /// Returns nil unless corosync could use the key file.
+  /// Returns the facts about a key file; nil if it is missing, unreadable or too short.
+  ///
+  /// `verified` is the last change whose reload was verified.
   private func key(at path: String, after verified: JournalEntry?, isRunning: Bool)
     -> RepairFacts.Key?
   {
@@ -168,6 +173,7 @@ extension MachineRepairer {
       key.count >= HostFacts.KeyFile.minimum
     else { return nil }
     let version = verified.flatMap { self.version(of: $0, ifLoadedWithKeyAt: path) }
+    // corosync has read the present key, either at that reload or at its start.
     let wasRead = version != nil || !machine.hasChangedSinceDaemonStart(path)
     return RepairFacts.Key(
       checksum: Checksum(key).text, isInUse: isRunning && wasRead, verifiedVersion: version)
@@ -175,10 +181,11 @@ extension MachineRepairer {
 
   /// Returns the `config_version` of a change whose reload has read a key file as it is now.
   private func version(of change: JournalEntry, ifLoadedWithKeyAt path: String) -> UInt64? {
-    // The journal has the new content before corosync reloads.
+    // The journal gets the new content before corosync reloads. So if the key file is older than
+    // that record, the reload has read it.
     let content = journal.path(of: change.id).appending(RecordedContent.new.rawValue)
-    guard let changed = machine.changeTime(of: path),
-      let recorded = try? files.status(at: content).modified, changed < recorded,
+    guard let keyTime = machine.changeTime(of: path),
+      let recordTime = try? files.status(at: content).modified, keyTime < recordTime,
       let bytes = try? journal.newBytes(of: change.id)
     else { return nil }
     let file = Configuration(Document(ofClusterNode: bytes))
@@ -208,6 +215,7 @@ extension MachineRepairer {
       switch entry.stage {
       case .verified, .stands: .verified
       case .rolledBack: .rolledBack
+      // A change that nobody has confirmed is bound to be rolled back.
       default: isUnconfirmed(entry) ? .rolledBack : .other
       }
     return RepairFacts.Change(
@@ -223,10 +231,12 @@ extension MachineRepairer {
     return isUnconfirmed(entry) ? .unconfirmed : .stalled
   }
 
+  /// True for an open change that needs the user's confirmation, and has not got it.
   private func isUnconfirmed(_ entry: JournalEntry) -> Bool {
     entry.isOpen && entry.deadline != nil && ![.confirmed, .stands].contains(entry.stage)
   }
 
+  /// The state of pmxcfs; nil on a machine without its database, which is no node of Proxmox VE.
   private func proxmox() -> RepairFacts.Proxmox? {
     guard (try? files.status(at: Pmxcfs.database)) != nil else { return nil }
     let path = Pmxcfs().sharedFile
@@ -249,6 +259,7 @@ extension MachineRepairer {
     for entry in try entries() where entry.isOpen {
       try journal.close(entry, note: "it was replaced by a repair")
     }
+    // A change is still open if the program that holds it has not released it in time.
     guard try !entries().contains(where: \.isOpen) else {
       throw NodeRefusal(NodeAnswer.busyMessage)
     }
@@ -256,10 +267,11 @@ extension MachineRepairer {
 
   /// Copies a file to the directory of a repair; returns the new path, nil if there is no file.
   private func save(_ path: FilePath, as name: String, in copies: String) throws -> String? {
-    try files.contentIfPresent(of: path).map { try store($0, as: name, in: copies) }
+    try files.contentIfPresent(of: path).map { try writeCopy($0, as: name, in: copies) }
   }
 
-  private func store(_ bytes: [UInt8], as name: String, in copies: String) throws -> String {
+  /// Writes a file to `replaced/COPIES` in the state directory; returns its path.
+  private func writeCopy(_ bytes: [UInt8], as name: String, in copies: String) throws -> String {
     var directory = state.path
     try state.prepare()
     for component in ["replaced", copies] {
@@ -276,13 +288,14 @@ extension MachineRepairer {
     throws
   {
     let new = Configuration(Document(bytes))
-    let hasKey = new.totem.crypto.key != nil
+    // A file with `totem.key` has the key itself in it, so not everybody may read it.
+    let hasInlineKey = new.totem.crypto.key != nil
     guard let existing = try tolerating(.noSuchFileOrDirectory, try files.resolve(path)) else {
       return try files.putWhole(
-        bytes, at: path, permissions: hasKey ? 0o600 : 0o644,
-        access: hasKey ? access?.forSecret : access)
+        bytes, at: path, permissions: hasInlineKey ? 0o600 : 0o644,
+        access: hasInlineKey ? access?.forSecret : access)
     }
-    if hasKey { try files.makePrivate(existing) }
+    if hasInlineKey { try files.makePrivate(existing) }
     let store = try ConfigurationStore(
       path: path, state: state, process: process(command), backend: .directory,
       clock: machine.clock)
@@ -304,9 +317,10 @@ extension MachineRepairer {
     guard let file = try SharedFile(of: store) else { throw NodeRefusal("pmxcfs is not running") }
     let old = try file.read().bytes
     if old == bytes { return nil }
-    let copy = try self.store(
+    let copy = try writeCopy(
       old, as: "pve-corosync.conf.\(Checksum(old).text.prefix(8))", in: copies)
-    // A program that had the lock when quorum was lost could not give it back.
+    // A program that had the lock when quorum was lost could not give it back. So this waits for as
+    // long as a lock can last.
     let isWritten = try SharedFileUpdate(store: store).write(
       bytes, as: EntryID(time: machine.clock.now(), number: 1), waiting: Pmxcfs.lockLifetime,
       replaces: { $0 == old }, keepsBackup: { _ in false })

@@ -34,7 +34,10 @@ struct MachineSeparator {
     return Data()
   }
 
-  /// Copies the files and the database; that comes last, and so shows that the backup is complete.
+  /// Copies the files and the database.
+  ///
+  /// The copy of the database gets its name last, so its presence shows that the backup is
+  /// complete.
   private func backUp(to directory: FilePath, _ keyPath: String) throws {
     try state.prepare()
     for path in [copies, directory] {
@@ -84,12 +87,13 @@ struct MachineSeparator {
     let pmxcfs = machine.separationFacts().pmxcfs
     let standsAlone = pmxcfs?.standsAlone == true
     let isInLocalMode = pmxcfs?.localProcess != nil
-    // In both cases /etc/pve is writable already.
-    if !standsAlone, !isInLocalMode {
+    let isWritable = standsAlone || isInLocalMode
+    if !isWritable {
       try machine.perform(.stop, .pveCluster)
       try machine.perform(PmxcfsTask.startLocal)
     }
-    // Without corosync.conf the node has quorum at every start, so that file goes last.
+    // Without corosync.conf the node has quorum at every start, and would act on the cluster's
+    // duties. So these go first.
     for name in Self.clusterDuties { try setAside(Pmxcfs().root.appending(name)) }
     try setAside(Pmxcfs().sharedFile)
     try removeStateOfCorosync()

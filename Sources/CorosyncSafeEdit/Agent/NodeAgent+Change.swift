@@ -5,6 +5,8 @@ import FoundationEssentials
 
 /// The steps of a change on this node.
 extension NodeAgent {
+  /// Records a change and its rollback in the journal, and starts its guard; the file stays as it
+  /// is.
   func stage(_ staging: ChangeSentToNodes) throws {
     guard staged == nil else { throw NodeRefusal("a change is already in progress") }
     guard let snapshot, let id = EntryID(staging.entry) else {
@@ -13,6 +15,7 @@ extension NodeAgent {
     let editor = editor(timeLimit: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
+    // The rollback has addresses in place of the host names that the sender has pinned.
     let loadable = old.replacingHostNames(with: staging.pinnedNames ?? [:])
     let rollback = Configuration(
       try Self.rollbackContent(from: new, to: loadable, version: staging.wayBackVersion))
@@ -30,8 +33,8 @@ extension NodeAgent {
     let held = try store.stage(
       new.document.bytes, wayBack: rollback.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: perChange.forced.contains(.hardLinks))
-    // The deadline is in the past until the user is asked, so the guards undo a change that the
-    // user has not seen.
+    // If the change needs the user's confirmation, its deadline is in the past until the user is
+    // asked. So the guards undo a change that the user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = editor.context.with(perChange).loader(cluster: cluster)
@@ -59,6 +62,7 @@ extension NodeAgent {
     return Document(document.bytes + [UInt8(ascii: "\n")], release: document.release)
   }
 
+  /// Writes one of the recorded contents to the file; returns warnings.
   func place(_ content: RecordedContent) throws -> [String] {
     let staged = try change()
     let lock = try store.lock(waiting: staged.options.lockLimit)
@@ -73,7 +77,8 @@ extension NodeAgent {
 
   /// Restores the exact old content; throws if this node's daemon has loaded the new one.
   func restoreExactContent(_ staged: RecordedChange) throws -> [String] {
-    guard staged.held.entry.stage != .staged else { return [] }
+    let isNothingWritten = staged.held.entry.stage == .staged
+    if isNothingWritten { return [] }
     let warnings = try place(.old)
     // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
     let running = try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion
@@ -84,24 +89,29 @@ extension NodeAgent {
     return warnings
   }
 
+  /// Waits until the cluster runs the content of this node's file: the new one, or the rollback.
   func verify(_ staged: RecordedChange) throws -> ClusterLoadAnswer {
     let isRollback = try store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isRollback ? (staged.rollback, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
+    // A daemon does not answer while its reload looks up host names.
     let pause = ReloadPause.longestHarmless(
       for: content, on: staged.options.host?.resolver?.localHost?.name)
     let patience = min(pause, staged.options.proofLimit)
-    let now = try cluster.state(within: max(LocalDaemonProcess.askLimit, patience))
+    let current = try cluster.state(within: max(LocalDaemonProcess.askLimit, patience))
+    // A rollback need not bring back lost members or dead links, and members may have rejoined.
     let before =
-      isRollback ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
+      isRollback ? staged.before.keepingMembers(of: current).withoutJoinCounts : staged.before
     let loader = isRollback ? staged.loader.acceptingDeadLinks : staged.loader
+    // The closure gets each new state, and returns a reason to stop waiting, or nil to go on. If it
+    // stops because of `losses`, these are reported in place of the loader's own failures.
     var losses: [LoadProblem] = []
     let load = try loader.verify(content, over: former, before: before) { state in
       // A new request, or a broken connection, means that nobody waits for this answer any more.
-      let isAwaited = (try? self.channel.hasInput()) == false
-      guard isAwaited else { return "given up" }
+      let isAbandoned = (try? self.channel.hasInput()) ?? true
+      if isAbandoned { return "given up" }
       if isRollback { return nil }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
@@ -110,25 +120,28 @@ extension NodeAgent {
       losses = self.losses(in: state, staged, since: start)
       return losses.first?.message
     }
-    let pings = load.reasons.isEmpty ? try staged.loader.oldPings(content) : []
+    // Links that still use their former ping timers need one more reload.
+    let isVerified = load.reasons.isEmpty
+    let oldPings = isVerified ? try staged.loader.oldPings(content) : []
     return ClusterLoadAnswer(
       failures: losses.isEmpty ? load.facts.failures : losses,
-      warnings: load.facts.warnings + pings.map { LoadProblem($0) }, needsReload: !pings.isEmpty,
-      isQuorate: load.state?.quorum?.isQuorate)
+      warnings: load.facts.warnings + oldPings.map { LoadProblem($0) },
+      needsReload: !oldPings.isEmpty, isQuorate: load.state?.quorum?.isQuorate)
   }
 
   /// Returns the reasons to undo the change at once, because waiting does not help.
   private func losses(
     in state: ClusterState, _ staged: RecordedChange, since start: Duration
   ) -> [LoadProblem] {
-    let kept = Set(staged.new.nodes.compactMap(\.id?.value))
-    let members = staged.before.joinedIDs.intersection(kept)
+    let idsInNewFile = Set(staged.new.nodes.compactMap(\.id?.value))
+    let members = staged.before.joinedIDs.intersection(idsInNewFile)
     let lost = members.subtracting(state.joinedIDs)
     if !lost.isEmpty { return lost.sorted().map { LoadProblem(.memberLost($0), in: staged.new) } }
     let rejoined = members.filter { state.joining(of: $0) != staged.before.joining(of: $0) }
     if let node = rejoined.min() { return [LoadProblem(.memberRejoined(node), in: staged.new)] }
     let isLoaded = state.loadedVersion == staged.new.configVersion
-    if isLoaded || clock.uptime() - start < .seconds(8) { return [] }
+    let timeToLoad = Duration.seconds(8)
+    if isLoaded || clock.uptime() - start < timeToLoad { return [] }
     return [LoadProblem("its corosync rejected the new file; see its log for the reason")]
   }
 
@@ -145,10 +158,12 @@ extension NodeAgent {
     return nil
   }
 
+  /// Records the change as final; throws unless this node has the new content and runs it.
   func commit(_ staged: RecordedChange) throws {
     let version = staged.new.configVersion
     let (content, file) = try store.liveContent(of: staged.held.entry)
-    if content == nil {
+    let isReplacedByOthers = content == nil
+    if isReplacedByOthers {
       throw NodeRefusal(staged.loader.configuration(file.bytes).noteOfReplacement)
     }
     guard content == .new,
@@ -196,17 +211,20 @@ extension NodeAgent {
     if isOpen {
       try watch(over: id)
       try journal.leave(decision, for: id)
-      let isRead = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
+      // The guard removes the decision once it has carried it out.
+      let removal = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
         journal.decision(for: id) == nil ? true : nil
       }
-      if isRead == nil { journal.forgetDecision(for: id) }
+      let hasTimedOut = removal == nil
+      if hasTimedOut { journal.forgetDecision(for: id) }
     }
     // The guard may have completed the change just now.
-    let now = try journal.entry(id)
-    if decision.isFollowed(by: now, from: start, to: clock.now()) { return }
+    let latest = try journal.entry(id)
+    if decision.isFollowed(by: latest, from: start, to: clock.now()) { return }
     switch decision {
     case .stands: throw NodeRefusal("it has not loaded the new configuration")
-    case .back where now.stage != .abandoned, .wait where now.stage == .stands:
+    // A rollback, or more time to decide, comes too late for a change that is final.
+    case .back where latest.stage != .abandoned, .wait where latest.stage == .stands:
       throw NodeRefusal("the change is already confirmed")
     default: throw NodeRefusal("the confirmation deadline has passed")
     }
@@ -214,24 +232,26 @@ extension NodeAgent {
 
   /// Opens a closed change again if a member has undone it since; returns true if it did.
   private func reopen(_ entry: JournalEntry) throws -> Bool {
-    // If all nodes were known to keep the change, a member that has the rollback's `config_version`
-    // got it from an edit by hand.
-    if entry.stage == .verified, !entry.isClosedAlone {
-      guard store.journal.wasClosedWithoutOfflineNodes(entry.id) else { return false }
-    }
     let journal = store.journal
+    // If all nodes were known to keep the change, none has undone it. A member that has the
+    // rollback's `config_version` then got it from an edit by hand.
+    let wasKeptByAllNodes =
+      entry.stage == .verified && !entry.isClosedAlone
+      && !journal.wasClosedWithoutOfflineNodes(entry.id)
+    if wasKeptByAllNodes { return false }
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }
     let rule = GuardRule(entry, file: content, state)
-    // pmxcfs can bring the rollback content to a node without a reload, so the file is no proof.
+    let doesMemberRunRollback = rule.isGivenUp
+    // pmxcfs can bring the rollback content to a node without a reload. So besides the file,
+    // `rule.own`, which is what this node's daemon runs, must be the rollback too.
     let isRolledBackHere = content == .wayBack && rule.own == .wayBack
-    guard rule.isGivenUp, !isRolledBackHere else { return false }
+    guard doesMemberRunRollback, !isRolledBackHere else { return false }
     let lock = try store.lock(waiting: .seconds(5))
     defer { lock.release() }
     // After a later change, the same `config_version` can mean another content.
-    guard try journal.list().entries.first(where: { $0.file == entry.file })?.id == entry.id,
-      let held = try journal.hold(entry.id)
-    else { return false }
+    let lastChange = try journal.list().entries.first { $0.file == entry.file }
+    guard lastChange?.id == entry.id, let held = try journal.hold(entry.id) else { return false }
     defer { held.release() }
     try held.advance(to: .prepared, note: "rolling back")
     return true

@@ -5,6 +5,9 @@ import FoundationEssentials
 
 /// The requests that come before anything is written.
 extension NodeAgent {
+  /// Returns the node's file and its records, and keeps the file as the base of the next change.
+  ///
+  /// Unless `isDryRun` is true, first takes care of changes that dead programs have left.
   func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
     let editor = live.editor()
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
@@ -18,11 +21,12 @@ extension NodeAgent {
     let snapshot = try store.read()
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries
+    let newestNumber = entries.first?.id.number ?? 0
 
     return NodeFileAndOpenChanges(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
       keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
-      nextNumber: (entries.first?.id.number ?? 0) + 1,
+      nextNumber: newestNumber + 1,
       highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries(),
       isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses)
@@ -32,16 +36,17 @@ extension NodeAgent {
   /// machine.
   func watch(over id: EntryID) throws {
     let journal = live.store.journal
-    guard
-      try !journal.isHeldByLivingProcess(id)
-        || live.stoppedHolder(of: id) != nil
-    else { return }
+    // A program that holds the change, but is stopped or hangs, does not count.
+    let isWorkedOn = try journal.isHeldByLivingProcess(id) && live.stoppedHolder(of: id) == nil
+    if isWorkedOn { return }
     let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
     _ = watcher.isRunning(within: .seconds(5))
+    // The guard goes on by itself; this agent only stops restarting it.
     watcher.dismiss()
   }
 
   private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
+    // The recorded content that the file has now; nil if someone else has replaced the file.
     let content = try live.store.liveContent(of: entry).content
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     let rule = content.map { GuardRule(entry, file: $0, state) }
@@ -74,6 +79,8 @@ extension NodeAgent {
       return try editor.prepare(EditRequest(content, command: "", user: 0))
     }
     var edit = try prepare()
+    // Two objections may be only temporary: pmxcfs may still be updating the file, and links may
+    // still be coming up. Each is checked again after a wait.
     if edit.objections.preflight.contains(where: { $0.check == .version }) {
       editor.context.awaitOwnPmxcfs()
       edit = try prepare()
@@ -119,13 +126,16 @@ extension NodeAgent {
   ) -> [Objection] {
     let found = (steps.isEmpty ? edit : edit.inSteps).objections
     var preflight = found.preflight
-    // If this daemon was restarted after a host name got a new address, it does not see that the
-    // change moves the dead link. So a dead link counts only if the first step objects to it too.
+    // A change in steps may move a link that is dead. If this daemon was restarted after a host
+    // name got its new address, it sees no move, and objects to the dead link. So objections about
+    // links count only if there is one to the first step too.
     if !preflight.isEmpty, let first = steps.first, let state = edit.state {
       let ofStep = Preflight.findings(
         live: edit.live, candidate: editor.configuration(first), in: state)
       if !ofStep.map(\.check).contains(.links) { preflight.removeAll { $0.check == .links } }
     }
-    return found.hazards.independent(of: []).map { Objection($0) } + preflight.map { Objection($0) }
+    // The content has no errors, from which hazards could follow.
+    let hazards = found.hazards.independent(of: [])
+    return hazards.map { Objection($0) } + preflight.map { Objection($0) }
   }
 }

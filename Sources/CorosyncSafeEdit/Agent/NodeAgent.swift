@@ -24,7 +24,11 @@ package final class NodeAgent {
     let old: Configuration
     let new: Configuration
     let rollback: Configuration
+
+    /// The state of the cluster when the change was recorded.
     let before: ClusterState
+
+    /// The node on which the program that makes the change runs.
     let starter: NodeID
 
     /// Lists the errors that the daemon has logged since the change was recorded.
@@ -42,12 +46,17 @@ package final class NodeAgent {
   let channel: JSONLineChannel
   var clock: any StoreClock { live.store.clock }
   let advice: MessageAdvice
+
+  /// The file as the last `look` has read it, which the next change replaces.
   var snapshot: Snapshot?
 
-  /// True if this agent has recorded a series.
+  /// True if this agent has recorded a series of changes.
   ///
-  /// The program that runs the series may be cut off before it asks to close that record.
+  /// The program that runs the series may be cut off before it asks to close that record. So before
+  /// the agent exits, it closes the record itself if the series has ended.
   var hasKeptSeries = false
+
+  /// The change in progress; nil before it is recorded, and after it is closed.
   var staged: RecordedChange?
   var rehearsal: (any RunningRehearsal)?
 
@@ -133,27 +142,31 @@ package final class NodeAgent {
   /// From then on the guard has a second guard of its own.
   private func handOver(_ staged: RecordedChange) {
     staged.held.release()
-    let isTaken = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
+    // The poll ends as soon as the closure returns a value; its result is nil after the time limit.
+    let takeover = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
       guard let entry = try? live.store.journal.entry(staged.held.entry.id) else { return true }
       let isStillOurs = entry.isOpen && entry.process.command == Self.command
       return isStillOurs ? nil : true
     }
     staged.watcher.dismiss()
-    // If the guard has not taken over, it may be suspended. A watchdog would not wait for it, so
-    // another guard is started.
-    if isTaken == nil { try? watch(over: staged.held.entry.id) }
+    // If the guard has not taken over, it may be suspended. Another guard is started then, because
+    // a watchdog could reset the node before the first one continues.
+    if takeover == nil { try? watch(over: staged.held.entry.id) }
   }
 
   /// Returns the next request; nil if the program that makes the change is gone or has been silent
   /// for longer than any step takes.
+  ///
+  /// During a change, it is also nil once this node has lost its quorum for too long.
   private func next() -> NodeTaskEnvelope? {
     let limit = (staged?.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
     // After a split, the last vote of a quorum device still counts for a while. So the time without
     // quorum is counted from the last moment at which all members were there.
-    var lastWhole = clock.uptime()
+    var lastTimeWithAllMembers = clock.uptime()
     while clock.uptime() < deadline {
       do {
+        // During a change, the state of the cluster is checked every second.
         if try channel.hasInput(within: .seconds(staged == nil ? 60 : 1)) {
           return try channel.message(NodeTaskEnvelope.self, within: .seconds(10))
         }
@@ -168,10 +181,13 @@ package final class NodeAgent {
       }
       let lackedQuorum = staged.before.quorum?.isQuorate == false
       let lacksQuorum = state.quorum?.isQuorate == false
-      if lacksQuorum, !lackedQuorum {
-        if clock.uptime() - lastWhole >= TimeBudget.patienceWithoutQuorum { return nil }
+      let hasLostQuorum = lacksQuorum && !lackedQuorum
+      if hasLostQuorum {
+        if clock.uptime() - lastTimeWithAllMembers >= TimeBudget.patienceWithoutQuorum {
+          return nil
+        }
       } else if staged.before.joinedIDs.isSubset(of: state.joinedIDs) {
-        lastWhole = clock.uptime()
+        lastTimeWithAllMembers = clock.uptime()
       }
     }
     return nil
@@ -205,6 +221,7 @@ package final class NodeAgent {
       var sight = NodeSight(running)
       sight.pmxcfsFault = editor().ownPmxcfsFault()
       return .sight(sight)
+    // This request only asks whether a command is at work on this machine.
     case .machine(.look(_, _, onlyTurn: true), _):
       if TurnLock.isHeld(in: store.journal.directory) { return .busy }
     case .machine(.readEndpoints(let requests), _):
@@ -235,6 +252,8 @@ package final class NodeAgent {
       }
     case .prove: return .proof(try verify(try change()))
     case .goBack(isPlaced: true):
+      // A node may have loaded the new content, so the rollback has a higher `config_version`. It
+      // is written even if the journal can't record that.
       try? change().held.advance(to: .prepared, note: "rolling back")
       return .done(doubts: try place(.wayBack))
     case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))

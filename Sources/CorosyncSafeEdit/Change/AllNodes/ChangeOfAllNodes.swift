@@ -4,8 +4,8 @@ import FoundationEssentials
 
 /// A change that every node has recorded, and was told to write.
 ///
-/// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program has
-/// the lock of the shared file until it has given that the same content.
+/// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program
+/// holds the lock of the shared file in `/etc/pve` until that has the same content as the nodes.
 struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// The time limit for requests that don't wait for the cluster.
   static let stepLimit = Duration.seconds(20)
@@ -17,11 +17,15 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   private let reach: NodeReach?
   private let observer: any EditObserver
   private let perChange: PerChangeOptions
+
+  /// The connections to the agents of all nodes, this node first.
   private let group: [NodeConnection]
   private let edit: PreparedEdit
 
   /// The `config_version` of the new content.
   private let version: UInt64
+
+  /// The warnings in all answers so far; a rollback starts the list anew.
   private var warnings: [ReportedProblem] = []
 
   /// The reports that have made the new content fail.
@@ -30,7 +34,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// True once a node was seen to have lost its quorum.
   private var hasLostQuorum = false
 
-  /// The reason why the user has stopped the verification of the new content; nil if it has ended.
+  /// The reason why the user has stopped the verification of the new content; nil if it was not
+  /// stopped.
   private var interruption: String?
 
   /// True once a node was asked to load the new content.
@@ -64,6 +69,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     if let interruption { return [interruption] }
     guard failures.isEmpty else { return lines(for: failures, in: edit.candidate) }
     guard let failure = sharedFile.failure(ofWriting: .new) else { return [] }
+    // If members were lost meanwhile, that is the real reason why the shared file was not written.
     let losses = lossesSinceVerification()
     return losses.isEmpty ? [failure.description] : losses
   }
@@ -103,8 +109,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   /// Returns the reasons to roll back after all: this node has lost members, or can't tell.
   ///
-  /// corosync needs seconds to notice a dead network, and the verification is faster. But calls to
-  /// pmxcfs block until then.
+  /// corosync needs seconds to notice a dead network, so the verification can miss one. On Proxmox
+  /// VE the calls to pmxcfs that follow block until corosync has noticed, so the members are
+  /// checked again after them.
   private mutating func lossesSinceVerification() -> [String] {
     guard store.backend.distributes, let cluster else { return [] }
     let state: ClusterState
@@ -137,6 +144,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   }
 
   /// Returns the reasons of nodes that did not carry out a request; empty if all did.
+  ///
+  /// The warnings of the other nodes are added to `warnings`.
   private mutating func refusals(
     in answers: [(node: NodeConnection, answer: NodeAnswer)]
   ) -> [ReportedProblem] {
@@ -277,6 +286,7 @@ extension ChangeOfAllNodes {
     var watch = VerificationWatch(
       of: content == .new ? edit.candidate : edit.live, version: expectedVersion,
       before: edit.state, on: cluster, from: start, telling: observer)
+    // The closure is called while a node's answer is awaited; returning true ends the wait.
     return group.ask(.prove, within: loadLimit) { node in
       watch?.update(at: clock.uptime(), awaiting: node)
       if !hasReportedWait, clock.uptime() - start > .seconds(3) {
@@ -287,9 +297,9 @@ extension ChangeOfAllNodes {
     }
   }
 
-  /// Makes the nodes load their files that this node's reload does not reach.
+  /// Asks the nodes that are no members to reload, since this node's reload does not reach them.
   ///
-  /// They join again only then, and a watchdog may be running on them.
+  /// They can only rejoin with the rollback content, and a watchdog may reset them if that is late.
   private func reloadNodesThatAreCutOff() {
     guard let members = try? cluster?.state(within: .seconds(2)).joinedIDs else { return }
     _ = group.filter { !members.contains($0.node) }.ask(.reload, within: Self.stepLimit)
@@ -309,7 +319,7 @@ extension ChangeOfAllNodes {
     observer.report(.rollingBack(reasons))
     defer { sharedFile.unlock() }
     warnings = []
-    if !mayBeLoaded, restoresExactContent() {
+    if !mayBeLoaded, tryRestoringExactContent() {
       close()
       return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
@@ -321,7 +331,7 @@ extension ChangeOfAllNodes {
     let haveAllRefused = restored.isEmpty && disconnected.isEmpty
     if haveAllRefused {
       let files = files
-      // A reload would load somebody else's file.
+      // If someone else has replaced the files on all nodes, a reload would load that content.
       if files.areAllReplaced { return unfinishedRollback(for: reasons, state: files.lines) }
     }
 
@@ -356,13 +366,14 @@ extension ChangeOfAllNodes {
   private mutating func finishRollback(
     for reasons: [String], despite writeRefusals: [ReportedProblem]
   ) -> EditOutcome {
-    // The reasons of the rollback already name these links.
+    // Warnings about the links that have caused the rollback would only repeat its reasons.
     let failedLinks = Set(failures.compactMap(\.problem.path?.fault.link))
     warnings.removeAll { warning in
       guard let link = warning.problem.path?.fault.link else { return false }
       return failedLinks.contains(link)
     }
     let guarded = nodesRolledBackByGuards()
+    // These nodes have not written the rollback, and their guards have not done it for them.
     let lost = writeRefusals.filter { !guarded.contains($0.node) }
     warnings += lost
     var outcome = closeRollback(for: reasons)
@@ -374,7 +385,8 @@ extension ChangeOfAllNodes {
 
   /// Returns the nodes whose agents are gone, and which are members that run the rollback content.
   ///
-  /// In a split, an agent hands over to its guard a second after its node has lost this one.
+  /// In a split, an agent exits a second after its node has lost this one, and its guard rolls the
+  /// change back. So after a loss of quorum, this waits a few seconds for these nodes to rejoin.
   private func nodesRolledBackByGuards() -> Set<NodeID> {
     let gone = Set(group.filter(\.isBroken).map(\.node))
     guard !gone.isEmpty, let cluster else { return [] }
@@ -412,7 +424,7 @@ extension ChangeOfAllNodes {
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
-  private mutating func restoresExactContent() -> Bool {
+  private mutating func tryRestoringExactContent() -> Bool {
     let reasons = refusals(of: .goBack(isPlaced: false))
     guard reasons.isEmpty, let state = try? cluster?.state(within: .seconds(5)) else {
       return false

@@ -33,6 +33,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
   {
     let nodes = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     let state = try clusterState()
+    // Nil if this node is not connected to any other node. It can still roll the change back.
     var connections = try members.connect(in: state, among: nodes)
     if connections == nil, decision == .back {
       connections = try members.connectEvenIfAlone(in: state)
@@ -51,14 +52,18 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
 
   /// Makes a change final on all nodes; if one refuses, tries to roll it back, and throws.
   private func confirm(_ id: String, on group: [NodeConnection]) throws(SafeEditError) {
-    // All nodes must know each step before the next one, so that none considers the change final
-    // too early.
+    // A confirmation has three steps: `confirmed` can still be rolled back, `stands` makes the
+    // change final, and `told` says that all nodes know that. All nodes must know each step before
+    // the next one, so that none considers the change final too early.
     for step in [UserDecision.confirmed, .stands] {
       guard let refusal = group.refusals(of: step, about: id).first else { continue }
-      let haveAllRefusedRollback = group.refusals(of: .back, about: id).count == group.count
+      // Asks all nodes to roll the change back; one that does so is enough.
+      let rollbackRefusals = group.refusals(of: .back, about: id)
+      let haveAllRefusedRollback = rollbackRefusals.count == group.count
       let fate = haveAllRefusedRollback ? Self.isSettled : Self.isUndone
       throw .nodeRefused(refusal.node.label, reason: "\(refusal.reason); \(fate)")
     }
+    // The change is final now, even if a node misses the last step.
     _ = group.refusals(of: .told, about: id)
   }
 
@@ -93,6 +98,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
       return Objection(
         message: "\(change) was not confirmed, and is being rolled back",
         advice: "to check the result: \(here: "corosync-edit verify")")
+    // A user who wants a confirmed change rolled back gets the advice of the default case.
     case .verified where decision != .back:
       return Objection(message: "\(change) is already confirmed")
     case .abandoned where wasUserAsked:
@@ -104,6 +110,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     }
   }
 
+  // The clauses that end a refusal, and say what becomes of the change.
   static let stillWaits = "the change is rolled back at its deadline unless you confirm it"
   static let isUndone = "all nodes are rolling the change back"
   static var isSettled: String {

@@ -41,6 +41,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   var nodes: [String] { group.map(\.label) }
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
+    // The wait must not throw for different files, because they are a result of this function.
     var wait = wait
     wait.acceptsDifferentFiles = true
     let views = try wait.states(of: group)
@@ -53,7 +54,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     self.views = views
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
+    // The highest `config_version` that a rollback on any node may have used.
     let usedVersion = views.map(\.highestVersion).max() ?? 0
+    // The draft can be used if the cluster and all files are as it assumes, and its version is new.
     let isCurrent =
       try clusterState() == draft.state
       && views.allSatisfy { $0.file.elementsEqual(draft.snapshot.bytes) }
@@ -62,7 +65,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let edit = try preparation.prepare(request, above: usedVersion)
     guard edit.isUnchanged else { return .revised(edit) }
     // This node has the content already. If another one lacks it, a new version brings it there.
-    if contents == [Data(edit.bytes)] { return .unchanged(edit) }
+    let haveAllNodesContent = contents == [Data(edit.bytes)]
+    if haveAllNodesContent { return .unchanged(edit) }
     let raise = try raisingVersion(of: edit, above: usedVersion)
     return .revised(try preparation.prepare(raise, above: usedVersion))
   }
@@ -89,7 +93,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox }
     try ProxmoxMemberCheck(members: ofProxmox.map { node, view in (node.label, view.file) })
       .refuse(edit, of: store)
-    // Every node would repeat these objections.
+    // The contents of the steps are checked here first, or every node would repeat the objections.
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     try checkOnEachNode(edit)
     guard let findings = try LinkPreflight(of: edit, context)?.run(on: group) else { return [] }
@@ -127,16 +131,19 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
     let id = EntryID(time: clock.now(), number: number)
+    // The rollback needs the next higher version.
     guard let version = edit.candidate.configVersion, version < UInt64(Int64.max) else {
       throw .edit(.versionAtMaximum(UInt64.max))
     }
     // Proxmox's own tools must wait, because their change would replace the copies.
     let shared = store.backend.distributes ? try rethrowing(SharedFile(of: store)) : nil
+    // Once the change is recorded, `ChangeOfAllNodes` releases the lock.
     var isStaged = false
     defer { if !isStaged { shared?.unlock() } }
     if let shared {
       try rethrowing(shared.lock(waiting: options.lockLimit, isPatient: true))
       let bytes = try rethrowing(shared.read()).bytes
+      // If the shared file or a node's copy differs, another program was faster.
       guard bytes == edit.snapshot.bytes, contents == [Data(bytes)] else { return nil }
       if let reason = observer.interruption { throw .interrupted(reason) }
     }
@@ -149,6 +156,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   }
 
   func waitForOtherChange() throws(SafeEditError) {
+    // Reading the states waits until no node has an open change.
     _ = try wait.states(of: group)
     options.reach?.keep(group)
   }
@@ -172,11 +180,12 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       job: role.job, step: role.step, pinnedNames: pinned.isEmpty ? nil : pinned)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
-      for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {
-        closeRecords()
-        if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
-        return false
-      }
+      let answers = Array(part).ask(.stage(staging), within: limit)
+      guard let (node, answer) = answers.first(where: { !$0.answer.isDone }) else { continue }
+      closeRecords()
+      if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
+      // The node is busy with another change.
+      return false
     }
     // If this program was stopped meanwhile, a node may have given the change up.
     let isComplete = group.ask(.look(), within: limit).allSatisfy {
