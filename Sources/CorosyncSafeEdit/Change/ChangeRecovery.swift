@@ -9,6 +9,9 @@ struct ChangeRecovery: UsesEditContext {
   private var rollback: OneFileRollback { OneFileRollback(context: context) }
 
   /// Completes or undoes all unfinished changes, newest first.
+  ///
+  /// `isKeeping` is `recover --keep`, here and below: a change that can't be completed now is
+  /// closed, and the file stays as it is.
   func run(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
     var results: [Recovery] = []
     for entry in try rethrowing(store.openEntries()) {
@@ -38,21 +41,26 @@ struct ChangeRecovery: UsesEditContext {
       }
       // All nodes complete this change together once they are connected.
       if entry.isOfAllNodes, options.reach != nil, let state = try clusterState() {
-        let wait = context.openChangeWait
-        if state.joined.count > 1 { try wait.awaitSharedFile() } else { try wait.run() }
+        let hasOtherMembers = state.joined.count > 1
+        if hasOtherMembers {
+          try context.openChangeWait.awaitSharedFile()
+        } else {
+          try context.openChangeWait.run()
+        }
         continue
       }
       try rethrowing(wait(for: entry))
       guard try rethrowing(store.journal.entry(entry.id)).isOpen else { continue }
       observer.report(.recovering(entry))
       // An unfinished change is loaded even if the next one will not be.
-      let context = context.loaded(by: context.daemon)
-      let recovery = try ChangeRecovery(context: context).recover(entry)
+      let loadingContext = context.loaded(by: context.daemon)
+      let recovery = try ChangeRecovery(context: loadingContext).recover(entry)
       if recovery.result == .inProgress { throw .busy(entry) }
       guard recovery.result.isFinal else { throw .unfinished(entry, recovery) }
     }
   }
 
+  /// Gives a running program that holds a change some time to finish it.
   private func wait(for entry: JournalEntry) throws(StoreError) {
     let journal = store.journal
     guard try journal.isHeldByLivingProcess(entry.id) else { return }
@@ -60,10 +68,12 @@ struct ChangeRecovery: UsesEditContext {
     _ = try journal.waitUntilReleased(entry.id, within: options.lockLimit + options.proofLimit)
   }
 
+  /// Completes or undoes one change, together with the other nodes if it needs them.
   private func recover(
     _ entry: JournalEntry, isKeeping: Bool = false
   ) throws(SafeEditError) -> Recovery {
     if entry.concernsCluster { try requireAskableDaemon() }
+    // `--keep` involves the other members only to close a change that offline nodes keep open.
     let needsAllNodes = isKeeping ? try waitsForOfflineNodes(entry) : entry.isOfAllNodes
     if needsAllNodes, try recoverOnAllNodes(withoutOfflineNodes: isKeeping) {
       return Recovery(entry: entry, result: try rethrowing(store.journal.entry(entry.id)).result)
@@ -79,7 +89,8 @@ struct ChangeRecovery: UsesEditContext {
     }
     let (live, removed) = try rethrowing(removeLeftovers(of: held))
     var warnings: [String] = []
-    let result = try finishOrUndo(held, live, isKeeping: isKeeping, &warnings)
+    let result =
+      isKeeping ? try finishOrKeep(held, live, &warnings) : try finishOrUndo(held, live, &warnings)
     return Recovery(
       entry: entry, result: result, removedFiles: removed.map(\.string), warnings: warnings)
   }
@@ -87,6 +98,7 @@ struct ChangeRecovery: UsesEditContext {
   /// The file, and which of a change's contents it has; nil for any other content.
   private typealias LiveFile = (content: RecordedContent?, file: Snapshot)
 
+  /// Removes the temporary files of a change, and reads the live file under the same lock.
   private func removeLeftovers(
     of held: HeldEntry
   ) throws(StoreError) -> (live: LiveFile, removed: [FilePath]) {
@@ -115,6 +127,7 @@ struct ChangeRecovery: UsesEditContext {
     return true
   }
 
+  /// True if only offline nodes keep a change of all nodes open.
   private func waitsForOfflineNodes(_ entry: JournalEntry) throws(SafeEditError) -> Bool {
     guard entry.isOfAllNodes, let state = try clusterState(),
       let content = try rethrowing(store.liveContent(of: entry)).content
@@ -138,20 +151,18 @@ struct ChangeRecovery: UsesEditContext {
   /// Gives a node whose corosync is stopped the rollback content, if the other nodes have it.
   private func followRollback(_ held: HeldEntry) throws(SafeEditError) -> Recovery.Result {
     guard let machine = localNode.setup.machine else { return .waitingForOthers }
-    guard try rethrowing(store.liveContent(of: held.entry)).content != nil else {
-      return .waitingForOthers
-    }
-    let rollback = context.missedRollback(of: held.entry, on: machine)
-    guard rollback.isEvident(after: rollback.mismatch) else { return .waitingForOthers }
-    try rethrowing(rollback.write(held))
+    let hasContentOfChange = try rethrowing(store.liveContent(of: held.entry)).content != nil
+    guard hasContentOfChange else { return .waitingForOthers }
+    let missed = context.missedRollback(of: held.entry, on: machine)
+    guard missed.isEvident(after: missed.mismatch) else { return .waitingForOthers }
+    try rethrowing(missed.write(held))
     return .waiting(.old, unseenVersion: nil)
   }
 
-  /// Completes or undoes a change; if that is not possible now and `isKeeping` is true, closes it.
-  private func finishOrUndo(
-    _ held: HeldEntry, _ live: LiveFile, isKeeping: Bool, _ warnings: inout [String]
+  /// Completes or undoes a change; if that is not possible now, closes it and keeps the file.
+  private func finishOrKeep(
+    _ held: HeldEntry, _ live: LiveFile, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
-    guard isKeeping else { return try finishOrUndo(held, live, &warnings) }
     let isVerifiable = cluster != nil || !held.entry.concernsCluster
     var reasons: [String] = []
     if isVerifiable {
@@ -163,6 +174,7 @@ struct ChangeRecovery: UsesEditContext {
     return .kept(reasons: reasons)
   }
 
+  /// Completes or undoes a change, depending on the content that the file has now.
   private func finishOrUndo(
     _ held: HeldEntry, _ live: LiveFile, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
@@ -181,7 +193,7 @@ struct ChangeRecovery: UsesEditContext {
       held.record(.abandoned, note: "found with different content", &warnings)
       return .overtaken
     }
-    if held.entry.mayBeLoaded { return try finishBySomeoneElse(held, live.file, &warnings) }
+    if held.entry.mayBeLoaded { return try loadRestoredContent(held, live.file, &warnings) }
     held.record(.abandoned, note: "found without its new content", &warnings)
     return .notWritten
   }
@@ -209,30 +221,31 @@ extension ChangeRecovery {
     }
     guard let cluster else { return waitForStart(unverified, &warnings) }
     let before = try expectedState(held.entry)
+    // Verification excuses the links that are down in this state. The user's change gets no such
+    // excuse, because it may be why they are down; a rollback does.
+    let baseline = unverified.isRollback ? before : before?.with(links: [])
     let contents = OneFileRollback.Contents(
-      old: unverified.former, new: unverified.live,
-      // Links that are down now may be down because of the change. For a rollback that is no reason
-      // to fail.
-      before: unverified.isRollback ? before : before?.with(links: []))
+      old: unverified.beforeThisChange, new: unverified.live, before: baseline)
     let loader = context.loader(cluster: cluster)
     let load = loader.loadAndVerify(
       contents.new, over: contents.old, before: contents.before?.withoutJoinCounts,
       recordingIn: held, &warnings)
     if load.reasons.isEmpty {
-      if unverified.isRollback { setPings(contents, by: loader, &warnings) }
+      if unverified.isRollback { reloadIfPingTimersChange(contents, by: loader, &warnings) }
       held.record(.verified, &warnings)
       return .verified
     }
+    // The verification has failed, so the content is replaced.
     let back: OneFileRollback.Outcome
     if unverified.isRollback {
       // The content that was undone has failed before, so it is not restored. Only the exact old
       // bytes are left to try, and only while no other node has a higher `config_version`.
-      if unverified.isExact || hasReachedOthers(unverified) {
+      if unverified.hasExactOldBytes || hasReachedOthers(unverified) {
         return .failed(reasons: load.reasons)
       }
       back = rollback.replaceWithExact(
-        held, .init(old: unverified.original, new: contents.new, before: contents.before),
-        undoing: unverified.root, .now(cluster), &warnings)
+        held, .init(old: unverified.beforeUserChange, new: contents.new, before: contents.before),
+        undoing: unverified.userChange, .now(cluster), &warnings)
     } else {
       observer.report(.rollingBack(load.reasons))
       back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
@@ -243,14 +256,14 @@ extension ChangeRecovery {
 
   /// True if other nodes are known to have the content of a change, or of the one that it undoes.
   private func hasReachedOthers(_ change: ChangeToRecover) -> Bool {
-    rollback.hasReachedOthers(change.held.entry) || rollback.hasReachedOthers(change.root)
+    rollback.hasReachedOthers(change.held.entry) || rollback.hasReachedOthers(change.userChange)
   }
 
   /// Reloads again if a rollback changes the ping timers.
   ///
   /// The other nodes load the old content for the first time, and keep the previous timers. This
   /// node may have started with the old content, so its timers can be right while theirs are wrong.
-  private func setPings(
+  private func reloadIfPingTimersChange(
     _ contents: OneFileRollback.Contents, by loader: ContentLoader, _ warnings: inout [String]
   ) {
     let old = contents.old.timers.pings
@@ -263,7 +276,7 @@ extension ChangeRecovery {
   }
 
   /// Makes the cluster run an old content that someone else restored.
-  private func finishBySomeoneElse(
+  private func loadRestoredContent(
     _ held: HeldEntry, _ snapshot: Snapshot, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
     guard let cluster else { return .waiting(.old, unseenVersion: held.entry.unseenVersion) }
@@ -302,27 +315,28 @@ extension ChangeRecovery {
     if store.backend.distributes {
       return .waiting(unverified.isRollback ? .old : .new, unseenVersion: nil)
     }
-    let root = unverified.root
-    let isFollowed = hasReachedOthers(unverified)
+    let userChange = unverified.userChange
+    let othersHaveNewContent = hasReachedOthers(unverified)
     let contents = OneFileRollback.Contents(
-      old: unverified.original, new: unverified.live, before: nil)
+      old: unverified.beforeUserChange, new: unverified.live, before: nil)
 
     guard unverified.isRollback else {
       // The first recovery reports no `unseenVersion`, because corosync has not started with the old
       // content yet.
       let waiting = Recovery.Result.waiting(.old, unseenVersion: nil)
-      if unverified.isExact { return waiting }
-      let content = rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil)
-      let back = rollback.write(content, contents, undoing: root, .atStart, &warnings)
+      if unverified.hasExactOldBytes { return waiting }
+      let content = rollback.content(
+        of: contents, after: othersHaveNewContent ? .others : .unseen, in: nil)
+      let back = rollback.write(content, contents, undoing: userChange, .atStart, &warnings)
       return back.isWritten ? waiting : .failed(reasons: back.reasons)
     }
 
     // The file has a rollback content, which stays if other nodes need its `config_version`.
-    if isFollowed { return .waiting(.old, unseenVersion: nil) }
-    let waiting = Recovery.Result.waiting(.old, unseenVersion: root.unseenVersion)
-    if unverified.isExact { return waiting }
+    if othersHaveNewContent { return .waiting(.old, unseenVersion: nil) }
+    let waiting = Recovery.Result.waiting(.old, unseenVersion: userChange.unseenVersion)
+    if unverified.hasExactOldBytes { return waiting }
     let back = rollback.replaceWithExact(
-      unverified.held, contents, undoing: root, .atStart, &warnings)
+      unverified.held, contents, undoing: userChange, .atStart, &warnings)
     return back.isWritten ? waiting : .failed(reasons: back.reasons)
   }
 }
@@ -332,13 +346,13 @@ private struct ChangeToRecover {
   let held: HeldEntry
 
   /// The user's change: the one that this change undoes, or this change itself.
-  let root: JournalEntry
+  let userChange: JournalEntry
 
   /// The content before the user's change.
-  let original: Configuration
+  let beforeUserChange: Configuration
 
   /// The content before this change.
-  let former: Configuration
+  let beforeThisChange: Configuration
 
   /// The content that the file has now.
   let live: Configuration
@@ -346,15 +360,15 @@ private struct ChangeToRecover {
   var isRollback: Bool { held.entry.change.undoes != nil }
 
   /// True if the file has exactly the bytes from before the user's change.
-  var isExact: Bool { live.document.bytes == original.document.bytes }
+  var hasExactOldBytes: Bool { live.document.bytes == beforeUserChange.document.bytes }
 
   init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some ReadsLocalNode) throws(SafeEditError)
   {
     let journal = part.store.journal
     self.held = held
-    root = try rethrowing(held.entry.change.undoes.map(journal.entry)) ?? held.entry
-    original = part.configuration(try rethrowing(journal.oldBytes(of: root.id)))
-    former = part.configuration(try rethrowing(journal.oldBytes(of: held.entry.id)))
+    userChange = try rethrowing(held.entry.change.undoes.map(journal.entry)) ?? held.entry
+    beforeUserChange = part.configuration(try rethrowing(journal.oldBytes(of: userChange.id)))
+    beforeThisChange = part.configuration(try rethrowing(journal.oldBytes(of: held.entry.id)))
     live = part.configuration(snapshot.bytes)
   }
 }

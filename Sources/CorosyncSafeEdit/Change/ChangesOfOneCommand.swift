@@ -45,6 +45,7 @@ package struct ChangesOfOneCommand {
     return changes
   }
 
+  /// True if the history shows an entry as a part of this change.
   private func isListed(with entry: JournalEntry, in journal: Journal) -> Bool {
     guard let undone = entry.change.undoes else { return isContinued(by: entry, in: journal) }
     let isSeriesOrJob = isInSteps || first.change.job != nil
@@ -54,13 +55,16 @@ package struct ChangesOfOneCommand {
   /// Creates a change that has one entry.
   package init(_ entry: JournalEntry) { first = entry }
 
+  /// True if the command that made this change has also made the next entry.
   private func isContinued(by entry: JournalEntry, in journal: Journal) -> Bool {
     if entry.change.job != nil || first.change.job != nil {
       return entry.change.job == first.change.job
     }
+    // This is computed only where it is needed, because it reads two contents of the journal.
     var removesShortTimers: Bool { journal.ends(entry, rest.last ?? first) }
     if let next = entry.change.seriesStep {
       guard step?.purpose == next.purpose else { return false }
+      // A first step begins a new run of the command, unless it only removes the short timers.
       return !next.isFirst || removesShortTimers
     }
     guard entry.change.command == command else { return false }
@@ -95,13 +99,16 @@ package struct ChangesOfOneCommand {
       let step = reached.change.seriesStep
     else { return latest.stage }
     // A series ends with its last step, or when its first step has been undone.
-    if step.isUndone { return step.number == 1 ? .rolledBack : nil }
-    return step.number == step.count ? reached.stage : nil
+    let isFirstStep = step.number == 1
+    let isLastStep = step.number == step.count
+    if step.isUndone { return isFirstStep ? .rolledBack : nil }
+    return isLastStep ? reached.stage : nil
   }
 
   /// True if the change has replaced the key, which is not in the file and is not kept.
   package func renewsKey(in journal: Journal) -> Bool {
     guard let last, let old = try? journal.oldBytes(of: last.id) else { return false }
+    // The last step of a renewal starts from a content that names the temporary new key file.
     return Configuration(Document(old)).namesNewKeyFile
   }
 

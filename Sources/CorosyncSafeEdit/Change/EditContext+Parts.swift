@@ -62,6 +62,7 @@ extension EditContext {
     NameLookupCheck(localNode: localNode, reach: options.reach, perChange: perChange)
   }
 
+  /// Returns the local copies of Proxmox VE; see ``ProxmoxFileCopies/highestOfOthers``.
   func copies(highestOfOthers: UInt64 = 0) -> ProxmoxFileCopies {
     ProxmoxFileCopies(
       localNode: localNode, reach: options.reach, reader: localNode.setup.copyReader,

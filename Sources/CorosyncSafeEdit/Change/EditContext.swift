@@ -91,6 +91,7 @@ extension UsesEditContext {
 
   /// Throws if a job is on record to which the changes of this editor don't belong.
   func refuseDuringJob() throws(SafeEditError) {
+    // Jobs concern only a file that a running daemon uses.
     guard context.daemon != nil else { return }
     let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
     guard let record, record.id != role.job else { return }

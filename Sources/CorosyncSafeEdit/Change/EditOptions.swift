@@ -91,7 +91,8 @@ public struct EditOptions: Sendable {
     nodeSetup.clusterLog = machine.clusterLog
   }
 
-  /// Returns these options with a default ``proofLimit`` that covers the outage of a budget.
+  /// Returns these options with a default ``proofLimit`` that is as long as a failed change can
+  /// disturb the cluster, but at most an hour.
   func allowing(_ budget: TimeBudget) -> EditOptions {
     var options = self
     let outage = min(budget.outageWithCommand, .seconds(3600))
@@ -151,12 +152,13 @@ extension EditOptions {
 
   /// The checks that do not apply to a rollback, because the cluster has run its content before.
   ///
-  /// What remains are those about the present state, without which a rollback could split the
-  /// cluster, cut a node off, or never reach the nodes.
+  /// These are all checks but the subtracted ones. Those concern the present state: without them a
+  /// rollback could split the cluster, cut a node off, or never reach the nodes.
   static let checksWaivedForRollback = CheckName.set(of: forcibleNames)
     .subtracting([.quorum, .members, .version, .base, .configVersionShadowed])
     .subtracting(hazardsOfRollback.map { CheckName($0) })
 
+  /// The hazards that refuse even a rollback.
   private static let hazardsOfRollback: [Hazard.ID] = [
     .quorumLost, .memberRemoved, .localNodeRemoved, .workingLinkRemoved, .lastLinkRemoved,
     .lastLinkOfNodeRemoved, .allLinksReplaced, .keyFileUnusable, .addressNotHere,

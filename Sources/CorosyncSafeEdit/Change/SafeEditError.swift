@@ -61,7 +61,9 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The error without its result, which is not that of a job that it is a part of.
+  /// The error without an ending such as "nothing was written".
+  ///
+  /// If the change is a part of a job, that ending may be untrue for the job as a whole.
   private var problem: String {
     switch self {
     case .store(let error): error.description
@@ -154,6 +156,7 @@ extension SafeEditError {
   }
 }
 
+/// Calls a function and wraps its error in ``SafeEditError/store(_:)``.
 func rethrowing<Value>(
   _ body: @autoclosure () throws(StoreError) -> Value
 ) throws(SafeEditError) -> Value {

@@ -15,7 +15,7 @@ struct SingleChange: UsesEditContext {
   private var obstacle: Objection?
 
   /// The copies that other nodes keep in place of the shared file, which the change replaces.
-  private var newer = OtherNodesPreflight.NewerCopies()
+  private var newerCopies = OtherNodesPreflight.NewerCopies()
 
   /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   static func obstacle(in context: EditContext) throws(SafeEditError) -> ProxmoxFileChoice.Obstacle?
@@ -29,12 +29,16 @@ struct SingleChange: UsesEditContext {
     try self.init(context: context, obstacle: Self.obstacle(in: context))
   }
 
+  /// Chooses the files through which a content reaches the nodes of Proxmox VE.
+  ///
+  /// A change writes the local copies first, which the nodes can roll back. With an `obstacle` to
+  /// that, it writes only the shared file.
   init(context: EditContext, obstacle: ProxmoxFileChoice.Obstacle?) throws(SafeEditError) {
     self.context = context
     self.obstacle = obstacle?.reason
     guard store.backend.distributes else { return }
     if let obstacle {
-      try acceptSharedFile(because: obstacle.reason)
+      try refuseIfLocalCopiesAreNeeded(because: obstacle.reason)
       var options = options
       options.nodeSetup.changesOwnCopies = false
       self.context = context.with(options: options)
@@ -42,14 +46,15 @@ struct SingleChange: UsesEditContext {
     let writesLocalCopies = localNode.setup.changesOwnCopies && !role.isPreview
     if writesLocalCopies { return }
     // pmxcfs does not replace a local copy that has a higher `config_version` than the shared file.
-    newer = try self.context.otherNodesPreflight.newerCopies()
-    let highest = newer.copies.map(\.version).max() ?? 0
+    newerCopies = try self.context.otherNodesPreflight.newerCopies()
+    let highest = newerCopies.copies.map(\.version).max() ?? 0
     self.context = self.context.adjusting { $0.highestCopyVersion = highest }
   }
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
-  private func acceptSharedFile(because obstacle: Objection) throws(SafeEditError) {
-    // A job overrides checks because it counts on changing all nodes at the same time.
+  private func refuseIfLocalCopiesAreNeeded(because obstacle: Objection) throws(SafeEditError) {
+    // A job needs the local copies too: it overrides checks because it counts on changing all nodes
+    // at the same time.
     let needsRollback =
       perChange.confirmWithin != nil || role.job != nil || perChange.needsOwnCopies
     if needsRollback {
@@ -57,7 +62,8 @@ struct SingleChange: UsesEditContext {
         "the nodes could not roll this change back automatically: \(obstacle)",
         instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
     }
-    // The copies also differ from the shared file during a step of somebody's series.
+    // The obstacle may be that another series is in the middle of a step, in which the copies
+    // differ from the shared file.
     if role.series == nil, !perChange.acceptsDifferentFiles {
       try context.seriesRecords.refuseDuringSeries()
     }
@@ -65,7 +71,8 @@ struct SingleChange: UsesEditContext {
 
   /// Makes a step of a series.
   ///
-  /// It has the checks of ``AttemptLoop``, but no plan, which could start a series of its own.
+  /// It makes the same checks as ``AttemptLoop``. But it makes no ``ChangePlan``, because that
+  /// could start another series.
   func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     var warnings: [String] = []
     for attempt in 1...Self.tries {
@@ -92,7 +99,7 @@ struct SingleChange: UsesEditContext {
   }
 
   /// The warnings about nodes of Proxmox VE whose local copies could not be read.
-  var warningsOfCopies: [String] { newer.warnings }
+  var warningsOfCopies: [String] { newerCopies.warnings }
 
   /// Makes the new content, and checks it on this node.
   func prepare(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
@@ -153,6 +160,7 @@ struct SingleChange: UsesEditContext {
     }
     var outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
     outcome = outcome.withVersionOfFile(self)
+    // Nodes can have begun to compress only if the content was written and loaded.
     if change.writeFailures.isEmpty { outcome = outcome.warningOfCompression }
     // For the steps of a series, the quorum is checked only after the last one.
     let checksQuorum = role.step == nil && !perChange.acceptsLossOfQuorum
@@ -167,7 +175,8 @@ struct SingleChange: UsesEditContext {
   func finish(_ outcome: EditOutcome) -> EditOutcome {
     let wasWritten = outcome.entry != nil
     // A copy that equals the former shared file came from another change, and needs no saving.
-    let replaced = wasWritten ? newer.copies.filter { $0.copy != outcome.edit.snapshot.bytes } : []
+    let replaced =
+      wasWritten ? newerCopies.copies.filter { $0.copy != outcome.edit.snapshot.bytes } : []
     let saved = replaced.compactMap(context.copies().keep)
     return outcome.adding(saved + warningsOfCopies + outcome.edit.delivery.warnings)
   }

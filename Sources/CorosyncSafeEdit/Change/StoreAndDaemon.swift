@@ -95,8 +95,12 @@ package struct StoreAndDaemon: Sendable {
 
   /// True if this user can't change the file, and root has a journal that may have its changes.
   package var hasJournalOnlyForRoot: Bool {
-    geteuid() != 0 && access(store.file.realPath.string, W_OK) != 0
-      && access(StateDirectory.pathForRoot.string, F_OK) == 0
+    let isRoot = geteuid() == 0
+    if isRoot { return false }
+    let canWriteFile = access(store.file.realPath.string, W_OK) == 0
+    if canWriteFile { return false }
+    let rootHasJournal = access(StateDirectory.pathForRoot.string, F_OK) == 0
+    return rootHasJournal
   }
 
   /// Returns options whose default timeout allows for the timers of the running daemon.
@@ -146,17 +150,20 @@ extension SafeEditor {
     let live = try StoreAndDaemon(path: path, command: command)
     var options = options
     options.nodeSetup.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
-    // A shared file reaches all nodes without the program, but then they have no guards.
+    // On Proxmox VE the local copies need the program. Without it, only the shared file is written:
+    // that reaches all nodes too, but they have no guards to roll it back.
     options.nodeSetup.changesOwnCopies = !options.nodeSetup.lacksProgram
-    let needsNoProgram = options.nodeSetup.lacksProgram && live.store.backend.distributes
-    let changesOnlyThisFile = options.leavesOthers || NodeReach.isSwitchedOff || needsNoProgram
+    let writesOnlySharedFile = options.nodeSetup.lacksProgram && live.store.backend.distributes
+    let changesOnlyThisFile =
+      options.leavesOthers || NodeReach.isSwitchedOff || writesOnlySharedFile
     if options.reach == nil, !changesOnlyThisFile { options.reach = NodeReach() }
     return live.editor(options, observer: observer)
   }
 }
 
 extension NodeReach {
-  /// True if the variable `COROSYNC_EDIT_HERE` says that the nodes share one file.
+  /// True if the variable `COROSYNC_EDIT_HERE` is set, which says that the nodes share one file, so
+  /// that the other nodes need not be reached.
   package static var isSwitchedOff: Bool {
     guard let value = variable("COROSYNC_EDIT_HERE") else { return false }
     return !value.isEmpty

@@ -13,6 +13,8 @@ struct OpenChangeWait: ReadsLocalNode {
 
   /// True if the user lets a change be closed without its offline nodes.
   var excusesOfflineNodes: Bool
+
+  /// True if files that differ between the nodes are no reason to refuse a change.
   var acceptsDifferentFiles: Bool
 
   /// True to look only once, and to leave open changes as they are.
@@ -30,7 +32,9 @@ struct OpenChangeWait: ReadsLocalNode {
   func runOnAllMembers() throws(SafeEditError) {
     guard let (group, missing) = try members.connectEvenIfAlone(in: clusterState()) else { return }
     if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
+    // Only the wait matters here, not the states.
     _ = try states(of: group)
+    // The connections stay open for their next use.
     members.reach?.keep(group)
   }
 
@@ -38,6 +42,7 @@ struct OpenChangeWait: ReadsLocalNode {
   func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     let deadline = clock.uptime() + limit
     var hasReportedWait = false
+    // The uptime since which only offline nodes have kept the change open; nil while they don't.
     var offlineSince: Duration?
     while true {
       let views = try look(at: group)
@@ -96,30 +101,39 @@ struct OpenChangeWait: ReadsLocalNode {
   ) throws(SafeEditError) {
     guard let seconds = open.secondsForWord, seconds > 0 else { return }
     // A node that has missed a rollback goes on waiting until it sees the other nodes.
-    let isRolledBack = views.compactMap(\.open).contains { !$0.isNew }
+    let isRolledBack = views.compactMap(\.open).contains { !$0.hasNewContent }
     if !isRolledBack { throw .awaitsWord(open.entry, secondsLeft: seconds) }
   }
 
   /// Tells guards with nothing left to do that all nodes know the result, so that they end.
   private func dismissGuards(of open: NodeOpenChange, on nodes: [NodeConnection]) {
-    if open.isNew {
-      let isCommitted = nodes.refusals(of: .stands, about: open.entry).isEmpty
+    if open.hasNewContent {
+      // Every node must first record the new content as final.
+      let isCommitted = send(.stands, about: open, to: nodes)
       guard isCommitted else { return }
     }
-    _ = nodes.refusals(of: .told, about: open.entry)
+    send(.told, about: open, to: nodes)
   }
 
   /// If a guard has rolled a change back, tells the nodes that had already closed it to do the same.
   private func spreadRollback(of open: NodeOpenChange, to nodes: [NodeConnection]) {
-    guard open.isGuarded, !open.isNew else { return }
-    _ = nodes.refusals(of: .back, about: open.entry)
+    let isRolledBackByGuard = open.isGuarded && !open.hasNewContent
+    if isRolledBackByGuard { send(.back, about: open, to: nodes) }
+  }
+
+  /// Sends a decision about a change to nodes; returns true if none of them has refused it.
+  @discardableResult
+  private func send(
+    _ decision: UserDecision, about change: NodeOpenChange, to nodes: [NodeConnection]
+  ) -> Bool {
+    nodes.refusals(of: decision, about: change.entry).isEmpty
   }
 
   /// Throws unless a change can be closed without its offline nodes.
   private func refuseUnlessForced(_ offline: OfflineNodesOfChange) throws(SafeEditError) {
     let state = try clusterState()
-    guard excusesOfflineNodes, !offline.awaitsQuorum(state)
-    else {
+    let mayClose = excusesOfflineNodes && !offline.awaitsQuorum(state)
+    guard mayClose else {
       throw .objected([offline.objection(in: try liveConfiguration(), state, localNode.host)])
     }
   }
@@ -131,6 +145,7 @@ struct OpenChangeWait: ReadsLocalNode {
     // A node that the change has cut off needs this long to roll back and rejoin.
     guard time >= ChangeGuard.margin else { return }
     try refuseUnlessForced(offline)
+    // On Proxmox VE the guards must first write the result to the shared file.
     if !offline.isSharedFileDue { try offline.close(on: group) }
   }
 
@@ -145,8 +160,8 @@ struct OpenChangeWait: ReadsLocalNode {
   /// change.
   private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
-    let limit = self.limit + .seconds(10)
-    for (node, answer) in group.ask(.look(isDryRun: isDryRun), within: limit) {
+    let answerLimit = limit + .seconds(10)
+    for (node, answer) in group.ask(.look(isDryRun: isDryRun), within: answerLimit) {
       guard case .view(let view) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
       }
@@ -205,6 +220,11 @@ struct OpenChangeWait: ReadsLocalNode {
       throw .objected([Objection(unreachable: stranger)])
     }
   }
+}
+
+extension NodeOpenChange {
+  /// True if the node's file has the new content of the change.
+  fileprivate var hasNewContent: Bool { isNew }
 }
 
 extension SafeEditError {

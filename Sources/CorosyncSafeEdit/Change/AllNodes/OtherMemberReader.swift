@@ -6,6 +6,8 @@ import FoundationEssentials
 /// Connects to the members that have their own files, and reads these.
 struct OtherMemberReader: ReadsLocalNode {
   let localNode: LocalNode
+
+  /// The ssh settings for the other nodes; nil if they are not asked.
   let reach: NodeReach?
 
   /// False if a change replaces a file that all nodes share.
@@ -28,10 +30,13 @@ struct OtherMemberReader: ReadsLocalNode {
   }
 
   /// Returns the other members' files and states, and the nodes that can't be reached.
+  ///
+  /// With `seesCluster`, each member also reports the cluster as it sees it. Without it, the
+  /// members only send their files, and leave their unfinished changes as they are.
   func states(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
-    // `FileToClusterComparison.copyFaults` judges the nodes of Proxmox VE.
+    // The members of Proxmox VE are checked elsewhere, by `FileToClusterComparison.copyFaults`.
     if seesCluster, store.backend.distributes { return ([], []) }
     let state = try clusterState()
     guard let (group, missing) = try connect(in: state, besides: state?.localNode) else {
@@ -85,9 +90,11 @@ struct OtherMemberReader: ReadsLocalNode {
     let live = configuration((try? readFile().bytes) ?? [])
     let state = try? clusterState()
     let key = localNode.host?.keyDigest(of: live)
-    let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
+    // A node may have the cluster name of the file, or the one that corosync runs with.
+    let runningName = try? cluster?.value(
+      of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
-    if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
+    if let bytes = runningName?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     let own = thisMachine(in: state).node(in: live)
     let resolver = localNode.host?.resolver ?? .system
     resolver?.prefetch(live.hostNames)
@@ -99,6 +106,8 @@ struct OtherMemberReader: ReadsLocalNode {
 
   /// Connects to members that are in the file; nil if there are no others, or if only this node's
   /// file is changed.
+  ///
+  /// `members` limits the connections to these nodes, and `excluded` leaves one node out.
   func connect(
     in state: ClusterState?, besides excluded: NodeID? = nil, among members: Set<NodeID>? = nil
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
@@ -109,7 +118,10 @@ struct OtherMemberReader: ReadsLocalNode {
     return try connect(to: nodes, from: state.localNode, by: reach)
   }
 
-  /// Connects to the members like ``connect(in:besides:among:)``, but also if this is the only one.
+  /// Connects to the members like ``connect(in:besides:among:)``.
+  ///
+  /// If this node is the only member and has an unfinished change of all nodes, connects to this
+  /// node alone.
   func connectEvenIfAlone(
     in state: ClusterState?
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
@@ -135,13 +147,15 @@ struct OtherMemberReader: ReadsLocalNode {
   }
 
   /// Returns the file of the node with this name, nodeid or ssh target, and its key file.
+  ///
+  /// The key is nil without `withKey`, and if the name is that of this node.
   func files(
     of name: String, by reach: NodeReach, withKey: Bool = false
   ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
     let live = try rethrowing(store.read())
     let node = configuration(live.bytes).node(nameOrID: name)
     if let id = node?.id?.value, try clusterState()?.localNode == id { return (live.bytes, nil) }
-    let connection = try connect(to: name, node, reach)
+    let connection = try connection(toMachine: name, node: node, by: reach)
     func ask(_ task: NodeTask) throws(SafeEditError) -> NodeAnswer {
       connection.ask(task)
       let answer = connection.answer(within: .seconds(60))
@@ -155,8 +169,9 @@ struct OtherMemberReader: ReadsLocalNode {
     return (Array(view.file), Array(key))
   }
 
-  private func connect(
-    to name: String, _ node: Node?, _ reach: NodeReach
+  /// Connects to one machine; `node` is its node in this node's file, or nil if it has none.
+  private func connection(
+    toMachine name: String, node: Node?, by reach: NodeReach
   ) throws(SafeEditError) -> NodeConnection {
     let destination: MachineToReach
     if let node {

@@ -20,7 +20,8 @@ struct ProblemSummary {
 
   /// One fault of the network, on one link or on several with the same addresses.
   private struct Fault {
-    let pairs: FaultyPairs
+    /// The pairs of nodes that the fault hits.
+    let affected: FaultyPairs
     let reports: [ReportedProblem]
     let kind: LoadProblem.PathFault
     var links: [LinkNumber]
@@ -33,8 +34,10 @@ struct ProblemSummary {
     line[..<(line.firstRange(of: startOfOtherNodes)?.lowerBound ?? line.endIndex)]
   }
 
+  /// Returns the lines about faults of the network, and then those about all other problems.
   func lines(for reports: [ReportedProblem]) -> [String] {
-    faults(in: reports).map(line) + otherLines(for: reports.filter { $0.problem.path == nil })
+    let withoutNetworkPath = reports.filter { $0.problem.path == nil }
+    return faults(in: reports).map(line) + otherLines(for: withoutNetworkPath)
   }
 
   /// Returns one line for each message, which names all nodes that have reported it.
@@ -67,9 +70,9 @@ struct ProblemSummary {
     for kind in reports.compactMap(\.problem.path?.fault).uniqued() {
       let ofKind = reports.filter { $0.problem.path?.fault == kind }
       let faulty = Set(ofKind.map(\.pair))
-      for pairs in FaultyPairs.explaining(faulty, among: known.union(faulty)) {
+      for group in FaultyPairs.explaining(faulty, among: known.union(faulty)) {
         let fault = Fault(
-          pairs: pairs, reports: ofKind.filter { pairs.pairs.contains($0.pair) }, kind: kind,
+          affected: group, reports: ofKind.filter { group.pairs.contains($0.pair) }, kind: kind,
           links: [kind.link].compactMap(\.self))
         if let index = faults.firstIndex(where: { isSameNetwork($0, fault) }) {
           faults[index].links += fault.links
@@ -84,34 +87,37 @@ struct ProblemSummary {
   /// True if two links with the same addresses are down between the same nodes.
   private func isSameNetwork(_ first: Fault, _ second: Fault) -> Bool {
     guard case .linkDown = first.kind, case .linkDown = second.kind else { return false }
-    guard first.pairs.pairs == second.pairs.pairs else { return false }
+    guard first.affected.pairs == second.affected.pairs else { return false }
     guard let one = first.kind.link, let other = second.kind.link else { return false }
     return configuration.addresses(on: one) == configuration.addresses(on: other)
   }
 
   private func line(for fault: Fault) -> String {
-    let place = fault.pairs.place(in: configuration)
+    let place = fault.affected.place(in: configuration)
     let (name, isPlural) = linkNames.name(of: fault.links)
     let subject = "\(name) \(isPlural ? "are" : "is")"
     let paths = fault.reports.compactMap(\.problem.path)
     // If one node is at fault, the report of a path to it names that node's address.
-    let pathToFaultyNode = paths.first { $0.peer == fault.pairs.commonNode?.rawValue }
+    let pathToFaultyNode = paths.first { $0.peer == fault.affected.commonNode?.rawValue }
     let explanation = (pathToFaultyNode ?? paths.first)?.explanation ?? ""
     switch fault.kind {
     case .linkDown: return "\(subject) down \(place)\(explanation)"
     case .poorLink: return "\(subject) unreliable \(place)\(explanation)"
     case .memberLost:
       let peers = Set(paths.map { NodeID(rawValue: $0.peer) })
-      let lost = peers.count == 1 ? peers.first : fault.pairs.commonNode
+      // One node is lost if all reports name it, or if it is a part of every affected pair.
+      let lost = peers.count == 1 ? peers.first : fault.affected.commonNode
       guard let lost else {
         return "the cluster has split: the connection was lost \(place)"
       }
+      // This message names no version, so any number will do.
       return Verification.Failure.memberLost(lost).message(in: configuration, version: 0)
     }
   }
 }
 
 extension ReportedProblem {
+  /// The reporting node and the peer at the other end of the faulty path.
   fileprivate var pair: FaultyPairs.Pair {
     Set([node.rawValue, problem.path?.peer].compactMap(\.self))
   }

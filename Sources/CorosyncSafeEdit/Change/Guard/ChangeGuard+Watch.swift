@@ -8,7 +8,7 @@ package import SystemPackage
 extension ChangeGuard {
   /// The number of checks in a row, one a second, that must find a program stopped before the guard
   /// takes over its change.
-  private static let patience = 10
+  private static let checksBeforeKill = 10
 
   /// Waits until no other program works on a change, and completes it if necessary.
   ///
@@ -18,6 +18,7 @@ extension ChangeGuard {
     try watch(over: id, in: StoreAndDaemon(path: nil, state: state, command: command))
   }
 
+  /// Watches over a change in the journal of `live`.
   static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
     #if Runtime
     // The daemon may be down at the moment, but this is still its file.
@@ -33,10 +34,12 @@ extension ChangeGuard {
     let journal = live.store.journal
     while true {
       try awaitRelease(of: id, in: live)
+      // A node whose corosync is stopped can't see a rollback of the others in the cluster.
       if live.machine.isCorosyncStopped {
         let rollback = context.missedRollback(of: try journal.entry(id), on: live.machine)
         if try StoppedDaemonWatch(rollback: rollback).run() == .leaveToRecover { return }
       }
+      // Another program may have taken the change in the meantime.
       guard let held = try journal.hold(id) else {
         live.store.clock.sleep(for: .seconds(1))
         continue
@@ -45,10 +48,14 @@ extension ChangeGuard {
       guard held.entry.isOpen else { return }
       let result = context.changeGuard(of: held, cluster: cluster).runWithSuccessor(
         on: live.machine)
+      // A guard gets this result when corosync has stopped, which the next round deals with.
       if result == .waitingForOthers { continue }
+      // The change is released before the `defer` does it, because undoing a series makes new
+      // changes.
       held.release()
       UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
-      if held.entry.change.step != nil { live.closeEndedSeries() }
+      let isStepOfSeries = held.entry.change.step != nil
+      if isStepOfSeries { live.closeEndedSeries() }
       return
     }
   }
@@ -59,7 +66,7 @@ extension ChangeGuard {
     while try live.store.journal.isHeldByLivingProcess(id) {
       if let holder = live.stoppedHolder(of: id) {
         timesStopped += 1
-        if timesStopped >= Self.patience { live.machine.end(holder) }
+        if timesStopped >= Self.checksBeforeKill { live.machine.end(holder) }
       } else {
         timesStopped = 0
       }
@@ -72,9 +79,11 @@ extension ChangeGuard {
   /// The other nodes would not notice that this node has lost its guard.
   private func runWithSuccessor(on machine: any MachineEnvironment) -> Recovery.Result {
     // If the guard before this one crashed, this one may crash in the same way.
-    if entry.process.command == Self.command { clock.sleep(for: .seconds(1)) }
+    let followsOtherGuard = entry.process.command == Self.command
+    if followsOtherGuard { clock.sleep(for: .seconds(1)) }
     let successor = machine.startGuard(of: entry.id, state: journal.directory.path)
     defer { successor.dismiss() }
+    // The successor gets time to start, but the work goes on even without it.
     _ = successor.isRunning(within: .seconds(5))
     return run()
   }

@@ -34,11 +34,13 @@ package struct ChangeGuard: ReadsLocalNode {
 
   /// Works until all nodes run the same content and nothing is left to do, or corosync stops.
   ///
-  /// A guard waits for offline nodes without a limit. A command that does its work gives one.
+  /// `limit` is the longest wait for other nodes. A guard has none; a command that does a guard's
+  /// work, such as `recover`, sets one.
   func run(within limit: Duration? = nil) -> Recovery.Result {
     var wait = WaitForNodes(
       deadline: limit.map { clock.uptime() + $0 },
       search: UnheardRollbackSearch(localNode: localNode, reach: members.reach))
+    // The uptime since which all nodes have run this node's file; nil while they don't.
     var settledSince: Duration?
     while true {
       let state = nextState()
@@ -95,11 +97,13 @@ extension ChangeGuard {
     let cluster: ClusterState?
     let rule: GuardRule?
 
+    /// True unless corosync reports a lack of quorum.
     var isQuorate: Bool { cluster?.quorum?.isQuorate ?? true }
   }
 
   private func nextState() -> State {
-    // This shows other programs who holds the change now; a disk may refuse it for a while.
+    // Recording the same stage again names this guard as the holder of the change. If the disk
+    // refuses that, the next round tries again.
     if entry.process != journal.process { try? held.advance(to: entry.stage) }
     guard let file = readContent() else {
       return .overtaken(reason: "someone else changed the file")
@@ -181,13 +185,16 @@ extension ChangeGuard {
     let deadline: Duration?
     var search: UnheardRollbackSearch
 
-    /// The number of rounds in a row, one a second, in which a member has not followed the rollback.
-    var roundsAhead = 0
+    /// The rounds in a row, one a second, in which a member has not followed the rollback.
+    var roundsWithLaggingMember = 0
 
     /// True if it is time to tell those members over ssh: after about 32, 64, 128, … seconds.
     ///
     /// The intervals grow because a login that needs a password may fail every time.
-    var isRecallDue: Bool { roundsAhead >= 32 && roundsAhead.nonzeroBitCount == 1 }
+    var isRecallDue: Bool {
+      let isPowerOfTwo = roundsWithLaggingMember.nonzeroBitCount == 1
+      return isPowerOfTwo && roundsWithLaggingMember >= 32
+    }
   }
 
   /// Waits for one round; returns the result if the wait is over.
@@ -203,7 +210,7 @@ extension ChangeGuard {
     // A node may be offline for days, and the others need the shared file meanwhile.
     let hasLostQuorum = state.quorum?.isQuorate == false
     if rule.waitsOnlyForOfflineNodes, !hasLostQuorum { _ = updateSharedFile(to: rule.file) }
-    wait.roundsAhead = rule.isAheadOfMembers ? wait.roundsAhead + 1 : 0
+    wait.roundsWithLaggingMember = rule.isAheadOfMembers ? wait.roundsWithLaggingMember + 1 : 0
     if wait.isRecallDue { recallMembers() }
     let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
     if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state) {
@@ -230,7 +237,8 @@ extension ChangeGuard {
   ///
   /// Returns the result if the change is closed.
   private func finish(_ rule: GuardRule, _ settledSince: inout Duration?) -> Recovery.Result? {
-    if settledSince == nil {
+    let hasJustSettled = settledSince == nil
+    if hasJustSettled {
       refreshPingTimers(rule.file)
       guard updateSharedFile(to: rule.file) else {
         pause()
@@ -250,6 +258,7 @@ extension ChangeGuard {
       return .verified
     }
     if rule.action == .end { return end(rule.file) }
+    // The action is `commit`. Once that is recorded, the quiet time begins again, for `end`.
     try? held.advance(to: .stands)
     settledSince = nil
     return nil
@@ -270,6 +279,7 @@ extension ChangeGuard {
     (try? SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(2))) != nil
   }
 
+  /// Closes the change with the result that the content of the file stands for.
   private func end(_ content: RecordedContent) -> Recovery.Result {
     switch content {
     case .new: close(.verified, nil, .verified)
@@ -289,6 +299,7 @@ extension ChangeGuard {
     return "the command exited before the change was verified on all nodes"
   }
 
+  /// Records a final stage, and returns `result`.
   private func close(
     _ stage: Stage, _ note: String?, _ result: Recovery.Result
   ) -> Recovery.Result {

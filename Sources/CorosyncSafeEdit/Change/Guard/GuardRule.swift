@@ -33,10 +33,15 @@ package struct GuardRule: Sendable, Hashable {
     /// The guard first waits for another ``ChangeGuard/margin``, or longer if the file has the new
     /// content.
     case end
+    /// Wait for nodes that are offline, or that run another content.
     case wait
   }
 
+  /// How far the change has got in this node's journal.
   package let record: RecordedStage
+
+  /// The content that this node's file has: the old one, the new one, or that of the rollback
+  /// (`wayBack`).
   package let file: RecordedContent
 
   /// The content that this node's daemon runs; nil if it is none of the change's contents.
@@ -51,12 +56,12 @@ package struct GuardRule: Sendable, Hashable {
   /// True if the user has to confirm the change.
   package let needsConfirmation: Bool
 
+  /// The next thing for this node to do.
   package var action: Action {
-    if file == .wayBack {
-      if own != .wayBack { return .reload }
-    } else if mustRollBack {
-      return .rollBack
-    }
+    let hasWrittenRollback = file == .wayBack
+    let runsRollback = own == .wayBack
+    if hasWrittenRollback, !runsRollback { return .reload }
+    if !hasWrittenRollback, mustRollBack { return .rollBack }
     guard allRun(file) else { return .wait }
     let isCommitDue = file == .new && record != .committed
     return isCommitDue ? .commit : .end
@@ -92,8 +97,10 @@ package struct GuardRule: Sendable, Hashable {
     needsConfirmation && record != .confirmed && record != .committed
   }
 
+  /// True if at least one member runs a content.
   private func runs(_ content: RecordedContent) -> Bool { members.contains(content) }
 
+  /// True if every node of the change is a member, and all members run a content.
   private func allRun(_ content: RecordedContent) -> Bool {
     isWhole && members.allSatisfy { $0 == content }
   }

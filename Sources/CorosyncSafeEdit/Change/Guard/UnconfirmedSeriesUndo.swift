@@ -17,12 +17,13 @@ struct UnconfirmedSeriesUndo {
   private let purpose: String
 
   /// Returns nil if the change was not the last step of several, or if it was not undone.
-  init?(after change: JournalEntry, _ result: Recovery.Result, in live: StoreAndDaemon) {
+  init?(after entry: JournalEntry, _ result: Recovery.Result, in live: StoreAndDaemon) {
     switch result {
     case .rolledBack, .notWritten: break
     default: return nil
     }
-    guard change.deadline != nil, let step = change.change.seriesStep else {
+    // Only the last step of a series waits for a confirmation, and so has a deadline.
+    guard entry.deadline != nil, let step = entry.change.seriesStep else {
       return nil
     }
     var options = EditOptions(reachingFrom: live.machine)
@@ -34,6 +35,7 @@ struct UnconfirmedSeriesUndo {
     purpose = step.purpose
   }
 
+  /// The series that is being undone; nil once its record is closed, or if that can't be read.
   private var series: ChangeSeries? {
     guard let open = try? editor.openSeries().first, open.plan.purpose == purpose else {
       return nil
@@ -50,13 +52,16 @@ struct UnconfirmedSeriesUndo {
   /// Undoes the steps unless another program does; returns when none is left.
   func undo() {
     let start = editor.clock.uptime()
+    // The number of steps that the file still has; each change of it is progress.
     var position: Int?
     var lastProgress = start
     while editor.clock.uptime() - start < Self.limit {
-      // The undo of the first step can still be rolled back. So look at it before the series.
-      let isStepOpen = isStepOpen
+      // The record of the series can be gone while the undo of its first step is still open, and
+      // that undo can be rolled back. So the step is read first, and the loop ends only if both are
+      // closed.
+      let wasStepOpen = isStepOpen
       guard let series else {
-        guard isStepOpen else { return }
+        guard wasStepOpen else { return }
         editor.clock.sleep(for: .seconds(5))
         continue
       }
@@ -65,7 +70,8 @@ struct UnconfirmedSeriesUndo {
         position = newPosition
         lastProgress = editor.clock.uptime()
       }
-      if editor.clock.uptime() - lastProgress >= Self.patience * turn(in: series) {
+      let isOwnTurn = editor.clock.uptime() - lastProgress >= Self.patience * turn(in: series)
+      if isOwnTurn {
         editor.context.clusterComparison.waitForRest()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }

@@ -29,7 +29,8 @@ extension JSONObject {
         "isRefused": objections.preflight.contains(finding),
       ]
     }
-    // Without a dry run, these are also the steps that a refused change would need.
+    // A dry run lists the steps that it has prepared. Any other result lists those of the plan, so
+    // that a refused change shows the steps that it would need.
     let steps =
       outcome?.result == .dryRun
       ? edit.steps.map(\.title) : PlanText(plan, from: edit.live, to: edit.candidate).steps
@@ -93,6 +94,7 @@ extension EditOutcome.Result {
 extension SeriesOutcome: Encodable {
   /// Encodes the outcome as the commands print it with `--format json`.
   public func encode(to encoder: any Encoder) throws {
+    // The content at index n is the file after n steps.
     let contents = series.contents.map { Configuration(Document($0, release: file.release)) }
     let steps = series.titles.enumerated().map { index, title -> JSONObject in
       [
@@ -102,12 +104,12 @@ extension SeriesOutcome: Encodable {
       ]
     }
     let members = lastStep?.state?.members.map { MemberJSON($0, in: contents[position]) } ?? []
-    let last = checkedEdit?.finalBytes ?? series.contents.last ?? []
+    let finalBytes = checkedEdit?.finalBytes ?? series.contents.last ?? []
     let json: JSONObject = [
       "result": name, "file": file.path, "purpose": series.purpose,
       // The number of steps that are already made in the file.
       "position": position, "steps": steps,
-      "lines": LineDifference(from: series.contents.first ?? [], to: last).lines,
+      "lines": LineDifference(from: series.contents.first ?? [], to: finalBytes).lines,
       "reasons": reasons, "warnings": warningsOfAllSteps, "version": version,
       "members": members,
     ]
@@ -132,6 +134,7 @@ extension SeriesOutcome: Encodable {
 
   private var name: String {
     switch ending {
+    // A series that has run to its end with no step in the file was run backwards.
     case .completed: position == 0 ? "undone" : "completed"
     case .unconfirmed: "rolled-back"
     case .dryRun: "dry-run"

@@ -10,10 +10,12 @@ struct KnetMTUCheck {
 
   typealias Measurement = (path: NewPath, result: PathMTUProbe.Result)
 
+  /// The paths to measure.
   let paths: [NewPath]
 
-  /// The paths that must be measured, because they get jumbo frames that they did not carry before.
-  private let unproven: Set<NewPath>
+  /// The paths that refuse the change if they can't be measured, because they get jumbo frames that
+  /// they did not carry before.
+  private let mustBeMeasured: Set<NewPath>
   private let size: Int
   private let configuration: Configuration
 
@@ -22,19 +24,21 @@ struct KnetMTUCheck {
     guard !perChange.forced.contains(.knetMTUTooHigh), let state = edit.state,
       let size = edit.candidate.knetMTU
     else { return nil }
-    /// Returns the paths that are not in a file; all paths if that is nil.
-    func paths(notIn file: Configuration?) -> [NewPath] {
-      NewPath.all(from: file, to: edit.candidate, in: state, resolver: options.host?.resolver)
+    /// Returns the paths of the new content: all of them, or only those that the live file lacks.
+    func pathsOfCandidate(onlyNew: Bool) -> [NewPath] {
+      NewPath.all(
+        from: onlyNew ? edit.live : nil, to: edit.candidate, in: state,
+        resolver: options.host?.resolver)
     }
     // Another size concerns all paths, and the same size only the new ones.
     let formerSize = edit.live.knetMTU ?? 0
-    self.paths = paths(notIn: size == formerSize ? edit.live : nil)
-    if self.paths.isEmpty { return nil }
+    paths = pathsOfCandidate(onlyNew: size == formerSize)
+    if paths.isEmpty { return nil }
     if size > Self.standardSize, !perChange.forced.contains(.knetMTUUnmeasured) {
-      // The running paths have carried packets of the former size.
-      unproven = Set(paths(notIn: size <= formerSize ? edit.live : nil))
+      // The running paths have carried the former size, which proves any size up to that.
+      mustBeMeasured = Set(pathsOfCandidate(onlyNew: size <= formerSize))
     } else {
-      unproven = []
+      mustBeMeasured = []
     }
     self.size = size
     configuration = edit.candidate
@@ -48,22 +52,25 @@ struct KnetMTUCheck {
   {
     let rehearsed = rehearsal.byAddresses
     var measurements: [Measurement] = []
-    var open: [NodeID: [NewPath]] = [:]
+    var toProbe: [NodeID: [NewPath]] = [:]
     for path in paths {
+      // A rehearsal in which more than the small packets passed has measured the path already.
       if let passed = rehearsed[path.ends]?.passedSize, passed > PacketSize.small {
         let fits = passed >= min(size, PacketSize.largest)
         measurements.append((path, fits ? .fits : .tooNarrow(mtu: passed)))
       } else {
-        open[path.from, default: []].append(path)
+        toProbe[path.from, default: []].append(path)
       }
     }
-    for node in group { node.ask(.probeMTU(open[node.node, default: []].map(\.ends), size: size)) }
+    for node in group {
+      node.ask(.probeMTU(toProbe[node.node, default: []].map(\.ends), size: size))
+    }
     for node in group {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard case .probedMTU(let results) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
       }
-      measurements += zip(open[node.node, default: []], results).map { ($0, $1) }
+      measurements += zip(toProbe[node.node, default: []], results).map { ($0, $1) }
     }
     return try judge(measurements)
   }
@@ -74,7 +81,8 @@ struct KnetMTUCheck {
     let own = paths.filter { $0.from == node }
     let warnings = try judge(
       zip(own, machine.probeMTU(own.map(\.ends), size: size)).map { ($0, $1) })
-    if paths.allSatisfy({ $0.from == node || $0.to == node }) { return warnings }
+    let coversAllPaths = paths.allSatisfy { $0.from == node || $0.to == node }
+    if coversAllPaths { return warnings }
     return warnings + ["knet_mtu \(size) was tested only from this node"]
   }
 
@@ -83,16 +91,16 @@ struct KnetMTUCheck {
     try refuseNarrowestPath(among: measurements)
     var warnings: [String] = []
     for link in measurements.map(\.path.link).uniqued().sorted() {
-      let own = measurements.filter { $0.path.link == link }
+      let ofLink = measurements.filter { $0.path.link == link }
       // The answer to a ping is as large as the ping, so it proves both directions.
-      let proven = Set(own.filter { $0.result == .fits }.map(\.path.pair))
-      let open = own.map(\.path).filter { !proven.contains($0.pair) }
-      if open.isEmpty { continue }
+      let proven = Set(ofLink.filter { $0.result == .fits }.map(\.path.pair))
+      let unmeasured = ofLink.map(\.path).filter { !proven.contains($0.pair) }
+      if unmeasured.isEmpty { continue }
       let place = FaultyPairs.place(
-        of: Set(open.map(\.pair)), among: Set(own.map(\.path.pair)), in: configuration)
+        of: Set(unmeasured.map(\.pair)), among: Set(ofLink.map(\.path.pair)), in: configuration)
       let message =
         "knet_mtu \(size) could not be tested on link \(link) \(place): no ping is answered"
-      guard unproven.isDisjoint(with: open) else {
+      guard mustBeMeasured.isDisjoint(with: unmeasured) else {
         throw refusal(
           .knetMTUUnmeasured, message,
           advice: "allow pings (ICMP echo) between the nodes in the firewall, or leave knet_mtu "

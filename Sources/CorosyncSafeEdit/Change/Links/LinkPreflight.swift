@@ -13,9 +13,13 @@ struct LinkPreflight: UsesEditContext {
   private typealias Endpoints = [NodeID: [LinkEndpoint]]
 
   let context: EditContext
+
+  /// The new configuration.
   private let file: Configuration
+
+  /// The pings to new addresses, and the check of `knet_mtu`; each is nil if it is not needed.
   private let probes: NewNetworkCheck?
-  private let packetSize: KnetMTUCheck?
+  private let mtuCheck: KnetMTUCheck?
 
   /// Nil if the change sets up no link, or if the machines can't be examined.
   private var links: PlannedLinks?
@@ -26,38 +30,44 @@ struct LinkPreflight: UsesEditContext {
   /// Returns nil if there is nothing to check.
   init?(of edit: PreparedEdit, _ context: EditContext) {
     // A series was checked as a whole, and its rollback must not depend on the network.
-    guard context.perChange.role.step == nil else { return nil }
+    let isStepOfSeries = context.perChange.role.step != nil
+    if isStepOfSeries { return nil }
     if context.perChange.alreadyChecked.contains(.links) { return nil }
     self.context = context
     file = edit.candidate
     probes = NewNetworkCheck(of: edit, context.options, context.perChange)
-    packetSize = KnetMTUCheck(of: edit, context.options, context.perChange)
+    mtuCheck = KnetMTUCheck(of: edit, context.options, context.perChange)
     if localNode.setup.machine != nil, let state = edit.state {
       links = PlannedLinks(
         from: edit.live, through: edit.intermediateContents.map(configuration) + [file], in: state,
         resolver: options.host?.resolver)
-      let kept = file.links
-      let removesLinks = !edit.live.links.allSatisfy(kept.contains)
-      if links == nil, removesLinks {
-        let ofNodes = state.addressesInUse.filter { node, _ in edit.candidate.nodeIDs.contains(node)
-        }
-        remainingAddresses = ofNodes.mapValues { addresses in
-          addresses.filter { link, _ in kept.contains(link) }
-        }
-      }
+      let setsUpLinks = links != nil
+      let removesLinks = !edit.live.links.allSatisfy(file.links.contains)
+      if removesLinks, !setsUpLinks { remainingAddresses = Self.addresses(in: state, keptBy: file) }
     }
-    if links == nil, remainingAddresses == nil, probes == nil, packetSize == nil { return nil }
+    if links == nil, remainingAddresses == nil, probes == nil, mtuCheck == nil { return nil }
   }
 
-  /// Lets all members take part.
+  /// Returns the addresses in use of those nodes and links that a file still has.
+  private static func addresses(in state: ClusterState, keptBy file: Configuration) -> AddressTable
+  {
+    let keptLinks = file.links
+    let ofKeptNodes = state.addressesInUse.filter { node, _ in file.nodeIDs.contains(node) }
+    return ofKeptNodes.mapValues { addresses in
+      addresses.filter { link, _ in keptLinks.contains(link) }
+    }
+  }
+
+  /// Runs the checks on all members; throws if one refuses the change.
   func run(on group: [NodeConnection]) throws(SafeEditError) -> Findings {
     let endpoints = try endpoints(of: group)
     var probes = probes
     probes?.endpoints = endpoints
     var results = RehearsalResults()
     guard let links else {
+      // No link is set up, so there is nothing to rehearse.
       var warnings = try probes?.run(on: group, completing: &results) ?? []
-      warnings += try packetSize?.run(on: group) ?? []
+      warnings += try mtuCheck?.run(on: group) ?? []
       return Findings(warnings: warnings + weaknesses(of: endpoints))
     }
     let quality = LinkQuality(of: file, isOfProxmox: store.isOfProxmox)
@@ -71,13 +81,13 @@ struct LinkPreflight: UsesEditContext {
     let verdict = RehearsalVerdict(
       links: links, results: results, quality: quality, configuration: file,
       endpoints: endpoints)
-    warnings += try overriding(verdict.portObjections)
-    warnings += try packetSize?.run(on: group, after: results) ?? []
+    warnings += try warningsIfForced(verdict.portObjections)
+    warnings += try mtuCheck?.run(on: group, after: results) ?? []
     if role.isPartOfRepair {
-      // Renumbered nodes have no other network to stay on.
+      // A repair moves nodes that have lost their old network, so a poor new one is only a warning.
       warnings += verdict.qualityObjections.map(\.description)
     } else {
-      warnings += try overriding(verdict.qualityObjections)
+      warnings += try warningsIfForced(verdict.qualityObjections)
     }
     warnings += verdict.warnings
     return findings(about: links, endpoints, results, after: warnings)
@@ -106,7 +116,7 @@ struct LinkPreflight: UsesEditContext {
   private func runWithoutProbes(
     from node: NodeID, on machine: any MachineEnvironment, _ endpoints: Endpoints
   ) throws(SafeEditError) -> Findings {
-    var warnings = try packetSize?.run(from: node, on: machine) ?? []
+    var warnings = try mtuCheck?.run(from: node, on: machine) ?? []
     guard let links else { return Findings(warnings: warnings + weaknesses(of: endpoints)) }
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
     if !ports.isEmpty {
@@ -130,7 +140,7 @@ struct LinkPreflight: UsesEditContext {
   }
 
   /// Returns objections as warnings; throws those that the user has not overridden.
-  private func overriding(_ objections: [Objection]) throws(SafeEditError) -> [String] {
+  private func warningsIfForced(_ objections: [Objection]) throws(SafeEditError) -> [String] {
     let standing = objections.filter { !perChange.forced.overrides($0) }
     guard standing.isEmpty else { throw .objected(standing) }
     return objections.map(\.description)
@@ -140,14 +150,16 @@ struct LinkPreflight: UsesEditContext {
     about links: PlannedLinks, _ endpoints: Endpoints, _ results: RehearsalResults,
     after warnings: [String]
   ) -> Findings {
-    // A renumbering describes the links itself, for the nodes outside of this partition too.
+    // A repair reports the links itself, and includes the nodes outside of this partition.
     if role.isPartOfRepair { return Findings(warnings: warnings) }
     return Findings(
       links: LinkReport.all(of: links, in: file, endpoints, results),
       warnings: warnings + weaknesses(of: endpoints))
   }
 
+  /// Returns warnings about links that work now, but may not survive a cut cable or a reboot.
   private func weaknesses(of endpoints: Endpoints) -> [String] {
+    // The addresses of temporary links need not last.
     let lasting = links.map { links in links.started.filter(links.final.contains) } ?? []
     return LinkWeakness.all(
       of: endpoints, in: file, isOfProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)

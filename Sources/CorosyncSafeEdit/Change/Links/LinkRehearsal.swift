@@ -19,16 +19,18 @@ struct LinkRehearsal {
   /// All sockets are closed when this returns.
   func run() throws(SafeEditError) -> RehearsalResults {
     var results = RehearsalResults()
-    let possible = links.paths.filter { $0.link.isKnetOverUDP && !links.isLocalEndInUse(of: $0) }
-    let nodes = group.filter { node in possible.contains { $0.from == node.node } }
+    // Only knet over UDP can be imitated, and only on ports that corosync has not bound.
+    let testable = links.paths.filter { $0.link.isKnetOverUDP && !links.isLocalEndInUse(of: $0) }
+    let nodes = group.filter { node in testable.contains { $0.from == node.node } }
     do {
-      results.bindings = try bind(possible, on: nodes)
-      let open = possible.filter { path in
+      results.bindings = try bind(testable, on: nodes)
+      let boundAtBothEnds = testable.filter { path in
         [path.udp, path.udp.reversed].allSatisfy { results.bindings[$0.localEnd] == .bound }
       }
-      results.paths = try measure(open, on: nodes)
-      // One end may have begun late. By now both have sent, and opened their firewalls to replies.
-      let suspects = open.filter { isSuspect($0, in: results) }
+      results.paths = try measure(boundAtBothEnds, on: nodes)
+      // Bad results are measured again, because one end may have begun late. By now both ends have
+      // sent, and so have opened their firewalls to replies.
+      let suspects = boundAtBothEnds.filter { isSuspect($0, in: results) }
       results.paths.merge(try measure(suspects, on: nodes)) { _, later in later }
     } catch {
       _ = nodes.ask(.rehearsal(.close), within: ChangeOfAllNodes.stepLimit)
@@ -36,12 +38,13 @@ struct LinkRehearsal {
     }
 
     // If a node has closed its sockets early, the lack of answers on its paths proves nothing.
+    // Each node answers the request to close with whether its sockets were still open.
     let wereOpen = try nodes.values(Bool.self) { _ in .rehearsal(.close) }
-    for path in possible {
+    for path in testable {
       let wereBothEndsOpen = [path.from, path.to].allSatisfy { wereOpen[$0] == true }
       if !wereBothEndsOpen { results.paths[path.udp] = nil }
     }
-    if possible.contains(where: { isSlow($0, in: results) }) {
+    if testable.contains(where: { isSlow($0, in: results) }) {
       results.runningLatencies = try runningLatencies(on: nodes)
     }
     return results
@@ -66,6 +69,7 @@ struct LinkRehearsal {
         return .rehearsal(.bind(request))
       }
       for answer in answers.values { bindings.merge(answer) { first, _ in first } }
+      // If the first node has bound nothing, as when it is busy, the others are not asked.
       if bindings.isEmpty { break }
     }
     return bindings
@@ -96,6 +100,7 @@ struct LinkRehearsal {
     return path.hasNewAddresses && latency > quality.latencyLimit
   }
 
+  /// Returns the lowest latency that corosync reports between each pair of nodes.
   private func runningLatencies(on nodes: [NodeConnection]) throws(SafeEditError)
     -> [FaultyPairs.Pair: Double]
   {
@@ -110,9 +115,9 @@ struct LinkRehearsal {
 extension ReadsLocalNode {
   /// Keeps rehearsals off this machine's ports while the result lives; nil if no link is added.
   func reservePorts(for edit: PreparedEdit) -> (any PortReservation)? {
-    guard cluster != nil, !edit.candidate.links.allSatisfy(edit.live.links.contains) else {
-      return nil
-    }
+    guard cluster != nil else { return nil }
+    let addsLink = edit.candidate.links.contains { !edit.live.links.contains($0) }
+    guard addsLink else { return nil }
     return localNode.setup.machine?.network.awaitEndOfRehearsal()
   }
 }

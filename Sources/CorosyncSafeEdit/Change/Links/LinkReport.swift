@@ -27,10 +27,12 @@ package struct LinkReport: Sendable {
       func text(of names: Set<String>) -> String {
         names.sorted().map { tunnels.contains($0) ? "\($0) (tunnel)" : $0 }.joined(separator: ", ")
       }
-      // The holders have the address, and the packets leave through the exits.
+      // The holders are the interfaces that have the address. The exits are the tunnels and NICs
+      // through which the packets leave.
       let holders = Set(interfaces)
       let exits = tunnels.union(nics)
-      guard !exits.isEmpty, exits.isDisjoint(with: holders) else {
+      let hasSeparateExits = !exits.isEmpty && exits.isDisjoint(with: holders)
+      guard hasSeparateExits else {
         return text(of: holders.union(exits))
       }
       let isDetour = !tunnels.isEmpty || routes.contains(where: \.bypassesInterface)
@@ -61,6 +63,7 @@ package struct LinkReport: Sendable {
 }
 
 extension LinkReport {
+  /// Returns a report for each link that the change sets up.
   static func all(
     of links: PlannedLinks, in file: Configuration, _ endpoints: [NodeID: [LinkEndpoint]],
     _ results: RehearsalResults
@@ -77,10 +80,11 @@ extension LinkReport {
         }
         return end
       }
-      let own = paths.filter { $0.link == link }
+      let pathsOfLink = paths.filter { $0.link == link }
+      let areAllAnswered = pathsOfLink.allSatisfy { results.latency(of: $0.udp) != nil }
       return LinkReport(
         number: link.number, port: Int(link.port), isTemporary: !links.final.contains(link),
-        isRehearsed: !own.isEmpty && own.allSatisfy { results.latency(of: $0.udp) != nil },
+        isRehearsed: !pathsOfLink.isEmpty && areAllAnswered,
         ends: ends)
     }
   }
@@ -106,6 +110,7 @@ extension JSONObject {
       [
         "name": end.label, "address": end.address, "interfaces": end.interfaces, "nics": end.nics,
         "bondMode": end.routes.compactMap(\.bond).first?.mode.rawValue, "mtu": end.mtu,
+        // The upper bound keeps the conversion to `Int` from trapping.
         "latencyMicroseconds": end.latency.map { Int(min($0, 1e9) * 1000) },
         "origin": (end.endpoint?.origin ?? .unknown).name,
       ]

@@ -23,37 +23,40 @@ struct ContentLoader: ReadsLocalNode {
 
   /// Makes the cluster load a content, waits until it runs it, and records the stages.
   ///
-  /// A rollback can't be interrupted. `isJustWritten` is explained at
-  /// ``load(_:isJustWritten:)``.
+  /// `former` is the content that the daemons ran so far, and `before` the state of the cluster
+  /// before the change. `isJustWritten` is true if this program has just written the content, and
+  /// false if it was found in the file, as in a recovery.
   func loadAndVerify(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     isJustWritten: Bool = false, recordingIn held: HeldEntry,
     _ warnings: inout [String]
   ) -> ContentLoadResult {
     let isRollback = held.entry.change.undoes != nil
-    let stage = held.entry.stage
+    let stageBeforeLoad = held.entry.stage
     // This is recorded before the request, because the daemons may have the new content from then
     // on.
-    if stage != .followed { held.record(.reloaded, &warnings) }
+    if stageBeforeLoad != .followed { held.record(.reloaded, &warnings) }
     let failure = load(configuration, isJustWritten: isJustWritten)
-    if let failure, !failure.isSent { held.record(stage, &warnings) }
+    // If the request has reached no daemon, the earlier stage is true again.
+    if let failure, !failure.isSent { held.record(stageBeforeLoad, &warnings) }
     let loadTime = clock.uptime()
-    var unrecorded: [String] = []
+    var warningsOfJournal: [String] = []
     let loader = isJustWritten ? self : acceptingBadLinks
-    let result = loader.verify(
+    let result = loader.verifyAndCorrectPings(
       after: failure, of: configuration, over: former, before: before
     ) { state in
       // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
       // another member has loaded the content.
       if held.entry.stage == .reloaded, state.isFollowed(configuration) {
-        held.record(.followed, &unrecorded)
+        held.record(.followed, &warningsOfJournal)
       }
+      // The user can interrupt a change, but not a rollback.
       guard !isRollback, isKnownWhoLoads(configuration, in: state, since: loadTime) else {
         return nil
       }
       return observer.interruption
     }
-    warnings += unrecorded + result.warnings
+    warnings += warningsOfJournal + result.warnings
     return result
   }
 
@@ -74,16 +77,17 @@ struct ContentLoader: ReadsLocalNode {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     isJustWritten: Bool = false
   ) -> ContentLoadResult {
-    acceptingBadLinks.verify(
+    acceptingBadLinks.verifyAndCorrectPings(
       after: load(configuration, isJustWritten: isJustWritten), of: configuration,
       over: former, before: before, whenSeen: { _ in nil })
   }
 
-  /// Waits until the cluster runs a content that it was asked to load.
+  /// Verifies a content after its reload, and reloads again if links keep their old ping timers.
   ///
+  /// `failure` is that of the first reload; with one, nothing is verified.
   /// `former` is the content that the daemons ran before. `whenSeen` is called with each new state
   /// of the cluster; it returns the reason to stop waiting, or nil.
-  private func verify(
+  private func verifyAndCorrectPings(
     after failure: LoadFailure?, of configuration: Configuration, over former: Configuration,
     before: ClusterState?,
     whenSeen: (ClusterState) -> String?
@@ -94,21 +98,22 @@ struct ContentLoader: ReadsLocalNode {
         state: failure.isSent ? try? cluster.state(within: .seconds(2)) : nil)
     }
     do throws(RuntimeError) {
-      var result = try verifyShared(configuration, over: former, before: before, whenSeen: whenSeen)
-      let verified = result.later ?? configuration
-      guard result.reasons.isEmpty, try !oldPings(verified).isEmpty else {
-        return result
-      }
+      let first = try verifyShared(configuration, over: former, before: before, whenSeen: whenSeen)
+      guard first.reasons.isEmpty else { return first }
+      // On Proxmox VE the cluster may run a later shared file, which includes this change.
+      let verified = first.later ?? configuration
+      let hasOldPings = try !oldPings(verified).isEmpty
+      guard hasOldPings else { return first }
       // The cluster runs the content. If the second reload was not sent, only the ping timers are
       // wrong.
-      let failure = reload(as: .reloadingForPings)
-      if let failure, failure.isSent {
-        return .init(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
+      let secondFailure = reload(as: .reloadingForPings)
+      if let secondFailure, secondFailure.isSent {
+        return .init(
+          reasons: [secondFailure.reason], state: try? cluster.state(within: .seconds(2)))
       }
-      let later = result.later
-      result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
-      result.later = result.later ?? later
-      if let failure { result.warnings.append(failure.reason) }
+      var result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
+      result.later = result.later ?? first.later
+      if let secondFailure { result.warnings.append(secondFailure.reason) }
       result.warnings += try oldPings(verified)
       return result
     } catch {
@@ -131,7 +136,8 @@ struct ContentLoader: ReadsLocalNode {
       }
       if isLoaded == true { return nil }
     }
-    // A copy that the file system has not replaced yet is not an error.
+    // Right after a write, pmxcfs may not have replaced this node's copy yet. Then only a copy with
+    // a higher `config_version` is an error, because pmxcfs will never replace it.
     let shared = (try? liveConfiguration()) ?? configuration
     if let fault = try? copies.ownFault(besides: shared), fault.isNewer || !isJustWritten {
       return LoadFailure(reason: fault.reason, isSent: true)
@@ -193,7 +199,7 @@ struct ContentLoader: ReadsLocalNode {
     let expected = ExpectedCmap(reloading: configuration, over: former)
     var wait = Wait()
     /// The time since which all remaining failures are dead links that the change accepts.
-    var restingSince: Duration?
+    var onlyDeadLinksSince: Duration?
     var announcer = WaitAnnouncer(to: observer)
     _ = try cluster.wait(within: localNode.timeLimit) { (state) throws(RuntimeError) in
       wait.lastState = state
@@ -206,15 +212,16 @@ struct ContentLoader: ReadsLocalNode {
         AwaitedState(wait.failures, of: configuration, version: version)
           ?? AwaitedState(checksOf: configuration, before: before, on: nil))
       // The whole map is read last, because this takes many calls.
-      if wait.failures.allSatisfy(isDispensable) {
+      if wait.failures.allSatisfy(isAcceptedDeadLink) {
         wait.failures += try expected.failures(on: cluster, within: localNode.timeLimit)
       }
-      guard wait.failures.allSatisfy(isDispensable) else {
-        restingSince = nil
+      guard wait.failures.allSatisfy(isAcceptedDeadLink) else {
+        onlyDeadLinksSince = nil
         return false
       }
-      let start = restingSince ?? clock.uptime()
-      restingSince = start
+      let start = onlyDeadLinksSince ?? clock.uptime()
+      onlyDeadLinksSince = start
+      // Dead links are accepted only after they have had the time to connect.
       return wait.failures.isEmpty || clock.uptime() - start > configuration.timeToConnect
     }
     return wait
@@ -224,7 +231,7 @@ struct ContentLoader: ReadsLocalNode {
   private func result(of wait: Wait, for configuration: Configuration, before: ClusterState?)
     -> ContentLoadResult
   {
-    let failures = wait.failures.filter { !isDispensable($0) }
+    let failures = wait.failures.filter { !isAcceptedDeadLink($0) }
     let outdatedNodes = wait.lastState.map { state in
       Verification(version: configuration.version, failures: failures)
         .outdated(besides: state.localNode)
@@ -241,7 +248,7 @@ struct ContentLoader: ReadsLocalNode {
       problems = failures.map { failure in
         LoadProblem(failure, in: configuration, explanation: trial?.explanation(of: failure) ?? "")
       }
-      warnings = wait.failures.filter(isDispensable).map { LoadProblem($0, in: configuration) }
+      warnings = wait.failures.filter(isAcceptedDeadLink).map { LoadProblem($0, in: configuration) }
       let linkFaults = trial?.faults ?? []
       if perChange.forced.contains(.linkQuality) {
         warnings += linkFaults
@@ -282,7 +289,7 @@ struct ContentLoader: ReadsLocalNode {
   }
 
   /// True for a dead link if the change accepts those.
-  private func isDispensable(_ failure: Verification.Failure) -> Bool {
+  private func isAcceptedDeadLink(_ failure: Verification.Failure) -> Bool {
     failure.isDeadLink && perChange.acceptsDeadLinks
   }
 

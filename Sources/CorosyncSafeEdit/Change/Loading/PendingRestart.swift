@@ -58,12 +58,13 @@ extension ReadsLocalNode {
     -> PendingRestart?
   {
     // A change by hand is not in the journal, but the map keeps the former values of some keys.
-    let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
+    let keysWaitingInMap = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     var running: Configuration?
-    if !waiting.isEmpty {
+    if !keysWaitingInMap.isEmpty {
       running = Configuration(cmap: map, release: localNode.release, besides: file)
     }
     let entries = try rethrowing(entriesSinceStart())
+    // The content with which the daemon has started; nil if it is unknown, or is still the file.
     var started: Configuration?
     if let bytes = contentAtStart(before: entries), bytes != file.document.bytes {
       started = configuration(bytes)
@@ -74,16 +75,18 @@ extension ReadsLocalNode {
     var steps = sinceStart?.steps.filter(\.effect.isRestart) ?? []
     if let fromMap {
       steps += fromMap.steps.filter { step in
-        waiting.contains(step.change.key) && step.effect != .alreadyInEffect
+        keysWaitingInMap.contains(step.change.key) && step.effect != .alreadyInEffect
       }
     }
 
     var keys = Set(steps.map(\.change.key.description))
+    // libknet goes on compressing after the key was removed.
     if file.compressionModel == nil, entries.contains(where: hadCompression) {
       keys.insert(PendingRestart.compressionKey)
     }
     guard !keys.isEmpty else { return nil }
 
+    // The file with the values in use is the file without the changes that wait for the restart.
     let changes = steps.map(\.change).keyed(by: \.name)
     let former: Document?
     if changes.isEmpty {
@@ -109,6 +112,7 @@ extension ReadsLocalNode {
       // time of the entry's file is preferred.
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
       let fileTime = try? journal.directory.fileSystem.status(at: path).modified
+      // Without that time, the end of the id's second is assumed.
       let written = fileTime ?? .seconds(entry.id.time.secondsSince1970 + 1)
       return written > start
     }
@@ -127,6 +131,8 @@ extension ReadsLocalNode {
     {
       return bytes
     }
+    // The oldest change has replaced what the daemon started with. But a repair replaces a file
+    // that the daemon does not run, so there the new content counts.
     for entry in entries.reversed() {
       if let bytes = try? store.journal.content(entry.isRepair ? .new : .old, of: entry) {
         return bytes

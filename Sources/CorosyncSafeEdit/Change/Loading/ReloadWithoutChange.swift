@@ -6,17 +6,21 @@ struct ReloadWithoutChange: UsesEditContext {
   let context: EditContext
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
+  ///
+  /// With `showingPlan`, the observer gets the change before the reload.
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
     if showingPlan { observer.ofPlans?.show(edit) }
-    let unrecorded = edit.plan.restart == nil ? [] : try recordSettingsInUse(in: edit.state)
+    let needsRestart = edit.plan.restart != nil
+    let warningsOfRecord = needsRestart ? try recordSettingsInUse(in: edit.state) : []
+    // Rehearsals stay off the ports of new links until this function returns.
     let ports = reservePorts(for: edit)
     defer { withExtendedLifetime(ports) {} }
     let result = context.loader(cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
-      warnings: edit.warningsOfChecks + unrecorded,
+      warnings: edit.warningsOfChecks + warningsOfRecord,
       pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
   }
 
@@ -39,6 +43,7 @@ struct ReloadWithoutChange: UsesEditContext {
   func check() throws(SafeEditError) -> PreparedEdit? {
     guard let before = try clusterState() else { return nil }
     if let (group, _) = try context.members.connect(in: before) {
+      // This waits for unfinished changes, and throws if the members have different files.
       _ = try context.openChangeWait.states(of: group)
     }
     let snapshot = try rethrowing(store.read())
@@ -64,6 +69,7 @@ struct ReloadWithoutChange: UsesEditContext {
       configuration, over: loaded, snapshot, before, addedLine: nil,
       running: runningFile?.configuration,
       accepting: [.version], isWritten: false)
+    // A reload changes nothing in the file, so its request is empty.
     let request = EditRequest(.operations([]), command: "", user: 0)
     let situation = Situation(request: request, edit: edit, work: .reload)
     try context.nameLookupCheck.refuseUnansweredNames(of: loaded, keptIn: configuration)

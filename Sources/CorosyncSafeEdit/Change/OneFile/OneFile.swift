@@ -17,6 +17,7 @@ struct OneFile: FilesToChange, UsesEditContext {
   /// True if an earlier attempt has checked the change on the other nodes.
   let isRepeated: Bool
 
+  /// Empty, because no other node gets the file from this program.
   var nodes: [String] { [] }
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
@@ -33,7 +34,8 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String] {
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: true)
-    // The check takes seconds, in which other programs would be faster again.
+    // A repeated attempt skips the slow checks. They have passed once, and in the seconds that they
+    // take, another program could change the file first again.
     if isRepeated { return [] }
     var warnings = try context.otherNodesPreflight.check(edit)
     warnings += try context.memberHostCheck.check(edit)
@@ -43,6 +45,8 @@ struct OneFile: FilesToChange, UsesEditContext {
       edit.newLinks = findings.links
       warnings += findings.warnings
     }
+    // The last check is for a new change of the file of a stopped corosync, and not for a copy of
+    // another node's file.
     if case .copy = request.content { return warnings }
     guard localNode.setup.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
       return warnings
@@ -50,14 +54,17 @@ struct OneFile: FilesToChange, UsesEditContext {
     return try warnings + StoppedNodeCheck(reach: reach).check(edit)
   }
 
+  /// Replaces the file; returns nil if another program was faster, and the change has to start
+  /// over.
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
-    let becomesBackup = try isKnownToWork(edit)
+    let replacesBackup = try shouldBecomeBackup(edit)
     let change = Change(
       command: request.command, oldVersion: edit.live.versionText,
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
       members: edit.state?.joined.map(\.id.rawValue).sorted()
     ).inJob(role.job, step: role.step)
-    // On Proxmox VE, the write itself makes corosync reload.
+    // The ports of new links are reserved already for the write, because on Proxmox VE the write
+    // itself makes corosync reload.
     let ports = reservePorts(for: edit)
     defer { withExtendedLifetime(ports) {} }
     do throws(StoreError) {
@@ -68,12 +75,14 @@ struct OneFile: FilesToChange, UsesEditContext {
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
-        allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !becomesBackup)
+        allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !replacesBackup)
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
+      // A candidate was made from the old file, and would overwrite the other program's change. Any
+      // other request is tried again.
       if case .candidate(_, let base) = request.content {
         throw .changedMeanwhile(base: base ?? edit.snapshot.bytes, live: now)
       }
@@ -89,7 +98,7 @@ struct OneFile: FilesToChange, UsesEditContext {
   ///
   /// The backup should hold the content that the cluster ran before the command, not the result of
   /// a step.
-  private func isKnownToWork(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
+  private func shouldBecomeBackup(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
     guard store.backend.distributes else { return true }
     if try rethrowing(store.hasChange(ofJob: role.job)) { return false }
     let version = edit.live.configVersion
@@ -97,6 +106,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     guard members.allSatisfy({ $0.configVersion == version }) else { return false }
     let records = context.seriesRecords
     guard let series = try records.open().first else { return true }
-    return try records.position(in: series) == 0
+    let isBeforeFirstStep = try records.position(in: series) == 0
+    return isBeforeFirstStep
   }
 }

@@ -17,6 +17,7 @@ struct OneFileRollback: UsesEditContext {
     _ warnings: [String]
   ) -> EditOutcome {
     var load = load
+    // If only this node of several has loaded the content, the nodes don't share the file.
     if let state = load.state, state.joined.count > 1,
       nodesThatLoaded(edit.candidate, held.entry, in: state) == .thisNode
     {
@@ -43,9 +44,12 @@ struct OneFileRollback: UsesEditContext {
     "each node has its own file: make the change, or each of its steps, on every node with "
     + "--no-reload, then run \"corosync-edit reload\" on one"
 
-  /// The contents before and after a rollback.
+  /// The contents of the change that a rollback undoes.
   struct Contents {
+    /// The content before the change, which the rollback restores.
     let old: Configuration
+
+    /// The content that the rollback replaces.
     let new: Configuration
 
     /// The state of the cluster before the change; nil if unknown.
@@ -96,26 +100,30 @@ struct OneFileRollback: UsesEditContext {
     _ contents: Contents, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
     _ warnings: inout [String]
   ) -> Outcome {
-    if nodesThatLoaded(contents.new, held.entry, in: nil) == .nobody {
+    let wasNeverReloaded = nodesThatLoaded(contents.new, held.entry, in: nil) == .nobody
+    if wasNeverReloaded {
       guard mayRun(contents.new, on: cluster) else {
         return write(contents.old, contents, undoing: held.entry, .never, &warnings)
       }
+      // Another program may have reloaded the new content.
       held.record(.reloaded, &warnings)
     }
-    let root = held.entry
-    let now = try? cluster.state(within: .seconds(2))
-    let loadedBy = nodesThatLoaded(contents.new, root, in: now)
-    let content = content(of: contents, after: loadedBy, in: now, above: kept)
-    let loading: WhenToLoad = now == nil ? .atStart : .now(cluster)
-    let first = write(content, contents, undoing: root, loading, &warnings)
-    guard !first.reasons.isEmpty, let undo = first.undo else { return first }
+    let failedChange = held.entry
+    let state = try? cluster.state(within: .seconds(2))
+    let daemonAnswers = state != nil
+    let loadedBy = nodesThatLoaded(contents.new, failedChange, in: state)
+    let restored = content(of: contents, after: loadedBy, in: state, above: kept)
+    let loading: WhenToLoad = daemonAnswers ? .now(cluster) : .atStart
+    let first = write(restored, contents, undoing: failedChange, loading, &warnings)
+    let hasFailed = !first.reasons.isEmpty
+    guard hasFailed, let undo = first.undo else { return first }
 
     // The rollback has failed. If its `config_version` was raised only as a precaution, and no other
     // node has loaded it, the others still have the exact old bytes.
-    let wasRaisedAsPrecaution = now != nil && loadedBy == .unseen
+    let wasRaisedAsPrecaution = daemonAnswers && loadedBy == .unseen
     guard wasRaisedAsPrecaution, !hasReachedOthers(undo.entry) else { return first }
-    let again = Contents(old: contents.old, new: content, before: contents.before)
-    return replaceWithExact(undo, again, undoing: root, .now(cluster), &warnings)
+    let again = Contents(old: contents.old, new: restored, before: contents.before)
+    return replaceWithExact(undo, again, undoing: failedChange, .now(cluster), &warnings)
   }
 
   /// True if the daemon runs a content although this program has not reloaded it, or is too busy to
@@ -151,10 +159,11 @@ struct OneFileRollback: UsesEditContext {
   ///
   /// That rollback content is the old content with a higher `config_version`.
   func replaceWithExact(
-    _ undo: HeldEntry, _ contents: Contents, undoing root: JournalEntry, _ loading: WhenToLoad,
+    _ undo: HeldEntry, _ contents: Contents, undoing failedChange: JournalEntry,
+    _ loading: WhenToLoad,
     _ warnings: inout [String]
   ) -> Outcome {
-    let second = write(contents.old, contents, undoing: root, loading, &warnings)
+    let second = write(contents.old, contents, undoing: failedChange, loading, &warnings)
     if second.isWritten {
       undo.record(.abandoned, note: "it was replaced by the exact old content", &warnings)
     }
@@ -183,26 +192,29 @@ struct OneFileRollback: UsesEditContext {
   private func raisedOld(
     _ contents: Contents, _ state: ClusterState?, above kept: [UInt64]
   ) -> Configuration {
-    let found = ((try? copies.versions(in: [contents.old, contents.new])) ?? []) + kept
+    let seenByProxmox = ((try? copies.versions(in: [contents.old, contents.new])) ?? []) + kept
     let inUse =
       [contents.old.configVersion, contents.new.configVersion].compactMap(\.self)
-      + (state?.joined.compactMap(\.configVersion) ?? []) + found
+      + (state?.joined.compactMap(\.configVersion) ?? []) + seenByProxmox
+    // If the change has replaced host names with addresses, the daemons would refuse the names now.
     let pinned = namesPinned(from: contents.old, to: contents.new, state)
     let loadable = contents.old.replacingHostNames(with: pinned)
     let raised = try? SetConfigVersion.after(inUse).apply(to: loadable.document)
-    return raised.map { copies.readableByProxmox(Configuration($0), above: found) } ?? contents.old
+    return raised.map { copies.readableByProxmox(Configuration($0), above: seenByProxmox) }
+      ?? contents.old
   }
 
-  /// Writes a content with its own journal entry, and makes the cluster load it.
+  /// Writes `content` over `contents.new`, with its own journal entry, and makes the cluster load
+  /// it.
   func write(
-    _ content: Configuration, _ contents: Contents, undoing root: JournalEntry,
+    _ content: Configuration, _ contents: Contents, undoing failedChange: JournalEntry,
     _ loading: WhenToLoad,
     _ warnings: inout [String]
   ) -> Outcome {
     let version = content.configVersion
     let undo: HeldEntry
     do throws(StoreError) {
-      let written = try replace(contents.new, by: content, undoing: root)
+      let written = try replace(contents.new, by: content, undoing: failedChange)
       warnings += written.doubts.map(\.description)
       undo = written.entry
     } catch {

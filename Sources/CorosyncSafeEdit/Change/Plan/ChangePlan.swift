@@ -13,7 +13,7 @@ struct ChangePlan {
     /// One write and one reload, by ``SingleChange``.
     case write
 
-    /// Several of them, by ``SeriesDriver``.
+    /// Several writes and reloads, by ``SeriesDriver``.
     case series(SeriesKind)
 
     /// corosync stops on nodes outside of the quorate partition, so that they can't disturb its steps.
@@ -97,6 +97,8 @@ extension ChangePlan {
 
     /// True if the other nodes may be reached with ssh.
     let reachesOthers: Bool
+
+    /// True if the other nodes have their own files, which stay as they are.
     let leavesOthers: Bool
   }
 
@@ -116,8 +118,10 @@ extension ChangePlan {
     }
   }
 
+  /// True if nothing objects to the plan; objections don't count if it leaves the file as it is.
   private var isAccepted: Bool { !changesFile || edit.objections.isEmpty }
 
+  /// Returns the plan for a situation, even if there are objections to it.
   private static func choose(
     _ situation: Situation, _ methods: ChangeMethods, _ options: Options
   ) throws(SafeEditError) -> ChangePlan {
@@ -164,16 +168,20 @@ extension ChangePlan {
     -> [ChangeMethods]
   {
     if let renumbering = situation.renumbering {
+      // Steps need members that keep running.
       return renumbering.members.isEmpty ? [.restart] : [.steps, .restart]
     }
     let edit = situation.edit
-    guard edit.state != nil, !options.perChange.role.isPreview else { return [] }
+    let hasRunningCluster = edit.state != nil
+    guard hasRunningCluster, !options.perChange.role.isPreview else { return [] }
     // `/etc/pve` can't be written while all nodes are stopped.
     if edit.live.document.isOfProxmox == true { return [.steps] }
     let canStopAll = options.reachesOthers && options.perChange.confirmWithin == nil
     return canStopAll ? [.steps, .restart] : [.steps]
   }
 
+  /// Returns the plan for a change that has to be written: with all nodes stopped, in steps, or at
+  /// once.
   private static func writing(
     _ situation: Situation, _ methods: ChangeMethods, _ options: Options
   ) throws(SafeEditError) -> ChangePlan {
@@ -189,6 +197,7 @@ extension ChangePlan {
     }
     // Another node's file must arrive byte for byte, and steps would raise its `config_version`.
     if case .copy = situation.request.content { return ChangePlan(edit: edit, phases: [.write]) }
+    // Steps for the votes need all nodes to start from the same file, and to get each step.
     if !situation.filesMayDiffer, !options.leavesOthers, let migration = voteSteps(of: edit) {
       edit.steps = migration.steps
       return ChangePlan(edit: edit, phases: [.series(.votes)])
@@ -200,8 +209,8 @@ extension ChangePlan {
   private static func movesLinkUnasked(_ situation: Situation) -> Bool {
     let edit = situation.edit
     guard case .operations = situation.request.content, edit.live.hasHostNames else { return false }
-    return edit.live.links(movedIn: edit.candidate).isEmpty
-      && edit.plan.hazards.contains { $0.id == .linkAddressChanged }
+    let keepsWrittenAddresses = edit.live.links(movedIn: edit.candidate).isEmpty
+    return keepsWrittenAddresses && edit.plan.hazards.contains { $0.id == .linkAddressChanged }
   }
 
   /// Returns the steps of a change that one reload can't make; nil for other changes.

@@ -1,10 +1,14 @@
 import CorosyncConf
 import CorosyncStore
 
-/// This node's file with the members that get it, if there are any.
+/// Checks and carries out the plan of a change, for this node's file and the members that get it.
 struct ObservedMembers: ObservedNodes, UsesEditContext {
   let context: EditContext
+
+  /// The ways of making the change that the user has allowed.
   let methods: ChangeMethods
+
+  /// The writer of the files through which the change reaches the nodes.
   let change: SingleChange
   private(set) var situation: Situation
   private var attempt: ChangeAttempt
@@ -35,6 +39,10 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
 
   // MARK: Checking
 
+  /// Returns the plan with the results of the nodes' checks.
+  ///
+  /// Returns nil if the members turn out to have different files, so that the situation has to be
+  /// read again from all of them.
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
     var plan = draft
     plan.warnings += change.warningsOfCopies
@@ -54,8 +62,11 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     let files = try change.reachFiles(
       for: plan.edit, situation.request, after: preflight, isRepeated: attempt.isRepeated)
     self.files = files
-    if situation.transition == nil {
-      guard try refine(&plan, with: files) else { return nil }
+    // If there are unloaded edits, the files are known to differ, so they are not compared again.
+    let hasUnloadedEdits = situation.transition != nil
+    if !hasUnloadedEdits {
+      let haveSameFiles = try refine(&plan, with: files)
+      guard haveSameFiles else { return nil }
       guard plan.changesFile else { return plan }
       if attempt.announces { files.announce(plan.edit) }
     }
@@ -84,6 +95,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   {
     switch try files.compare(with: situation.edit) {
     case .asExpected: return true
+    // Only this node was read so far, so another attempt can read all members.
     case .different where attempt.scope == .thisNode: return false
     case .different(let files): throw .differentFiles(files)
     case .revised(let edit): situation.edit = edit
@@ -98,6 +110,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
 
   // MARK: Running
 
+  /// Carries out a checked plan; returns nil if the change has to start over.
   func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
     switch (plan.phases.first, situation.transition, files) {
     case (.restoreRunningFile, let transition?, _): try run(plan, after: transition)
@@ -106,7 +119,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       try change.write(plan.edit, to: files, situation.request)
         .map { .single(change.finish($0.adding(plan.warnings))) }
     case (.series(let kind), _, let files?): try runSeries(of: plan, kind, on: files)
-    // The plan has nothing to do before its job.
+    // The plan is empty, or has only phases that a job carries out later.
     default: try plan.preview(of: situation.request, in: context)
     }
   }

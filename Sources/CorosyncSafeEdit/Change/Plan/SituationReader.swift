@@ -33,9 +33,13 @@ struct SituationReader: UsesEditContext {
       return try read(from: running)
     }
     let obstacle = try SingleChange.obstacle(in: context)
+    // On Proxmox VE, a local copy that differs may be an edit by hand, which all members are asked
+    // about.
     if scope == .thisNode, obstacle?.isDifferentCopy == true { return try read(.allMembers) }
 
     let change = try SingleChange(context: context, obstacle: obstacle)
+    // An error is held back, because even a refusal can be a sign that the members run another
+    // file.
     let situation = Result { () throws(SafeEditError) in try readFile(for: change) }
     if scope == .thisNode, suggestsOtherFile(situation) { return try read(.allMembers) }
     return (try situation.get(), change)
@@ -66,8 +70,8 @@ struct SituationReader: UsesEditContext {
 extension SituationReader {
   private func readFile(for change: SingleChange) throws(SafeEditError) -> Situation {
     var situation = Situation(request: request, edit: try change.prepare(request))
-    if let request = removingLeftoverTimers(from: situation.edit.live) {
-      situation = Situation(request: request, edit: try change.prepare(request))
+    if let extended = removingLeftoverTimers(from: situation.edit.live) {
+      situation = Situation(request: extended, edit: try change.prepare(extended))
     }
     situation.filesMayDiffer = perChange.acceptsDifferentFiles
     let othersMayLackFile = situation.filesMayDiffer && !store.backend.distributes
@@ -108,6 +112,7 @@ extension SituationReader {
       replacesAll: perChange.acceptsDifferentFiles)
     let planning = preparation(for: transition)
     let situation: Situation
+    // A request that changes nothing only warns about the edits that would otherwise refuse it.
     if transition.asksForNothing, !transition.obstacles.isEmpty {
       situation = Situation(
         request: request, edit: try planning.prepare(request.with(.operations([]))), work: .nothing,
@@ -118,18 +123,21 @@ extension SituationReader {
     return (situation, try SingleChange(context: planning.context))
   }
 
+  /// Returns a preparation that starts from the running file, and not from the file on disk.
   private func preparation(for transition: Transition) -> ChangePreparation {
     let planning = context.planning(from: transition.base)
     var perChange = PerChangeOptions(planning.options, role: role)
     perChange.waived.formUnion(transition.request.waivedChecks)
     perChange.usedVersion = transition.usedVersion
-    // A completion keeps the `config_version`, so an offline node can still rejoin with its file.
+    // A change that only supplies missing settings keeps the `config_version`, so an offline node
+    // can still rejoin with its file.
     if transition.completion?.isWholeChange == true {
       perChange.waived.insert(.members)
     }
     return ChangePreparation(context: planning.with(perChange))
   }
 
+  /// Returns the situation of a change from the running file; throws if an edit is in its way.
   private func situation(of transition: Transition) throws(SafeEditError) -> Situation {
     let preparation = preparation(for: transition)
     let warningOfCompletion = try transition.completion?.check(
@@ -138,7 +146,8 @@ extension SituationReader {
     do {
       edit = try preparation.prepareAfterOpenChanges(transition.request)
     } catch {
-      // The request may only make sense after the edit, such as one for a link that it adds.
+      // The request may fail only because it refers to an unloaded edit, such as to a link that the
+      // edit adds. Then the edit is reported below, with an empty change in place of the request.
       guard !transition.obstacles.isEmpty, case .edit = error else { throw error }
       edit = try preparation.prepare(request.with(.operations([])))
     }
@@ -161,6 +170,7 @@ extension SituationReader {
       forced.obstacles.isEmpty
     else { return nil }
     do {
+      // Planning throws if the change would be refused.
       _ = try ChangePlan(for: situation(of: forced), allowing: methods, context.planOptions)
     } catch {
       return nil

@@ -22,17 +22,19 @@ struct ChangePreparation: UsesEditContext {
     case .candidate(let bytes, _):
       if let objection = document(bytes).objection(to: .install) { throw .edit(objection) }
     case .copy, .restore:
+      // Some checks don't apply to such a content. Unless they are waived already, start again
+      // without them.
       if perChange.forced.isSuperset(of: request.waivedChecks) { break }
       return try ChangePreparation(context: context.waiving(request.waivedChecks))
         .prepare(request, above: usedVersion)
     }
     let state = try clusterState()
-    let raw = try content(of: request, from: live, snapshot)
+    let requested = try content(of: request, from: live, snapshot)
     let candidate =
-      if raw.bytes == snapshot.bytes {
+      if requested.bytes == snapshot.bytes {
         live
       } else {
-        Configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
+        Configuration(try raised(requested, over: live, state, by: request, above: usedVersion))
       }
     if candidate.document.bytes != snapshot.bytes { try copies.refuseIgnored(candidate) }
     if case .operations(let operations) = request.content {
@@ -40,8 +42,9 @@ struct ChangePreparation: UsesEditContext {
         try rethrowing(set.requireEffect(in: candidate), as: SafeEditError.edit)
       }
     }
-    let isLonger = candidate.document.lines.count > raw.lines.count
-    let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
+    // Raising the version adds a line if the requested content has no `config_version`.
+    let hasAddedVersionLine = candidate.document.lines.count > requested.lines.count
+    let addedLine = hasAddedVersionLine ? candidate.index.pair(.configVersion)?.number : nil
     return try check(candidate, of: request, over: live, snapshot, state, addedLine: addedLine)
   }
 
@@ -54,25 +57,28 @@ struct ChangePreparation: UsesEditContext {
     contentCheck.disputedNodes = request.disputedNodes
     // A request that sets the version starts from the file, which may have an unloaded edit.
     let mayRunOtherFile = state?.loadedVersion != live.configVersion || request.setsVersion
-    guard let state, mayRunOtherFile, !plansFromRunningFile else {
-      var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
-      if case .copy = request.content {
-        edit.acceptLowerVersion()
-        // A node of Proxmox VE needs the file that the others have, or it can't join them.
-        if !store.backend.distributes {
-          edit.objections.findings.removeAll(where: \.isUnreadableForProxmox)
-        }
-      }
-      return edit
+    if let state, mayRunOtherFile, !plansFromRunningFile {
+      // The daemons change from their running configuration to the candidate, whatever the file
+      // contains.
+      let running = try running(besides: live)
+      let acceptsUnloadedFile =
+        request.setsVersion || perChange.forced.contains(.version) || running.runsLike(candidate)
+      return contentCheck.check(
+        candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
+        accepting: acceptsUnloadedFile ? [.version] : [])
     }
-    // The daemons change from their running configuration to the candidate, whatever the file
-    // contains.
-    let running = try running(besides: live)
-    let takesOtherVersion =
-      request.setsVersion || perChange.forced.contains(.version) || running.runsLike(candidate)
-    return contentCheck.check(
-      candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
-      accepting: takesOtherVersion ? [.version] : [])
+
+    // No daemon runs, or `live` is what the daemons run.
+    var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
+    if case .copy = request.content {
+      edit.acceptLowerVersion()
+      // A local copy must get the file of the other nodes even if Proxmox VE can't read it, or the
+      // node can't join them.
+      if !store.backend.distributes {
+        edit.objections.findings.removeAll(where: \.isUnreadableForProxmox)
+      }
+    }
+    return edit
   }
 
   /// Prepares a change after the changes of other programs have ended.
@@ -82,6 +88,7 @@ struct ChangePreparation: UsesEditContext {
   func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
     if !role.isPreview {
       if let objection = store.objection { throw .store(objection) }
+      // Only a change of this node's file without a reload works without asking the daemon.
       if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
     }
     try finishOpenChanges()
@@ -115,6 +122,7 @@ struct ChangePreparation: UsesEditContext {
     }
   }
 
+  /// Returns the content that a request asks for, before its `config_version` is raised.
   private func content(
     of request: EditRequest, from live: Configuration, _ snapshot: Snapshot
   ) throws(SafeEditError) -> Document {
@@ -132,20 +140,26 @@ struct ChangePreparation: UsesEditContext {
   }
 
   /// Returns the live document if a candidate is no change of it, and otherwise the candidate.
+  ///
+  /// `base` is the content from which the candidate was made, and `versionRole` says what the
+  /// candidate's `config_version` means. Throws if the candidate is outdated.
   private func content(
-    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.ConfigVersionTreatment,
+    ofCandidate candidate: Document, _ base: [UInt8]?,
+    _ versionRole: EditRequest.ConfigVersionTreatment,
     _ live: Configuration, _ snapshot: Snapshot
   ) throws(SafeEditError) -> Document {
-    let own = Configuration(candidate)
+    let proposed = Configuration(candidate)
     // A file that is taken from node to node must bring its version, which all nodes need.
-    let bringsVersion = role == .age && options.leavesOthers && own.version > live.version
-    let versionMatters = role == .content || bringsVersion
-    if !versionMatters, own.linesBesidesVersion == live.linesBesidesVersion {
+    let bringsVersion =
+      versionRole == .age && options.leavesOthers && proposed.version > live.version
+    let versionMatters = versionRole == .content || bringsVersion
+    if !versionMatters, proposed.linesBesidesVersion == live.linesBesidesVersion {
       let hasUnreadableVersion = live.configVersion == nil && live.index.pair(.configVersion) != nil
       if !hasUnreadableVersion { return live.document }
     }
-    if role == .ignored {
-      guard own.index.pair(.configVersion) != nil else { return candidate }
+    if versionRole == .ignored {
+      // Version 0 is below all others, so that it is raised afterwards.
+      guard proposed.index.pair(.configVersion) != nil else { return candidate }
       return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
     }
     if !perChange.forced.contains(.base) {
@@ -161,15 +175,15 @@ struct ChangePreparation: UsesEditContext {
     above usedVersion: UInt64
   ) throws(SafeEditError) -> Document {
     if case .copy = request.content { return document }
-    let own = Configuration(document).configVersion
+    let written = Configuration(document).configVersion
     let inUse =
       try copies.versionsInUse(by: [live], in: state)
       + [usedVersion, perChange.usedVersion, live.intendedVersion ?? 0]
     let highest = inUse.max() ?? 0
-    if let own, own > highest || request.setsVersion {
-      guard own <= max(highest, UInt64(Int64.max)) else {
+    if let written, written > highest || request.setsVersion {
+      guard written <= max(highest, UInt64(Int64.max)) else {
         throw .impossible(
-          "config_version \(own) is too high to leave room for later changes",
+          "config_version \(written) is too high to leave room for later changes",
           instead: "use a number slightly above \(highest)")
       }
       return document
@@ -178,12 +192,12 @@ struct ChangePreparation: UsesEditContext {
     // running cluster reports its version, and the rules refuse a line that it can't load.
     if state == nil {
       // 0 stands for a version that the caller leaves to this program.
-      let corrected = own == 0 ? nil : own
+      let corrected = written == 0 ? nil : written
       try rethrowing(
         live.requireReadableVersion(unlessCorrectedTo: corrected), as: SafeEditError.edit)
     }
     // If the value is not a number, the user has to correct it; the rules report it.
-    if own == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
+    if written == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
     return try rethrowing(SetConfigVersion.after(inUse).apply(to: document), as: SafeEditError.edit)
   }
 }

@@ -12,6 +12,8 @@ struct NameLookupCheck: ReadsLocalNode {
 
   /// Throws if a member can't resolve the contents that it will load, or takes too long for that.
   ///
+  /// `hasRollback` is false if the daemons will not load `running` again after a failure.
+  ///
   /// - Returns: Warnings about members that can't be asked, and about a rollback to `running`.
   func run(loading contents: [Configuration], over running: Configuration, hasRollback: Bool = true)
     throws(SafeEditError) -> [String]
@@ -26,8 +28,8 @@ struct NameLookupCheck: ReadsLocalNode {
     let staying = state.joinedIDs.intersection(last.nodeIDs)
     let nodes = running.nodes(in: staying.intersection(needLookups.compactMap { $0.id?.value }))
     let members = ask(nodes, request, from: state.localNode)
-    let known = state.addingOfflineNodes(of: running, from: cluster)
-    let hosts = HostsFileAdvice(for: running.locations(in: known, nil), among: members)
+    let withOfflineNodes = state.addingOfflineNodes(of: running, from: cluster)
+    let hosts = HostsFileAdvice(for: running.locations(in: withOfflineNodes, nil), among: members)
     let objections = members.flatMap { member in
       let pause = ReloadPause(of: member, loading: contents, over: running)
       return [pause?.objection(hosts), objection(toUnknownNamesOf: member, in: contents, hosts)]
@@ -59,11 +61,15 @@ struct NameLookupCheck: ReadsLocalNode {
 
   /// False if a node's corosync makes no lookups, so that the node need not be asked.
   private func mayNeedLookups(_ node: Node, for request: NameLookups.Request) -> Bool {
+    // Host names in the file are resolved on every node.
     if !request.names.isEmpty { return true }
+    // Otherwise corosync makes lookups only if it can't find its own node by its host name.
     guard let ownName = localNode.host?.resolver?.localHost?.name else { return false }
     if let name = reach?.logins.hostName(of: node.label) { return request.needsSearch(on: name) }
-    // A machine that ssh has not reached is taken to be named in the same way as this one.
-    return reach?.logins.reached[node.label] != nil || request.needsSearch(on: ownName)
+    // The node's host name is unknown. If ssh has reached it, it is asked. If not, it is taken to
+    // be named in the same way as this machine.
+    let wasReached = reach?.logins.reached[node.label] != nil
+    return wasReached || request.needsSearch(on: ownName)
   }
 
   /// Throws the objections of all members if this node gets no answer for a name that stays in use.
@@ -75,6 +81,7 @@ struct NameLookupCheck: ReadsLocalNode {
     guard cluster != nil, let resolver = localNode.host?.resolver else { return }
     let lookups = resolver.lookups(of: Set(running.hostNames).intersection(new.hostNames).sorted())
     guard lookups.values.contains(where: { $0.answer == .noAnswer }) else { return }
+    // Only the objections that this throws matter here, not its warnings.
     _ = try run(loading: [new], over: running)
   }
 

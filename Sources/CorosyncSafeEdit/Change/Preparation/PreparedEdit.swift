@@ -111,6 +111,7 @@ public struct PreparedEdit: Sendable {
   /// The change without the objections that don't apply if all nodes are stopped for it.
   var whileStopped: PreparedEdit {
     var edit = self
+    // A hazard without a remedy is in the new file itself; all others come from the reload.
     edit.objections.hazards.removeAll { $0.remedy != nil }
     edit.delivery = .whileStopped
     return edit
@@ -126,9 +127,11 @@ public struct PreparedEdit: Sendable {
   }
 
   /// The change with only the objections that remain whichever method is allowed.
+  ///
+  /// If a method would remove all objections, they are all kept, so that a refusal has a reason.
   var inBestWay: PreparedEdit {
-    let rest = plan.needsFullStop ? whileStopped : inSteps
-    return rest.objections.isEmpty ? self : rest
+    let withBestMethod = plan.needsFullStop ? whileStopped : inSteps
+    return withBestMethod.objections.isEmpty ? self : withBestMethod
   }
 
   /// Returns the change as refused for edits on disk, and for nothing else.

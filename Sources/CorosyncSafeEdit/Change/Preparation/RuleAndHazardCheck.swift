@@ -21,16 +21,18 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   /// Returns a candidate with all objections to it.
   ///
   /// `running` is the configuration that the daemons run if it differs from the file, and
-  /// `accepting` has the checks that may fail.
+  /// `accepting` has the checks that may fail. `isWritten` is false if the file has the candidate
+  /// already, and is only reloaded.
   func check(
     _ candidate: Configuration, over live: Configuration, _ snapshot: Snapshot,
     _ state: ClusterState?, addedLine: Int?, running: Configuration? = nil,
     accepting: Set<Preflight.Check> = [], isWritten: Bool = true
   ) -> PreparedEdit {
     let (new, old) = findings(in: candidate, over: live)
-    // Without a running daemon the file is for the next start on this machine.
+    // With a running daemon, all facts of its machine count. Without one, the file is for the next
+    // start on this machine, so only the machine's identity does.
     let facts =
-      host?.facts(for: candidate) { cluster?.stateDirectory }
+      hostOfDaemon?.facts(for: candidate) { cluster?.stateDirectory }
       ?? localNode.host.map { HostFacts(machine: $0.machine()) }
     var subject = HazardSubject(
       from: running ?? live, to: candidate,
@@ -43,7 +45,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let preflight = failedChecks(
       of: subject.cluster, from: live, to: candidate, needsQuorum: needsQuorum)
     let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
-    // A series was checked as a whole, and each of its steps must remain possible to undo.
+    // Lines that Proxmox VE can't read have a rule of their own. They don't refuse a step of a
+    // series, which was checked as a whole and must remain possible to undo.
     let mustBeReadable = isWritten && perChange.role.series == nil
     let unreadable = mustBeReadable ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
@@ -63,7 +66,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   ) -> [Preflight.Finding] {
     guard let state else { return [] }
     let findings = Preflight.findings(
-      live: live, candidate: candidate, in: state, needsQuorum: needsQuorum, host: host)
+      live: live, candidate: candidate, in: state, needsQuorum: needsQuorum, host: hostOfDaemon)
     return findings.compactMap { finding in
       guard finding.check == .version else { return finding }
       // A change that is planned from the running file replaces the file that was not loaded.
@@ -91,8 +94,10 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       hazardRules.hazards(
         of: HazardSubject(from: former, to: candidate, host: host, options: ruleOptions))
     }
-    guard let facts = host?.facts(for: candidate, stateDirectory: { cluster?.stateDirectory })
+    guard
+      let facts = hostOfDaemon?.facts(for: candidate, stateDirectory: { cluster?.stateDirectory })
     else { return [] }
+    // Hazards that also appear without the facts of this machine are not this machine's.
     let ofAnyMachine = Set(hazards(on: nil))
     return hazards(on: facts).filter { !ofAnyMachine.contains($0) && isRefused($0, nil) }
       .map { Objection($0) }
@@ -128,17 +133,19 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     return finding
   }
 
-  /// The reader of the daemon's machine; nil if no running daemon uses the file.
-  private var host: HostReader? { asksMachine && cluster != nil ? localNode.host : nil }
+  /// The reader of the daemon's machine; nil if no running daemon uses the file, or without
+  /// ``asksMachine``.
+  private var hostOfDaemon: HostReader? { asksMachine && cluster != nil ? localNode.host : nil }
 
   private var ruleOptions: RuleOptions {
     RuleOptions(
-      profile: store.isOfProxmox ? .proxmox : localNode.setup.profile, resolver: host?.resolver)
+      profile: store.isOfProxmox ? .proxmox : localNode.setup.profile,
+      resolver: hostOfDaemon?.resolver)
   }
 
   /// Returns a configuration in which the names of users and groups are looked up.
   private func resolvingUsers(in configuration: Configuration) -> Configuration {
-    guard let host else { return configuration }
+    guard let host = hostOfDaemon else { return configuration }
     let projection = Projection(configuration.document, users: host.users)
     return Configuration(configuration.document, projection: projection)
   }
@@ -171,6 +178,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private func isRefused(_ hazard: Hazard, _ state: ClusterState?) -> Bool {
     switch hazard.kind {
     case .refusedByReload: true
+    // A reload would accept the change. This hazard is harmless if all nodes reload at once.
     case .accepted where hazard.remedy == .simultaneousReload && members.changesAllNodes(state):
       false
     case .accepted: !perChange.forced.contains(CheckName(hazard.id))

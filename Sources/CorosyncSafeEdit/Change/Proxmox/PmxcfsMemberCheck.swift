@@ -13,6 +13,7 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
   let reach: NodeReach?
   let forced: Set<CheckName>
 
+  /// The name with which `--force` overrides the check.
   private static let name = CheckName.members.rawValue
 
   /// Throws the objections to a change after which these nodes remain; returns warnings.
@@ -24,6 +25,7 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     let members = try liveConfiguration()
       .nodes(in: state.joinedIDs.intersection(staying).union([local]))
     let found = machine.pmxcfs(ofMembers: members, from: local, by: reach)
+    // The messages name one node whose pmxcfs works: this one if possible.
     var working = members.filter { found.fault(of: $0) == nil }
     working.prefer { $0.id?.value == local }
 
@@ -43,6 +45,10 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     return warnings
   }
 
+  /// Returns the objection to the fault of one member.
+  ///
+  /// `worksHere` is true if this node's pmxcfs works; only then can the user force the change here.
+  /// `working` is a node whose pmxcfs works; nil if there is none.
   private static func objection(
     to fault: PmxcfsOfMembers.Fault, on member: Node, worksHere: Bool, working: Node?
   ) -> Objection {

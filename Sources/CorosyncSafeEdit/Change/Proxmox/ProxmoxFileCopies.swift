@@ -39,14 +39,15 @@ struct ProxmoxFileCopies: ReadsLocalNode {
   func refuseIgnored(_ candidate: Configuration) throws(SafeEditError) {
     let highest = try versions(in: []).max() ?? 0
     let document = candidate.document
-    guard store.isOfProxmox, let real = candidate.totem.configVersion else { return }
+    guard store.isOfProxmox, let realKey = candidate.totem.configVersion else { return }
+    // Proxmox VE takes the first `config_version` in the text, which need not be the real key.
     guard let found = ProxmoxVersion(firstIn: document.bytes) else {
       throw .impossible(
         "Proxmox VE finds no config_version in the new content, and would not copy it to any node",
         instead: "write the number after \"config_version: \" without a sign")
     }
     guard found.value < highest else { return }
-    if found.range == real.range {
+    if found.range == realKey.range {
       throw .impossible(
         "Proxmox VE would keep the old content, which has config_version \(highest)",
         instead: "use a higher number")
@@ -87,6 +88,12 @@ struct ProxmoxFileCopies: ReadsLocalNode {
       mayDiffer: state?.quorum?.isQuorate == false)
   }
 
+  /// Returns the problem of a copy; nil if it has none.
+  ///
+  /// `copy` is nil if the file is missing, and `name` is its name in messages.
+  ///
+  /// With `mayDiffer`, a copy that differs from `file` is a problem only if corosync can't start
+  /// with it.
   private func fault(
     of copy: [UInt8]?, _ name: String, node: String, besides file: Configuration,
     mayDiffer: Bool = false
@@ -101,7 +108,8 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     let version = ProxmoxVersion(firstIn: copy)?.value ?? 0
     let shared = ProxmoxVersion(firstIn: file.document.bytes)?.value ?? 0
     let startFault = startFault(in: copy)
-    if mayDiffer, startFault.isEmpty { return nil }
+    let canStart = startFault.isEmpty
+    if mayDiffer, canStart { return nil }
     let isNewer = version > shared
     let difference =
       if isNewer {
@@ -155,9 +163,10 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     let known = live.node(nameOrID: name)
     var reach = reach
     if known == nil, reach.targets[name] == nil { reach.targets[name] = SSHTarget(name) }
-    // A file that corosync refuses may have no nodes. The name is then an ssh target.
-    let named = configuration(Array("nodelist {\nnode {\nname: \(name)\n}\n}\n".utf8))
-    guard let node = known ?? named.nodes.first else { return nil }
+    // A file that corosync refuses may have no nodes. The name is then an ssh target, for which a
+    // stand-in node is made, because the reader takes only nodes.
+    let standIn = configuration(Array("nodelist {\nnode {\nname: \(name)\n}\n}\n".utf8))
+    guard let node = known ?? standIn.nodes.first else { return nil }
     if let id = node.id?.value, try clusterState()?.localNode == id {
       return try rethrowing(store.nodeCopy())
     }

@@ -22,6 +22,8 @@ package struct LinkMovePlan {
   package struct TemporaryLink {
     package let number: LinkNumber
     package let port: Int
+
+    /// True if it has the addresses that one of the moved links will get.
     package let hasNewAddresses: Bool
   }
 
@@ -39,17 +41,20 @@ package struct LinkMovePlan {
     let old = edit.live
     let new = edit.candidate
     let intermediate = edit.intermediateContents.map { Configuration(Document($0)) }
-    let kept = old.links.filter(new.links.contains)
+    let keptLinks = old.links.filter(new.links.contains)
     // Links are replaced if a step lacks them, although the first and the last content have them.
     let linksThatMayMove: [LinkNumber]
-    if let reduced = intermediate.first(where: { step in !kept.allSatisfy(step.links.contains) }) {
-      replacedLinks = kept.filter { !reduced.links.contains($0) }
-      carriers = Self.carriers(in: reduced, edit.state)
+    let stepWithFewerLinks = intermediate.first { step in
+      keptLinks.contains { !step.links.contains($0) }
+    }
+    if let step = stepWithFewerLinks {
+      replacedLinks = keptLinks.filter { !step.links.contains($0) }
+      carriers = Self.carriers(in: step, edit.state)
       linksThatMayMove = replacedLinks
     } else {
       replacedLinks = []
       carriers = []
-      linksThatMayMove = kept
+      linksThatMayMove = keptLinks
     }
 
     // A node that a step removes and adds again has not moved.
@@ -64,6 +69,7 @@ package struct LinkMovePlan {
     }.uniqued(on: \.number)
   }
 
+  /// Returns the links of a content that knet would use, among those that are not down now.
   private static func carriers(in content: Configuration, _ state: ClusterState?) -> [LinkNumber] {
     guard let state, state.joined.count > 1 else { return [] }
     let dead = state.links.filter { !$0.isConnected }.map(\.number)
@@ -82,7 +88,8 @@ extension LinkMovePlan.MovedLink {
     nodes = edit.candidate.nodes(in: lasting).compactMap { node in
       guard let id = node.id?.value, var old = before[id], let new = after[id] else { return nil }
       // A host name that stays in the file may resolve to another address than corosync uses.
-      if mayHaveMovedNames, old == new, IPAddress(old) == nil {
+      let isSameHostName = old == new && IPAddress(old) == nil
+      if mayHaveMovedNames, isSameHostName {
         old = edit.state?.address(of: id, on: number)?.description ?? old
       }
       let path = ConfigurationPath(node: id).appending("ring\(number)_addr")

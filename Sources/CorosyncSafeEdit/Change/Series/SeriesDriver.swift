@@ -44,6 +44,7 @@ struct SeriesDriver: UsesEditContext {
     defer { held.release() }
     if direction != .stay { try context.openChangeWait.awaitSharedFile() }
     let position = try records.position(in: series)
+    // The position is nil if someone else has changed the file, and `stay` only closes the record.
     let makesSteps = position != nil && direction != .stay
     if makesSteps, cluster == nil { throw .seriesNeedsCluster(series) }
     observer.ofPlans?.show(planToResume(series, at: position, going: direction))
@@ -84,6 +85,7 @@ struct SeriesDriver: UsesEditContext {
   {
     defer { loop.held.release() }
     let forward = loop.run(from: 0, .onward, waitsForConfirmation: false)
+    // If the series has ended before its first step had an outcome, nothing was written.
     guard let last = forward.lastStep else {
       _ = records.close(loop.held)
       if case .stopped(let error) = forward.ending { throw error }
@@ -94,10 +96,13 @@ struct SeriesDriver: UsesEditContext {
       // The first step has rolled itself back, so nothing is left to undo.
       return last.adding(records.close(loop.held))
     case (.failed, .rolledBack(let reasons)): return rollBack(forward, of: loop, edit, for: reasons)
+    // Either all steps are made, or one has failed without a clean rollback, which is left as it
+    // is.
     case (.failed, _), (.completed, _):
       return outcomeOfWholeChange(edit, last.result, ending: last, of: forward).explained(
         by: last.failureAccount)
     default:
+      // The series has stopped between two steps.
       let reasons = [reason(for: forward.ending)]
       observer.report(.rollingBack(reasons))
       return rollBack(forward, of: loop, edit, for: reasons)
@@ -126,6 +131,7 @@ struct SeriesDriver: UsesEditContext {
         ofRollbackFor: reasons, failures: back.reasons, state: [progress], nextStep: .recover))
   }
 
+  /// Returns why a series has stopped between two steps, as one clause.
   private func reason(for ending: SeriesOutcome.Ending) -> String {
     switch ending {
     case .stopped(let error): error.objections.first ?? error.description

@@ -31,10 +31,12 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   private func isOver(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
     let position = try position(in: series)
     let hasAllSteps = position == series.plan.titles.count
+    // On Proxmox VE all nodes share the record, so only a verified last step ends a series.
     if store.backend.distributes {
       guard hasAllSteps, hasVerified(series) else { return false }
     }
     if hasAllSteps {
+      // The last step must be closed, and the program of the series must have ended.
       guard try rethrowing(store.openEntries()).isEmpty else { return false }
       return try !rethrowing(store.journal.isHeldByLivingProcess(series))
     }
@@ -79,6 +81,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     return ContentPosition(of: live, in: series.plan.contents)?.index
   }
 
+  /// Records a new series; throws if the file no longer has the content of `snapshot`.
   func begin(
     _ plan: ChangeSeries.Plan, from snapshot: Snapshot
   ) throws(SafeEditError) -> HeldSeries {
@@ -145,6 +148,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileAndOpenChanges)]
   ) throws(SafeEditError) {
     if store.backend.distributes {
+      // A change that is a step of a series can only find its own record there.
       if own == nil { try refuseDuringSeries() }
       return
     }

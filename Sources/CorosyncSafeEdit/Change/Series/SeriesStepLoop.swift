@@ -22,11 +22,13 @@ struct SeriesStepLoop: UsesEditContext {
     let plan = held.series.plan
     var position = start
     var outcomes: [EditOutcome] = []
-    let isTimed = direction == .onward && waitsForConfirmation && perChange.confirmWithin != nil
+    let promisesRollback =
+      direction == .onward && waitsForConfirmation && perChange.confirmWithin != nil
     /// Returns the outcome of the series at the present position.
     func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
-      // The guards undo a series only if its last step waits for a confirmation.
-      let isCancelled = isTimed && position > 0 && ending.leavesNothingToGuards
+      // With `--confirm-within`, the guards undo a series only if its last step waits for a
+      // confirmation. If the series ends before that, the user is told that its steps stay.
+      let isCancelled = promisesRollback && position > 0 && ending.leavesNothingToGuards
       return SeriesOutcome(
         plan, at: position, ending, of: localNode, steps: outcomes,
         warnings: warnings + (isCancelled ? [Self.rollbackIsCancelled] : []))
@@ -38,30 +40,30 @@ struct SeriesStepLoop: UsesEditContext {
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
-        guard let result = try make(step, from: plan.contents[position], to: plan.contents[next])
+        guard let made = try make(step, from: plan.contents[position], to: plan.contents[next])
         else {
           return outcome(.overtaken, records.close(held))
         }
-        reportEnd(of: step, result)
-        switch result.result {
-        case .verified, .written, .unchanged: outcomes.append(result)
+        reportEnd(of: step, made)
+        switch made.result {
+        case .verified, .written, .unchanged: outcomes.append(made)
         case .unconfirmed where !waitsForConfirmation:
-          outcomes.append(result)
+          outcomes.append(made)
           position = next
           return outcome(.completed)
         case .unconfirmed(let seconds):
-          (observer as? any WaitObserver)?.willAwaitConfirmation(of: result)
+          (observer as? any WaitObserver)?.willAwaitConfirmation(of: made)
           observer.report(.waitingForWord(seconds: seconds))
-          switch decision(about: result.entry) {
-          case .confirmed: outcomes.append(result)
+          switch decision(about: made.entry) {
+          case .confirmed: outcomes.append(made)
           case .rolledBack: return undoUnconfirmed(from: position)
-          case .unknown: return outcome(.failed(result))
+          case .unknown: return outcome(.failed(made))
           }
         case .rolledBack(let reasons):
-          var failure = outcome(.failed(result))
+          var failure = outcome(.failed(made))
           failure.wasInterrupted = observer.isInterruption(reasons)
           return failure
-        case .uncertain, .dryRun: return outcome(.failed(result))
+        case .uncertain, .dryRun: return outcome(.failed(made))
         }
       } catch {
         return outcome(.stopped(error))
@@ -70,7 +72,8 @@ struct SeriesStepLoop: UsesEditContext {
       if position != goal { cluster?.rest(for: restTime(after: plan.contents[next])) }
     }
     let warnings = records.close(held)
-    // On pmxcfs the record can't be closed without quorum; the next command that has it does that.
+    // If quorum is lost by now, the last step counts as failed. On pmxcfs the record can't be
+    // closed then; that needs no warning, because the next command with quorum closes it.
     if let last = outcomes.last, let failure = lossOfQuorum(after: last) {
       outcomes.removeLast()
       return outcome(.failed(failure))
@@ -90,7 +93,7 @@ struct SeriesStepLoop: UsesEditContext {
     return step
   }
 
-  /// A step that the user has interrupted has neither failed nor succeeded.
+  /// Reports if a step has succeeded, unless the user has interrupted it.
   private func reportEnd(of step: SeriesStep, _ outcome: EditOutcome) {
     if case .rolledBack(let reasons) = outcome.result, observer.isInterruption(reasons) { return }
     observer.ofPlans?.didEnd(step, succeeded: FileOutcome.single(outcome).isSuccess)
@@ -102,7 +105,8 @@ struct SeriesStepLoop: UsesEditContext {
     return step.afterLossOfQuorum(in: try? cluster?.state(within: .seconds(5)))
   }
 
-  /// Returns nil if someone else has changed the file, so that it does not have the `old` content.
+  /// Makes one step; returns nil if someone else has changed the file, so that it does not have the
+  /// `old` content.
   private func make(_ step: SeriesStep, from old: [UInt8], to new: [UInt8]) throws(SafeEditError)
     -> EditOutcome?
   {
@@ -113,7 +117,8 @@ struct SeriesStepLoop: UsesEditContext {
     let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
     let origin = EditRequest(.operations([]), command: command, user: plan.user, login: plan.login)
     var content = new
-    // The first step may have pinned host names, which the daemons would refuse to get back.
+    // The first step may have replaced host names with the addresses in use. Its undo keeps those
+    // addresses, because the daemons refuse names that resolve to other ones.
     if step.isUndone, step.number == 1 {
       let first = configuration(new)
       content = first.pinning(try outdatedNames(in: first)).document.bytes
@@ -122,6 +127,7 @@ struct SeriesStepLoop: UsesEditContext {
       .write(content, over: live, by: origin)
   }
 
+  /// Returns the options of the whole change, adapted to one of its steps.
   private func perChangeOptions(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
     let place = Change.Step(
       purpose: held.series.plan.purpose, number: step.number, count: step.count,
@@ -168,6 +174,7 @@ struct SeriesStepLoop: UsesEditContext {
         _ = try? context.decisionSender.decide(.back)
       }
       // The guards undo a change within seconds, but take over 90 to close one that they keep.
+      // So the wait ends 150 seconds after the deadline, and at once if the entry has none.
       let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 150)
       guard clock.now() < end else { return .unknown }
       cluster?.rest(for: .milliseconds(200))
@@ -216,16 +223,17 @@ extension SeriesOutcome.Ending {
 extension ChangeSeries.Plan {
   /// The checks that don't apply when the steps are undone because nobody confirmed the last one.
   ///
-  /// The user can't be asked to go on without an offline node. That node keeps the last content but
-  /// one, so the others wait for it only if they would have no link in common with it any more.
+  /// Nobody is there to allow the undo without an offline node, so the check `members` is waived.
+  /// But an offline node keeps the content from before the last step. If that has no link in common
+  /// with the first content, the node could not rejoin, and so the check stays.
   var checksWaivedIfUnconfirmed: Set<CheckName> {
     let first = Configuration(Document(contents[0]))
-    let kept = Configuration(Document(contents[titles.count - 1]))
+    let beforeLastStep = Configuration(Document(contents[titles.count - 1]))
     let sharesLink = first.links.contains { link in
-      guard first.port(of: link) == kept.port(of: link) else { return false }
-      return first.nodes(in: kept.nodeIDs).allSatisfy { node in
-        let keptNode = kept.node(node.id?.value)
-        return node.addresses[link]?.value == keptNode?.addresses[link]?.value
+      guard first.port(of: link) == beforeLastStep.port(of: link) else { return false }
+      return first.nodes(in: beforeLastStep.nodeIDs).allSatisfy { node in
+        let laterNode = beforeLastStep.node(node.id?.value)
+        return node.addresses[link]?.value == laterNode?.addresses[link]?.value
       }
     }
     return sharesLink ? [.members] : []

@@ -16,7 +16,8 @@ package import CorosyncStore
 /// Source: the daemon's `message_handler_req_exec_cfg_reconfig_crypto`, `orf_token_rtr` and
 /// `calc_knet_ping_timers`.
 struct ShortTimers {
-  /// The checks that would take the former timers for new ones when they are restored.
+  /// The checks that are waived when the former timers are restored, because they would judge these
+  /// like new values.
   static let checksWaivedAtEnd: Set<CheckName> = [CheckName(RuleID.valueBreaksCluster)]
 
   private static let retransmit = Milliseconds(rawValue: 100)
@@ -33,6 +34,7 @@ struct ShortTimers {
   /// has these timers already.
   var beginning: [any EditOperation] { settings }
 
+  /// The short timers that the ``former`` configuration lacks.
   private var settings: [SetKey] {
     let timers = former.timers
     var settings = [SetKey("totem.miss_count_const", to: "1")]
@@ -102,15 +104,17 @@ struct ShortTimers {
 
   /// True if a section was added for the timers of a link, and has only them and the link's number.
   private func isAdded(_ section: ConfigurationPath, to live: Configuration) -> Bool {
-    former.index.sections(section).isEmpty && live.index.values(at: section).count == 3
+    let keysOfAddedSection = ["linknumber", "knet_ping_interval", "knet_ping_timeout"]
+    return former.index.sections(section).isEmpty
+      && live.index.values(at: section).count == keysOfAddedSection.count
   }
 
   /// True if a configuration is the former one with these timers, apart from `config_version`.
-  func isOnlyDifference(in protected: Configuration) -> Bool {
+  func isOnlyDifference(in configuration: Configuration) -> Bool {
     guard !settings.isEmpty, let expected = try? former.document.applying(beginning) else {
       return false
     }
-    return Configuration(expected).changes(to: protected).isEmpty
+    return Configuration(expected).changes(to: configuration).isEmpty
   }
 
   /// True if a change adds these timers because it changes the encryption.
@@ -120,10 +124,13 @@ struct ShortTimers {
 }
 
 extension Configuration {
+  /// True if adding the short timers would change nothing.
+  private var needsNoShorterTimers: Bool { ShortTimers(insteadOf: self).beginning.isEmpty }
+
   /// True if the file has the timers of ``ShortTimers``.
   var hasShortTimers: Bool {
     projection["totem.miss_count_const"]?.value.text == "1"
-      && ShortTimers(insteadOf: self).beginning.isEmpty
+      && needsNoShorterTimers
   }
 }
 

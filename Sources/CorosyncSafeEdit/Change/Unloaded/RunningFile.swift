@@ -8,7 +8,7 @@ struct RunningFile {
   /// Nil unless no copy of the file is left, and it was rebuilt from a damaged map.
   let reconstruction: Reconstruction?
 
-  /// The other contents on disk, that of the file to be changed first.
+  /// The other contents on disk; the ``ownEdit`` comes first if there is one.
   let edits: [UnloadedEdit]
 
   /// The files from which the daemons of the members load; nil if the members were not asked.
@@ -74,6 +74,7 @@ extension RunningFile {
 }
 
 extension MemberFiles {
+  /// Describes a content on disk that is not the `running` file, with the nodes that have it.
   fileprivate func edit(
     _ file: Configuration, _ role: UnloadedEdit.Role, besides running: Configuration
   )
@@ -93,19 +94,23 @@ extension MemberFiles {
       role: role, running: running.document.bytes)
   }
 
+  /// Returns whether a content on disk is somebody's work, or only an earlier state of the file.
   fileprivate func role(
     of file: Configuration, besides running: Configuration, isVerified: (Configuration) -> Bool
   ) -> UnloadedEdit.Role {
     let bytes = file.document.bytes
-    if isShared, own.document.bytes == bytes {
+    let isSharedFile = isShared && own.document.bytes == bytes
+    if isSharedFile {
       let copies = filesOfNodes.map(\.file)
       guard running.hasLeftBehind(sharedFile: file, in: copies) else { return .work }
       // A verified change has also written the shared file, so somebody has replaced that since.
       return isVerified(running) ? .work : .leftBehind
     }
     guard file.version < running.version else { return .work }
-    // pmxcfs would replace such a copy by itself.
+    // The content has a lower version. On Proxmox VE, pmxcfs would replace such a copy by itself.
     if isShared { return .outdated }
+    // Elsewhere it is outdated only if the members that have it still run it, and so have not
+    // edited it.
     let holders = (members ?? []).filter { $0.file?.document.bytes == bytes }
     if holders.isEmpty { return .work }
     let isStillRun = holders.allSatisfy { member in

@@ -11,7 +11,7 @@ struct RunningFileFinder: UsesEditContext {
   let context: EditContext
 
   /// The file that this node changes, with its daemon.
-  private struct Here {
+  private struct OwnNode {
     let file: Configuration
     let state: ClusterState
     let keys: RunningConfiguration
@@ -46,11 +46,13 @@ struct RunningFileFinder: UsesEditContext {
     waitForSharedFile(after: first)
 
     var previous: (files: MemberFiles, members: [ClusterState.Member])?
+    // The file that most members ran in the previous reading; its nodelist says how to reach them.
     var running: Configuration?
     for _ in 1...SingleChange.tries {
       guard let here = try lookHere() else { return nil }
       let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
       guard let files = try read(besides: here, membersIn: nodelist) else { return nil }
+      // If the members can't all be asked, there is no second reading to wait for.
       guard let members = files.members else { return try runningFile(in: files, here) }
       // The nodes can't be read at one moment, but two equal readings show that nothing has moved.
       if let previous, previous.files.isSame(as: files), previous.members == here.state.joined {
@@ -84,20 +86,22 @@ struct RunningFileFinder: UsesEditContext {
     return (try? store.journal.newBytes(of: last.id)) == file.document.bytes
   }
 
-  private func runningFile(in files: MemberFiles, _ here: Here) throws(SafeEditError)
+  /// Returns the running file as one reading shows it; nil if there is nothing to do about it.
+  private func runningFile(in files: MemberFiles, _ here: OwnNode) throws(SafeEditError)
     -> RunningFile?
   {
-    let isAlone = files.members == nil
+    let lacksOtherMembers = files.members == nil
     // Without the answers of the others, this node can speak for them only if they run its version.
-    if isAlone, here.runsFile || !here.hasCommonVersion { return nil }
+    if lacksOtherMembers, here.runsFile || !here.hasCommonVersion { return nil }
     let contents = contents(of: files.members ?? [here.daemon], files.candidates)
     guard !contents.all.isEmpty else {
+      // No daemon's file could be established.
       let isOnlyFile = here.runsFile && files.contents.count == 1
       if isOnlyFile || perChange.forced.contains(.version) { return nil }
       throw .objected([Self.lossOfRunningFile(here)])
     }
     let running = RunningFile(files, contents, isVerified: isVerified)
-    if isAlone, running?.ownEdit == nil { return nil }
+    if lacksOtherMembers, running?.ownEdit == nil { return nil }
     return running
   }
 
@@ -105,7 +109,7 @@ struct RunningFileFinder: UsesEditContext {
     RunningContents(of: daemons, onDisk: onDisk, stored: storedFiles, isVerified: isVerified)
   }
 
-  private static func lossOfRunningFile(_ here: Here) -> Objection {
+  private static func lossOfRunningFile(_ here: OwnNode) -> Objection {
     let keys = ConfigurationDifference(
       from: here.keys.keys, to: here.file, in: Configuration.comparableSections
     ).changes.map(\.label)
@@ -121,17 +125,18 @@ struct RunningFileFinder: UsesEditContext {
 // MARK: This node
 
 extension RunningFileFinder {
-  private func lookHere() throws(SafeEditError) -> Here? {
+  private func lookHere() throws(SafeEditError) -> OwnNode? {
     guard let cluster, let state = try clusterState() else { return nil }
     let file = try liveConfiguration()
     let keys = try runningKeys(of: cluster)
     let loadedVersion = state.loadedVersion ?? 0
     let runsFile = file.version == loadedVersion && hasLoaded(keys, file)
-    return Here(file: file, state: state, keys: keys, runsFile: runsFile)
+    return OwnNode(file: file, state: state, keys: keys, runsFile: runsFile)
   }
 
-  /// True if the daemon has the keys of a file, or is known to have read it, so that other values
-  /// were set through cmap.
+  /// True if the daemon has the keys of a file, or is known to have read it.
+  ///
+  /// If it has read the file and has other values, somebody has set those through cmap.
   private func hasLoaded(_ keys: RunningConfiguration, _ file: Configuration) -> Bool {
     // A reload that is refused for an invalid file cuts the map down to the keys of that file.
     if keys.match(file) == .exact {
@@ -150,7 +155,7 @@ extension RunningFileFinder {
   }
 
   /// Gives the daemons time to load a shared file that another node has just written.
-  private func waitForSharedFile(after here: Here) {
+  private func waitForSharedFile(after here: OwnNode) {
     let isAhead = here.state.versionsOfMembers.contains { $0 < here.file.version }
     // A damaged map shows that the daemons have already refused the file.
     guard isAhead, !here.keys.isDamaged, here.file.isUsable else { return }
@@ -171,13 +176,14 @@ extension RunningFileFinder {
     return (recorded + [backup]).compactMap(\.self).uniqued().map(configuration).filter(\.isUsable)
   }
 
+  /// True if one of the last changes has written this content, and the cluster was seen to run it.
   private func isVerified(_ file: Configuration) -> Bool {
     entries.contains { entry in
       entry.stage == .verified && (try? store.journal.newBytes(of: entry.id)) == file.document.bytes
     }
   }
 
-  private func ownContent(_ here: Here) -> RunningContents.Content? {
+  private func ownContent(_ here: OwnNode) -> RunningContents.Content? {
     if here.runsFile { return .init(file: here.file, reconstruction: nil, daemons: [here.daemon]) }
     return contents(of: [here.daemon], []).all.first
   }
@@ -194,9 +200,11 @@ extension FileSystem {
 // MARK: The other members
 
 extension RunningFileFinder {
+  /// Reads the files and loaded keys of the members, as far as they can be asked.
+  ///
   /// Returns nil if a change or a series is unfinished, which explains any difference.
   private func read(
-    besides here: Here, membersIn nodelist: Configuration
+    besides here: OwnNode, membersIn nodelist: Configuration
   ) throws(SafeEditError) -> MemberFiles? {
     var files = MemberFiles(
       own: here.file, path: store.file.path.string, isShared: store.backend.distributes)

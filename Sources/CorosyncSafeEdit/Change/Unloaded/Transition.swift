@@ -27,7 +27,8 @@ struct Transition {
 
   /// Creates the transition.
   ///
-  /// `forcesVersion` is true if the user lets the change act on this node's file, whatever that has.
+  /// `forcesVersion` is true if the user has given `--force version`: the request then applies to
+  /// the edit in this node's file, and not to the running file.
   /// With `replacesAll`, no edit is an obstacle.
   init(
     from running: RunningFile, by request: EditRequest, _ journal: Journal, forcesVersion: Bool,
@@ -40,12 +41,15 @@ struct Transition {
     let rebaser = RequestRebaser(
       request: request, own: own, isOwnChosen: isOwnChosen, journal: journal)
     let rebased = try rebaser.rebase(onto: base)
+    // The file that the user wants in the end; nil if the request can't be applied.
     let wanted = rebased.wanted
 
     self.running = running
-    // The result of operations has the running file's stand-ins, so it supplies no missing setting.
+    // Only a complete content can supply missing settings. Operations keep the stand-ins that the
+    // running file has for them.
     completion = try Completion(of: running, by: rebased.request.hasOperations ? nil : wanted)
     if let completion {
+      // The change starts from the completed file.
       self.request = try rebaser.rebase(onto: completion.file).request
     } else {
       self.request = rebased.request
@@ -60,6 +64,9 @@ struct Transition {
   }
 
   /// Divides the edits on disk into the ``replaced`` ones and the ``obstacles``.
+  ///
+  /// An edit is replaced if `wanted` includes it or if it is worthless. `replacingOwn` adds the
+  /// edit in this node's file, and `replacingAll` all others too.
   private mutating func sortEdits(
     for wanted: Configuration?, replacingOwn: Bool, replacingAll: Bool
   ) {
@@ -136,6 +143,7 @@ extension Configuration {
     if edited.isEmpty {
       return Set(edit.document.comments).isSubset(of: base.document.comments + document.comments)
     }
+    // None of the edited keys may differ between the edit and this configuration.
     return edited.isDisjoint(with: edit.changes(to: self).map(\.name))
   }
 }

@@ -13,7 +13,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
   func advised(_ edit: UnloadedEdit) -> UnloadedEdit {
     var edit = edit
     edit.verdict = verdict(on: edit)
-    edit.discard = line(discardCommand)
+    edit.discard = prefixed(discardCommand)
     return edit
   }
 
@@ -36,21 +36,23 @@ struct UnloadedEditAdvisor: UsesEditContext {
   }
 
   private func verdict(on edit: UnloadedEdit) -> UnloadedEdit.Verdict {
-    let correction = edit.isOwn ? line(withOptions("corosync-edit edit")) : nil
+    let correction = edit.isOwn ? prefixed(addingHereOption("corosync-edit edit")) : nil
     do throws(SafeEditError) {
       let methods = try methods(toApply: edit)
       if needsOnlyReload(edit, methods) {
-        return .applicable(line(withOptions("corosync-edit reload")), methods: [])
+        return .applicable(prefixed(addingHereOption("corosync-edit reload")), methods: [])
       }
       if !store.backend.distributes, let node = running.unreachable.first {
         return .blocked(node.description)
       }
-      if methods == .restart, !edit.isEverywhere, running.filesOfMembers != nil {
+      let wereMembersAsked = running.filesOfMembers != nil
+      if methods == .restart, !edit.isEverywhere, wereMembersAsked {
         return .blocked("it needs a restart, for which all members must have the same file")
       }
       if let other = try obstacle(to: edit) { return .blocked("\(other.place) has another edit") }
-      return .applicable(line(command(toApply: edit, methods)), methods: methods)
+      return .applicable(prefixed(command(toApply: edit, methods)), methods: methods)
     } catch .refused(let refused) {
+      // A fault of the content is the edit's own; a failed check of the cluster only blocks it.
       let objections = refused.inBestWay.objections
       if let finding = objections.findings.first {
         return .wrong(describe(finding, in: edit), correction: correction)
@@ -69,9 +71,12 @@ struct UnloadedEditAdvisor: UsesEditContext {
     return "line \(line): \(finding.message)"
   }
 
-  /// Returns the edit for which `apply` refuses the shared file; `sync` replaces all other edits.
+  /// Returns another edit because of which `apply` would refuse this one; nil if there is none.
+  ///
+  /// That can happen only to an edit of the shared file, because `sync` replaces all other edits.
   private func obstacle(to edit: UnloadedEdit) throws(SafeEditError) -> UnloadedEdit? {
-    guard edit.nodes.isEmpty else { return nil }
+    let isOnlyInSharedFile = edit.nodes.isEmpty
+    guard isOnlyInSharedFile else { return nil }
     let request = EditRequest(.candidate(edit.bytes, base: nil), command: "", user: 0)
     let transition = try Transition(
       from: running, by: request, store.journal, forcesVersion: false, replacesAll: false)
@@ -95,6 +100,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
     let prepared = try ChangePreparation(context: planning)
       .prepare(request, above: running.highestVersionOfEdits)
     do {
+      // Planning without any method throws if one is needed, and the refusal names it.
       let situation = Situation(request: request, edit: prepared)
       _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
       return []
@@ -108,7 +114,8 @@ struct UnloadedEditAdvisor: UsesEditContext {
 
   /// True if nothing is gained by writing the file again, because no agent could roll it back.
   private func needsOnlyReload(_ edit: UnloadedEdit, _ methods: ChangeMethods) -> Bool {
-    running.filesOfMembers == nil && !store.backend.distributes && methods.isEmpty
+    let hasNoAgents = running.filesOfMembers == nil
+    return hasNoAgents && !store.backend.distributes && methods.isEmpty
       && edit.file.version > running.configuration.version
   }
 
@@ -118,7 +125,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
     let isOnlyInSharedFile = edit.nodes.isEmpty
     let command: ShellCommand =
       if isOwnFileEverywhere || isOnlyInSharedFile {
-        withOptions("corosync-edit apply \(store.file.path.string)")
+        addingHereOption("corosync-edit apply \(store.file.path.string)")
       } else {
         "corosync-edit sync --from \(edit.nodes[0])"
       }
@@ -130,11 +137,13 @@ struct UnloadedEditAdvisor: UsesEditContext {
     return running.holder.map { "corosync-edit sync --from \($0)" } ?? "corosync-edit doctor --fix"
   }
 
-  private func withOptions(_ command: ShellCommand) -> ShellCommand {
+  /// Adds `--here` to a command if the user has given that option.
+  private func addingHereOption(_ command: ShellCommand) -> ShellCommand {
     options.leavesOthers ? command.appending(["--here"]) : command
   }
 
-  private func line(_ command: ShellCommand) -> ShellCommand {
+  /// Returns a command as the user has to type it on this machine.
+  private func prefixed(_ command: ShellCommand) -> ShellCommand {
     ShellCommandPrefix.here.line(command)
   }
 }

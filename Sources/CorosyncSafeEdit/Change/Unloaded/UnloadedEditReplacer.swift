@@ -48,13 +48,16 @@ struct UnloadedEditReplacer: UsesEditContext {
 
     for edit in running.edits { try rethrowing(store.saveEdit(edit.bytes)) }
     if let edit = includedEdit {
-      // If the program is killed, the same command would no longer find the edit in the file.
+      // The user is told where the edit is saved: if the program is killed, the same command would
+      // no longer find it in the file.
       let path = store.pathOfSavedEdit(edit.bytes).string
       observer.report(.nodeCopyKept(version: edit.version, as: path))
     }
     observer.willWrite()
     let failures = try replaceFiles(with: file, shared, in: state)
     guard failures.isEmpty else { return .failed(failures) }
+    // The files are written, so the lock is released before the reload; the `defer` is for
+    // failures.
     shared?.unlock()
 
     // With `--here`, the other nodes may already have their next file, which a reload would load.
@@ -72,6 +75,7 @@ struct UnloadedEditReplacer: UsesEditContext {
   /// True if all members run their files; with an unchanged `config_version`, only they can tell.
   private func hasReachedAllMembers(_ finder: RunningFileFinder) -> Bool {
     do {
+      // The finder returns nil if no file on disk differs from what runs.
       return try finder.find(asksAll: true) == nil
     } catch {
       return false
@@ -86,13 +90,16 @@ struct UnloadedEditReplacer: UsesEditContext {
       throw .objected([incomplete.objection])
     }
     let file = (completedFile ?? running.configuration).replacingHostNames(with: pinnedNames)
-    guard store.backend.distributes, running.filesOfMembers == nil else { return file }
+    let isDeliveredByPmxcfs = store.backend.distributes && running.filesOfMembers == nil
+    guard isDeliveredByPmxcfs else { return file }
     let inUse = try context.copies().versionsInUse(by: [file], in: state)
     let raise = try rethrowing(
       SetConfigVersion.after(inUse + [running.highestVersionOfEdits]), as: SafeEditError.edit)
     return Configuration(try rethrowing(raise.apply(to: file.document), as: SafeEditError.edit))
   }
 
+  /// Writes a file on all members, and then to the `shared` file of Proxmox VE if there is one.
+  ///
   /// Returns the failures; throws if no file was replaced.
   private func replaceFiles(
     with file: Configuration, _ shared: SharedFile?, in state: ClusterState?
@@ -113,6 +120,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     }
   }
 
+  /// Replaces the edits on their nodes, one node after the other; returns the first failure.
   private func replace(
     _ edits: [NodeID: [UInt8]], with bytes: [UInt8], in state: ClusterState?
   ) throws(SafeEditError) -> [String] {
@@ -130,8 +138,10 @@ struct UnloadedEditReplacer: UsesEditContext {
       let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
       guard answer.isDone else {
         let reason = answer.refusal ?? NodeAnswer.busyMessage
-        // A node whose connection broke may have replaced its file.
-        if !hasReplacedAny, !node.isBroken { throw .nodeRefused(node.label, reason: reason) }
+        // An error promises that nothing was written. But a node whose connection broke may have
+        // replaced its file.
+        let isNothingWritten = !hasReplacedAny && !node.isBroken
+        if isNothingWritten { throw .nodeRefused(node.label, reason: reason) }
         return ["\(escaped(node.label)): its file could not be replaced: \(reason)"]
       }
       hasReplacedAny = true
@@ -139,6 +149,7 @@ struct UnloadedEditReplacer: UsesEditContext {
     return []
   }
 
+  /// Replaces the edit in the file that this node changes, which is `shared` unless that is nil.
   private func replaceOwnFile(with bytes: [UInt8], _ shared: SharedFile?) throws(StoreError) {
     guard let edit = running.ownEdit?.bytes else { return }
     guard let shared else {
