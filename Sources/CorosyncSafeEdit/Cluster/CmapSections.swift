@@ -18,18 +18,19 @@ struct CmapSections {
   /// overwrites get the values of `file`. Users and groups may come from files in `uidgid.d`, so
   /// they are included only with `withUsers`.
   init(_ map: [CmapKey: CmapValue], besides file: Configuration?, withUsers: Bool) {
-    var pairs: [String: [Pair]] = [:]
-    let own = DaemonCreatedKeyFilter(map)
+    var pairsBySection: [String: [Pair]] = [:]
+    let daemonKeys = DaemonCreatedKeyFilter(map)
     let keys = map.keys.sorted()
     for key in keys where !key.hasPrefix("uidgid.") {
-      if let file, file.projection[key] == nil, own.isFilledIn(key) { continue }
+      if let file, file.projection[key] == nil, daemonKeys.isFilledIn(key) { continue }
       // The daemon has overwritten the keys that it sets itself.
-      let value = own.isMade(key) ? file?.projection.value(key) : map[key]
+      let value = daemonKeys.isMade(key) ? file?.projection.value(key) : map[key]
       guard let value, let dot = key.description.lastIndex(of: ".") else { continue }
       let name = String(key.description[key.description.index(after: dot)...])
-      pairs[String(key.description[..<dot]), default: []].append((name, value))
+      let sectionPath = String(key.description[..<dot])
+      pairsBySection[sectionPath, default: []].append((name, value))
     }
-    let settings = pairs.sorted { Self.precedes($0.key, $1.key) }.map(Self.section)
+    let settings = pairsBySection.sorted { Self.precedes($0.key, $1.key) }.map(Self.section)
     sections = settings + (withUsers ? keys.compactMap(Self.sectionOfUser) : [])
   }
 
@@ -44,27 +45,29 @@ struct CmapSections {
   /// A file with nested sections, as people write it and as Proxmox VE requires it.
   var nestedBytes: [UInt8] {
     var bytes: [UInt8] = []
+    // The names of the sections that are open at the end of `bytes`, the outermost first.
     var open: [String] = []
     func append(_ line: some Sequence<UInt8>) {
       bytes += String(repeating: "  ", count: open.count).utf8
       bytes += line
       bytes.append(.lineFeed)
     }
-    func close(until isDone: () -> Bool) {
+    func closeSections(until isDone: () -> Bool) {
       while !isDone() {
         open.removeLast()
         append([.closeBrace])
       }
     }
     for section in sections {
-      close { section.names.dropLast().starts(with: open) }
+      // Close the sections that don't enclose this one, then open those that are missing.
+      closeSections(until: { section.names.dropLast().starts(with: open) })
       for name in section.names.dropFirst(open.count) {
         append("\(name) {".utf8)
         open.append(name)
       }
       for line in section.lines { append(line) }
     }
-    close { open.isEmpty }
+    closeSections(until: { open.isEmpty })
     return bytes
   }
 
@@ -78,10 +81,16 @@ struct CmapSections {
     return left < right
   }
 
+  /// Returns the number that follows a prefix, such as 2 for `nodelist.node.2`; nil for other
+  /// paths.
   private static func number(of path: String, below prefix: String) -> Int? {
     path.hasPrefix(prefix) ? Int(path.dropFirst(prefix.count)) : nil
   }
 
+  /// Returns the section for a path of the map.
+  ///
+  /// The map has the position of a node, the number of a link and the name of a subsystem in the
+  /// path. A file has no position, and has the other two as keys.
   private static func section(at path: String, with pairs: [Pair]) -> Section {
     var section = Section(names: path.split(separator: ".").map { String($0) })
     if number(of: path, below: "nodelist.node.") != nil {

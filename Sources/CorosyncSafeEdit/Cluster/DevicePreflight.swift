@@ -22,13 +22,15 @@ package enum DevicePreflight {
     to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil,
     getsCertificates: Bool = false
   ) throws(RuntimeError) -> [Objection] {
-    let ofSettings = [host(settings)].compactMap(\.self) + programs(settings)
+    let ofSettings =
+      [objectionToHost(in: settings)].compactMap(\.self) + objectionsToPrograms(in: settings)
     guard let cluster else { return ofSettings }
-    let option = try runningOption(cluster)
-    return [getsCertificates ? nil : certificates(settings), option].compactMap(\.self) + ofSettings
+    let ofOption = try objectionToRunningOption(of: cluster)
+    let ofCertificates = getsCertificates ? nil : objectionToCertificates(for: settings)
+    return [ofCertificates, ofOption].compactMap(\.self) + ofSettings
   }
 
-  private static func host(_ settings: DeviceSettings) -> Objection? {
+  private static func objectionToHost(in settings: DeviceSettings) -> Objection? {
     guard let host = settings.host, settings.hostAddresses.isEmpty, Resolver.canLookUp(host)
     else { return nil }
     return Objection(
@@ -38,11 +40,11 @@ package enum DevicePreflight {
       advice: "use its IP address, or a name that resolves on every node")
   }
 
-  private static func programs(_ settings: DeviceSettings) -> [Objection] {
+  private static func objectionsToPrograms(in settings: DeviceSettings) -> [Objection] {
     settings.heuristics.commands.compactMap { command in
-      let words = HeuristicsCommand(command.line.utf8)
-      guard words.flaw == nil,
-        let path = words.words.first.map({ String(decoding: $0, as: UTF8.self) }),
+      let parsed = HeuristicsCommand(command.line.utf8)
+      guard parsed.flaw == nil,
+        let path = parsed.words.first.map({ String(decoding: $0, as: UTF8.self) }),
         access(path, X_OK) != 0
       else { return nil }
       let problem = access(path, F_OK) == 0 ? "is not executable" : "does not exist"
@@ -54,7 +56,7 @@ package enum DevicePreflight {
     }
   }
 
-  private static func certificates(_ settings: DeviceSettings) -> Objection? {
+  private static func objectionToCertificates(for settings: DeviceSettings) -> Objection? {
     let database = QdeviceStatusReader.certificateFolder
     // NSS has two formats of its database.
     let files = ["cert9.db", "cert8.db"].map { "\(database)/\($0)" }
@@ -70,7 +72,7 @@ package enum DevicePreflight {
   /// Returns an objection if corosync runs with an option that excludes a device.
   ///
   /// votequorum keeps such an option from its start, even if the file no longer has it.
-  private static func runningOption(_ cluster: any ClusterRuntime) throws(RuntimeError)
+  private static func objectionToRunningOption(of cluster: any ClusterRuntime) throws(RuntimeError)
     -> Objection?
   {
     guard let status = try cluster.runningQuorum() else { return nil }
@@ -88,6 +90,7 @@ package enum DevicePreflight {
       advice: wayToRemove(option))
   }
 
+  /// Returns the advice on removing an option; diskless SBD makes that harder for the tie breaker.
   private static func wayToRemove(_ option: String) -> String {
     guard option == "auto_tie_breaker", SBDSettings(in: WorkloadFileReader())?.hasDisk == false
     else { return "remove quorum.\(option), then do a rolling restart of corosync" }

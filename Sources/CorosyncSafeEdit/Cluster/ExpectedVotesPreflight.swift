@@ -4,6 +4,7 @@ import CorosyncRuntime
 
 /// The check of a new number of expected votes against the running cluster.
 package struct ExpectedVotesPreflight {
+  /// The names with which `--force` overrides the objections about absent nodes.
   package static let otherPartition = "other-partition"
   package static let workloadsElsewhere = "workloads-elsewhere"
 
@@ -29,6 +30,8 @@ package struct ExpectedVotesPreflight {
   ) {
     let names = NodeAndRoleLabels(settings)
     let away = settings.ids.subtracting(members).sorted()
+    // With `two_node` one vote is enough; otherwise votequorum needs a majority, and never expects
+    // fewer votes than are present.
     let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2
     let needed = isTwoNode ? 1 : QuorumCount.majority(of: max(votes, status.totalVotes))
     shownQuorum = UInt32(UInt8(truncatingIfNeeded: needed))
@@ -49,6 +52,10 @@ package struct ExpectedVotesPreflight {
   }
 
   /// Returns the reason why a number of expected votes is impossible or useless; nil if it is not.
+  ///
+  /// `needed` is the quorum that `votes` would give. `isWaiting` is true if `wait_for_all`
+  /// withholds quorum, and `isBlockedByDevice` if a quorum device that does not vote makes any
+  /// number useless.
   private static func refusal(
     of votes: UInt32, needed: UInt32, _ status: QuorumStatus, isWaiting: Bool,
     isBlockedByDevice: Bool
@@ -132,11 +139,13 @@ package struct ExpectedVotesPreflight {
     of members: Set<NodeID>, away: [NodeID], _ settings: QuorumSettings
   ) -> QuorumVerdict? {
     guard !away.isEmpty, settings.isVoting else { return nil }
-    let rest = Set(away)
-    let here = settings.ids.intersection(members)
-    let split = settings.verdicts(of: [rest, here], device: rest)
-    let alone = settings.verdicts(of: [rest], after: .coldStart)
-    return (split.prefix(1) + alone.prefix(1)).first { !$0.quorate.isEmpty }
+    let absent = Set(away)
+    let present = settings.ids.intersection(members)
+    // The absent nodes may have split off with the quorum device, or have started on their own. In
+    // both cases the first verdict is theirs.
+    let afterSplit = settings.verdicts(of: [absent, present], device: absent).first
+    let afterColdStart = settings.verdicts(of: [absent], after: .coldStart).first
+    return [afterSplit, afterColdStart].compactMap(\.self).first { !$0.quorate.isEmpty }
   }
 
   private static func plan(
@@ -166,6 +175,7 @@ package struct ExpectedVotesPreflight {
 }
 
 extension QuorumStatus {
+  /// The way to give quorum to the present members.
   var rescue: WayToRegainQuorum {
     WayToRegainQuorum(
       votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)

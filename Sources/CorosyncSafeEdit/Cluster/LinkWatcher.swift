@@ -25,13 +25,18 @@ final class LinkWatcher {
 
   private let cluster = LocalCluster()
   private let configuration: Configuration
+
+  /// The last reading of corosync's counters; empty if it did not answer.
   private var counters: [LinkCounters]
   private var paths: [PathSample]
+
+  /// The probe of each of the ``paths``, at the same index; nil if a path can't be pinged.
   private var probes: [ICMPPingProbe?] = []
 
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
+  /// The process id of corosync; nil if it does not run.
   private let process = LocalDaemonProcess.find()?.processID
 
   /// The time for which corosync has not been able to run, and the longest such time.
@@ -53,6 +58,7 @@ final class LinkWatcher {
         localAddress: link.localAddress?.description,
         remoteAddress: link.remoteAddress?.description)
     }
+    // If corosync reports no links, the file says which paths there are.
     if paths.isEmpty { paths = pathsInFile(from: local, resolve: resolve) }
     openSockets()
   }
@@ -103,6 +109,8 @@ final class LinkWatcher {
     var deadAddresses: Set<IPAddress> = []
     if isProlonged {
       let silent = paths.filter(\.isSilent).compactMap(\.remote)
+      // Silent addresses are probed during the second look, so that dead ones cost no time
+      // afterwards.
       let answering = BackgroundResult(onThread: true) {
         ReachabilityProbe.answering(silent, within: .seconds(4))
       }
@@ -119,12 +127,16 @@ final class LinkWatcher {
       isProlonged: isProlonged, isHeldUp: !daemonAnswers && isAlive())
   }
 
-  /// Sends pings for some seconds, updates the paths, and returns the members as ``update()``.
+  /// Sends pings for some seconds, and updates the paths.
+  ///
+  /// - Returns: The ids of the members; nil if corosync does not answer.
   private func look(for seconds: Double) -> Set<UInt32>? {
+    // ARP shows if a device has the address at the other end of a dead path.
     for path in paths where !path.works {
       if let remote = path.remote { listener(of: path)?.ask(for: remote) }
     }
     let rounds = Int(.seconds(seconds) / pingInterval)
+    // About six rounds of a look also send a large ping.
     let roundsPerLargePing = max(1, rounds / 6)
     // On a busy machine, the rounds take longer than planned.
     let deadline = ContinuousClock.now + .seconds(2 * seconds)
@@ -149,8 +161,9 @@ final class LinkWatcher {
 
   /// Waits for the answers to the last pings, which would otherwise count as lost.
   ///
-  /// Behind a firewall that drops pings, the wait gives corosync's own pings time to show a loss. That
-  /// is not needed if a node is offline, because the second look follows anyway.
+  /// Paths without any answer are awaited too: behind a firewall that drops pings, that gives
+  /// corosync's own pings time to show a loss. They are not awaited if a node is offline, because
+  /// the second look follows anyway.
   private func awaitSlowAnswers() {
     var awaited = probes.compactMap(\.self)
     let hasSilentPath = !awaited.allSatisfy(\.hasAnswer)
@@ -206,6 +219,7 @@ final class LinkWatcher {
     return members
   }
 
+  /// Gives each path the traffic of its interface in the busier direction, in megabits a second.
   private func note(trafficSince old: [String: (received: Double, sent: Double)], seconds: Double) {
     let new = NetworkInterface.traffic()
     for index in paths.indices {
@@ -218,6 +232,8 @@ final class LinkWatcher {
     }
   }
 
+  /// Notes for each silent path if its other end answers TCP; the `deadAddresses` are not tried
+  /// again.
   private func noteAnswersToTCP(skipping deadAddresses: Set<IPAddress>) {
     let silent = paths.indices.filter { paths[$0].isSilent }
     let untested = silent.compactMap { paths[$0].remote }.filter { !deadAddresses.contains($0) }
@@ -230,6 +246,7 @@ final class LinkWatcher {
   /// Returns the pauses that corosync has recorded, and one that only the watch has seen.
   private func pauses() -> [LinkMeasurement.SchedulingPause] {
     let recorded = recordedPauses()
+    // A pause of the last 15 seconds is taken to be the stall that the watch has seen.
     let isStallRecorded = recorded.contains { $0.age < 15 }
     guard longestStall > .seconds(1), !isStallRecorded else { return recorded }
     return recorded + [LinkMeasurement.SchedulingPause(age: 0, seconds: longestStall / .seconds(1))]
@@ -289,6 +306,7 @@ final class LinkWatcher {
 }
 
 extension PathSample {
+  /// True if the counters are those of this path.
   fileprivate func isCounted(by counters: LinkCounters) -> Bool {
     counters.link.peer.rawValue == peer && counters.link.number.rawValue == link
   }
@@ -309,6 +327,7 @@ extension PathSample {
     localDevices = ofLocalAddress?.devices ?? []
   }
 
+  /// Takes the state of the link from the `new` counters, and the pings since the `old` ones.
   fileprivate mutating func note(from old: LinkCounters, to new: LinkCounters) {
     // Somebody may have cleared the counters.
     func growth(_ count: KeyPath<LinkCounters, UInt64>) -> Int {
@@ -323,9 +342,10 @@ extension PathSample {
     pingsReceived = growth(\.pingsReceived)
     // On a slow path the last pong may still be on its way.
     let isSlow = (echo?.latency ?? 0) > 20
-    let pending = isSlow ? 1 : 0
+    let pongsInFlight = isSlow ? 1 : 0
+    // Only a link that worked can lose single pings; a dead one shows in `works`.
     if old.link.isConnected, pongsReceived > 0 {
-      pingsLost += max(0, pingsSent - pongsReceived - pending)
+      pingsLost += max(0, pingsSent - pongsReceived - pongsInFlight)
     }
   }
 }

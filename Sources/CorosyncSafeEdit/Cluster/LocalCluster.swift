@@ -8,7 +8,8 @@ import CorosyncStore
 /// It implements protocols such as ``ClusterRuntime`` with `CorosyncDaemon`, the client of
 /// corosync's C libraries.
 public struct LocalCluster: ClusterRuntime, QuorumRuntime {
-  private static let members = "runtime.members."
+  /// The start of the keys about members, such as `runtime.members.2.status`.
+  private static let memberPrefix = "runtime.members."
 
   let daemon: CorosyncDaemon
 
@@ -68,7 +69,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   ) throws(RuntimeError) -> Bool {
     let deadline = ContinuousClock.now + limit
     return try daemon.wait(
-      forChangesUnder: [Self.members], recheckingEvery: .milliseconds(500), within: limit
+      forChangesUnder: [Self.memberPrefix], recheckingEvery: .milliseconds(500), within: limit
     ) { () throws(RuntimeError) in
       try condition(try state(within: max(deadline.remaining, .seconds(1))))
     }
@@ -80,8 +81,8 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     until deadline: ContinuousClock.Instant
   ) throws(RuntimeError) -> [ClusterState.Member] {
     var facts: [NodeID: [String: CmapValue]] = [:]
-    for entry in try daemon.entries(prefix: Self.members, within: deadline.remaining) {
-      let parts = entry.key.description.dropFirst(Self.members.count).split(separator: ".")
+    for entry in try daemon.entries(prefix: Self.memberPrefix, within: deadline.remaining) {
+      let parts = entry.key.description.dropFirst(Self.memberPrefix.count).split(separator: ".")
       guard parts.count == 2, let id = UInt32(parts[0]) else { continue }
       facts[NodeID(rawValue: id), default: [:]][String(parts[1])] = entry.value
     }

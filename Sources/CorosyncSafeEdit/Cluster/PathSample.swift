@@ -87,9 +87,10 @@ extension PathSample {
   /// Many firewalls limit the rate of pings. So a high loss counts only if corosync has one too.
   var scatteredLoss: Int? {
     guard let echo else { return nil }
+    // A gap is a run of pings without an answer, after which answers came again.
     let hasTwoLongGaps = echo.gaps == 2 && echo.lost >= 10
     let isScattered = echo.gaps >= 3 || hasTwoLongGaps
-    let isCredible = echo.lost * 2 <= echo.sent || pingsLost > 0 || !works
+    let isCredible = echo.hasLostAtMostHalf || pingsLost > 0 || !works
     guard isScattered, isCredible else { return nil }
     return max(1, echo.lost * 100 / max(1, echo.sent))
   }
@@ -100,15 +101,21 @@ extension PathSample {
     let hasLongGap = (1...2).contains(echo.gaps) && echo.lost >= 10
     guard hasLongGap else { return false }
     let daemonLostPings = pingsLost > 0 || pongsReceived < pingsSent
-    return echo.lost * 2 <= echo.sent || daemonLostPings
+    // A higher loss may be a firewall's rate limit, so it counts only if corosync has lost pings
+    // too.
+    return echo.hasLostAtMostHalf || daemonLostPings
   }
+}
+
+extension ICMPPingStatistics {
+  fileprivate var hasLostAtMostHalf: Bool { lost * 2 <= sent }
 }
 
 extension Configuration {
   /// The highest time for an answer over a link that counts as good, in milliseconds.
   ///
   /// Proxmox VE asks for less than 5 ms. Other clusters may be spread on purpose, and then have a
-  /// longer token timeout than the default.
+  /// longer token timeout than the default of 3000 ms; their limit is 1/200 of that timeout.
   func latencyLimit(isOfProxmox: Bool) -> Double {
     let token = projection["totem.token"]?.value.unsigned ?? 0
     let mayBeSpread = !isOfProxmox && token > 3000
@@ -118,6 +125,7 @@ extension Configuration {
 
 /// Returns a time such as `0.3 ms` or `41 ms`.
 package func millisecondsText(_ time: Double) -> String {
+  // The bounds keep the conversion from trapping. From 10 ms on, the tenths are left out.
   let tenths = Int(min(max(time, 0), 1e9) * 10 + 0.5)
   return tenths < 100 ? "\(tenths / 10).\(tenths % 10) ms" : "\(tenths / 10) ms"
 }

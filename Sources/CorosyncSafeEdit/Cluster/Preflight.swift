@@ -58,17 +58,20 @@ public enum Preflight {
   ) -> [Finding] {
     let staying = Dictionary(
       keepingFirst: candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } })
+    // A host name that now resolves to another address moves its link too. To see that, the
+    // comparison starts from the addresses in use.
     let outdated = configuration.unreliableNames(in: state, host?.resolver).filter(\.isOutdated)
-    let replaced = links(in: configuration.pinning(outdated), replacedBy: candidate)
+    let replaced = replacedLinks(in: configuration.pinning(outdated), by: candidate)
     return [
-      quorum(configuration, state, host, isNeeded: needsQuorum),
-      members(configuration, state, staying, isOfProxmox: needsQuorum),
-      version(configuration, state),
-      links(configuration, state, staying, besides: replaced),
+      checkQuorum(configuration, state, host, isNeeded: needsQuorum),
+      checkMembers(configuration, state, staying, isOfProxmox: needsQuorum),
+      checkVersion(configuration, state),
+      checkLinks(configuration, state, staying, besides: replaced),
     ].compactMap(\.self)
   }
 
-  private static func quorum(
+  /// `isNeeded` is true if the file can't be written without quorum, so that `--force` can't help.
+  private static func checkQuorum(
     _ configuration: Configuration, _ state: ClusterState, _ host: HostReader?, isNeeded: Bool
   ) -> Finding? {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
@@ -93,7 +96,7 @@ public enum Preflight {
       advice: advice, isForcible: !isNeeded)
   }
 
-  private static func members(
+  private static func checkMembers(
     _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node],
     isOfProxmox: Bool
   ) -> Finding? {
@@ -108,7 +111,9 @@ public enum Preflight {
       advice: "to find the cause: \(away.doctorCommand)")
   }
 
-  private static func version(_ configuration: Configuration, _ state: ClusterState) -> Finding? {
+  private static func checkVersion(_ configuration: Configuration, _ state: ClusterState)
+    -> Finding?
+  {
     let file = configuration.configVersion ?? 0
     let running = state.loadedVersion ?? 0
     guard file != running else { return nil }
@@ -124,15 +129,16 @@ public enum Preflight {
   /// Returns the links with new addresses if the first step of the change removes them.
   ///
   /// They may be dead already, because another link carries the cluster meanwhile.
-  private static func links(in live: Configuration, replacedBy candidate: Configuration)
+  private static func replacedLinks(in live: Configuration, by candidate: Configuration)
     -> [LinkNumber]
   {
     let moved = live.links(movedIn: candidate)
     let hasUnmovedLink = live.links.contains { !moved.contains($0) }
+    // The first step removes the moved links if no link is added or dropped, and another one stays.
     return live.links == candidate.links && hasUnmovedLink ? moved : []
   }
 
-  private static func links(
+  private static func checkLinks(
     _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node],
     besides replaced: [LinkNumber]
   ) -> Finding? {

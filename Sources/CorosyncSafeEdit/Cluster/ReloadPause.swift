@@ -16,12 +16,14 @@ struct ReloadPause {
   private let member: MemberLookups
   private let file: Configuration
 
-  /// The names that the daemon resolves; its own are there twice.
+  /// The names that the daemon resolves, once for each lookup; it looks up its own node's twice.
   private let names: [String]
 
   /// The lookups with which the daemon finds its own node, as often as it makes them.
   private let search: [LocalNodeSearch.Lookup]
   private let tokenTimeout: Duration
+
+  /// The time that all lookups of one reload take together.
   private let duration: Duration
 
   /// Returns the longest pause of a member among the contents that it will load; nil unless that
@@ -41,8 +43,9 @@ struct ReloadPause {
     self.file = file
     names = file.namesResolved(by: member.node)
     tokenTimeout = .milliseconds(token.rawValue)
-    let once = file.node(member.node) == nil ? [] : member.lookups.search(in: file)
-    search = Array(repeatElement(once, count: LocalNodeSearch.countPerReload).joined())
+    let isInFile = file.node(member.node) != nil
+    let oneSearch = isInFile ? member.lookups.search(in: file) : []
+    search = Array(repeatElement(oneSearch, count: LocalNodeSearch.countPerReload).joined())
     duration = (names.map(member.lookups.duration) + search.map(\.duration)).reduce(.zero, +)
   }
 
@@ -107,11 +110,12 @@ struct ReloadPause {
       + "and the token timeout is \(tokenTimeout.inSeconds)"
   }
 
+  /// What the daemon is busy with, to follow "blocks corosync for … to".
   private var work: String {
     let addresses = slowSearch.filter(\.isReverse).compactMap(\.address).map { escaped($0) }
     if addresses.isEmpty { return "resolve host names" }
-    let search = "find its own node by reverse lookups of \(list(addresses))"
-    return slowNames.isEmpty ? search : "resolve host names and \(search)"
+    let searchText = "find its own node by reverse lookups of \(list(addresses))"
+    return slowNames.isEmpty ? searchText : "resolve host names and \(searchText)"
   }
 
   /// Returns the objection, with the lines for `/etc/hosts`.

@@ -55,12 +55,14 @@ public struct Verification: Sendable, Hashable {
     let versions = state.joined.filter { $0.configVersion != version }.map {
       Failure.memberVersion($0.id, found: $0.configVersion)
     }
+    // A cluster without a quorum provider counts as quorate, and so does an unknown earlier state.
     let quorate = state.quorum?.isQuorate ?? true
     let wasQuorate = before?.quorum?.isQuorate ?? true
     var found = versions + lostMembers(configuration, state, before: before)
     found += brokenLinks(configuration, state, before: before)
     if wasQuorate && !quorate { found.append(.notQuorate) }
-    if before == nil { found += silentDevice(configuration, state) }
+    let followsChange = before != nil
+    if !followsChange { found += silentDevice(configuration, state) }
     return found
   }
 
@@ -90,7 +92,7 @@ public struct Verification: Sendable, Hashable {
     }
   }
 
-  /// Returns the links that are not connected now but were before the change.
+  /// Returns the links of the file that are not connected to a member.
   ///
   /// Links that were already down are left out, so that a forced change of a broken cluster can
   /// succeed.
@@ -98,15 +100,15 @@ public struct Verification: Sendable, Hashable {
     _ configuration: Configuration, _ state: ClusterState, before: ClusterState?
   ) -> [Failure] {
     guard configuration.totem.transport == .knet else { return [] }
-    var accepted = state.connectedLinks
+    var connectedOrExcused = state.connectedLinks
     for link in before?.links ?? [] where !link.isConnected {
-      accepted[link.peer, default: []].insert(link.number)
+      connectedOrExcused[link.peer, default: []].insert(link.number)
     }
     let joined = state.joinedIDs
     var failures: [Failure] = []
     for node in configuration.nodes {
       guard let id = node.id?.value, id != state.localNode, joined.contains(id) else { continue }
-      let missing = Set(node.addresses.keys).subtracting(accepted[id] ?? [])
+      let missing = Set(node.addresses.keys).subtracting(connectedOrExcused[id] ?? [])
       failures += missing.sorted().map { .linkDown($0, to: id) }
     }
     return failures

@@ -118,14 +118,15 @@ private struct RoutesOfNode {
     endpoints.compactMap { $0.routes[peer] }
   }
 
+  /// One clause for each set of NICs that all links use; it names the peers unless it concerns all.
   var sharedNICs: [String] {
     guard endpoints.count > 1 else { return [] }
-    let texts = peers.map(sharing)
-    return texts.compactMap(\.self).uniqued().map { sharing in
-      let affected = zip(peers, texts).filter { _, own in own == sharing }
+    let clauseOfEachPeer = peers.map(sharing)
+    return clauseOfEachPeer.compactMap(\.self).uniqued().map { clause in
+      let affected = zip(peers, clauseOfEachPeer).filter { _, ofPeer in ofPeer == clause }
         .map { peer, _ in file.label(of: NodeID(rawValue: peer)) }
       let scope = affected.count == peers.count ? "" : " to \(list(affected))"
-      return "\(text(of: file.links))\(scope) \(sharing)"
+      return "\(text(of: file.links))\(scope) \(clause)"
     }
   }
 
@@ -150,6 +151,7 @@ private struct RoutesOfNode {
     return "\(sharing); \(bypassed.detourText)"
   }
 
+  /// One clause for each bond that has members without carrier.
   var degradedBonds: [String] {
     var links: [DegradedBond: Set<LinkNumber>] = [:]
     for endpoint in endpoints {
@@ -163,10 +165,13 @@ private struct RoutesOfNode {
     }.sorted()
   }
 
+  /// One clause for each bond that Proxmox VE advises against, if all links to a peer use such
+  /// bonds.
   var discouragedBonds: [String] {
     let bonds = peers.flatMap { peer -> [Bond] in
-      let bonds = routes(to: peer).compactMap(\.bond).filter(\.isDiscouragedByProxmox)
-      return bonds.count == endpoints.count ? bonds : []
+      let discouraged = routes(to: peer).compactMap(\.bond).filter(\.isDiscouragedByProxmox)
+      let isOnEveryLink = discouraged.count == endpoints.count
+      return isOnEveryLink ? discouraged : []
     }
     return bonds.uniqued().map { bond in
       let fault =

@@ -37,6 +37,7 @@ struct NewLinkTrial {
     guard configuration.totem.transport == .knet, addsLink else { return nil }
     let hasUnprovenPath = now.links.contains { !$0.isConnected || before.isNew($0) }
     guard hasUnprovenPath else { return nil }
+    // Only trouble on a new path that works makes the watch last longer.
     let watch = LinkWatcher(configuration, from: before.localNode).watch {
       before.isNew($0) && $0.works
     }
@@ -86,6 +87,7 @@ struct NewLinkTrial {
 }
 
 extension ClusterState {
+  /// True if a path belongs to a link that is new compared with this state.
   fileprivate func isNew(_ path: PathSample) -> Bool {
     isNew(
       Link(
@@ -97,8 +99,8 @@ extension ClusterState {
   fileprivate func isNew(_ link: Link) -> Bool {
     let isRunning = links.contains { $0.peer == link.peer && $0.number == link.number }
     guard joinedIDs.contains(link.peer), !isRunning else { return false }
-    return addressesInUse.links(
-      from: localNode, at: link.localAddress, to: link.peer, at: link.remoteAddress
-    ).isEmpty
+    let linksWithSameAddresses = addressesInUse.links(
+      from: localNode, at: link.localAddress, to: link.peer, at: link.remoteAddress)
+    return linksWithSameAddresses.isEmpty
   }
 }

@@ -23,6 +23,7 @@ struct NewNetworkVerdict {
     configuration: Configuration
   ) {
     self.probes = probes.filter { path, result in
+      // An offline node is expected to be silent, so only a missing route to it counts.
       if path.leadsToOfflineNode { return result == .noRoute }
       return !rehearsed.contains(path) || result == .noRoute || result == .unresolved
     }
@@ -38,9 +39,9 @@ struct NewNetworkVerdict {
       let tested = pairs(of: probes.filter { $0.result != .untested }).union(rehearsed.map(\.pair))
       let faults = FaultyPairs.explaining(pairs(of: failed), among: tested)
       return faults.compactMap { fault -> Objection? in
-        let own = failed.filter { fault.pairs.contains($0.path.pair) }
-        let clearest = own.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
-        return clearest.map { objection(to: fault, shownBy: $0, detours: detours(of: own)) }
+        let ofFault = failed.filter { fault.pairs.contains($0.path.pair) }
+        let clearest = ofFault.min { rank(of: $0, in: fault) < rank(of: $1, in: fault) }
+        return clearest.map { objection(to: fault, shownBy: $0, detours: detours(of: ofFault)) }
       }
     }
   }
@@ -49,15 +50,15 @@ struct NewNetworkVerdict {
   var warnings: [String] {
     probesByLink.compactMap { probes in
       let decided = workingPairs(among: probes).union(pairs(of: failures(among: probes)))
-      let open = probes.filter { !decided.contains($0.path.pair) }
-      guard let link = open.first?.path.link else { return nil }
+      let undecided = probes.filter { !decided.contains($0.path.pair) }
+      guard let link = undecided.first?.path.link else { return nil }
       let place = FaultyPairs.place(
-        of: pairs(of: open), among: pairs(of: probes).union(rehearsed.map(\.pair)),
+        of: pairs(of: undecided), among: pairs(of: probes).union(rehearsed.map(\.pair)),
         in: configuration)
       let reason =
-        if let detours = detours(of: open) {
+        if let detours = detours(of: undecided) {
           "no ping is answered, and \(detours.text)"
-        } else if open.contains(where: { $0.result == .unanswered }) {
+        } else if undecided.contains(where: { $0.result == .unanswered }) {
           "no ping is answered, probably because of a firewall"
         } else {
           "no ping could be sent"
@@ -73,6 +74,8 @@ struct NewNetworkVerdict {
 
   private func pairs(of probes: [Probe]) -> Set<FaultyPairs.Pair> { Set(probes.map(\.path.pair)) }
 
+  /// Returns the unexpected routes that may explain why probes got no answer; nil if there are
+  /// none.
   private func detours(of probes: [Probe]) -> RouteDetours? {
     let silent = probes.filter { $0.result == .unanswered || $0.result == .unresolved }
     return RouteDetours(on: silent.map(\.path), endpoints, in: configuration)

@@ -28,7 +28,10 @@ struct PlannedLinks {
     var pair: FaultyPairs.Pair { addresses.pair }
   }
 
+  /// The members that stay in the file during all steps, sorted.
   let members: [NodeID]
+
+  /// The links before the change, and after it.
   let running: [PlannedLink]
   let final: [PlannedLink]
 
@@ -49,6 +52,8 @@ struct PlannedLinks {
 
     func links(in file: Configuration, isLive: Bool) -> [PlannedLink] {
       file.links.map { link in
+        // A link that stays as it is keeps the addresses in use, even if its names resolve to
+        // others.
         let keepsAddresses = isLive || !touched.contains(link)
         var addresses: [NodeID: IPAddress] = [:]
         for (node, text) in file.addresses(on: link) {
@@ -98,7 +103,7 @@ struct PlannedLinks {
   /// Returns true if corosync has bound the first end of a path.
   func isLocalEndInUse(of path: Path) -> Bool {
     running.contains { link in
-      link.hasPort(of: path.link) && link.addresses[path.from] == path.link.addresses[path.from]
+      link.hasSamePort(as: path.link) && link.addresses[path.from] == path.link.addresses[path.from]
     }
   }
 
@@ -107,12 +112,12 @@ struct PlannedLinks {
     final.contains(link) ? "link \(link.number)" : "temporary link \(link.number)"
   }
 
-  /// Returns nil if a running link has the same addresses and port.
+  /// Returns the path between two ends; nil if a running link has the same addresses and port.
   private func path(between ends: NewPath, on link: PlannedLink, besides inUse: AddressTable)
     -> Path?
   {
     let parallel = inUse.links(from: ends.from, at: ends.local, to: ends.to, at: ends.remote)
-    if running.contains(where: { parallel.contains($0.number) && $0.hasPort(of: link) }) {
+    if running.contains(where: { parallel.contains($0.number) && $0.hasSamePort(as: link) }) {
       return nil
     }
     let udp = UDPPath(local: "\(ends.local)", remote: "\(ends.remote)", port: link.port)
@@ -130,10 +135,11 @@ extension AddressTable {
 }
 
 extension PlannedLink {
-  fileprivate func hasPort(of other: PlannedLink) -> Bool {
+  fileprivate func hasSamePort(as other: PlannedLink) -> Bool {
     port == other.port && isKnetOverUDP == other.isKnetOverUDP
   }
 
+  /// Returns the link with only the addresses of these nodes.
   fileprivate func among(_ nodes: Set<NodeID>) -> PlannedLink {
     PlannedLink(
       number: number, port: port, isKnetOverUDP: isKnetOverUDP,
@@ -142,6 +148,7 @@ extension PlannedLink {
 }
 
 extension Configuration {
+  /// True if both files give a link the same port and protocol, and these nodes the same addresses.
   fileprivate func hasSame(_ link: LinkNumber, as other: Configuration, for nodes: Set<NodeID>)
     -> Bool
   {

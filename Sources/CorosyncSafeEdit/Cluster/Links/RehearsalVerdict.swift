@@ -43,6 +43,7 @@ struct RehearsalVerdict {
   private var newNetworks: [[Path]] {
     // A temporary link often has the addresses of a final one, which then stands for both.
     let judged = links.paths.filter { $0.hasNewAddresses && results.latency(of: $0.udp) != nil }
+    // `uniqued` keeps the first of equal paths, so those of final links are put in front.
     let finalFirst = judged.filter { links.final.contains($0.link) } + judged
     let distinct = finalFirst.uniqued(on: \.addresses.ends)
     return links.started.map { link in distinct.filter { $0.link == link } }
@@ -64,6 +65,7 @@ struct RehearsalVerdict {
     return links.started.map { link in (link, paths.filter { $0.link == link }) }
   }
 
+  /// Returns why paths were not rehearsed, to follow "could not be tested in advance".
   private func obstacle(to paths: [Path], on link: PlannedLink) -> String {
     guard link.isKnetOverUDP else { return "only knet over UDP can be" }
     if paths.contains(where: links.isLocalEndInUse) { return "corosync is using it" }
@@ -105,13 +107,13 @@ struct RehearsalVerdict {
     let intended = Set(detoured.filter { working.contains($0.addresses.ends) }.map(\.from))
     let misrouted = detoured.filter { results.isSilent($0.udp) && !intended.contains($0.from) }
     let explained = Set(misrouted.map(\.pair))
-    let others = closedPort(of: link, on: silent.filter { !explained.contains($0.pair) })
-    guard let detours = detours(on: misrouted) else { return others }
+    let ofPort = closedPort(of: link, on: silent.filter { !explained.contains($0.pair) })
+    guard let detours = detours(on: misrouted) else { return ofPort }
     let ofRoutes = Objection(
       forcedBy: Preflight.Check.links,
       "the new network does not work \(place(of: misrouted)): \(detours.text)",
       advice: detours.advice)
-    return [ofRoutes] + others
+    return [ofRoutes] + ofPort
   }
 
   private func detours(on paths: [Path]) -> RouteDetours? {
@@ -162,6 +164,7 @@ struct RehearsalVerdict {
       + "similar to the running links; doctor warns above \(millisecondsText(quality.latencyLimit))"
   }
 
+  /// Returns one objection for all paths for which `fault` returns a text; nil if there are none.
   private func objection(to paths: [Path], fault: (Path) -> String?, advice: String) -> Objection? {
     let faulty = paths.filter { fault($0) != nil }
     guard let example = faulty.first, let text = fault(example) else { return nil }
@@ -174,6 +177,7 @@ struct RehearsalVerdict {
     return objection
   }
 
+  /// Returns the words that say between which nodes these paths are.
   private func place(of paths: [Path]) -> String {
     let ids = links.members.map(\.rawValue)
     var allPairs: Set<FaultyPairs.Pair> = []

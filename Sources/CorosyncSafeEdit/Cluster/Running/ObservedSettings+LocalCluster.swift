@@ -9,6 +9,7 @@ extension ObservedSettings {
   /// The longest wait for packets; an idle cluster sends some within a quarter of its token timeout.
   private static let watchLimit = Duration.seconds(4)
 
+  /// Adds what the daemon of this machine shows; `keys` is what is left of its map.
   mutating func addDetails(
     of cluster: LocalCluster, _ state: ClusterState, besides keys: Configuration,
     within limit: Duration
@@ -16,11 +17,14 @@ extension ObservedSettings {
     hostName = CorosyncStore.hostName()
     clusterName = ProxmoxMembers.here()?.clusterName
     let traffic = try cluster.traffic(from: state.localNode, within: limit)
+    // Only knet has this counter.
     usesKnet = traffic.protectedPackets != nil
+    // knet also knows the nodes that are offline.
     for peer in traffic.peers.subtracting(state.joinedIDs) {
       nodes[peer.rawValue] = Node()
       addAddresses(of: try cluster.links(to: peer, until: .now + limit), from: state.localNode)
     }
+    // With a quorum provider, votequorum has the votes of each known node that was ever a member.
     for member in state.members where quorum != nil && nodes[member.id.rawValue] != nil {
       let votes = try cluster.daemon.votes(of: member.id.rawValue, within: limit)
       nodes[member.id.rawValue]?.votes = votes?.count
@@ -32,9 +36,9 @@ extension ObservedSettings {
     guard usesKnet == true else { return addOwnAddress(in: state) }
     guard !traffic.peers.isEmpty else {
       // A node without peers sends no packets. A key file is the only sign that it may encrypt.
-      let isOpen = keys.totem.crypto.secauth == nil && keys.totem.crypto.cipher == nil
+      let isEncryptionUnknown = keys.totem.crypto.secauth == nil && keys.totem.crypto.cipher == nil
       let hasKey = !LocalFileSystem().isMissing(FilePath(Configuration.usualKeyPath))
-      if isOpen, hasKey { protection = .unidentified }
+      if isEncryptionUnknown, hasKey { protection = .unidentified }
       return
     }
     addPorts(at: nodes[state.localNode.rawValue]?.addresses ?? [:])
@@ -55,8 +59,10 @@ extension ObservedSettings {
     }
   }
 
-  /// Finds the protection and the active links, which takes new packets only if they have changed
-  /// since the daemon started.
+  /// Finds out how the packets are protected, and which links carry them.
+  ///
+  /// The `total` counters since the daemon started show that, unless it has changed in that time.
+  /// Otherwise this waits for new packets.
   private mutating func watch(
     _ cluster: LocalCluster, from local: NodeID, after total: KnetTraffic, within limit: Duration
   ) throws(RuntimeError) {
@@ -72,6 +78,7 @@ extension ObservedSettings {
       activeLinks = activeLinks ?? recent.usedLinks
     }
     if protection == nil {
+      // No new packet has shown it; only a daemon that never protected one is known to use none.
       protection = total.protectedPackets == 0 ? PacketProtection.none : .unidentified
     }
   }

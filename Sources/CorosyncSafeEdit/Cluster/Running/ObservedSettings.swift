@@ -100,6 +100,7 @@ extension ObservedSettings.Quorum {
   fileprivate init(_ status: QuorumStatus, of daemon: any ClusterRuntime, within limit: Duration)
     throws(RuntimeError)
   {
+    // `ev_barrier` keeps the expected votes that `last_man_standing` lowers.
     let barrier = try daemon.value(of: "runtime.votequorum.ev_barrier", within: limit)?.unsigned
     let type = try daemon.value(of: "runtime.votequorum.atb_type", within: limit)?.unsigned
     self.init(

@@ -33,6 +33,8 @@ struct RunningConfiguration {
   let observed: ObservedSettings?
 
   private let map: [CmapKey: CmapValue]
+
+  /// The map with its deleted keys put back; nil without ``observed`` settings.
   private var recovered: RecoveredKeys?
 
   /// The ``keys``, with the deleted ones that can be recovered, and stand-ins for the others.
@@ -44,11 +46,13 @@ struct RunningConfiguration {
     map = try daemon.configuration(within: limit)
     keys = Configuration(cmap: map, release: release, withUsers: true)
     if map[Self.positionKey] == nil {
-      // A daemon also lacks the key if its file does not list its own node.
+      // A refused reload has deleted the key, or the daemon's file does not list its own node. The
+      // status of the last reload tells which.
       let status = try daemon.value(of: "config.reload_status", within: limit)
       if let status {
         isDamaged = status != Self.accepted
       } else {
+        // Without a status, the key counts as deleted if there is a nodelist.
         isDamaged = !keys.nodes.isEmpty
       }
     } else {
@@ -90,7 +94,8 @@ struct RunningConfiguration {
     ExpectedCmap(reloading: file, over: file).waiting(in: map).isEmpty
   }
 
-  /// Returns the ``configuration`` for a comparison with a file; see ``CmapSections``.
+  /// Returns what the daemon runs, for a comparison with a file: the file itself if the daemon has
+  /// loaded it, and otherwise its keys, without those that it has set by itself.
   func configuration(besides file: Configuration) -> Configuration {
     let isLoaded =
       if isDamaged {
@@ -115,6 +120,9 @@ struct RunningConfiguration {
     return isDamaged && areOnlyDeleted ? .incomplete : .different
   }
 
+  /// Returns the keys of a file that a map lacks or has with another value.
+  ///
+  /// `config_version` and the keys that the daemon sets itself are left out.
   private static func differences(of file: Configuration, from map: [CmapKey: CmapValue])
     -> [CmapKey]
   {
@@ -129,7 +137,10 @@ struct RunningConfiguration {
 // MARK: A file from the keys
 
 extension RunningConfiguration {
-  /// Makes a file from the keys, with its limits if the map is damaged; nil if that is not possible.
+  /// Makes a file from the keys; nil if that is not possible.
+  ///
+  /// If the map is damaged, the ``Reconstruction`` says which settings were recovered or are
+  /// missing.
   ///
   /// `edited` is the file whose comments and layout it should have.
   func rebuiltFile(like edited: Configuration) -> (Configuration, Reconstruction?)? {
@@ -139,6 +150,7 @@ extension RunningConfiguration {
       return (file, nil)
     }
     // A damaged map needs a reload anyway, which gives the nodes their new positions.
+    // The file has stand-ins for the missing settings, and the draft has none.
     guard let recovered,
       let file = Configuration.rebuilt(from: recovered.map, like: edited, mayReorderNodes: true),
       let draft = Configuration.rebuilt(from: recovered.known, like: edited, mayReorderNodes: true),

@@ -49,8 +49,9 @@ struct RunningContents {
     of daemons: [RunningDaemon], onDisk: [Configuration], stored: () -> [Configuration],
     isVerified: (Configuration) -> Bool
   ) {
-    var unknown: [RunningDaemon] = []
+    var daemonsWithoutFile: [RunningDaemon] = []
     var found: [Content] = []
+    // Nil until a daemon needs them, so that they are read at most once.
     var storedFiles: [Configuration]?
     let names = daemons.contains(where: \.keys.isDamaged) ? daemons.nodeNames : [:]
     for daemon in daemons {
@@ -64,11 +65,12 @@ struct RunningContents {
       } else if let content = daemon.rebuiltContent(like: daemon.file ?? onDisk.first, names) {
         found.append(content)
       } else {
-        unknown.append(daemon)
+        daemonsWithoutFile.append(daemon)
       }
     }
     for content in Self.sorted(found) { add(content) }
-    for daemon in unknown where daemon.keys.isDamaged {
+    // A daemon with a damaged map and no file of its own counts for the first one that it may run.
+    for daemon in daemonsWithoutFile where daemon.keys.isDamaged {
       if let index = all.firstIndex(where: { daemon.mayRun($0.file) }) {
         all[index].daemons.append(daemon)
       }
@@ -85,6 +87,7 @@ struct RunningContents {
     return ranked.sorted { $0.rank < $1.rank }.map(\.content)
   }
 
+  /// Adds the daemons of a content to a known content that they run, or else adds the content.
   private mutating func add(_ content: Content) {
     let index = all.firstIndex { other in
       if other.file.runsLike(content.file, isExact: true) { return true }
@@ -171,6 +174,8 @@ extension RunningContents {
     if let majority = factions.first(where: { $0.size * 2 > memberCount }) {
       return .majority(majority.newest)
     }
+    // Without a majority, only a tie has a winner: the single oldest content of the largest
+    // factions, if all daemons can load it.
     let largest = factions.map(\.size).max()
     let tied = factions.filter { $0.size == largest }.map(\.newest)
     let lowest = tied.map(\.file.version).min()
@@ -216,14 +221,19 @@ extension RunningDaemon {
     onDisk: [Configuration], stored: [Configuration], isVerified: (Configuration) -> Bool
   ) -> Configuration? {
     let possible = (onDisk + stored).filter(mayRun)
-    if keys.isDamaged, let verified = possible.first(where: isVerified) { return verified }
-    if keys.isDamaged, keys.observed == nil { return nil }
+    if keys.isDamaged {
+      // A damaged map fits many files, so a record that the cluster has run one comes first.
+      if let verified = possible.first(where: isVerified) { return verified }
+      // Without the settings that the daemon is seen to use, the files can't be told apart.
+      if keys.observed == nil { return nil }
+    }
     var exact = possible.filter { keys.match($0) == .exact }
-    // A journal also keeps the wrong files that a repair has replaced.
+    // `prefer` drops the files that fail a test, unless all do. Files on disk and verified ones are
+    // preferred, because a journal also keeps the wrong files that a repair has replaced.
     exact.prefer { file in onDisk.contains { $0 === file } || isVerified(file) }
     // A file that the daemon has started with is better evidence than one that waits for a restart.
     exact.prefer(where: keys.hasStarted)
-    if let file = exact.first { return file }
+    if let best = exact.first { return best }
     guard let own = file else { return nil }
     // A refused reload deletes the keys that the refused file lacks. So a file that has just these
     // keys more than the map is the one that ran before.
@@ -233,6 +243,7 @@ extension RunningDaemon {
     return hasLoadedFile ? own : nil
   }
 
+  /// Returns a file that is made from the daemon's keys, with the layout of `edited`.
   fileprivate func rebuiltContent(like edited: Configuration?, _ names: [NodeID: String])
     -> RunningContents.Content?
   {

@@ -126,7 +126,10 @@ package struct ShownPlan: Sendable, Equatable {
 
   package mutating func warn(_ messages: [String]) { warnings += messages.map { Warning($0) } }
 
-  /// Returns this plan with the parts of another; of single parts, such as the steps, its own win.
+  /// Returns this plan with the parts of another.
+  ///
+  /// Lists are joined. The heading, the steps and the version are those of this plan if it has
+  /// them.
   package func adding(_ other: ShownPlan) -> ShownPlan {
     var plan = self
     plan.causes += other.causes
