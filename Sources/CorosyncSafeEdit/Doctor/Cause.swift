@@ -157,7 +157,7 @@ package struct Cause: Sendable, Hashable {
   /// True if the problem is a node of which nothing answers.
   var isOfDeadNode = false
 
-  /// True if the problem is a move that is on record, which that move need not report itself.
+  /// True if the problem is that the move of a link is on record, and is not finished.
   var isOfRecordedMove = false
 
   /// True if a repair corrects the problem; that can be started on any node.
@@ -182,7 +182,8 @@ extension Cause {
 
   /// Returns the command that makes a node of Proxmox VE stand alone.
   ///
-  /// Advice adds `--force` only to dissolve a cluster; what else it refuses has to be resolved.
+  /// The command has no `--force`, because the user has to resolve its objections. Only the advice
+  /// to dissolve a cluster adds that option.
   static func separation(of node: String) -> ShellCommand {
     "corosync-edit node remove \(node) --stop --with-files"
   }

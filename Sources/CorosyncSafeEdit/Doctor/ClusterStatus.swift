@@ -56,12 +56,14 @@ package struct ClusterStatus {
       pendingRestarts = [(own.label, ownKeys)]
     }
     // The rest of the status stands even if the running file can't be established.
-    let content = running == nil ? nil : try? editor.silentFinder.ownContent()
-    if let content { compareFile(with: content, pendingKeys: ownKeys) }
-    try addVotes(of: content?.file ?? cluster.configuration, by: editor)
+    let loaded = running == nil ? nil : try? editor.silentFinder.ownContent()
+    if let loaded { compareFile(with: loaded, pendingKeys: ownKeys) }
+    try addVotes(of: loaded?.file ?? cluster.configuration, by: editor)
 
     let reportedRestarts = asksMembers ? try askOtherNodes(by: editor) : []
     restartNeeded = pendingRestarts.map(\.node) + reportedRestarts
+    // Asking the members for their pending keys takes time, so it is done only if there is a sign
+    // of some.
     let othersLikelyNeedRestart = investigates && !ownKeys.isEmpty
     if let state = cluster.state, othersLikelyNeedRestart || !reportedRestarts.isEmpty {
       addPendingRestarts(ofOthersIn: state, editor.context.members)
@@ -74,7 +76,8 @@ package struct ClusterStatus {
   {
     let file = cluster.configuration
     if loaded.encryption != file.encryptionText() { otherEncryption = loaded.encryption }
-    // A change of ours can leave another encryption waiting for a restart, but no other addresses.
+    // No warning is needed if a change of this program waits for the restart. Such a change never
+    // has other addresses, so those come from an edit by hand.
     let keepsAddresses = loaded.file.links(movedIn: file).isEmpty
     let isRestartIntended = !pendingKeys.corosync.isEmpty && keepsAddresses
     if !isRestartIntended { restartWarning = RestartWarning.text(for: file, running: loaded.file) }
@@ -94,6 +97,7 @@ package struct ClusterStatus {
   /// Adds the reports of the other nodes; returns the labels of those that need a restart.
   private mutating func askOtherNodes(by editor: SafeEditor) throws(SafeEditError) -> [String] {
     let (others, missing) = try editor.otherNodes()
+    // `two_node` counts only if every member runs with it.
     if others.contains(where: { $0.sight?.hasTwoNode == false }) {
       cluster.runningVotes?.disregardTwoNode()
     }
@@ -103,6 +107,7 @@ package struct ClusterStatus {
     return others.filter { $0.sight?.needsRestart == true }.map(\.label)
   }
 
+  /// Asks the other members which keys wait for their restart, and notes those that don't tell.
   private mutating func addPendingRestarts(
     ofOthersIn state: ClusterState, _ members: OtherMemberReader
   ) {
@@ -223,11 +228,12 @@ extension ClusterStatus {
       name = node?.name?.value
       connected = link.isConnected
       let written = node?.addresses[link.number]?.value
-      let running = written.flatMap {
+      // This is nil unless corosync is known to use another address than the file has.
+      let otherInUse = written.flatMap {
         state.address(of: link.peer, on: link.number, besides: $0)
       }
-      address = running.map { "\($0)" } ?? written
-      addressInFile = running == nil ? nil : written
+      address = otherInUse.map { "\($0)" } ?? written
+      addressInFile = otherInUse == nil ? nil : written
       port = configuration.port(of: link.number)
     }
   }

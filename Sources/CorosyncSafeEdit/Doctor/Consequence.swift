@@ -23,6 +23,7 @@ struct Consequence: Sendable {
     case everyLink
   }
 
+  /// The test for the fault that is left out, and for the fault that explains it.
   let symptom: @Sendable (Cause) -> Bool
   let reason: @Sendable (Cause) -> Bool
   let scope: Scope
@@ -90,6 +91,7 @@ struct Consequence: Sendable {
     -> [Diagnosis.Finding]
   {
     let faults = findings.filter { !$0.cause.isNote }
+    // Each rule, with the faults that can serve as its reason.
     let rules = table.map { rule in (rule: rule, reasons: faults.filter { rule.reason($0.cause) }) }
     return findings.filter { finding in
       let isExplained = rules.contains { rule, reasons in
@@ -113,10 +115,13 @@ struct Consequence: Sendable {
 }
 
 extension Consequence.Scope {
+  /// True if a reason is near enough to a symptom to explain it.
+  ///
+  /// `everyLink` needs all reasons together, so the caller judges that scope.
   fileprivate func connects(
     _ reason: Diagnosis.Finding, to symptom: Diagnosis.Finding, named: String?
   ) -> Bool {
-    // A fault of the whole cluster is one of each machine.
+    // A symptom without machines is one of the whole cluster, and so of each machine.
     let shareMachine =
       symptom.machines.isEmpty || !symptom.machines.isDisjoint(with: reason.machines)
     return switch self {
@@ -135,6 +140,7 @@ extension Cause {
     return isRepairable || cure == .unloadedEdit
   }
 
+  /// True if an unloaded edit can explain the cause; the edit's own finding must not hide itself.
   var isSymptomOfEdit: Bool { has(.symptomOfEdit) && cure != .unloadedEdit }
 
   fileprivate var isReplacedByMove: Bool {

@@ -38,7 +38,7 @@ enum Cure: Sendable, Hashable {
   /// The user decides about a change; to confirm it takes ssh to all members.
   case confirmOrRollBack(canConfirm: Bool, on: CommandPlace)
 
-  /// With nil, any node will do.
+  /// The user runs `recover` on a machine; with nil, any node will do.
   case recover(on: CommandPlace?)
 
   /// A stopped member starts, after getting the file of `source` unless that is nil.
@@ -109,7 +109,8 @@ extension Cure {
     init(_ node: Node, returningTo file: Configuration?) {
       name = node.label
       addresses = Dictionary(keepingFirst: node.addresses.map { ($0.key, $0.value.value) })
-      id = file?.node(node.id?.value) == nil ? node.id?.value : nil
+      let isIDTaken = file?.node(node.id?.value) != nil
+      id = isIDTaken ? nil : node.id?.value
     }
   }
 }

@@ -32,12 +32,13 @@ struct CureOrder {
   init(_ diagnosis: Diagnosis) {
     let faults = diagnosis.faults.filter { !$0.cause.isNote }
     let machines = diagnosis.machines.filter { diagnosis.plan.exclusions[$0.label] == nil }
-    // A glance has no diagnostics, and so lists no full disk.
+    // A machine that was read without diagnostics has no finding about its full disk.
     let unlisted = machines.filter { $0.diagnostics == nil && $0.state.hasFullDisk == true }
     let listed = faults.filter { $0.cause.kind == .diskFull }
     fullDisks = Set(listed.compactMap(\.node) + unlisted.map(\.label))
 
-    // Any other fault of the network keeps retransmits from being listed.
+    // Retransmits are counted here, because they are listed as a fault only if the network has no
+    // other.
     let retransmits = machines.compactMap(\.diagnostics?.watch?.retransmits).reduce(0, +)
     losesPackets =
       retransmits >= Self.manyRetransmits || faults.contains { $0.cause.has(.losesMessages) }
@@ -96,7 +97,8 @@ struct CureOrder {
       return "end the packet loss first; until then, a start or restart of pve-cluster \(harm)"
     case .brokenPmxcfs, nil: break
     }
-    // Loss is a common reason for a hang, and shows only on the nodes that send messages again.
+    // No obstacle is known. But packet loss is a common reason for a hanging pmxcfs, and it shows
+    // only on the nodes that retransmit, so the user has to check those that were not asked.
     let others = unmeasuredMembers.filter { $0 != finding.node }.map { escaped($0) }
     guard finding.cause.kind == .pmxcfsDead, !others.isEmpty else { return nil }
     return

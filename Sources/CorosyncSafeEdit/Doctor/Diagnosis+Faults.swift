@@ -4,7 +4,10 @@ import SystemPackage
 
 /// The list of all that is wrong.
 extension Diagnosis {
-  /// Returns the findings about the whole cluster and about each machine, with their consequences.
+  /// Returns the findings about the whole cluster and about each machine, even those that only
+  /// follow from others.
+  ///
+  /// `others` are the findings of the checks that compare several machines.
   func findings(ofChecks others: [Finding]) -> [Finding] {
     let disputants = unmovedDisputants
     var findings = causesOfCluster.map { Finding(node: nil, cause: $0, sharers: disputants) }
@@ -19,6 +22,7 @@ extension Diagnosis {
     }
     if let change = plan.awaitedChange {
       let isListed = findings.contains { $0.id == change.id }
+      // `here` is nil if the report is not made for one machine, and names them all.
       let isRelevant = filesDiffer || here == nil
       if !isListed, isRelevant { findings.append(change) }
     }
@@ -57,11 +61,15 @@ extension Diagnosis {
     var listed: [Finding] = []
     var listedSharedKinds: Set<Cause.Kind> = []
     for finding in faults {
+      // Faults of other machines are left out, but an unfinished move concerns every machine.
       if let labels, finding.machines.isDisjoint(with: labels), !finding.cause.isOfRecordedMove {
         continue
       }
       let isShared = finding.cause.has(.shared)
-      if isShared, !listedSharedKinds.insert(finding.cause.kind).inserted { continue }
+      if isShared {
+        let isFirstOfKind = listedSharedKinds.insert(finding.cause.kind).inserted
+        guard isFirstOfKind else { continue }
+      }
       if finding.cause.kind == .pacemakerUnsettled {
         // What Pacemaker says about the cluster names its own nodes.
         listed.append(Finding(node: nil, cause: finding.cause))
@@ -72,6 +80,7 @@ extension Diagnosis {
     return listed
   }
 
+  /// Returns a finding with all machines that have a fault of its kind.
   private func withSharers(_ finding: Finding) -> Finding {
     let labels = Set(faults.filter { $0.cause.kind == finding.cause.kind }.compactMap(\.node))
     var finding = finding
@@ -83,6 +92,7 @@ extension Diagnosis {
     return finding
   }
 
+  /// Returns the causes of one machine; for one that was not checked, the reason for that.
   private func causes(on label: String) -> [Cause] {
     guard var causes = results[label]?.causes else {
       let cause = plan.obstacles[label] ?? missing.first { $0.label == label }?.cause(in: network)
@@ -90,9 +100,12 @@ extension Diagnosis {
     }
     // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
     let isAskedAbout = label == (named ?? here)
-    if plan.exclusions[label] != nil, isAskedAbout {
+    let isOutsideCluster = plan.exclusions[label] != nil
+    if isOutsideCluster, isAskedAbout {
       for index in causes.indices { causes[index].isNote = false }
     }
+    // If the machine has to move, the faults that a repair postpones get a command that copies its
+    // files.
     guard moves.contains(where: { $0.labels.contains(label) }), let machine = survey[label],
       let copy = commandToCopyFiles(to: machine)
     else { return causes }
@@ -161,7 +174,10 @@ extension Diagnosis {
     return differBetweenMachines || differFromRunning
   }
 
-  /// False in the middle of a move, whose links are down on purpose until all nodes run its file.
+  /// True if the faults of the network are listed.
+  ///
+  /// In the middle of a move, links are down on purpose. Then the network is judged only if all
+  /// nodes run the same file, and still have different members.
   private var isNetworkJudged: Bool {
     guard hasRecordedMove else { return true }
     let allRunTheFile = !filesDiffer && machines.allSatisfy(\.runsOwnCluster)

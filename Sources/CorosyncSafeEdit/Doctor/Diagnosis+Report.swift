@@ -7,7 +7,8 @@ extension Diagnosis {
   /// `since` is the time from which on the user wants to know the history, and `edits` has the
   /// advice for the ``edits``.
   func report(since: LocalDateTime? = nil, advising edits: [UnloadedEdit] = []) -> DoctorReport {
-    if named == nil || named == here, let cause = renameOfStoppedNode {
+    let includesThisMachine = named == nil || named == here
+    if includesThisMachine, let cause = renameOfStoppedNode {
       return report(only: cause, since: since)
     }
     let shown = named.map { [$0] } ?? labels
@@ -20,6 +21,7 @@ extension Diagnosis {
     if let note = noteAgainstRestart { findings.append(note) }
     findings += notesOnWeakLinks(of: shown)
     let history = history(since: since)
+    // Unless the user has asked for the history, it is only summed up in a note.
     if since == nil, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
     var report = DoctorReport(
       findings.map { $0.seen(from: here) }, next: next, notAsked: missing.compactMap(\.failure),
@@ -27,7 +29,8 @@ extension Diagnosis {
       history: since == nil ? nil : history)
     report.summary = QuorumSummary(self)?.description
     // The faults of the network come first if other work has to wait for them.
-    if !plan.cutOff.isEmpty || hasRecordedMove {
+    let waitsForNetwork = !plan.cutOff.isEmpty || hasRecordedMove
+    if waitsForNetwork {
       let causes = report.causes
       report.causes =
         causes.filter { $0.cause.has(.ofNetwork) } + causes.filter { !$0.cause.has(.ofNetwork) }
@@ -42,6 +45,7 @@ extension Diagnosis {
     finding.steps = note.cause.steps.compactMap { step in
       chooser.accepted(step, for: note)?.seen(from: here)
     }
+    // A step with a purpose is one of several choices; the usual one has none.
     finding.usualStep = finding.steps.first { $0.purpose == nil }
     return finding
   }
@@ -98,10 +102,12 @@ extension Diagnosis {
     let areLinksSound =
       !paths.isEmpty && paths.allSatisfy(\.works) && network.findings.isEmpty
       && !hasFault(.pingTimersOutdated)
-    // Equal settings say nothing about the switches, which only an answered ping of that size does.
+    // Equal MTU settings say nothing about the switches, so the MTU is sound only if pings have
+    // passed on every path.
     let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }
     if !areLinksSound || hasUnansweredPath { subjects.removeAll { $0 == MTUCheck.subject } }
-    if areLinksSound, !watches.contains(nil) { subjects.append("links") }
+    let wereAllWatched = !watches.contains(nil)
+    if areLinksSound, wereAllWatched { subjects.append("links") }
     return subjects
   }
 

@@ -82,7 +82,7 @@ struct Diagnosis {
   /// True if all nodes were read, are members of one quorate partition, and need no repair.
   var isWhole: Bool { isWhole(without: []) }
 
-  /// Returns the same for the nodes that don't have these labels.
+  /// True if the cluster ``isWhole`` apart from the nodes with these labels.
   func isWhole(without absent: [String]) -> Bool {
     guard let file = plan.target?.file, !plan.hasWork else { return false }
     let nodes = file.nodes.filter { !absent.contains($0.label) }
@@ -96,7 +96,9 @@ struct Diagnosis {
     }
   }
 
-  /// False if the other nodes were not asked, so that nobody knows what a repair would do.
+  /// True if every missing node was tried, and so has a failure.
+  ///
+  /// If the other nodes were not asked at all, nobody knows what a repair would do.
   var isPlanKnown: Bool { missing.allSatisfy { $0.failure != nil } }
 
   /// The node that tells a repair where the cluster is, if it starts on a machine without a file.

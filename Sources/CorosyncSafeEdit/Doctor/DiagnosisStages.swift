@@ -62,7 +62,7 @@ struct DiagnosisStages {
     return missing
   }
 
-  /// Checks each node; any other machine only gets the reason why it is none.
+  /// Checks each node; a machine outside of the cluster only gets the reason why it is no node.
   func checkMachines() -> [String: MachineCheckResults] {
     var results = plan.exclusions.mapValues(MachineCheckResults.init(only:))
     for (label, input) in inputs {
@@ -107,7 +107,9 @@ struct DiagnosisStages {
     }
   }
 
-  /// Returns the link of a cause that blocks a node; an outside cause without a link blocks all.
+  /// Returns the links that a node can't use because of a cause.
+  ///
+  /// A cause without a link blocks all links if the user has to fix it by hand, and otherwise none.
   private func links(blockedBy cause: Cause) -> [LinkNumber] {
     guard cause.has(.blocksJoin), cause.kind != .changeUnfinished else { return [] }
     if let link = cause.link { return [link] }
@@ -119,6 +121,8 @@ struct DiagnosisStages {
     let locations = file.map(machine.locations) ?? []
     let lost = locations.filter { $0.lostAddress != nil }.map(\.link)
     let left = moves.filter { move in
+      // If the move follows host names, the lost addresses show who has left; otherwise the move
+      // does.
       move.followsNames ? lost.contains(move.link) : move.labels.contains(machine.label)
     }
     return left.map(\.link)

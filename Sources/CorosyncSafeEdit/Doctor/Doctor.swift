@@ -59,7 +59,8 @@ public struct Doctor: Sendable {
     let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
     let diagnosis = Diagnosis(survey, here: here, named: named)
-    if diagnosis.labels == [here], let separation = FinishedSeparation.here() {
+    let isOnlyMachine = diagnosis.labels == [here]
+    if isOnlyMachine, let separation = FinishedSeparation.here() {
       let note = Cause(kind: .nodeSeparated, message: separation.message, isNote: true)
       return diagnosis.report(only: note, since: since)
     }
@@ -81,6 +82,7 @@ public struct Doctor: Sendable {
   private func survey(with name: String?, logAge: Double)
     -> (survey: Survey, here: String, named: String?)
   {
+    // A node that the user names is asked even if this doctor has no reach.
     let reach = reach ?? name.map { _ in NodeReach() }
     do {
       let surveyor = Surveyor(
@@ -91,6 +93,7 @@ public struct Doctor: Sendable {
       let machine = SurveyedMachine(alone: MachineDiagnostics.examineThisMachine(logAge: logAge))
       let named = name.map { machine.file?.node(nameOrID: $0)?.label ?? $0 }
       let others = (machine.file?.nodes.map(\.label) ?? []) + [named].compactMap(\.self)
+      // The other nodes count as failed, with this error, only if they were to be asked.
       let unreachable = others.uniqued().filter { reach != nil && $0 != machine.label }.map {
         UnreachableNode(label: $0, reason: Objection(error).message, advice: nil, isReached: true)
       }

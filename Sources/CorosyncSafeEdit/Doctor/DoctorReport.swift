@@ -24,8 +24,10 @@ public struct DoctorReport: Sendable, Encodable {
       return [node]
     }
 
-    /// The commands of the next step if that solves the problem, and the one that needs no choice.
+    /// The commands of the next step if that solves the problem; several are alternatives.
     var steps: [AdvisedStep] = []
+
+    /// The one of the ``steps`` that needs no choice by the user; nil if there is none.
     var usualStep: AdvisedStep?
 
     /// The labels of the machines that have the problem; empty if it is one of the whole cluster.
@@ -110,9 +112,10 @@ public struct DoctorReport: Sendable, Encodable {
       return finding
     }
 
-    /// Returns this finding as it is printed on a machine.
+    /// Returns this finding as it is printed on the machine `here`, for which nil then stands.
     func seen(from here: String?) -> Finding {
       var finding = self
+      // The subjects are fixed first, because they depend on the node.
       finding.namedSubjects = subjects
       if node == here { finding.node = nil }
       if node == here, cause.place == here { finding.cause.place = nil }

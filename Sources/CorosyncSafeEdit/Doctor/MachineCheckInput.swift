@@ -3,7 +3,8 @@ import FoundationEssentials
 
 /// A machine as the checks see it: with the file and the key that the plan has chosen.
 ///
-/// So no check compares these with other machines, or advises anything for the sake of a wrong file.
+/// The checks therefore need not compare files between machines, and give no advice that is based
+/// on a wrong file.
 struct MachineCheckInput {
   let state: MachineState
   let place: CommandPlace
@@ -95,6 +96,7 @@ struct MachineCheckInput {
     names = machine.names
     formerFiles = machine.journalContents
 
+    // Files are compared with the chosen one as it was before the plan raised its `config_version`.
     let chosen = target.map { $0.original ?? $0.file }
     if let chosen, let holder = plan.keyHolder, let key = survey[holder]?.key(for: chosen) {
       hasOtherKey = machine.key(for: chosen)?.checksum != key.checksum
@@ -120,6 +122,7 @@ struct MachineCheckInput {
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
+    // The commands run on this machine, unless the cause names another place.
     var machine: MachineState? = state
     if let label = cause.place { machine = others.first { $0.label == label }?.state }
     guard let machine else { return cause.commands }
@@ -168,6 +171,7 @@ extension MachineState {
   func keyFault(at path: String) -> String? {
     guard let key = keyFile else { return path == Configuration.usualKeyPath ? "is missing" : nil }
     guard key.path == path else { return nil }
+    // A key file has a checksum if it could be read.
     if key.checksum != nil { return key.facts.fault }
     return key.fault.map { "can't be read: \(escaped($0))" } ?? "is missing"
   }
@@ -188,16 +192,17 @@ extension MachineState {
 extension MachineCheckInput {
   /// Returns the network of an address if the node had a link in it, and has no address there now.
   func formerNetwork(of host: IPAddress) -> IPNetwork? {
-    let own = (diagnostics?.interfaces ?? []).flatMap(\.addresses)
-    guard let node, !own.contains(where: { $0.network?.contains(host) == true }) else { return nil }
+    let assigned = (diagnostics?.interfaces ?? []).flatMap(\.addresses)
+    let isStillInNetwork = assigned.contains { $0.network?.contains(host) == true }
+    guard let node, !isStillInNetwork else { return nil }
     // No file has the size of the old network, so it is taken to be that of a link's new one.
-    let current = node.addresses.texts.compactMap(address)
-    let ofLink = own.first { assigned in assigned.address.map(current.contains) ?? false }
+    let linkAddresses = node.addresses.texts.compactMap(address)
+    let ofLink = assigned.first { $0.address.map(linkAddresses.contains) ?? false }
     guard let length = ofLink?.prefixLength,
       let network = IPNetwork(containing: host, prefixLength: length)
     else { return nil }
-    let former = formerFiles.compactMap { state.configuration(of: $0).node(node.id?.value) }
-      .flatMap(\.addresses.texts).compactMap(address)
-    return former.contains(where: network.contains) ? network : nil
+    let formerNodes = formerFiles.compactMap { state.configuration(of: $0).node(node.id?.value) }
+    let formerAddresses = formerNodes.flatMap(\.addresses.texts).compactMap(address)
+    return formerAddresses.contains(where: network.contains) ? network : nil
   }
 }

@@ -5,7 +5,7 @@ import FoundationEssentials
 
 /// The diagnostics that come from the running corosync, and from the daemons that depend on it.
 extension MachineDiagnostics {
-  /// Returns the configuration of the running corosync; that is the file, unless it says otherwise.
+  /// Returns the keys of the running corosync if they contradict the file, and otherwise the file.
   static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
     #if Runtime
     let running = try? RunningConfiguration(
@@ -26,6 +26,7 @@ extension MachineDiagnostics {
     let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
     let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
     return watcher?.watch(hadTrouble: {
+      // Trouble in the log of the last minute makes the watch last longer.
       let log = MachineEventLog.here(
         since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
       return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
@@ -64,7 +65,8 @@ extension MachineDiagnostics {
 
   private mutating func readPmxcfsMembership(of machine: MachineState) {
     proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
-    guard proxmox != nil, proxmox?.absence == nil, let node = machine.nodeID else { return }
+    let seemsToBeInCluster = proxmox != nil && proxmox?.absence == nil
+    guard seemsToBeInCluster, let node = machine.nodeID else { return }
     let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
     proxmox?.hasLeftCluster = left?.contains(node)
   }
@@ -92,6 +94,7 @@ extension MachineDiagnostics {
     let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
     deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
     guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
+    // The script prints nothing if the device votes, and otherwise the state of corosync-qdevice.
     isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
   }
 
@@ -110,10 +113,11 @@ extension MachineDiagnostics.QuorumOfDaemon {
   fileprivate static func here() throws(RuntimeError) -> Self? {
     #if Runtime
     guard let status = try LocalCluster().runningQuorum() else { return Self(quorum: nil) }
-    let lacksOnlyNodes = !status.isQuorate && status.totalVotes >= status.quorum
+    let lacksQuorumDespiteVotes = !status.isQuorate && status.totalVotes >= status.quorum
     let quorum = MachineDiagnostics.Quorum(
       isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
-      needed: status.quorum, waitsForAll: status.flags.contains(.waitForAll) && lacksOnlyNodes,
+      needed: status.quorum,
+      waitsForAll: status.flags.contains(.waitForAll) && lacksQuorumDespiteVotes,
       device: ClusterState.DeviceVote(status.flags).rawValue,
       hasIdleDevice: LeftoverDevice.isRegistered(in: status))
     return Self(quorum: quorum)

@@ -23,6 +23,7 @@ extension MachineDiagnostics {
   static func examineThisMachine(logAge: Double) -> MachineState {
     let requestTime = LocalDateTime.now.seconds
     let process = DaemonProcess.running()?.processID
+    // A corosync that a signal has stopped has a process, but can't answer.
     let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
     var machine = MachineState.here(askingDaemon: false)
     let file = machine.configuration
@@ -34,6 +35,7 @@ extension MachineDiagnostics {
     // The links are watched while everything else is read.
     let watched = isRunning ? loaded : nil
     let ownID = watched.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
+    // The reader is created before the watch, so that it gets the lines that are logged during it.
     let log = watched.map { DaemonLogReader($0.logging.settings) }
     let watch = BackgroundResult(onThread: true) {
       watched.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
@@ -49,6 +51,7 @@ extension MachineDiagnostics {
     }
 
     // corosync is asked last, because the members may have found each other meanwhile.
+    // It is not asked if it has already failed to answer during the watch.
     let isHeldUp = diagnostics.watch?.isHeldUp ?? false
     if isRunning, !isHeldUp { machine = .here() }
     if isRunning, machine.cluster != nil {
@@ -158,6 +161,7 @@ extension MachineDiagnostics {
     }
   }
 
+  /// Looks up the host names in a file, and the machine's `own` names; at most 64 in all.
   private static func lookups(in file: Configuration?, besides own: [String]) -> NameLookups? {
     guard let resolver = Resolver.system else { return nil }
     let written = file?.nodes.flatMap(\.addresses.texts) ?? []
@@ -176,8 +180,10 @@ extension MachineDiagnostics {
     }
     let hasUnitFailed = !["success", "", nil].contains(services?["corosync"]?.result)
     let hasLoggedFailure = logged["corosync"]?.contains(where: \.isExit) == true
-    if !hasLockFile, !hasUnitFailed, !hasLoggedFailure {
-      // corosync has exited normally, so its errors were not fatal, except for a version mismatch.
+    // corosync removes its lock file when it exits normally.
+    let hasExitedNormally = !hasLockFile && !hasUnitFailed && !hasLoggedFailure
+    if hasExitedNormally {
+      // Then its errors were not fatal, and only a version mismatch is kept.
       logged["corosync"]?.removeAll { VersionMismatch(logged: $0.text) == nil }
     }
     return logged.mapValues { lines in

@@ -19,7 +19,10 @@ enum AddressCheck: MachineCheck {
       cause?.link = link
       return cause
     }
-    return causes.isEmpty && !hasAllAddresses(machine) ? .skipped : .found(causes)
+    // An address can be missing without a cause, as when the file may be wrong. That is no
+    // all-clear.
+    if causes.isEmpty, !hasAllAddresses(machine) { return .skipped }
+    return .found(causes)
   }
 
   /// Returns the fault with its solutions; nil if the file may be what is wrong.
@@ -27,7 +30,8 @@ enum AddressCheck: MachineCheck {
     _ fault: Cause, withoutAddress address: IPAddress, on link: LinkNumber,
     _ machine: MachineCheckInput
   ) -> Cause? {
-    let mayBeWrongFile = machine.target == nil && machine.hasOtherVersion
+    let isNoFileChosen = machine.target == nil
+    let mayBeWrongFile = isNoFileChosen && machine.hasOtherVersion
     if machine.isChoiceOpen || mayBeWrongFile { return nil }
     if let other = machine.others.first(where: { $0.state.ipAddresses.contains(address) }) {
       return Cause(
@@ -43,7 +47,8 @@ enum AddressCheck: MachineCheck {
     }
     var cause = fault
     cause.commands = addition(of: address, to: machine)
-    if !cause.commands.isEmpty {
+    let hasInterfaceForAddress = !cause.commands.isEmpty
+    if hasInterfaceForAddress {
       cause.details = [
         "make the address permanent in the network configuration too, or a reboot removes it"
       ]
@@ -52,8 +57,8 @@ enum AddressCheck: MachineCheck {
     cause.advice =
       (down.isEmpty ? "" : "bring \(list(down, "or")) up, or ")
       + "assign the address to an interface in the network configuration"
-    // An interface that waits for its address shows that the node has not moved.
-    if cause.commands.isEmpty, let name = machine.node?.nameOrID {
+    // Without an interface that waits for the address, the node may have moved to another network.
+    if !hasInterfaceForAddress, let name = machine.node?.nameOrID {
       let mayAllHaveMoved = machine.others.isEmpty || machine.target?.working == nil
       cause.cure = .byHandOr(
         .moveToUnknownAddress(node: name, link: link, mayAllHaveMoved: mayAllHaveMoved))
@@ -61,6 +66,7 @@ enum AddressCheck: MachineCheck {
     return explainingBoot(cause, withoutAddress: address, machine)
   }
 
+  /// Returns the cause if an interface with the address is down or has no carrier; otherwise nil.
   static func faultOfInterface(
     with address: IPAddress, on link: LinkNumber, _ machine: MachineCheckInput
   ) -> Cause? {
@@ -112,20 +118,20 @@ enum AddressCheck: MachineCheck {
   {
     let ofOthers = machine.others.flatMap { $0.diagnostics?.interfaces ?? [] }
     let own = machine.diagnostics?.interfaces.filter { !$0.isLoopback } ?? []
-    guard let prefix = (own + ofOthers).compactMap({ $0.neighbor(of: address) }).first?.prefixLength
-    else { return [] }
+    let inSameNetwork = (own + ofOthers).compactMap { $0.addressInNetwork(of: address) }
+    guard let prefix = inSameNetwork.first?.prefixLength else { return [] }
     // Nodes usually have the same interface names. But an interface with an address of another
     // network is plugged into that one.
-    let usualNames = Set(ofOthers.filter { $0.neighbor(of: address) != nil }.map(\.name))
-    let unused = own.filter { interface in
+    let usualNames = Set(ofOthers.filter { $0.addressInNetwork(of: address) != nil }.map(\.name))
+    let spare = own.filter { interface in
       let isLikelyForLink = usualNames.contains(interface.name) || own.count == 1
       let isUnused = interface.addresses.compactMap(\.address).allSatisfy { assigned in
         assigned.isLinkLocal || assigned.family != address.family
       }
       return isLikelyForLink && isUnused
     }
-    guard let interface = own.first(where: { $0.neighbor(of: address) != nil }) ?? unused.first
-    else { return [] }
+    let alreadyInNetwork = own.first { $0.addressInNetwork(of: address) != nil }
+    guard let interface = alreadyInNetwork ?? spare.first else { return [] }
     let addition: ShellCommand = "ip addr add \(address)/\(prefix) dev \(interface.name)"
     return interface.isUp ? [addition] : [addition, "ip link set \(interface.name) up"]
   }
@@ -133,7 +139,7 @@ enum AddressCheck: MachineCheck {
 
 extension NetworkInterface {
   /// Returns its own address in the network of an address; nil if it has none there.
-  fileprivate func neighbor(of address: IPAddress) -> Address? {
+  fileprivate func addressInNetwork(of address: IPAddress) -> Address? {
     isLoopback ? nil : addresses.first { $0.network?.contains(address) == true }
   }
 }

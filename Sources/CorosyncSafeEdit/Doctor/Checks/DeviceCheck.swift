@@ -16,6 +16,7 @@ enum DeviceCheck: MachineCheck {
         .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
         cure: .setUpDevice(host: device.net.host?.value, on: machine.place))
     }
+    // The vote means nothing if a repair will start corosync anew, or if it runs the example.
     guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
     else { return .skipped }
@@ -30,6 +31,7 @@ enum DeviceCheck: MachineCheck {
     switch vote {
     case "cast": return checkStartAtBoot(diagnostics)
     case "missing": return stoppedService(diagnostics, machine)
+    // The vote is "withheld".
     default: return withheldVote(of: device, diagnostics, machine)
     }
   }
@@ -45,12 +47,14 @@ enum DeviceCheck: MachineCheck {
     diagnostics.services?[service]?.file == "disabled"
   }
 
+  /// Returns the problem that corosync-qdevice does not run, with the way to start it.
   private static func stoppedService(
     _ diagnostics: MachineDiagnostics, _ machine: MachineCheckInput
   ) -> CausesOrSkipped {
     let isDisabled = isDisabled(in: diagnostics)
     let message = "corosync-qdevice is not running, so the device is not voting"
-    if machine.steps.startedServices.contains(.device), !isDisabled {
+    let isStartedByRepair = machine.steps.startedServices.contains(.device)
+    if isStartedByRepair, !isDisabled {
       return .found([.repairable(.deviceStopped, message)])
     }
     let enables = isDisabled && diagnostics.startsCorosyncAtBoot
@@ -89,10 +93,12 @@ enum DeviceCheck: MachineCheck {
           + (logged.map { ": \(escaped($0.line))" } ?? ""),
         advice: logged?.advice
           ?? "for details, " + machine.place.advice(toRun: "corosync-edit qdevice show"))
+    // The host has not answered the probe.
     default: return silence(of: host, at: device.net.effectivePort, machine)
     }
   }
 
+  /// Returns a note if a quorum device is still registered, although the file has none.
   private static func leftover(on machine: MachineCheckInput) -> Cause? {
     guard machine.isUpToDate, !machine.isChoiceOpen, !machine.steps.startsCorosync else {
       return nil
@@ -108,6 +114,7 @@ enum DeviceCheck: MachineCheck {
       cure: .removeLeftoverDevice(on: machine.place), isNote: true)
   }
 
+  /// Returns the problem that the qnetd host does not respond.
   private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)
     -> CausesOrSkipped
   {
@@ -131,7 +138,8 @@ extension QuorumDevice {
 extension MachineDiagnostics {
   /// True if corosync-qdevice does not run, and has no certificates with which it could start.
   func lacksCertificates(for device: QuorumDevice) -> Bool {
-    let isStopped = ["missing", nil].contains(daemon?.quorum?.device)
+    let vote = daemon?.quorum?.device
+    let isStopped = vote == nil || vote == "missing"
     return isStopped && device.usesTLS && !hasDeviceCertificates
   }
 }

@@ -32,6 +32,7 @@ enum PacemakerCheck: MachineCheck {
     }
     guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"]
     else { return .skipped }
+    // Pacemaker should run if it is enabled at boot, or if somebody has tried to start it.
     let isWanted = service.file == "enabled" || service.active != "inactive"
     guard service.load == "loaded", isWanted else { return .skipped }
     // Pacemaker was started and has not answered, so nothing is known about it.
@@ -44,22 +45,25 @@ enum PacemakerCheck: MachineCheck {
   /// Returns the cause if Pacemaker runs, or could be started, without the other nodes' SBD.
   private static func missingSBD(_ machine: MachineCheckInput) -> Cause? {
     let others = machine.others.compactMap(\.state.workloads.value)
-    guard let own = machine.state.workloads.value, own.readObjections.isEmpty,
-      own.pacemaker != nil || machine.diagnostics?.services?["pacemaker"]?.load == "loaded",
-      let objection = own.missingSBD(comparedTo: others)
-    else { return nil }
+    // Workloads that could not be read in full prove nothing.
+    guard let own = machine.state.workloads.value, own.readObjections.isEmpty else { return nil }
+    let hasPacemaker =
+      own.pacemaker != nil || machine.diagnostics?.services?["pacemaker"]?.load == "loaded"
+    guard hasPacemaker, let objection = own.missingSBD(comparedTo: others) else { return nil }
     return Cause(
       kind: .sbdMissing, message: objection.message + ManualStop.missingSBD.cost(on: machine.state),
       advice: "\(Workloads.sbdSetup) && \(machine.state.systemctl(.stop)) && "
         + "systemctl start corosync pacemaker")
   }
 
-  /// False for a machine that is cut off, so that the view of its Pacemaker says nothing.
+  /// True if the view of a machine's Pacemaker is that of the cluster; false if the machine is cut
+  /// off.
   ///
-  /// Such a Pacemaker takes all other nodes for unclean, even those that have fenced it.
+  /// A Pacemaker that is cut off takes all other nodes for unclean, even those that have fenced it.
   private static func speaksForCluster(_ machine: MachineCheckInput, _ status: PacemakerStatus)
     -> Bool
   {
+    // If the plan has found the partition that keeps working, its members speak for the cluster.
     if let working = machine.target?.working {
       return working.machines.contains { $0.label == machine.place.name }
     }

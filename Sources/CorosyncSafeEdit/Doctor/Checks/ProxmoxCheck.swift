@@ -32,9 +32,11 @@ enum ProxmoxCheck: MachineCheck {
       return .skipped
     }
     let commands = Commands(manager: diagnostics.manager)
-    let unusable = unusableName(machine, proxmox, start: commands.start)
+    let hostNameFault = unusableName(machine, proxmox, start: commands.start)
+    // The absence is the reason why pmxcfs is not in the cluster; without one, pmxcfs works.
     guard let absence = proxmox.absence else {
-      let ofIdentity = wrongName(machine, proxmox) ?? unusable ?? wrongAddress(machine, proxmox)
+      let ofIdentity =
+        wrongName(machine, proxmox) ?? hostNameFault ?? wrongAddress(machine, proxmox)
       return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox))
     }
     func problem(_ kind: Cause.Kind, starting commands: [ShellCommand]) -> CausesOrSkipped {
@@ -42,27 +44,36 @@ enum ProxmoxCheck: MachineCheck {
     }
     switch absence {
     case .dead:
-      if let unusable { return .found(waiting(.pmxcfsDead, absence, for: unusable)) }
+      if let hostNameFault {
+        return .found(postponedRestart(.pmxcfsDead, absence, for: hostNameFault))
+      }
       return problem(.pmxcfsDead, starting: [commands.restartAfterHang])
     case .stopped:
-      if let unusable { return .found([unusable]) }
+      if let hostNameFault { return .found([hostNameFault]) }
       return problem(.pmxcfsStopped, starting: [commands.start])
     case .forcedLocal(let process):
-      if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
+      if let hostNameFault {
+        return .found(postponedRestart(.pmxcfsLocal, absence, for: hostNameFault))
+      }
       return problem(.pmxcfsLocal, starting: [InitSystem.ending(process), commands.start])
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
       if proxmox.file != nil, machine.runsWithoutClusterName { return namelessCluster(machine) }
-      if let unusable { return .found(waiting(.pmxcfsLocal, absence, for: unusable)) }
+      if let hostNameFault {
+        return .found(postponedRestart(.pmxcfsLocal, absence, for: hostNameFault))
+      }
       return .found([standalone(machine, stop: commands.stop, start: commands.start)])
     case .notJoined, .left:
-      if let unusable { return .found(waiting(.pmxcfsNotJoined, absence, for: unusable)) }
+      if let hostNameFault {
+        return .found(postponedRestart(.pmxcfsNotJoined, absence, for: hostNameFault))
+      }
       return problem(.pmxcfsNotJoined, starting: commands.restart)
     }
   }
 
-  /// The cause for a pmxcfs that only looks standalone, and whose database is that of the cluster.
+  /// Returns the cause if pmxcfs has the cluster's database, and only looks standalone because
+  /// corosync runs without a `cluster_name`.
   private static func namelessCluster(_ machine: MachineCheckInput) -> CausesOrSkipped {
     let hasName = machine.configuration?.totem.clusterName != nil
     return .problem(
@@ -72,7 +83,7 @@ enum ProxmoxCheck: MachineCheck {
   }
 
   /// Returns the causes for a pmxcfs that needs a restart, and would not start with its host name.
-  private static func waiting(
+  private static func postponedRestart(
     _ kind: Cause.Kind, _ absence: PmxcfsState.Absence, for unusableName: Cause
   ) -> [Cause] {
     [Cause(kind: kind, message: absence.message, advice: "correct /etc/hosts first"), unusableName]
@@ -94,6 +105,7 @@ enum ProxmoxCheck: MachineCheck {
     let database = Pmxcfs.database.string
     let backup = "\(database).local"
     let commands = [stop, "mv --backup=numbered \(database) \(backup)", start]
+    // The messages below complete this clause with the path of the backup.
     let effect = "its own files, such as guest configurations, are then only in"
     let hasSource = machine.others.contains { other in
       guard other.isQuorate, let proxmox = other.diagnostics?.proxmox else { return false }
@@ -113,6 +125,8 @@ enum ProxmoxCheck: MachineCheck {
       commands: commands, cure: .startOfPmxcfs)
   }
 
+  /// Returns the cause if the local copy contradicts the shared file, or Proxmox VE can't read
+  /// that.
   private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
     if machine.hasDisputedCopy, machine.state.isRunning {
       return [

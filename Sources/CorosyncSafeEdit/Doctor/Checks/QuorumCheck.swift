@@ -16,31 +16,34 @@ enum QuorumCheck: MachineCheck {
     _ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput
   ) -> Cause {
     let againstForcing = adviceAgainstForcing(machine)
+    let mayForceQuorum = againstForcing == nil
     let unasked = machine.unreachableAbsentNodes
-    let search = unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
-    let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
+    let addressHint =
+      unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
+    let proxmoxClause = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return Cause(
         kind: .waitsForAll,
-        message: "not quorate until all nodes have joined (wait_for_all)\(ending)",
-        advice: againstForcing ?? "start the other nodes\(search)",
-        lastResort: againstForcing == nil ? .cancelWaitForAll(on: machine.place) : nil)
+        message: "not quorate until all nodes have joined (wait_for_all)\(proxmoxClause)",
+        advice: againstForcing ?? "start the other nodes\(addressHint)",
+        lastResort: mayForceQuorum ? .cancelWaitForAll(on: machine.place) : nil)
     }
-    let working = machine.others.filter { other in
+    let quorateOthers = machine.others.filter { other in
       let hasSameName = other.state.cluster?.name == machine.state.cluster?.name
       return hasSameName && other.reportsQuorum && !other.runsExample
     }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
-    if !working.isEmpty {
+    if !quorateOthers.isEmpty {
       return Cause(
-        kind: .notQuorate, message: "\(machine.own) partition has \(votes)\(ending)",
+        kind: .notQuorate, message: "\(machine.own) partition has \(votes)\(proxmoxClause)",
         advice:
-          "get it to rejoin the quorate partition (\(list(working.map { escaped($0.label) })))")
+          "get it to rejoin the quorate partition (\(list(quorateOthers.map { escaped($0.label) })))"
+      )
     }
     return Cause(
-      kind: .notQuorate, message: "the cluster has \(votes)\(ending)",
-      advice: againstForcing ?? "bring the other nodes back online\(search)",
-      lastResort: againstForcing == nil ? lowering(quorum, on: machine) : nil)
+      kind: .notQuorate, message: "the cluster has \(votes)\(proxmoxClause)",
+      advice: againstForcing ?? "bring the other nodes back online\(addressHint)",
+      lastResort: mayForceQuorum ? lowering(quorum, on: machine) : nil)
   }
 
   /// Returns the cure that gives quorum to the members alone.
@@ -123,6 +126,7 @@ extension MachineCheckInput {
   fileprivate var isAnsweredByAbsentNode: Bool {
     guard let members = state.cluster?.members else { return false }
     let hasReportOfAbsentNode = others.contains { other in
+      // A machine whose corosync reports no cluster is not a member.
       guard let cluster = other.state.cluster else { return true }
       return !members.contains(cluster.node)
     }

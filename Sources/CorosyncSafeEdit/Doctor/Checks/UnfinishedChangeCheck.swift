@@ -19,15 +19,20 @@ enum UnfinishedChangeCheck: MachineCheck {
         .changeUnfinished, "change \(open.id) can't complete\(open.place): \(escaped(fault))",
         advice: "repair that disk, and the nodes will finish the change automatically")
     }
-    if let cause = job(machine) ?? series(machine) { return .found([afterStart(cause, machine)]) }
+    if let cause = job(machine) ?? series(machine) {
+      return .found([advisingStartFirst(cause, machine)])
+    }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
       cure: .recover(on: machine.place(of: open.node)))
   }
 
-  /// If `recover` needs a stopped corosync to tell how a step has ended, advises its start first.
-  private static func afterStart(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
+  /// Returns the cause with another cure if `recover` can't work until a stopped corosync runs
+  /// again.
+  ///
+  /// `recover` needs the daemons of all members to tell how a step has ended.
+  private static func advisingStartFirst(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
     guard case .recover = cause.cure else { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
     let stopped = machine.states.first { _, state in !state.isRunning && state.isMemberInJob }
@@ -39,6 +44,7 @@ enum UnfinishedChangeCheck: MachineCheck {
       let member = machine.states.first(where: { $0.state.cluster?.isQuorate == true })
     else { return cause }
     // The repair waits for `recover`, and `recover` waits for this node, so the user has to start it.
+    // If the stopped node has another file, it first gets that of the quorate member.
     let source = state.file == member.state.file ? nil : machine.place(of: member.node).name
     return Cause(
       kind: cause.kind, message: "\(cause.message), and needs corosync on all members",
@@ -51,7 +57,8 @@ enum UnfinishedChangeCheck: MachineCheck {
     let jobs = machine.states.compactMap { node, state in
       state.job.map { (node: node, job: $0, canResume: state.isRunning && state.isMemberInJob) }
     }
-    if let job = jobs.first(where: { $0.job.process != nil })?.job {
+    let runningJob = jobs.first { $0.job.process != nil }?.job
+    if let job = runningJob {
       return Cause(
         kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished",
         cure: .wait)
@@ -66,6 +73,7 @@ enum UnfinishedChangeCheck: MachineCheck {
     let all = machine.states.compactMap { node, state in
       state.diagnostics.value?.openSeries.map { (node: node, series: $0) }
     }
+    // The machine that works on the series is preferred, and then the one on which it began.
     guard
       let (node, series) = all.first(where: \.series.isWorkedOn)
         ?? all.first(where: \.series.isOwn) ?? all.first
@@ -118,9 +126,10 @@ extension MachineState {
   /// False if the machine joins or leaves the cluster in its unfinished job.
   fileprivate var isMemberInJob: Bool {
     let outsiders = jobFolder.value?.record?.machines.filter { !$0.isMember } ?? []
-    let own = ThisMachine(hostName: hostName, addresses: ipAddresses).find(among: outsiders) {
+    let machine = ThisMachine(hostName: hostName, addresses: ipAddresses)
+    let ownEntryAsOutsider = machine.find(among: outsiders) {
       ThisMachine.Candidate(names: [$0.name], addresses: [])
     }
-    return own == nil
+    return ownEntryAsOutsider == nil
   }
 }

@@ -37,8 +37,14 @@ struct Incident: Sendable {
 
   /// What was lost, one clause each: members and quorum, or else links; may be empty.
   let losses: [String]
+
+  /// True if the file was changed or reloaded shortly before.
   private let followsChange: Bool
+
+  /// True if another node than the one at which it began has lost quorum.
   private let costsQuorum: Bool
+
+  /// The events that show the trouble.
   private let signs: [IncidentTimeline.Entry]
 
   /// The node that probably missed the messages which were sent again; nil if none were.
@@ -60,7 +66,7 @@ struct Incident: Sendable {
     followsChange = analyzer.recentChange != nil
   }
 
-  /// True if neither a node nor a change can explain the incident, or if a NIC does.
+  /// True if the network is to blame: a NIC has failed, or neither a node nor a change explains it.
   var isOfNetwork: Bool {
     if origin == .card { return true }
     return !followsChange && [.linkDown, .overload, .bigFrames, .unknown].contains(origin)
@@ -117,6 +123,7 @@ extension [IncidentTimeline.Entry] {
     return contains { kinds.contains($0.kind) }
   }
 
+  /// The number of logged retransmits, with a bound that keeps the conversion from trapping.
   var retransmits: Int {
     let total = filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +)
     return Int(Swift.min(total, 1e12))

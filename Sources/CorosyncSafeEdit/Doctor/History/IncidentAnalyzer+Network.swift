@@ -35,7 +35,8 @@ extension IncidentAnalyzer {
 
   private var overload: Beginning? {
     guard let faultyLinks, signs.retransmits >= 10 else { return nil }
-    // After a cut, messages are sent again only for a moment.
+    // After a cut, messages are sent again only for a moment. So if links were lost, the
+    // retransmits show an overload only if they have lasted.
     let times = signs.filter { $0.kind == .retransmits }.map(\.time)
     let duration = (times.last ?? 0) - (times.first ?? 0)
     guard linkLosses.isEmpty || duration >= 5 else { return nil }
@@ -46,6 +47,7 @@ extension IncidentAnalyzer {
 
   private var linkFailure: Beginning? {
     guard let faultyLinks, !linkLosses.isEmpty else { return nil }
+    // These nodes have left, and have logged no sign of the trouble themselves.
     let silent = Set(departure?.event.nodes ?? []).subtracting(signs.map(\.node))
     guard silent.isEmpty else {
       return Beginning(
@@ -89,7 +91,7 @@ extension IncidentAnalyzer {
   /// The node that probably missed the messages which were sent again; nil if none were.
   ///
   /// A node writes the numbers of missing messages into the token, and the next node in the order of
-  /// the ids logs them.
+  /// the ids logs them. So the suspect is the node after which the logged count rises most.
   var missingNode: UInt32? {
     let logged = Dictionary(grouping: signs, by: \.node).mapValues(\.retransmits)
     let ring = names.keys.sorted()

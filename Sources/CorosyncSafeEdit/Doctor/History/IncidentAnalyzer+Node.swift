@@ -14,6 +14,7 @@ extension IncidentAnalyzer {
     if let reset = first(.watchdog) {
       return found(.watchdog, reset, "the watchdog reset \(name(node))")
     }
+    // A stop has a reason only if corosync has exited because of an outdated file.
     if let exit = candidates.first(where: { $0.kind == .stop && $0.event.reason != nil }) {
       let reason = escaped(exit.event.reason ?? "")
       return found(.outdatedFile, exit, "corosync on \(name(node)) exited because \(reason)")
@@ -43,11 +44,14 @@ extension IncidentAnalyzer {
     let lastRecovery = events.last { entry in
       entry.node == node && [.start, .linkUp].contains(entry.kind) && entry.time < start
     }
+    // Times of different nodes can be 3 seconds apart.
     let upToFirstSign = events.prefix { $0.time <= start + 3 }
     return upToFirstSign.filter { entry in
       let lead = entry.kind == .shutdown ? Self.leadOfShutdown : Self.lead
       guard entry.time >= max(start - lead, lastRecovery?.time ?? 0) else { return false }
+      // A pause that was over before the first sign has not caused it.
       if entry.kind == .pause, entry.end < start - 3 { return false }
+      // Other nodes log a `peerStop`, and name the stopped node in it.
       if entry.kind == .peerStop { return entry.event.nodes == [node] }
       return entry.node == node
     }
@@ -64,7 +68,8 @@ extension IncidentAnalyzer {
   }
 
   private func text(ofStop stop: Entry, on node: UInt32) -> String {
-    // The time of a planned stop has whole seconds, so it can seem too old for a possible cause.
+    // The record of a planned stop is searched among all events. Its time has whole seconds, so it
+    // can seem too old for a possible cause.
     let plan = events.last { entry in
       entry.kind == .plannedStop && entry.node == node && (-1...10).contains(stop.time - entry.time)
     }
@@ -133,6 +138,7 @@ extension IncidentAnalyzer {
     let node = nodes.count == 1 ? nodes.first : nil
     let areAll = nodes.count > 1 && Set(nodes) == Set(names.keys)
     let subject = areAll ? "all nodes" : names(nodes)
+    // If no other node has noticed the loss, only the time of the new start is known.
     let when = lostNodes.isEmpty ? " before this time" : ""
     if nodes.allSatisfy(hasBooted) {
       return Beginning(
@@ -149,7 +155,8 @@ extension IncidentAnalyzer {
   /// The nodes that have restarted without logging a stop, or any of the trouble.
   var nodesWithUnloggedEnd: [UInt32] {
     let silent = uncleanRestarts.filter { restart in
-      signs.first { $0.node == restart.node && $0.kind != .fenced }?.kind == .uncleanRestart
+      let firstSignOfNode = signs.first { $0.node == restart.node && $0.kind != .fenced }
+      return firstSignOfNode?.kind == .uncleanRestart
     }
     // If a log has nothing of the previous run, only the other nodes show that there was one.
     let restarted = (departure?.event.nodes ?? []).filter { node in
@@ -197,6 +204,7 @@ extension IncidentAnalyzer {
         "corosync on \(name(node)) stopped responding, and has logged nothing since: "
           + "it crashed or hangs")
     }
+    // In a cluster of two, one node is all the others.
     let isLostToAllOthers = scope == .node(node) || names.count == 2
     // A node that is still a member on another link has not lost its power.
     guard isLostToAllOthers, departure != nil, !asked.contains(node) else { return nil }

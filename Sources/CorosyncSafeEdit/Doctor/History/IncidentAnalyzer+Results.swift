@@ -46,13 +46,17 @@ extension IncidentAnalyzer {
 
   /// The unclean restarts, and the crashes that followed the origin.
   private func restarts(after beginning: Beginning) -> [Incident.Result] {
+    // The origin has already said of these nodes that they ended without a shutdown.
     let told = [.crash, .reset].contains(beginning.origin) ? nodesWithUnloggedEnd : []
     let restarts = uncleanRestarts.map { restart in
       let verb = told.contains(restart.node) ? "started again" : "restarted without a shutdown"
       return Incident.Result(time: restart.time, text: "corosync on \(name(restart.node)) \(verb)")
     }
     let crashes = signs.filter { $0.kind == .crash }.uniqued(on: \.node)
-      .filter { beginning.origin != .crash || $0.node != beginning.node }
+      .filter { crash in
+        let isOrigin = beginning.origin == .crash && crash.node == beginning.node
+        return !isOrigin
+      }
     return restarts + crashes.map { .init(time: $0.time, text: text(ofCrash: $0, among: [])) }
   }
 
@@ -71,10 +75,10 @@ extension IncidentAnalyzer {
       let losses = linkLosses.filter { $0.event.link == first.event.link }
       let reporters = Set(losses.map(\.node))
       let peers = Set(losses.flatMap(\.event.nodes))
-      let common = peers.filter { node in losses.allSatisfy { $0.pair.contains(node) } }
+      let peersInEveryLoss = peers.filter { node in losses.allSatisfy { $0.pair.contains(node) } }
       let place =
-        if common.count == 1 {
-          "to \(names(common))"
+        if peersInEveryLoss.count == 1 {
+          "to \(names(peersInEveryLoss))"
         } else if reporters.isDisjoint(with: peers) {
           "to \(names(peers))"
         } else {
@@ -100,7 +104,9 @@ extension IncidentAnalyzer {
     let haveLosersLeft = losers.isSubset(of: departure.event.nodes)
     let sideOfWitness = membership.sides.first { $0.contains(departure.node) }
     guard haveLosersLeft, let winners = sideOfWitness else { return nil }
-    let hasOwnMajority = 2 * departure.event.nodes.count < names.count
+    let departedCount = departure.event.nodes.count
+    let remainingCount = names.count - departedCount
+    let hasOwnMajority = remainingCount > departedCount
     let hasAskedDevice = events.contains { entry in
       let isAtDeparture = abs(entry.time - departure.time) <= 1
       return entry.kind == .devicePoll && entry.node == departure.node && isAtDeparture
@@ -126,6 +132,7 @@ extension IncidentAnalyzer {
       time: recovery.time, text: meanwhile.showOutage ? text : "\(text), and no member had left")
   }
 
+  /// The boots and rejoins of the nodes that have left or restarted.
   private func comebacks(after beginning: Beginning) -> [Incident.Result] {
     // A node that exits as soon as it has joined arrives in the same second, which is no return.
     let isUnwantedExit = [.outdatedFile, .silence].contains(beginning.origin)
@@ -136,6 +143,7 @@ extension IncidentAnalyzer {
       return uncleanRestarts.flatMap { comeback(of: $0.node, since: $0.time) }
     }
     var results: [Incident.Result] = []
+    // In an even split, the side that has logged the departure was away for the others, too.
     if membership.isEvenSplit { results += comeback(of: departure.node, since: departure.time) }
     for departure in membership.departures {
       for node in departure.event.nodes { results += comeback(of: node, since: departure.time) }

@@ -32,11 +32,15 @@ struct IncidentAnalyzer {
 
   /// The events that show the trouble; there is at least one.
   let signs: [Entry]
+
+  /// The names of the nodes in the file, by their nodeids.
   let names: [UInt32: String]
 
   /// The nodes whose logs were read, and those of them whose corosync does not work now.
   let asked: Set<UInt32>
   let idle: Set<UInt32>
+
+  /// True if all nodes have the same number of votes.
   let haveEqualVotes: Bool
 
   /// The events from shortly before the first sign on, without the floods of retransmits.
@@ -130,13 +134,14 @@ struct IncidentAnalyzer {
     }
   }
 
-  /// The origin if the trouble began with a change, and nothing was lost that a change would keep.
+  /// The origin if the trouble began with a change, and cost neither quorum nor a node of the file.
   private var changeOfFile: Beginning? {
     guard beginsWithChange, let recentChange else { return nil }
     let departed = membership.departures.flatMap(\.event.nodes)
     let hasLostListedNode = departed.contains { names[$0] != nil }
     if hasLostListedNode || hasLostQuorum(besides: nil) { return nil }
-    guard departed.isEmpty, !linkLosses.isEmpty else { return recentChange }
+    let hasLostOnlyLinks = departed.isEmpty && !linkLosses.isEmpty
+    guard hasLostOnlyLinks else { return recentChange }
     // A change can remove a link, but the link may also have failed just then.
     return Beginning(
       .change, at: recentChange.time,

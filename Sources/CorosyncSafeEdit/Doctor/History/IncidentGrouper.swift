@@ -1,4 +1,6 @@
 /// Splits the signs of trouble into one group for each incident.
+///
+/// An instance is one group while it is being collected.
 struct IncidentGrouper {
   typealias Entry = IncidentTimeline.Entry
 
@@ -62,7 +64,10 @@ struct IncidentGrouper {
     return (groups + [current]).filter(\.isTrouble).map(\.signs)
   }
 
-  /// False for a few retransmits, and for the retransmits and late tokens that come with a join.
+  /// True if the group is an incident.
+  ///
+  /// A few retransmits are none, and neither are the retransmits and late tokens that come with a
+  /// join.
   private var isTrouble: Bool {
     var harmless: [LogEvent.Kind] = [.retransmits]
     if isFollowedByJoin { harmless += [.tokenLate, .tokenLost] }
@@ -76,9 +81,11 @@ struct IncidentGrouper {
   private func isOver(before entry: Entry, _ role: LogEvent.Kind.RoleInIncident) -> Bool {
     let silence = entry.time - lastActivity
     let canBeginIncident = role == .onset || entry.kind == .fenced
+    // After a recovery, new trouble is a new incident.
     if canBeginIncident, hasRecovered, silence > 1 { return true }
     if entry.kind == .linkDown {
       let hitsSurvivors = hasLostMember && !affectedPairs.contains(entry.pair)
+      // So is a lost link between nodes that the loss of a member has spared.
       if hitsSurvivors { return true }
       if isOnlyDelay { return silence > Self.patienceAfterDelay }
     }
@@ -103,7 +110,7 @@ struct IncidentGrouper {
     let wasDown = !pathsDown.isEmpty
     switch entry.kind {
     case .linkUp where wasDown: pathsDown.subtract(Self.paths(of: entry))
-    case .membersJoined where entry.pair.count > 1:
+    case .membersJoined where entry.involvesOtherNode:
       if entry.time - lastActivity <= Self.patienceAfterDelay { isFollowedByJoin = true }
       // knet does not log the return of every link.
       pathsDown = pathsDown.filter { !entry.pair.isSuperset(of: [$0.node, $0.peer]) }
@@ -117,6 +124,12 @@ struct IncidentGrouper {
   private static func paths(of entry: Entry) -> [Path] {
     entry.event.nodes.map { Path(node: entry.node, peer: $0, link: entry.event.link) }
   }
+}
+
+extension IncidentTimeline.Entry {
+  /// False if the event is only about the node that logged it, as when a node joins itself at its
+  /// start.
+  fileprivate var involvesOtherNode: Bool { pair.count > 1 }
 }
 
 extension LogEvent.Kind {

@@ -29,6 +29,7 @@ struct OrderlyStop {
   /// Only a node's own log records a stop by a signal, and the log of a removed node is never read.
   /// The others see such a node leave before the token or a link to it is lost.
   static func addingUnlogged(to entries: [Entry]) -> [Entry] {
+    // The time from which on each node's log shows a running corosync.
     let firstLines = Dictionary(
       keepingFirst: entries.filter(\.kind.showsRunningDaemon).map { ($0.node, $0.time) })
     var completed: [Entry] = []
@@ -58,6 +59,7 @@ struct OrderlyStop {
 
   /// Separates the stops and their results from all other events, which are in the order of time.
   static func separate(from entries: [Entry]) -> (stops: [OrderlyStop], others: [Entry]) {
+    // A stop is recent while events can still follow from it, and has ended afterwards.
     var ended: [OrderlyStop] = []
     var recent: [OrderlyStop] = []
     var others: [Entry] = []
@@ -105,6 +107,7 @@ struct OrderlyStop {
     let lastOlder = entries.lastIndex { $0.time < time - IncidentTimeline.clockTolerance }
     let firstRecent = lastOlder.map { $0 + 1 } ?? 0
     let recent = Array(entries[firstRecent...])
+    // The events are results only if the node has left in order, which loses no token.
     let hasLeft = recent.contains { $0.reports(.membersLeft, of: node) }
     let hasFailed = recent.contains { $0.kind == .tokenLost }
     guard hasLeft, !hasFailed else { return [] }
@@ -135,6 +138,7 @@ struct OrderlyStop {
       if hasLostRunningNode { return lastStop(of: entry.node) }
       return lost.last.flatMap(lastStop)
     case .quorumLost, .tokenLate, .tokenLost:
+      // Quorum and the token suffer right after a stop, and again when the node has restarted.
       return stops.lastIndex { stop in
         let isRightAfterStop = entry.time < stop.signs[0].time + timeToReconnect
         return isRightAfterStop || stop.restart != nil

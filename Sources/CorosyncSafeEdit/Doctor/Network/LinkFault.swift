@@ -57,7 +57,8 @@ struct LinkFault {
       kindOfFault(of: pair, on: link, in: network, countsLostPings: countsLostPings)
         .map { FaultyPair(pair: pair, kind: $0) }
     }
-    // Without knet, one cut also keeps nodes apart that reach each other.
+    // Without knet, one fault also keeps nodes apart that reach each other. Their pairs only look
+    // blocked, so they are dropped if there is another fault.
     if !network.isKnet, bad.contains(where: { $0.kind != .blocked }) {
       bad.removeAll { $0.kind == .blocked }
     }
@@ -85,6 +86,9 @@ struct LinkFault {
   }
 
   /// Returns the fault between two nodes; nil if there is none.
+  ///
+  /// `countsLostPings` is true if the link has lost enough of corosync's pings for that to be a
+  /// fault.
   private static func kindOfFault(
     of pair: NetworkMeasurements.NodePairSamples, on link: UInt8, in network: NetworkMeasurements,
     countsLostPings: Bool
@@ -113,6 +117,7 @@ struct LinkFault {
     -> Kind?
   {
     let limitsPings = [pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
+    // If a firewall limits the rate of pings, their loss says nothing about the network.
     let trusted = limitsPings ? [] : pair.samples
     let scattered = trusted.filter { $0.scatteredLoss != nil }
     let hasManyGaps = scattered.contains { ($0.echo?.gaps ?? 0) >= 5 }
@@ -145,8 +150,9 @@ extension PathSample {
   fileprivate var passesOtherPackets: Bool {
     if answersTCP { return true }
     guard let echo else { return false }
-    // A path that has died during the watch has answered some of the pings.
-    return echo.lost * 10 < echo.sent
+    // Some answers are not enough, because a path that has died during the watch has those too.
+    let hasLostUnderOneTenth = echo.lost * 10 < echo.sent
+    return hasLostUnderOneTenth
   }
 }
 
@@ -154,10 +160,11 @@ extension NetworkMeasurements {
   /// Returns how often a link between two nodes went down in the last ten minutes without a reason
   /// on the nodes; 0 if the last time was over a minute ago.
   ///
-  /// An outage of all paths of one end is no flap of the other end. The count is that of `suspect`,
-  /// or else of the end with more flaps.
+  /// The losses are counted for each end, without the incidents that began at another node. The
+  /// result is the count of `suspect`, or else the higher one.
   func flaps(between pair: Set<UInt32>, on link: UInt8, blaming suspect: UInt32? = nil) -> Int {
-    let counts = (suspect.map { [$0] } ?? pair).map { end in
+    let ends = suspect.map { Set([$0]) } ?? pair
+    let counts = ends.map { end in
       let times = recentLosses(between: pair, on: link, blaming: end)
       return times.contains { now - $0 < 60 } ? times.count : 0
     }

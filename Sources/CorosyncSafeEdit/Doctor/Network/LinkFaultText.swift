@@ -48,7 +48,7 @@ struct LinkFaultText {
   }
 
   /// True if other nodes were seen to reach each other, so that the fault is at the hub.
-  private var isHubAlone: Bool {
+  private var doOthersWork: Bool {
     fault.links.flatMap(network.pairs).contains { !fault.scope.contains($0.ids) }
   }
 
@@ -88,7 +88,7 @@ struct LinkFaultText {
 
   private var partsToCheck: String {
     switch fault.scope {
-    case .node where isHubAlone && !haveOthersLostLinks:
+    case .node where doOthersWork && !haveOthersLostLinks:
       "check its NIC, cable and switch port: the other nodes have no problem with each other"
     case .node: "check its NIC, cable and switch port, and then the switch"
     case .between where network.nodes.count == 2: "check the NICs, cables and switch ports of both"
@@ -108,12 +108,15 @@ struct LinkFaultText {
     case .everywhere: return nil
     }
     guard network.isKnet else { return nil }
+    /// Returns for each faulty path from these nodes if its packets arrive; nil if that is unknown.
     func deliveries(from ids: [UInt32]) -> [Bool?] {
       fault.pairs.flatMap { pair in pair.ids.intersection(ids).map(pair.delivers) }
     }
     let directions = [(from: sides.near, to: sides.far), (from: sides.far, to: sides.near)]
     return directions.first { from, to in
-      !deliveries(from: from).contains(true) && deliveries(from: to).contains(true)
+      let arrivesForward = deliveries(from: from).contains(true)
+      let arrivesBackward = deliveries(from: to).contains(true)
+      return !arrivesForward && arrivesBackward
     }
   }
 
@@ -150,7 +153,8 @@ struct LinkFaultText {
   /// If only one end of a cut has measured, what that end has seen, after a colon; otherwise empty.
   private var oneSidedView: String {
     guard let pair = fault.pairs.first(where: { $0.samples.count == 1 }) else { return "" }
-    let (observer, peer) = pair.forth == nil ? (pair.second, pair.first) : (pair.first, pair.second)
+    let hasFirstMeasured = pair.forth != nil
+    let (observer, peer) = hasFirstMeasured ? (pair.first, pair.second) : (pair.second, pair.first)
     return
       ": \(observer.name) receives nothing from \(peer.name), and the other direction is unknown"
   }
@@ -222,6 +226,8 @@ struct LinkFaultText {
         "open it in the firewalls; see their rules with \(listing)"
       }
     let portsAre = ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are"
+    // The commands that open the port run on the single blocker. It need not be named if the
+    // finding is about this machine anyway.
     var place: String?
     if let single, single.firewall != nil {
       let isFindingOfThisMachine = single.isHere && hub != nil

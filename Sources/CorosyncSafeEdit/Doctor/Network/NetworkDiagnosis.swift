@@ -25,6 +25,7 @@ struct NetworkDiagnosis {
     explain { Self.pauses(of: $0) }
     explain(namesNode: true) { Self.outdatedAddress(on: $0, in: whole) }
     findSilence(in: whole)
+    // `explain` changes `network`, so the closure gets a copy, which is without the silent nodes.
     let heard = network
     explain(namesNode: true) { Self.stall(by: $0, in: heard) }
 
@@ -39,7 +40,8 @@ struct NetworkDiagnosis {
 
   /// Adds the cause that a function finds for each node, and leaves these nodes out from then on.
   ///
-  /// `namesNode` is true if the messages never say "this machine".
+  /// `namesNode` is true if the messages always name the node, so that no label has to precede
+  /// them.
   private mutating func explain(namesNode: Bool = false, _ cause: (Node) -> Cause?) {
     for node in network.nodes {
       guard let cause = cause(node) else { continue }
@@ -105,6 +107,7 @@ struct NetworkDiagnosis {
   /// Returns the cause if a node's corosync has just stood still, or does so again and again.
   private static func pauses(of node: Node) -> Cause? {
     let pauses = (node.watch?.pauses ?? []).filter { $0.age < 600 }
+    // One pause in the last ten minutes counts for 30 seconds, and repeated ones for two minutes.
     let relevantAge: Double = pauses.count > 1 ? 120 : 30
     guard let last = pauses.min(by: { $0.age < $1.age }), last.age < relevantAge else { return nil }
     let longest = secondsText(pauses.map(\.seconds).max() ?? 0)
@@ -150,7 +153,8 @@ struct NetworkDiagnosis {
   private static func stall(by outsider: Node, in network: NetworkMeasurements) -> Cause? {
     let largest = network.nodes.compactMap(\.members).max { $0.count < $1.count } ?? []
     guard network.isKnet, !largest.contains(outsider.id) else { return nil }
-    // The measurements lack the paths that a configuration rules out; a dead one is the network's fault.
+    // A member that the outsider's configuration rules out has no path at all. A path that exists
+    // and is dead is a fault of the network instead.
     let paths = (outsider.watch?.paths ?? []).filter { largest.contains($0.peer) }
     guard paths.allSatisfy(\.works) else { return nil }
     let peers = Set(paths.map(\.peer))
@@ -164,7 +168,10 @@ struct NetworkDiagnosis {
         + "\(list(missed, "or")), so they keep forming new memberships")
   }
 
-  /// Leaves out the nodes that nobody hears; if these are all others, the fault is rather here.
+  /// Leaves out the nodes that nobody hears.
+  ///
+  /// If several nodes are silent, and the only other one has no sign that its own network works,
+  /// reports that one as isolated. Otherwise the silent ones become the ``silentNodes``.
   private mutating func findSilence(in whole: NetworkMeasurements) {
     let silent = network.nodes.filter(whole.isSilent)
     network.nodes.removeAll(where: whole.isSilent)
@@ -216,7 +223,8 @@ struct NetworkDiagnosis {
   private var differentMembers: Cause? {
     let howItBegan = "\"\(here: "corosync-edit doctor --since 1h")\" shows how it began"
     for node in network.nodes {
-      if node.members == nil, node.watch != nil {
+      let wasWatchedWithoutAnswer = node.members == nil && node.watch != nil
+      if wasWatchedWithoutAnswer {
         return Cause(
           kind: .membersDiffer,
           message:
