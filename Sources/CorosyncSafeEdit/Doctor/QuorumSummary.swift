@@ -18,21 +18,32 @@ struct QuorumSummary: CustomStringConvertible {
   init?(_ diagnosis: Diagnosis) {
     survey = diagnosis.survey
     let nodes = diagnosis.machines.filter { [.own, .blank].contains($0.kinship) }
-    witnesses = nodes.filter { $0.state.cluster != nil || !$0.state.isRunning }
+    witnesses = nodes.filter { machine in
+      let hasAnswered = machine.state.cluster != nil
+      return hasAnswered || !machine.state.isRunning
+    }
     lacksQuorumHere = witnesses.contains { machine in
       let hasQuorum = machine.reportsQuorum && !machine.runsExample
       return machine.label == diagnosis.here && !hasQuorum
     }
+    speaker = Self.speaker(among: witnesses, in: survey)
+    let fallbackFile = diagnosis.plan.target?.file ?? nodes.flatMap(\.configurations).first
+    guard let file = speaker?.configurations.first ?? fallbackFile else { return nil }
+    self.file = file
+  }
+
+  /// Returns nil if none of the witnesses runs the cluster.
+  private static func speaker(among witnesses: [SurveyedMachine], in survey: Survey)
+    -> SurveyedMachine?
+  {
     var running = witnesses.filter { machine in
       machine.kinship == .own && machine.state.cluster != nil && !machine.runsExample
     }
+    // Each preference narrows the candidates, unless it would leave none.
     running.prefer { !$0.hasStaleCopy }
     running.prefer(where: \.reportsQuorum)
     if let partition = survey.quoratePartitions.first { running.prefer(where: partition.contains) }
-    speaker = running.max { $0.memberIDs.count < $1.memberIDs.count }
-    let known = diagnosis.plan.target?.file ?? nodes.flatMap(\.configurations).first
-    guard let file = speaker?.configurations.first ?? known else { return nil }
-    self.file = file
+    return running.max { $0.memberIDs.count < $1.memberIDs.count }
   }
 
   /// True if exactly one partition is known to be quorate.
@@ -44,7 +55,7 @@ struct QuorumSummary: CustomStringConvertible {
   var description: String {
     let name = file.totem.clusterName.map { redacted($0.value) } ?? "cluster"
     if witnesses.isEmpty { return "\(name): state unknown: no corosync could be queried" }
-    guard speaker != nil || areAllAsked else {
+    if speaker == nil, !areAllAsked {
       return "\(name): state unknown: the cluster is not running on \(namesOfWitnesses)"
     }
     let state = survey.quoratePartitions.count > 1 ? splitBrain : membership
@@ -60,6 +71,8 @@ struct QuorumSummary: CustomStringConvertible {
   private var areAllAsked: Bool { unasked.isEmpty }
   private var namesOfWitnesses: String { list(witnesses.map { escaped($0.label) }) }
 
+  /// The witnesses by name; if they are many, the fewer nodes that were not asked are named
+  /// instead.
   private var viewpoint: String {
     if witnesses.count <= max(3, unasked.count) { return namesOfWitnesses }
     return "all nodes except \(list(unasked.map { escaped($0) }))"

@@ -31,18 +31,24 @@ extension SafeEditor {
     let copies = copyFaults(in: running)
     let (others, missing) = try otherNodes()
     let file = try rethrowing(store.read()).bytes
-    let own = running.messages
+    let ownMessages = running.messages
 
-    var problems = own.isEmpty ? [] : addressProblems(in: running.configuration, running.state)
+    // A missing address is looked for only as the cause of other problems on this node.
+    var problems: [Problem] = []
+    if !ownMessages.isEmpty {
+      problems += addressProblems(in: running.configuration, running.state)
+    }
     if let job = try unfinishedJob() {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
     problems += absences(in: running)
     // The messages begin with one for each offline node, which the absences replace.
-    let ofRunningState = own.dropFirst(running.away.count)
+    let ofRunningState = ownMessages.dropFirst(running.away.count)
     problems += ofRunningState.map { Problem(kind: .runningState, description: $0) }
     problems += copies.messages.map { Problem(kind: .otherFile, description: $0) }
-    for other in others { problems += problemsOfOtherNode(other, comparedTo: file, besides: own) }
+    for other in others {
+      problems += problemsOfOtherNode(other, comparedTo: file, besides: ownMessages)
+    }
     return VerifyReport(
       problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
       file: file, running: running, others: others,

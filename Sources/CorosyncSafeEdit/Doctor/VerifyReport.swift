@@ -39,6 +39,7 @@ public struct VerifyReport: Sendable, Encodable {
     /// True if a link between two other members is down.
     var isOfOthersLink = false
 
+    /// True if the ``Doctor`` may find the cause of the problem.
     var isForDoctor: Bool {
       if isOfPmxcfs || isOfOthersLink { return true }
       let isJobOfOtherNode = kind == .unfinishedJob && node != nil

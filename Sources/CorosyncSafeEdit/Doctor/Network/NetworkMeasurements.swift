@@ -32,7 +32,10 @@ struct NetworkMeasurements {
     /// The name for messages.
     var name: String { escaped(label) }
 
-    /// The label before a message that calls the node "this machine"; empty for other nodes.
+    /// The labels to print before a message about the node.
+    ///
+    /// Only this machine needs one: messages call it "this machine", and other nodes by their
+    /// names.
     var subjects: [String] { isHere ? [label] : [] }
   }
 
@@ -41,7 +44,7 @@ struct NetworkMeasurements {
     let first: Node
     let second: Node
 
-    /// The views of the two nodes; at least one exists.
+    /// What `first` has seen of `second`, and the reverse; at least one of the two exists.
     let forth: PathSample?
     let back: PathSample?
 
@@ -53,13 +56,21 @@ struct NetworkMeasurements {
 
     /// Returns true if the packets of one node arrive at the other; nil if that is not known.
     func delivers(from id: UInt32) -> Bool? {
-      // Without corosync's counters, an answer says nothing about corosync's own packets.
-      func isTelling(_ sample: PathSample) -> Bool { sample.isToldByDaemon || !sample.isAnswered }
-      let receiver = id == first.id ? back : forth
-      if let receiver, isTelling(receiver) { return receiver.isHeard }
-      // If the sender hears its peer, then whether the path works depends on its own packets.
-      guard let sender = sample(of: id), isTelling(sender), sender.isHeard else { return nil }
-      return sender.works
+      let ofReceiver = id == first.id ? back : forth
+      if let ofReceiver, Self.isConclusive(ofReceiver) { return ofReceiver.isHeard }
+
+      guard let ofSender = sample(of: id), Self.isConclusive(ofSender) else { return nil }
+      // A path works if both directions do. So if the sender hears its peer, the state of the path
+      // is that of the sender's direction.
+      return ofSender.isHeard ? ofSender.works : nil
+    }
+
+    /// True if a sample shows whether corosync's packets pass.
+    private static func isConclusive(_ sample: PathSample) -> Bool {
+      if sample.isToldByDaemon { return true }
+      // A firewall may let this program's probes through and still drop corosync's packets, so
+      // only a path on which nothing is answered proves anything.
+      return !sample.isAnswered
     }
   }
 
@@ -86,6 +97,7 @@ struct NetworkMeasurements {
 
   /// Returns the pairs of which at least one node has seen the other on a link.
   func pairs(on link: UInt8) -> [NodePairSamples] {
+    // For each node, its samples by the id of the peer.
     let views = nodes.map { node in
       let paths = node.watch?.paths ?? []
       return paths.filter { $0.link == link }.keyed(by: \.peer)

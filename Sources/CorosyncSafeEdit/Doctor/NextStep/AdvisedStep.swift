@@ -9,7 +9,7 @@ struct AdvisedStep: Hashable, Sendable {
     /// It concerns one machine, or mends a split itself, and so needs nothing of the other nodes.
     case standalone
 
-    // The cluster has to be whole for these.
+    // The cluster has to be whole for all work that comes after `standalone`.
     case nodelist, setting, restart, device
   }
 
@@ -20,6 +20,8 @@ struct AdvisedStep: Hashable, Sendable {
 
   /// The label of the machine on which to run it; nil for this one.
   private(set) var node: String?
+
+  /// The way to type a command on that machine; nil if ``command`` is ready to be typed.
   private var shell: ShellCommandPrefix? = .here
 
   /// The words that tell it from other choices, such as "to discard the edit"; nil for none.
@@ -52,7 +54,7 @@ struct AdvisedStep: Hashable, Sendable {
     return step
   }
 
-  /// Returns this step as it is printed on a machine.
+  /// Returns this step for a user on the machine `desk`, who needs no "run on" for that machine.
   func seen(from desk: String?) -> AdvisedStep {
     var step = self
     if node == desk { step.node = nil }
@@ -70,7 +72,9 @@ struct AdvisedStep: Hashable, Sendable {
     return step
   }
 
-  /// Returns this step as the second choice, because the nodes may only be unplugged.
+  /// Returns this step for the case that some offline nodes stay offline.
+  ///
+  /// That makes it the second choice, because those nodes may only be unplugged.
   func leavingBehind(_ labels: [String]) -> AdvisedStep {
     if labels.isEmpty { return self }
     let verb = labels.count == 1 ? "stays" : "stay"

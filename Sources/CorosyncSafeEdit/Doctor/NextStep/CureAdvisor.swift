@@ -12,7 +12,7 @@ enum CureAdvisor {
     case .byHandOr(let alternative): steps(for: alternative)
 
     case .confirmOrRollBack(let canConfirm, let place):
-      deciding(canConfirm: canConfirm).map { $0.on(place) }
+      confirmingOrRollingBack(canConfirm: canConfirm).map { $0.on(place) }
     case .recover(let place): [AdvisedStep(.recovery, "corosync-edit recover").on(place)]
     case .startForRecovery(let start, let source, let place):
       [starting(with: start, fileFrom: source).on(place)]
@@ -56,7 +56,7 @@ enum CureAdvisor {
     }
   }
 
-  private static func deciding(canConfirm: Bool) -> [AdvisedStep] {
+  private static func confirmingOrRollingBack(canConfirm: Bool) -> [AdvisedStep] {
     let confirm = AdvisedStep(.recovery, "corosync-edit confirm", purpose: "to keep the change")
     let rollback = AdvisedStep(.recovery, "corosync-edit rollback", purpose: "to roll it back now")
     return canConfirm ? [confirm, rollback] : [rollback]
@@ -134,6 +134,7 @@ enum CureAdvisor {
     return "corosync-edit node add \(node.name) \(options) --start"
   }
 
+  /// `wrongKey` is the path of the node's key file if that is not the cluster's key; otherwise nil.
   private static func addingAgain(_ node: Cure.FormerNode, wrongKey: String?) -> AdvisedStep {
     var purpose = "to add it again"
     // `node add` replaces no key.
@@ -150,6 +151,7 @@ enum CureAdvisor {
     return AdvisedStep(.nodelist, command, purpose: "to leave it out")
   }
 
+  /// `settings` are the keys that rename the node while corosync is stopped; nil if it runs.
   private static func renaming(_ old: String, to new: String, settings: [String]?) -> [AdvisedStep]
   {
     let command: ShellCommand =
@@ -184,6 +186,7 @@ enum CureAdvisor {
       purpose: "only if the other nodes are powered off, stop waiting for them")
   }
 
+  /// Returns the step that lowers the expected votes to regain quorum.
   private static func expecting(_ votes: UInt32, uncastVotes: UInt32) -> AdvisedStep {
     let rescue = WayToRegainQuorum(votes: votes, uncastVotes: uncastVotes)
     var purpose = "only if the other nodes are permanently lost"

@@ -6,6 +6,8 @@ struct MoveAdvisor {
   let survey: Survey
 
   /// Returns the step, or one for each partition that could keep running; throws if there is none.
+  ///
+  /// `desk` is the label of the machine on which the user works; its step comes first.
   func steps(at desk: String) throws(SafeEditError) -> [AdvisedStep] {
     let partitions = PartitionChoice(in: survey, preferring: desk).candidates
     guard partitions.count > 1 else { return [try stepOnAnyMachine(preferring: desk)] }
@@ -21,19 +23,22 @@ struct MoveAdvisor {
     return steps
   }
 
-  /// Without members, a move starts from the file of its machine, which has to be the newest one.
+  /// Returns the step on the first machine that accepts the move; throws the first refusal.
+  ///
+  /// Machines can differ in that: if no partition is quorate, a move starts from the file of the
+  /// machine on which it runs, and is refused unless that file is the newest one.
   private func stepOnAnyMachine(preferring desk: String) throws(SafeEditError) -> AdvisedStep {
     let nodes = survey.possibleNodes
     let machines = nodes.filter { $0.label == desk } + nodes.filter { $0.label != desk }
-    var refusal: SafeEditError?
+    var firstRefusal: SafeEditError?
     for machine in machines {
       do {
         return try step(on: machine)
       } catch {
-        refusal = refusal ?? error
+        firstRefusal = firstRefusal ?? error
       }
     }
-    throw refusal ?? .objected([])
+    throw firstRefusal ?? .objected([])
   }
 
   private func step(on machine: SurveyedMachine) throws(SafeEditError) -> AdvisedStep {
@@ -44,10 +49,11 @@ struct MoveAdvisor {
     let change = MoveLink(move.link, to: move.addresses, allowsHostNames: false, knownNetworks: [])
     var request = RenumberingPlan.Request(wanted: .move(change, machine.names?.resolver))
     var overridden: [Objection] = []
-    // An overridden check lets the planners go on, and meet more objections.
+    // The planners stop at their first objections. So these are overridden, and the planners are
+    // asked again, until they accept the move or raise an objection that no `--force` removes.
     while true {
       do {
-        let needsRestart = try ask(request, on: machine)
+        let needsRestart = try checkMove(request, on: machine).needsRestart
         step = step.overriding(overridden)
         guard needsRestart else { return step }
         return step.appending(
@@ -64,15 +70,22 @@ struct MoveAdvisor {
     }
   }
 
-  /// Throws the objections to a move; returns true if it has to restart the members too.
-  private func ask(_ request: RenumberingPlan.Request, on machine: SurveyedMachine)
-    throws(SafeEditError) -> Bool
+  /// A move to which the planners have no objection.
+  private struct AcceptedMove {
+    /// True if the members of the quorate partition have to restart too.
+    let needsRestart: Bool
+  }
+
+  /// Plans a move as the command would on a machine; throws the objections.
+  private func checkMove(_ request: RenumberingPlan.Request, on machine: SurveyedMachine)
+    throws(SafeEditError) -> AcceptedMove
   {
     guard machine.file?.document.isWellFormed == true else {
       throw .objected([Objection(node: machine.label, message: "it has no valid corosync.conf")])
     }
     guard let plan = try RenumberingPlan(for: request, in: survey, here: machine.label) else {
-      return try askOrdinaryChange(on: machine)
+      try checkOrdinaryChange(on: machine)
+      return AcceptedMove(needsRestart: false)
     }
     let renumbering = plan.renumbering
     if let objection = renumbering.objectionToRestartingRivals,
@@ -81,7 +94,9 @@ struct MoveAdvisor {
       throw .objected([objection])
     }
     let file = plan.file.configuration
-    let needsRestart = plan.kept != nil && Plan(from: plan.running, to: file).needsFullStop
+    let hasQuoratePartition = plan.kept != nil
+    let needsRestart = hasQuoratePartition && Plan(from: plan.running, to: file).needsFullStop
+    // A goal without a member restarts all nodes.
     let member = needsRestart ? nil : plan.member
     let goal = RepairGoal(
       choice: member ?? machine.label, file: file, member: member, awaitsMembers: true,
@@ -91,15 +106,14 @@ struct MoveAdvisor {
     let objections =
       repair.objections + excluded.map { Objection(node: $0, message: "it can't rejoin yet") }
     guard objections.isEmpty else { throw .objected(objections) }
-    return needsRestart
+    return AcceptedMove(needsRestart: needsRestart)
   }
 
-  /// An ordinary change needs all nodes as members, each with its new address.
-  private func askOrdinaryChange(on machine: SurveyedMachine) throws(SafeEditError) -> Bool {
+  /// Throws unless all nodes are members of a quorate partition, and have the same file.
+  private func checkOrdinaryChange(on machine: SurveyedMachine) throws(SafeEditError) {
     guard machine.isQuorate, machine.running?.configuration.nodeIDs == machine.memberIDs,
       survey.machines.allSatisfy({ $0.state.file == machine.state.file })
     else { throw .objected([Objection(message: "the members do not agree on their files")]) }
-    return false
   }
 }
 

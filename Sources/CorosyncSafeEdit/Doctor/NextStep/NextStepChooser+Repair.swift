@@ -14,10 +14,10 @@ extension NextStepChooser {
     if let question = plan.question { return choice(for: question) }
     guard plan.hasWork else { return .heldBack() }
 
-    let answer = RepairCommand(source: diagnosis.sourceToName, in: survey)
-    let step = isHeldBack(answer) ? nil : answer.step
+    let command = RepairCommand(source: diagnosis.sourceToName, in: survey)
+    let step = isHeldBack(command) ? nil : command.step
     if !diagnosis.edits.isEmpty { return choice(ofKeepingEditOr: step) }
-    guard let step else { return .heldBack(answer.refusals) }
+    guard let step else { return .heldBack(command.refusals) }
     return .accepted(.run(step), solving: repairable)
   }
 
@@ -28,10 +28,10 @@ extension NextStepChooser {
     let risk = Objection(
       forcedBy: Preflight.Check.members,
       "if the absent nodes are still running, two partitions could be quorate", advice: "")
-    var answer = RepairCommand(accepting: [risk], in: survey)
-    answer.purpose = "if the absent nodes are down"
-    guard !failed.contains(.repair), !lacksSSH, !isHeldBack(answer) else { return .heldBack() }
-    return .accepted(.choose([answer.step], usual: nil), solving: waiting + repairable)
+    var command = RepairCommand(accepting: [risk], in: survey)
+    command.purpose = "if the absent nodes are down"
+    if failed.contains(.repair) || lacksSSH || isHeldBack(command) { return .heldBack() }
+    return .accepted(.choose([command.step], usual: nil), solving: waiting + repairable)
   }
 
   private func isHeldBack(_ repair: RepairCommand) -> Bool {
@@ -53,18 +53,20 @@ extension NextStepChooser {
 
   /// True if a listed fault of the network would keep a machine from joining after its repair.
   private func isCutOff(_ label: String) -> Bool {
-    let own = faults.filter { $0.machines.contains(label) && $0.cause.has(.ofNetwork) }
-    if own.isEmpty { return false }
+    let networkFaults = faults.filter { $0.machines.contains(label) && $0.cause.has(.ofNetwork) }
+    if networkFaults.isEmpty { return false }
     if plan.cutOff.contains(label) { return true }
+    // Without a file, nothing shows that the machine has another link.
     guard let file = survey[label]?.configurations.first else { return true }
-    let lost = Set(own.filter { $0.cause.has(.ofOwnLink) }.compactMap(\.cause.link))
-    return lost.isSuperset(of: file.links)
+    let lostLinks = Set(networkFaults.filter { $0.cause.has(.ofOwnLink) }.compactMap(\.cause.link))
+    return lostLinks.isSuperset(of: file.links)
   }
 
   private func choice(for question: RepairPlan.Question) -> Verdict {
     let answers = question.answers(in: survey)
     let steps = answers.filter { !isHeldBack($0) }.map(\.step)
-    // If a cause that the user can fix rules out some answers, the choice would not be the user's.
+    // If a cause that the user can fix rules out some answers, the user should fix it first, and
+    // then choose among all of them.
     let hasFixableCause = faults.map(\.cause).contains { cause in
       cause.isOutside && cause.has(.blocksJoin) && !cause.isOfDeadNode
     }
@@ -85,24 +87,35 @@ extension NextStepChooser {
   }
 
   /// Offers to apply the members' edits, or else to discard them with a repair.
+  ///
+  /// `repair` is nil if the repair is held back.
   private func choice(ofKeepingEditOr repair: AdvisedStep?) -> Verdict {
     let keeping = mustRepairBeforeChange ? [] : advisedEdits.compactMap(\.step)
-    // The edit has to be loaded, for which corosync resolves its host names.
-    let faultsOfDNS = causes { $0.has(.ofNameServer) }
-    if !keeping.isEmpty, !faultsOfDNS.isEmpty { return .heldBack() }
-    // A valid edit is not discarded while members that may have it too can't be asked.
-    let unasked = plan.target?.working?.unreachedMembers ?? []
-    let isValid = diagnosis.edits.contains(where: \.file.isUsable)
-    let canDiscard = unasked.isEmpty || !isValid
-    guard var discard = repair, canDiscard else {
-      if keeping.isEmpty { return .heldBack() }
-      return .accepted(.choose(keeping, usual: keeping.first), solving: repairable)
+    let discarding = mayDiscardEdits ? repair : nil
+    guard let firstKeeping = keeping.first else {
+      guard let discarding else { return .heldBack() }
+      return .accepted(.run(discarding), solving: repairable)
     }
-    if keeping.isEmpty { return .accepted(.run(discard), solving: repairable) }
-    discard.purpose = "to discard the edit instead"
+    // To load an edit, corosync has to resolve its host names.
+    let isDNSBroken = faults.contains { $0.cause.has(.ofNameServer) }
+    if isDNSBroken { return .heldBack() }
+
+    guard var discarding else {
+      return .accepted(.choose(keeping, usual: firstKeeping), solving: repairable)
+    }
+    discarding.purpose = "to discard the edit instead"
     // An edit that all members have was meant to be loaded; one on some of them may be a mistake.
-    let usual = diagnosis.editOfAllMembers == nil ? discard : keeping[0]
-    return .accepted(.choose(keeping + [discard], usual: usual), solving: repairable)
+    let isOnAllMembers = diagnosis.editOfAllMembers != nil
+    let usual = isOnAllMembers ? firstKeeping : discarding
+    return .accepted(.choose(keeping + [discarding], usual: usual), solving: repairable)
+  }
+
+  /// False while an edit is valid, and members that may have it too can't be asked.
+  private var mayDiscardEdits: Bool {
+    let unaskedMembers = plan.target?.working?.unreachedMembers ?? []
+    if unaskedMembers.isEmpty { return true }
+    let hasValidEdit = diagnosis.edits.contains(where: \.file.isUsable)
+    return !hasValidEdit
   }
 }
 

@@ -2,8 +2,9 @@ import CorosyncConf
 
 /// Finds the first kind of work that has something to do, and that its planner accepts.
 ///
-/// An outside cause holds back a step that would be refused for it, fail on it, or need `--force`
-/// because of it; see also ``CureOrder``. A dead node does not.
+/// An outside cause is a fault that the user has to fix by hand, such as one of DNS or the network.
+/// A step is held back if it would be refused, fail, or need `--force` because of such a cause; see
+/// also ``CureOrder``. A dead node holds nothing back, because it may never return.
 struct NextStepChooser {
   /// The answer for one kind of work.
   enum Verdict {
@@ -57,6 +58,7 @@ struct NextStepChooser {
     NextStep(action: action).steps.map(\.work).contains(where: CureOrder(diagnosis).holdsBack)
   }
 
+  /// The functions that judge each kind of work, in the order in which the work is advised.
   private var order: [() -> Verdict] {
     let unfinished = causes { $0.kind == .changeUnfinished }
     // `recover` needs the daemons that a repair starts, and nothing else is accepted before it.
@@ -68,13 +70,14 @@ struct NextStepChooser {
   }
 
   private var movesBeforeRepair: Bool {
-    // A repair would restart daemons in vain.
+    // A repair can't make the daemons agree on host names, and would restart them in vain.
     if survey.hasNamesBeyondRepair(in: plan.target) { return true }
     // The members must agree on the file that a move starts from.
-    if survey.dividedPartition != nil { return false }
-    let repairWouldOnlyAsk = plan.machines.isEmpty
+    let doMembersDisagree = survey.dividedPartition != nil
+    if doMembersDisagree { return false }
+    let repairHasNoSteps = plan.machines.isEmpty
     let repairWouldUndoEdit = diagnosis.moves.first?.followsEdit ?? false
-    return repairWouldOnlyAsk || repairWouldUndoEdit
+    return repairHasNoSteps || repairWouldUndoEdit
   }
 
   func causes(where condition: (Cause) -> Bool) -> [Cause] { faults.map(\.cause).filter(condition) }
@@ -128,8 +131,8 @@ struct NextStepChooser {
   // MARK: Steps that the checks have named
 
   private func otherWork() -> Verdict {
-    // A fault that can also be fixed by hand only has alternatives, which come last.
     let candidates = faults.filter { !$0.cause.steps.isEmpty }.sorted { first, second in
+      // Outside causes come last, because their steps are only alternatives to a fix by hand.
       if first.cause.isOutside != second.cause.isOutside { return second.cause.isOutside }
       return first.cause.steps[0].work < second.cause.steps[0].work
     }
@@ -137,7 +140,8 @@ struct NextStepChooser {
       let steps = fault.cause.steps.compactMap { accepted($0, for: fault) }
       if steps.isEmpty { continue }
       let commands = fault.cause.steps.map(\.command)
-      return .accepted(.offering(steps), solving: causes { $0.steps.map(\.command) == commands })
+      let withSameCure = causes { $0.steps.map(\.command) == commands }
+      return .accepted(.offering(steps), solving: withSameCure)
     }
     return .noWork
   }
@@ -156,25 +160,36 @@ struct NextStepChooser {
   /// Returns a step that needs all nodes, with `--force` for dead ones; nil if others are missing.
   private func acceptedByCluster(_ step: AdvisedStep, for fault: Diagnosis.Finding) -> AdvisedStep?
   {
-    let absent = faults.filter { $0.cause.isOfDeadNode || $0.cause.kind == .nodeSeparated }
+    let goneNodes = faults.filter { $0.cause.isOfDeadNode || $0.cause.kind == .nodeSeparated }
       .compactMap(\.node).filter { $0 != fault.node }
-    var excused = absent
-    // The node that the step adds or removes need not be a member.
-    if step.work == .nodelist, let node = fault.node { excused.append(node) }
-    let isBlocked = faults.contains { other in
-      if let node = other.node, excused.contains(node) { return false }
-      return other.isBlocking && other.cause.kind != fault.cause.kind
+    var excusedNodes = goneNodes
+    // The node that the step adds or removes need not be a member either.
+    if step.work == .nodelist, let node = fault.node { excusedNodes.append(node) }
+    if lacksSSH || hasBlockingFault(besides: fault.cause.kind, excusing: excusedNodes) {
+      return nil
     }
-    guard !isBlocked, !lacksSSH, diagnosis.isWhole(without: excused) else { return nil }
-    if absent.isEmpty { return step }
-    // All nodes need the certificates of a device.
-    guard step.work != .device else { return nil }
-    if fault.cause.kind == .nodeRemoved, losesQuorum(byAdding: fault.node) { return nil }
-    let risk = "\(list(absent.map { escaped($0) })) will miss the change"
-    return step.forcing(.members, risk: risk).leavingBehind(absent)
+    guard diagnosis.isWhole(without: excusedNodes) else { return nil }
+    if goneNodes.isEmpty { return step }
+
+    // The setup of a device can't leave nodes behind, because all of them need its certificates.
+    if step.work == .device { return nil }
+    let addsRemovedNode = fault.cause.kind == .nodeRemoved
+    if addsRemovedNode, losesQuorum(byAdding: fault.node) { return nil }
+    let risk = "\(list(goneNodes.map { escaped($0) })) will miss the change"
+    return step.forcing(.members, risk: risk).leavingBehind(goneNodes)
   }
 
-  /// True if the members lack the votes for the nodelist that a removed machine still has.
+  /// True if a fault of another kind keeps a node out of the cluster, other than the excused nodes.
+  private func hasBlockingFault(besides kind: Cause.Kind, excusing excusedNodes: [String]) -> Bool {
+    faults.contains { fault in
+      if let node = fault.node, excusedNodes.contains(node) { return false }
+      return fault.isBlocking && fault.cause.kind != kind
+    }
+  }
+
+  /// True if the members would lack quorum once a removed machine is in the nodelist again.
+  ///
+  /// The machine's own file, from before its removal, stands for that nodelist.
   private func losesQuorum(byAdding label: String?) -> Bool {
     guard let label, let former = survey[label]?.configurations.first,
       let members = plan.target?.working
@@ -185,7 +200,9 @@ struct NextStepChooser {
   /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.
   private var lastResort: AdvisedStep? {
     let stranded = faults.first { fault in
-      fault.cause.lastResort != nil && !faults.contains { $0.isBlocking && $0.node == fault.node }
+      guard fault.cause.lastResort != nil else { return false }
+      let isExplained = faults.contains { $0.isBlocking && $0.node == fault.node }
+      return !isExplained
     }
     guard let cure = stranded?.cause.lastResort else { return nil }
     return CureAdvisor.steps(for: cure).first?.seen(from: desk)

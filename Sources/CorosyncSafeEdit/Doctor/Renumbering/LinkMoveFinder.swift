@@ -23,20 +23,27 @@ struct LinkMoveFinder {
   func move() -> LinkMove? {
     let moved = locations.filter { $0.link == link }.compactMap(movedNode)
     if moved.isEmpty { return nil }
-    let single = moveOfSingleNodes(moved)
-    if let single, single.followsNames || staysInNetwork(moved, single.targets) { return single }
+    // A move either gives each node its own address, or gives the link another network.
+    let ofSingleNodes = moveOfSingleNodes(moved)
+    if let move = ofSingleNodes, move.followsNames || staysInNetwork(moved, move.targets) {
+      return move
+    }
     // One machine alone does not show where the cluster's network is now.
-    guard machines.count > 1 else { return single }
-    return moveToNetwork(moved.filter { !$0.interfaces.isEmpty }) ?? single
+    guard machines.count > 1 else { return ofSingleNodes }
+    let found = moved.filter { !$0.interfaces.isEmpty }
+    return moveToNetwork(found) ?? ofSingleNodes
   }
 
+  /// True if the new address of each moved node is in a network that the link uses already.
   private func staysInNetwork(_ moved: [MovedNode], _ targets: [NodeID: IPAddress]) -> Bool {
     moved.allSatisfy { entry in
-      targets[entry.location.node].map(addressesInNetwork(of: entry).contains) ?? false
+      guard let target = targets[entry.location.node] else { return false }
+      return addressesInNetwork(of: entry).contains(target)
     }
   }
 
-  /// Returns a machine's addresses in the network of its old one, or of the other nodes.
+  /// Returns a machine's addresses in a network that has its old address, or that of an unmoved
+  /// node.
   private func addressesInNetwork(of entry: MovedNode) -> [IPAddress] {
     let neighbors = [entry.oldAddress] + unmoved.map(\.address)
     let inNetwork = entry.interfaces.flatMap(\.addresses).filter { own in
@@ -57,10 +64,14 @@ struct LinkMoveFinder {
   }
 
   /// Returns the address at which the cluster expects a node in vain; nil if it has not moved.
+  ///
+  /// `wasFound` is true if the node's machine has answered, so that its addresses are known.
   private func oldAddress(at location: NodeLocation, wasFound: Bool) -> IPAddress? {
-    // A name that is wrong only on other machines is their fault, unless a daemon uses it.
+    // The addresses that daemons use count. Without any, only the first address does, which is the
+    // one that the node's own machine resolves: a wrong answer elsewhere is no move of this node.
     let expected = location.inUse.isEmpty ? Array(location.addresses.prefix(1)) : location.inUse
     if wasFound, let lost = expected.first(where: { !location.isOnMachine($0) }) { return lost }
+    // Even if the machine has lost no address, its host name may now resolve to another one.
     guard location.hasMovedName else { return nil }
     return location.inUse.first { $0 != location.agreedAddress }
   }
@@ -88,7 +99,7 @@ struct LinkMoveFinder {
     // Pacemaker moves these from node to node.
     taken.formUnion(machines.flatMap { $0.input.state.pacemaker?.floatingAddresses ?? [] })
     var targets: [NodeID: IPAddress] = [:]
-    var given: [String: String] = [:]
+    var targetsByName: [String: String] = [:]
     var states: [String] = []
     for entry in moved {
       guard let name = entry.node.nameOrID,
@@ -96,7 +107,7 @@ struct LinkMoveFinder {
       else { return nil }
       taken.insert(new)
       targets[entry.location.node] = new
-      given[name] = "\(new)"
+      targetsByName[name] = "\(new)"
       states.append(state(of: entry, at: new))
     }
     let areNames = moved.allSatisfy(\.location.hasMovedName)
@@ -104,19 +115,23 @@ struct LinkMoveFinder {
     return LinkMove(
       link: link, labels: moved.map(\.node.label),
       problem: areNames ? ofNames + states.joined(separator: "; ") : problem(list(states)),
-      addresses: LinkAddresses(given: given), targets: targets,
+      addresses: LinkAddresses(given: targetsByName), targets: targets,
       followsNames: moved.allSatisfy { targets[$0.location.node] == $0.location.agreedAddress })
   }
 
-  /// Returns the address in use if the machine lacks the one that its host name has now.
+  /// Returns the address that the node's host name has now; nil if nothing shows where it is.
+  ///
+  /// If the machine is known to lack that address, returns another known one that it has.
   private func addressByName(of entry: MovedNode) -> IPAddress? {
     let location = entry.location
-    guard location.interfaces != nil else { return location.agreedAddress }
+    let isMachineKnown = location.interfaces != nil
+    guard isMachineKnown else { return location.agreedAddress }
     if let agreed = location.agreedAddress, location.isOnMachine(agreed) { return agreed }
     return location.presentAddress
   }
 
-  /// Returns the machine's address in the link's network, if it has exactly one that is free.
+  /// Returns the machine's only free address in the link's network, or else on the link's
+  /// interface.
   private func addressOnInterface(of entry: MovedNode, besides taken: Set<IPAddress>) -> IPAddress?
   {
     let inNetwork = addressesInNetwork(of: entry)
@@ -127,11 +142,12 @@ struct LinkMoveFinder {
 
   /// Returns a machine's addresses on the interface that the other nodes use for the link.
   ///
-  /// A network in which those have an address too may have been there all along.
+  /// Networks in which those nodes have an address too are left out: they may have been there all
+  /// along.
   private func addressesInOtherSubnet(of entry: MovedNode) -> [IPAddress] {
-    let usual = unmoved.compactMap(\.interface)
-    let known = Set(usual.flatMap(\.addresses).compactMap(\.network))
-    let usualNames = Set(usual.map(\.name))
+    let usualInterfaces = unmoved.compactMap(\.interface)
+    let known = Set(usualInterfaces.flatMap(\.addresses).compactMap(\.network))
+    let usualNames = Set(usualInterfaces.map(\.name))
     let interfaces = entry.interfaces.filter { usualNames.contains($0.name) }
     var addresses: [IPAddress] = []
     for own in interfaces.flatMap(\.addresses) {
@@ -191,18 +207,23 @@ struct LinkMoveFinder {
 
   /// Returns the networks in which all machines have an address, and that no other link uses.
   private func newNetworks(of family: IPAddress.Family) -> [IPNetwork] {
-    let own = machines.map { _, machine in
+    let addressesByMachine = machines.map { _, machine in
       machine.interfaces.flatMap(\.addresses).filter { assigned in
         guard let address = assigned.address else { return false }
         return address.family == family && !address.isLinkLocal
       }
     }
-    let taken = locations.filter { $0.link != link }.flatMap(\.addresses)
-    var networks = Set(own.joined().compactMap(\.network)).filter { network in
-      let hosts = own.compactMap { addresses in addresses.first { $0.network == network }?.address }
-      // A bridge for containers has the same address on every machine.
-      return Set(hosts).count == machines.count && !taken.contains(where: network.contains)
-    }.sorted { $0.description < $1.description }
+    let ofOtherLinks = locations.filter { $0.link != link }.flatMap(\.addresses)
+    func isCandidate(_ network: IPNetwork) -> Bool {
+      let hosts = addressesByMachine.compactMap { addresses in
+        addresses.first { $0.network == network }?.address
+      }
+      // The addresses must differ: a bridge for containers has the same one on every machine.
+      let hasEachMachineItsOwn = Set(hosts).count == machines.count
+      return hasEachMachineItsOwn && !ofOtherLinks.contains(where: network.contains)
+    }
+    var networks = Set(addressesByMachine.joined().compactMap(\.network)).filter(isCandidate)
+      .sorted { $0.description < $1.description }
     // A file or a host name that was corrected by hand shows which network is meant.
     let written = machines.flatMap { _, machine in
       let nodes = machine.state.configuration?.nodes ?? []

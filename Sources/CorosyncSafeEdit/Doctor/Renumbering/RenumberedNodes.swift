@@ -8,7 +8,7 @@ struct RenumberedNodes {
   /// The nodes whose machines don't answer, and that are no members.
   private(set) var absent: [(node: Node, objection: Objection)] = []
 
-  /// An objection for each of the other nodes.
+  /// An objection for each node that is alive, but whose machine can't be asked or is not the node.
   private(set) var unusable: [Objection] = []
 
   /// The links on which addresses change.
@@ -42,8 +42,8 @@ struct RenumberedNodes {
     self.survey = survey
     let files = ([base] + survey.possibleNodes.flatMap(\.configurations))
       .uniqued(on: \.document.bytes)
-    let former = move.map { [Configuration(ofClusterNode: $0.former)] } ?? files
-    let links = wanted.links(movedIn: former.map { survey.pinningOutdatedNames(in: $0) })
+    let filesBeforeMove = if let move { [Configuration(ofClusterNode: move.former)] } else { files }
+    let links = wanted.links(movedIn: filesBeforeMove.map { survey.pinningOutdatedNames(in: $0) })
     self.links = links
     locations = files.flatMap { survey.locations(in: $0) }.filter { links.contains($0.link) }
     key = survey[here]?.key(for: base)?.checksum
@@ -51,10 +51,11 @@ struct RenumberedNodes {
     let proposal = wanted.proposal(over: base)
     for node in base.nodes {
       // The label of a node without a name changes with its address.
-      let label = proposal.node(node.id?.value)?.label ?? node.label
-      let isLeftOut = (move?.absent ?? []).contains(node.label) && !survey.isMember(node)
-      guard !isLeftOut, let machine = survey[label] ?? survey[node.label] else {
-        addMissing(node, label: label)
+      let newLabel = proposal.node(node.id?.value)?.label ?? node.label
+      // A node that the interrupted move has left out stays out, unless it has joined since.
+      let staysLeftOut = (move?.absent ?? []).contains(node.label) && !survey.isMember(node)
+      guard !staysLeftOut, let machine = survey[newLabel] ?? survey[node.label] else {
+        addMissing(node, label: newLabel)
         continue
       }
       do {
@@ -69,8 +70,9 @@ struct RenumberedNodes {
   /// True if a machine no longer has an address that the request replaces, or a host name has moved.
   var haveMoved: Bool { locations.contains { $0.lostAddress != nil || $0.isOutdated } }
 
-  /// True if the daemons of all machines that were found run, and none sees another; that shows a
-  /// dead network too.
+  /// True if addresses change, and each machine that answers runs a daemon that sees only itself.
+  ///
+  /// The old network is then dead, even if the machines still have their addresses in it.
   var areAllApart: Bool {
     unusable.isEmpty && !links.isEmpty && found.allSatisfy { $0.machine.memberIDs.count == 1 }
   }
@@ -113,6 +115,7 @@ struct RenumberedNodes {
       advice: "first make \"\(redacted(old))\" resolve to \(new.written) on all nodes")
   }
 
+  /// Adds a node without a machine to ``unusable`` if it shows signs of life, else to ``absent``.
   private mutating func addMissing(_ node: Node, label: String) {
     let failure = survey.unreachable.first { $0.label == label }
     var objection =
@@ -123,20 +126,23 @@ struct RenumberedNodes {
       unusable.append(objection)
       return
     }
+    // If sshd has refused the login, the address is right, and the objection has its own advice.
     if case .move = wanted, failure?.refusedLogin == nil {
-      let name = node.nameOrID ?? node.label
-      let move = "give its new address with \(command: "--addr \(name + "=ADDRESS")")"
-      let unrouted = survey.addresses(of: node).map(\.description).filter(unroutable.contains)
-      let advice =
-        if unrouted.isEmpty {
-          "\(move), or another one for ssh with \(command: "--ssh \(name + "=HOST")")"
-        } else {
-          "add the missing route to \(list(unrouted)); if that node has moved too, \(move)"
-        }
       objection = Objection(
-        node: objection.node, id: objection.id, message: objection.message, advice: advice)
+        node: objection.node, id: objection.id, message: objection.message,
+        advice: adviceToReach(node))
     }
     absent.append((node, objection))
+  }
+
+  private func adviceToReach(_ node: Node) -> String {
+    let name = node.nameOrID ?? node.label
+    let move = "give its new address with \(command: "--addr \(name + "=ADDRESS")")"
+    let unrouted = survey.addresses(of: node).map(\.description).filter(unroutable.contains)
+    if unrouted.isEmpty {
+      return "\(move), or another one for ssh with \(command: "--ssh \(name + "=HOST")")"
+    }
+    return "add the missing route to \(list(unrouted)); if that node has moved too, \(move)"
   }
 
   private func advice(for label: String) -> String {
@@ -146,7 +152,9 @@ struct RenumberedNodes {
     }
   }
 
-  /// Throws unless a machine has the files of the node, because it may be restarted with ours.
+  /// Throws unless a machine's file, key and nodeid prove that it is the node.
+  ///
+  /// The move may replace its file and restart it, which must not happen to another machine.
   private func identify(_ node: Node, on machine: SurveyedMachine) throws(Objection)
     -> RenumberedNode
   {
@@ -171,8 +179,13 @@ struct RenumberedNodes {
 }
 
 extension RenumberedNode {
-  /// True also for a host name that no machine has looked up; corosync checks that when it starts.
+  /// True if the machine has every address to which the location resolves.
+  ///
+  /// A host name that no machine has looked up passes; corosync checks it when it starts.
   fileprivate func hasAddress(of location: NodeLocation) -> Bool {
-    location.resolved.allSatisfy { $0.map(machine.state.ipAddresses.contains) ?? false }
+    location.resolved.allSatisfy { address in
+      guard let address else { return false }
+      return machine.state.ipAddresses.contains(address)
+    }
   }
 }

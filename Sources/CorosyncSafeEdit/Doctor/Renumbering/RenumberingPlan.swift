@@ -11,7 +11,7 @@ struct RenumberingPlan {
     /// The interrupted move that the request continues; nil if there is none.
     var resumed: RepairRecord.Move?
 
-    /// The file from before that move.
+    /// The file from before that move; nil if there is no such move.
     var former: Configuration?
 
     /// The names of the checks that the user overrides.
@@ -37,6 +37,7 @@ struct RenumberingPlan {
 
   /// The quorate partition that keeps running; nil if all nodes restart.
   var kept: Partition? { choice.kept }
+  private var restartsAllNodes: Bool { kept == nil }
 
   /// Returns nil for an ordinary change; throws if the move can't include a node, and may not
   /// leave it out.
@@ -53,11 +54,12 @@ struct RenumberingPlan {
       file = try RenumberedFile(
         request.wanted, over: base, for: nodes.found, in: survey, choice.kept)
     } catch {
+      // If no machine has moved, the ordinary change reports what is wrong with the request.
       guard nodes.haveMoved else { return nil }
       throw .edit(error)
     }
     let isResumed = request.resumed != nil
-    guard isResumed || nodes.haveMoved || isCutOff else { return nil }
+    guard isResumed || nodes.haveMoved || mustRestartWithFile else { return nil }
 
     let objections = nodes.unusable + nodes.objections(to: file) + objectionsToLeavingOut
     if !isResumed, isLeftToOrdinaryChange(despite: objections, here: here) {
@@ -69,7 +71,7 @@ struct RenumberingPlan {
       throw .objected(objections + (isResumed ? [end] : []))
     }
     if let objection = choice.objection { throw .objected([objection]) }
-    if kept == nil, !isResumed { try refuseNewerFiles() }
+    if restartsAllNodes, !isResumed { try refuseNewerFiles() }
   }
 
   /// The file as the daemons run it, with their addresses in place of the names that have moved.
@@ -89,7 +91,8 @@ struct RenumberingPlan {
     kept?.member(toChange: base, to: file.configuration, preferring: choice.member)
   }
 
-  /// Returns nil if the file is not known, or if the request would change more than its addresses.
+  /// Returns the ``base``; nil if it is not known, or if a partition keeps running and the request
+  /// would change more than addresses.
   private static func base(for request: Request, _ kept: Partition?, _ survey: Survey, here: String)
     -> Configuration?
   {
@@ -102,7 +105,8 @@ struct RenumberingPlan {
       }
       base = content.file
     }
-    // Between two steps the file has temporary links, or lacks the link or the node that moves.
+    // If the move was interrupted between two steps, the file has temporary links, or lacks the
+    // link or the node that moves. The move then starts from the file that it began with.
     if let former = request.former {
       let isBetweenSteps = base?.links != former.links || base?.nodeIDs != former.nodeIDs
       if isBetweenSteps { return former }
@@ -112,37 +116,48 @@ struct RenumberingPlan {
     return base
   }
 
-  /// True if an ordinary change can do what the move can't: be rolled back, or work without ssh on
-  /// Proxmox VE, or change this node's file alone.
+  /// True if an ordinary change takes the place of the move, because it can do what the move can't.
   private func isLeftToOrdinaryChange(despite objections: [Objection], here: String) -> Bool {
     guard let kept else {
       // Without a running corosync, the command can still change this node's file alone.
       let isMoveImpossible = !objections.allSatisfy(\.isForcible)
-      return isMoveImpossible && !request.hasDaemon && !request.leavesNodesOut
+      let mayChangeOnlyThisNode = !request.hasDaemon && !request.leavesNodesOut
+      return isMoveImpossible && mayChangeOnlyThisNode
     }
+    // An ordinary change has to run on a member.
     guard let machine = survey[here], kept.contains(machine) else { return false }
 
     let areAllNodesMembers = kept.ids.isSuperset(of: base.nodeIDs)
     let mayChangeOnlyMembers = request.leavesNodesOut && kept.ids.count > 1
     // Only an ordinary change can wait for a confirmation.
     if request.isTimed { return areAllNodesMembers || mayChangeOnlyMembers }
+    // It also gets along without machines that the move can't use; on Proxmox VE, even without ssh.
     if areAllNodesMembers, !objections.isEmpty { return true }
     return mayChangeOnlyMembers && !nodes.unusable.isEmpty
   }
 
   /// True if nodes have to restart with the file, although no machine is seen to lack an address.
-  private var isCutOff: Bool {
-    guard nodes.objections(to: file).isEmpty else { return false }
-    if nodes.areAllApart {
-      // A single node with quorum, or one whose user does without it, can make the change itself.
-      let needsOthers = kept == nil && !request.forced.contains(.quorum)
-      if nodes.absent.isEmpty || needsOthers { return true }
-    }
-    // The host names have their new addresses, and no daemon is left that uses the old ones.
-    guard case .move = request.wanted, base.hasHostNames,
-      base.links(movedIn: file.configuration).isEmpty
-    else { return false }
-    return kept == nil && nodes.found.contains { !$0.machine.state.isRunning }
+  private var mustRestartWithFile: Bool {
+    let haveNewAddresses = nodes.objections(to: file).isEmpty
+    return haveNewAddresses && (isSplitByDeadNetwork || isStoppedAfterNamesMoved)
+  }
+
+  /// True if no daemon sees another one, and the move is the way to bring them together.
+  private var isSplitByDeadNetwork: Bool {
+    guard nodes.areAllApart else { return false }
+    if nodes.absent.isEmpty { return true }
+    // If nodes are absent, an ordinary change is made where that is possible: with a quorate
+    // partition, or with `--force quorum`.
+    let canChangeAlone = !restartsAllNodes || request.forced.contains(.quorum)
+    return !canChangeAlone
+  }
+
+  /// True if the host names resolve to the requested addresses already, and nodes have to start.
+  private var isStoppedAfterNamesMoved: Bool {
+    guard case .move = request.wanted, base.hasHostNames else { return false }
+    let keepsAllAddresses = base.links(movedIn: file.configuration).isEmpty
+    let hasStoppedNode = nodes.found.contains { !$0.machine.state.isRunning }
+    return keepsAllAddresses && restartsAllNodes && hasStoppedNode
   }
 
   private var objectionsToLeavingOut: [Objection] {
@@ -167,6 +182,7 @@ struct RenumberingPlan {
 
   /// Throws if a restart of all nodes with this node's file would undo a later change.
   private func refuseNewerFiles() throws(SafeEditError) {
+    // This node is the first of those that were found.
     let ownVersion = nodes.found.first?.file.version ?? 0
     let wanted = WantedAddresses.file(file.configuration)
     let withLaterChange = nodes.found.filter { node in

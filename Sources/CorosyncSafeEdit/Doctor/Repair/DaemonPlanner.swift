@@ -2,13 +2,14 @@ import CorosyncConf
 
 /// Decides what becomes of the corosync of each repairable machine.
 ///
-/// Only an observation stops or reloads a daemon: it runs another configuration, or it is seen to use
-/// another key. A key file that is merely newer than the daemon is none.
+/// A daemon is stopped or reloaded only if it is seen to run another configuration, or to use
+/// another key. It is not enough that its key file is newer than the daemon.
 struct DaemonPlanner {
   enum Decision {
     case keep, start
 
-    /// With the objections of ``ChangePlan``, if a member of the working partition gets other settings.
+    /// A reload or restart has objections if it gives a member of the working partition other
+    /// settings.
     case reload([Objection] = [])
     case restart([Objection] = [])
 
@@ -22,8 +23,12 @@ struct DaemonPlanner {
   let survey: Survey
   let contents: RunningContents
   let target: RepairTarget
+
+  /// The key that all machines should use; nil if the file needs none, or if no machine has one.
   let key: KeyChoice?
   let goal: RepairGoal
+
+  /// The machines that the repair may touch.
   let machines: [SurveyedMachine]
 
   private var file: Configuration { target.file }
@@ -48,10 +53,12 @@ struct DaemonPlanner {
     // knet binds its ports only when corosync starts.
     if machine.runs(file), hasUnboundLink(machine) { return .restart() }
     if isStuckBehindNetworkFault(machine) { return .cutOff }
+    // The user has given up this machine's partition, so its quorum ends even if it can't rejoin.
     if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
     if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }
 
-    if !machine.runs(file) || machine.isQuorate { return .restart() }
+    let hasRivalQuorum = machine.isQuorate
+    if !machine.runs(file) || hasRivalQuorum { return .restart() }
     let seesAllNodes = machine.memberIDs.count >= file.nodes.count
     if machine.facts.usesOldAddresses, !seesAllNodes { return .restart() }
     return usesOtherKey(machine) ? .restart() : .keep
@@ -67,19 +74,15 @@ struct DaemonPlanner {
   private func decision(forMember machine: SurveyedMachine, _ running: RunningConfiguration)
     -> Decision
   {
+    // In a move, the members get the file by a change of their own, and not by the repair.
     if goal.awaitsMembers { return .keep }
     if machine.runs(file) {
       let mustReload = mustReloadKey(machine) || mustRestoreMap(machine)
       return mustReload ? .reload() : .keep
     }
     let loaded = contents.content(runBy: machine.label)?.file ?? running.configuration
-    // It is no change for the daemon if a moved host name is replaced with the address in use.
-    let keptNames = Set(file.hostNames)
-    let replaced = machine.locations(in: loaded).filter { name in
-      name.isOutdated && !keptNames.contains(name.written)
-    }
     let change = HazardSubject(
-      from: loaded.pinning(replaced), to: file,
+      from: pinningDroppedNames(in: loaded, on: machine), to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
     let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
     let objections = verdict.objections.map { objection in
@@ -91,6 +94,20 @@ struct DaemonPlanner {
         isForcible: objection.isForcible)
     }
     return verdict.needsRestart ? .restart(objections) : .reload(objections)
+  }
+
+  /// Returns a loaded file with the addresses in use for the moved host names that the target
+  /// drops.
+  ///
+  /// If the target has such an address in place of the name, that is no change for the daemon.
+  private func pinningDroppedNames(in loaded: Configuration, on machine: SurveyedMachine)
+    -> Configuration
+  {
+    let namesInTarget = Set(file.hostNames)
+    let dropped = machine.locations(in: loaded).filter { location in
+      location.isOutdated && !namesInTarget.contains(location.written)
+    }
+    return loaded.pinning(dropped)
   }
 
   /// True if a refused reload has damaged a member's map, and all members can safely reload.
@@ -106,13 +123,15 @@ struct DaemonPlanner {
     return areAllReached && !wouldRefuseReload
   }
 
+  /// True if there are signs that a member has not loaded the chosen key.
   private func mustReloadKey(_ member: SurveyedMachine) -> Bool {
     guard let key, !key.isInUse else { return false }
-    // Members use one key, so of two different key files at least one is not loaded. An interrupted
-    // repair may have made the files equal without the reload.
-    if member.key(for: file)?.checksum != key.checksum || member.hasInterruptedRepair {
-      return true
-    }
+    // Members use one key, so of two different key files at least one is not loaded.
+    let hasOtherKeyFile = member.key(for: file)?.checksum != key.checksum
+    if hasOtherKeyFile { return true }
+    // An interrupted repair may have made the key files equal, and ended before the reload.
+    if member.hasInterruptedRepair { return true }
+    // The member may also fail to talk to a daemon that is known to use the chosen key.
     return machines.contains { other in
       keyInUse(on: other) == key.checksum && other.hasKeyMismatch(with: member)
     }
@@ -120,6 +139,7 @@ struct DaemonPlanner {
 
   // MARK: Keys
 
+  /// Returns the checksum of the key that a machine's daemon uses; nil if that is not known.
   private func keyInUse(on machine: SurveyedMachine) -> String? {
     machine.runsOwnCluster ? survey.partition(of: machine).keyInUse(for: file) : nil
   }
@@ -129,24 +149,32 @@ struct DaemonPlanner {
     if let own = keyInUse(on: machine) { return own != key?.checksum }
     let peers = peers(of: machine)
     // If no peer can be asked, the daemon's own log is the only evidence.
-    if peers.isEmpty, key != nil, machine.memberIDs.count == 1 {
+    let isAlone = machine.memberIDs.count == 1
+    if peers.isEmpty, key != nil, isAlone {
       return survey.absentNodes(of: file).contains(where: survey.failsToDecrypt)
     }
-    return peers.contains { peer in
-      // A peer with a wrong key explains the errors by itself.
-      if let theirs = keyInUse(on: peer), theirs != key?.checksum { return false }
-      if machine.hasKeyMismatch(with: peer) { return true }
-      // Without a log, the key files of the two sides are the only evidence.
-      return machine.diagnostics?.decryptionErrors == nil && peer.memberIDs != machine.memberIDs
-        && machine.key(for: file)?.checksum != key?.checksum
-    }
+    return peers.contains { usesOtherKey(machine, judgedBy: $0) }
+  }
+
+  /// True if the failure of a machine to join a peer shows that the machine's key is the wrong one.
+  private func usesOtherKey(_ machine: SurveyedMachine, judgedBy peer: SurveyedMachine) -> Bool {
+    // A peer with a wrong key explains the errors by itself.
+    if let keyOfPeer = keyInUse(on: peer), keyOfPeer != key?.checksum { return false }
+    if machine.hasKeyMismatch(with: peer) { return true }
+    let hasLog = machine.diagnostics?.decryptionErrors != nil
+    if hasLog { return false }
+    // Without a log, the machine's key file is the only evidence.
+    let areApart = peer.memberIDs != machine.memberIDs
+    let hasOtherKeyFile = machine.key(for: file)?.checksum != key?.checksum
+    return areApart && hasOtherKeyFile
   }
 
   /// True if the key of a daemon is unknown, and a reload would reach only repaired machines.
   func canReloadUnknownKey(on machine: SurveyedMachine) -> Bool {
     guard key != nil, keyInUse(on: machine) == nil else { return false }
     let partition = survey.partition(of: machine)
-    return machines.count(where: partition.contains) == partition.ids.count
+    let repairableMembers = machines.count(where: partition.contains)
+    return repairableMembers == partition.ids.count
   }
 
   // MARK: Outside causes
@@ -185,7 +213,7 @@ struct DaemonPlanner {
     // Without a partition to join, one peer within reach is enough.
     if target.working == nil { return !peers.isEmpty && peers.allSatisfy(isOutOfReach) }
 
-    // Only a move of the link makes members resolve a host name anew.
+    // Members keep the addresses that they have resolved, unless a move is about to change them.
     if !goal.awaitsMembers {
       let hasOtherAddresses = peers.contains { machine.disagreesOnAddresses(with: $0, in: file) }
       if hasOtherAddresses { return true }

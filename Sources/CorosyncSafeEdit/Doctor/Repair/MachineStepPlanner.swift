@@ -60,7 +60,8 @@ struct MachineStepPlanner {
     for machine: SurveyedMachine, _ decision: DaemonPlanner.Decision, _ overview: Overview
   ) -> Steps {
     var steps = fileSteps(for: machine)
-    // The next repair would take a new version that no daemon has loaded for somebody's edit.
+    // A raised config_version is written only if some daemon will load it. Otherwise the next
+    // repair would mistake the file for somebody's edit.
     if target.isRaised, !overview.touchesDaemons { steps.replacedFile = nil }
 
     steps.daemon = decision.action
@@ -75,9 +76,10 @@ struct MachineStepPlanner {
 
     if decision.joins {
       addServices(to: &steps, on: machine)
-      // Unless nodes join, the reason for which Pacemaker was held back may still apply.
+      // If no daemon is touched, no node joins, and a Pacemaker that was held back has to stay so.
+      // The quorum device is then the only service to start.
       if !overview.touchesDaemons, isStillHeldBack(on: machine) {
-        steps.startedServices.removeAll { $0 != .device }
+        steps.startedServices = steps.startedServices.filter { $0 == .device }
       }
     }
 
@@ -118,36 +120,40 @@ struct MachineStepPlanner {
     func canStart(_ service: SystemService) -> Bool {
       let own = state[service]
       guard own.isInstalled, !own.isMasked else { return false }
+      // A running service needs a start only if the restart of corosync stops it.
       if own.isRunning { return steps.daemon == .restart }
       return !daemons.isDisabledOnPurpose(service, on: machine)
     }
-    let pending = machine.pendingServices
+    let leftByEarlierRepair = machine.pendingServices
     var services: [SystemService] = []
     if let device = file.quorum.device, canStart(.device), !machine.lacksCertificates(for: device) {
       services.append(.device)
     }
-    let followsCorosync = steps.startsCorosync && usesPacemaker(machine)
-    let needsPacemaker = followsCorosync || pending.contains(.pacemaker)
+    let followsCorosync = steps.startsCorosync && shouldRunPacemaker(machine)
+    let needsPacemaker = followsCorosync || leftByEarlierRepair.contains(.pacemaker)
     if needsPacemaker, canStart(.pacemaker) { services.append(.pacemaker) }
     // These units stop along with corosync.
     if steps.daemon == .restart, let dependents = state.dependents.value {
       services += dependents.unmanaged
     }
-    services += pending.filter { !SystemService.stack.contains($0) }
+    services += leftByEarlierRepair.filter { !SystemService.stack.contains($0) }
     return services.uniqued()
   }
 
-  private func usesPacemaker(_ machine: SurveyedMachine) -> Bool {
+  /// True if Pacemaker should run on a machine once its corosync does.
+  private func shouldRunPacemaker(_ machine: SurveyedMachine) -> Bool {
     if machine.wantsPacemaker, machines.contains(where: showsThatClusterUsesPacemaker) {
       return true
     }
+    // If Pacemaker runs in the cluster now, it is for all nodes, even where it is not enabled.
     return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
   }
 
   private func showsThatClusterUsesPacemaker(_ machine: SurveyedMachine) -> Bool {
     guard machine.kinship == .own, machine.wantsPacemaker else { return false }
     if !machine.runsExample { return true }
-    // Debian starts Pacemaker with the example, so there only the CIB says anything about the cluster.
+    // Debian starts Pacemaker along with the package's example configuration. On such a machine it
+    // counts only if its CIB has the cluster's name.
     guard let name = file.totem.clusterName?.value else { return false }
     return machine.state.pacemaker?.clusterName == name
   }

@@ -77,6 +77,7 @@ extension RepairPlan {
       steps.replacedFile.map { (place: escaped(steps.label), bytes: $0) }
     }
     if let sharedFile { files.append((place: "\(Pmxcfs().root)", bytes: sharedFile.bytes)) }
+    // A missing file has no bytes, and gets no difference.
     let oldContents = files.map(\.bytes).uniqued().filter { !$0.isEmpty }
     return oldContents.compactMap { old in
       let places = files.filter { $0.bytes == old }.map(\.place)
@@ -130,7 +131,8 @@ extension RepairPlan {
           node: writer, steps: ["replace \(Pmxcfs().sharedFile)"],
           difference: difference(from: bytes)))
     }
-    for label in staleRecords where self[label] == nil {
+    let withoutSteps = staleRecords.filter { self[$0] == nil }
+    for label in withoutSteps {
       entries.append(
         Entry(node: label, steps: ["close the record of an earlier repair"], difference: []))
     }
@@ -181,9 +183,11 @@ extension RepairPlan.Question {
   /// Returns what the user keeps with one of the ``candidates``, such as "the key of uno".
   func name(of candidate: RepairTarget) -> String {
     if subject == .key { return "the key of \(escaped(candidate.source))" }
-    let isSplit = Set(candidates.map(\.working?.ids)).count > 1
-    guard isSplit, let partition = candidate.working else { return RepairPlan.name(of: candidate) }
-    return "the partition of \(partition.names)"
+    let isChoiceOfPartition = Set(candidates.map(\.working?.ids)).count > 1
+    if isChoiceOfPartition, let partition = candidate.working {
+      return "the partition of \(partition.names)"
+    }
+    return RepairPlan.name(of: candidate)
   }
 }
 

@@ -18,9 +18,17 @@ package struct RepairPlan: Sendable {
     /// The bytes of the file that is replaced, empty if it is missing; nil if the file stays.
     var replacedFile: [UInt8]?
     var replacesKey = false
+
+    /// True if the machine has an unfinished change, whose record is closed.
     var closesChanges = false
+
+    /// True if the database of pmxcfs is backed up first.
     var savesDatabase = false
+
+    /// True if the machine has the CIB of another cluster, which is moved aside.
     var putsPacemakerAside = false
+
+    /// What is done to corosync; nil if it stays as it is.
     var daemon: DaemonAction?
 
     /// The running services that are stopped before corosync, in this order.
@@ -29,6 +37,7 @@ package struct RepairPlan: Sendable {
     /// The services that are started after corosync, in this order.
     var startedServices: [SystemService] = []
 
+    /// True if there is no step: all but the label and the causes have their default values.
     var isEmpty: Bool { self == MachineSteps(label: label, causes: causes) }
     var startsCorosync: Bool { daemon == .start || daemon == .restart }
   }
@@ -84,7 +93,8 @@ package struct RepairPlan: Sendable {
   /// True if a pmxcfs joins a working partition, and may bring an older shared file with it.
   var joinsPmxcfs = false
 
-  /// True if the ``sharedFile`` was left behind by an edit of the local copies.
+  /// True if somebody has edited only the local copies, and the repair brings the ``sharedFile`` in
+  /// line with them.
   var keepsEditOfCopies = false
 
   /// The machines on which the record of an earlier repair is closed.

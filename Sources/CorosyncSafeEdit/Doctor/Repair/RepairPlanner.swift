@@ -26,7 +26,7 @@ struct RepairPlanner {
     if plan.awaitedChange != nil { return }
 
     switch chooseTarget() {
-    case .target(let target): chooseKey(for: target)
+    case .target(let target): chooseKeyAndPlanSteps(for: target)
     case .ambiguous(let candidates, let reason):
       plan.question = .init(candidates: candidates, reason: reason)
     case .incomplete(let member, let file): plan.incomplete = (member, file)
@@ -40,16 +40,19 @@ struct RepairPlanner {
     if plan.question == nil {
       plan.staleRecords = survey.machines.filter(hasStaleRecord).map(\.label)
     }
-    plan.joinsPmxcfs =
-      plan.target?.working != nil
-      && plan.machines.contains { $0.startsCorosync && survey[$0.label]?.sharedFile != nil }
+    let hasWorkingPartition = plan.target?.working != nil
+    let startsProxmoxNode = plan.machines.contains { steps in
+      steps.startsCorosync && survey[steps.label]?.sharedFile != nil
+    }
+    plan.joinsPmxcfs = hasWorkingPartition && startsProxmoxNode
   }
 
   /// True if the machine has the record of an earlier repair, which no later one will need.
   private func hasStaleRecord(_ machine: SurveyedMachine) -> Bool {
-    let startsPacemaker = plan[machine.label]?.startedServices.contains(.pacemaker) == true
     guard machine.repairRecord != nil else { return false }
-    return startsPacemaker || !machine.isPacemakerHeldBack
+    guard machine.isPacemakerHeldBack else { return true }
+    // The record of a held-back Pacemaker is needed until a repair starts that Pacemaker.
+    return plan[machine.label]?.startedServices.contains(.pacemaker) == true
   }
 
   // MARK: The file and the key
@@ -66,7 +69,7 @@ struct RepairPlanner {
     var chooser = RepairTargetChooser(survey: survey, contents: contents, running: running)
     let evident = chooser.choose()
     guard let choice = goal.choice else { return evident }
-    // The answer to a question about the key is no reason to take another file.
+    // If the file is evident and the key is not, `--from` chooses only the key.
     if case .target(let target) = evident, KeyChoice.candidates(for: target, in: survey).count > 1 {
       return evident
     }
@@ -74,7 +77,8 @@ struct RepairPlanner {
     return chooser.choose()
   }
 
-  private mutating func chooseKey(for target: RepairTarget) {
+  /// Plans the steps, unless a node has to be asked first or the user has to choose the key.
+  private mutating func chooseKeyAndPlanSteps(for target: RepairTarget) {
     var keys = KeyChoice.candidates(for: target, in: survey)
     if let (member, cause) = survey.memberThatMustBeAsked(for: target, keys.first) {
       plan.obstacles[member] = cause
@@ -109,12 +113,9 @@ struct RepairPlanner {
 
   private mutating func planSteps(towards chosen: RepairTarget, _ key: KeyChoice?) {
     let repairable = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
-    var target = chosen
-    if goal.restartsAll { target.working = nil }
-    if let raised = raisingVersion(of: target) {
-      target.original = target.file
-      target.file = pinningMovedNames(in: raised, of: target)
-    }
+    // The machines get `target`. Their present files are compared with `chosen`, whose
+    // config_version is not raised.
+    let target = finalTarget(from: chosen)
     plan.target = target
     plan.keyHolder = key?.holder
     plan.exclusions = repairable.exclusions
@@ -133,7 +134,22 @@ struct RepairPlanner {
     plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)
     if target.working == nil { plan.objections += lossOfEncryption(with: chosen.file) }
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
-    // Whoever allows resources to stop must still learn which ones will.
+    removeOverriddenObjections()
+  }
+
+  /// Returns the chosen target as the machines get it, with a raised `config_version` if necessary.
+  private func finalTarget(from chosen: RepairTarget) -> RepairTarget {
+    var target = chosen
+    if goal.restartsAll { target.working = nil }
+    if let raised = raisingVersion(of: target) {
+      target.original = target.file
+      target.file = pinningMovedNames(in: raised, of: target)
+    }
+    return target
+  }
+
+  private mutating func removeOverriddenObjections() {
+    // Whoever allows resources to stop must still learn which ones will, so those become warnings.
     let allowedStops = goal.forced.intersection([.resourcesDisrupted])
     plan.warnings += plan.objections.filter(allowedStops.overrides).map(\.description)
     plan.objections.removeAll(where: goal.forced.overrides)
@@ -145,14 +161,14 @@ struct RepairPlanner {
   private func warningsOfRebuiltFiles(besides target: Configuration) -> [String] {
     running.all.flatMap { content -> [String] in
       guard let reconstruction = content.reconstruction else { return [] }
-      let unknown = reconstruction.isComplete ? [] : [reconstruction.problem]
       if content.file.runsLike(target) {
-        return unknown.isEmpty ? reconstruction.warnings : unknown
+        return reconstruction.isComplete ? reconstruction.warnings : [reconstruction.problem]
       }
+      let ofLostSettings = reconstruction.isComplete ? [] : [reconstruction.problem]
       let names = list(content.daemons.map { escaped($0.label) })
       let changes = reconstruction.draft.describedChanges(to: target).joined(separator: "; ")
-      if changes.isEmpty { return unknown }
-      return unknown + ["the file changes what corosync runs on \(names): \(changes)"]
+      if changes.isEmpty { return ofLostSettings }
+      return ofLostSettings + ["the file changes what corosync runs on \(names): \(changes)"]
     }
   }
 
@@ -175,6 +191,7 @@ struct RepairPlanner {
     let machines = survey.possibleNodes
     let otherSharedFiles = machines.compactMap(\.sharedFile)
       .filter { $0.document.bytes != file.document.bytes }
+    // pmxcfs may read another config_version from a file than corosync does.
     let sharedVersions = otherSharedFiles.map { shared in
       max(shared.version, ProxmoxVersion(firstIn: shared.document.bytes)?.value ?? 0)
     }
@@ -213,8 +230,9 @@ struct RepairPlanner {
     if plan.machines.contains(where: \.startsCorosync) {
       ids.formUnion(survey.absentNodes(of: target.file).compactMap(\.id?.value))
     }
-    guard target.working != nil || QuorumSettings(target.file).canBeQuorate(ids, withDevice: true)
-    else { return }
+    let willHaveQuorum =
+      target.working != nil || QuorumSettings(target.file).canBeQuorate(ids, withDevice: true)
+    guard willHaveQuorum else { return }
     let mounted = machines.filter { $0.sharedFile != nil }
     let members = mounted.filter(target.hasMember)
     let possibleWriters = members.isEmpty ? mounted : members
@@ -225,10 +243,11 @@ struct RepairPlanner {
     // Without a peer, nothing shows that the local copy is the right one.
     if machines.count == 1, outdated.contradictsSharedFile { return }
     plan.sharedFile = (outdated.label, shared.document.bytes)
-    let running = target.original ?? target.file
+    // A running file that no journal has verified was written by hand.
+    let chosenFile = target.original ?? target.file
+    let runsManualEdit = target.isRunning && !contents.isVerified(chosenFile)
     plan.keepsEditOfCopies =
-      target.isRunning && !contents.isVerified(running)
-      && running.hasLeftBehind(sharedFile: shared, in: members.compactMap(\.file))
+      runsManualEdit && chosenFile.hasLeftBehind(sharedFile: shared, in: members.compactMap(\.file))
   }
 
   /// Returns the replaced contents that are edits of the base, and with which the cluster could work.
@@ -240,14 +259,12 @@ struct RepairPlanner {
       let file = content.file
       // A file from before the removal of a node would undo that; only its backup is kept.
       if removed.contains(where: { $0.node(in: file) != nil }) { return nil }
-      let isSharedFile = plan.sharedFile?.bytes == content.bytes
-      var holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
-      if holder == nil, isSharedFile { holder = plan.sharedFile?.writer }
-      guard let holder else { return nil }
+      guard let holder = machineThatReplaces(content) else { return nil }
 
       let isEditOfBase = file.version >= base.version && !file.runsLike(base)
       guard isEditOfBase else { return nil }
-      // The local copies have the edit, and the shared file is what they have left behind.
+      // If somebody has edited only the local copies, the shared file is outdated, and no edit.
+      let isSharedFile = plan.sharedFile?.bytes == content.bytes
       if isSharedFile, plan.keepsEditOfCopies { return nil }
       // In a split brain, another partition has loaded this file.
       if isSplitBrain, survey.isRunWithQuorum(file) { return nil }
@@ -257,12 +274,22 @@ struct RepairPlanner {
       return RepairPlan.UnloadedEdit(holder: holder, file: file)
     }
   }
+
+  /// Returns a machine on which the plan replaces a content, as its own file or as the shared one.
+  private func machineThatReplaces(_ content: KnownContents.Content) -> String? {
+    let holder = content.holders.first { plan[$0]?.replacedFile == content.bytes }
+    if let holder { return holder }
+    guard let shared = plan.sharedFile, shared.bytes == content.bytes else { return nil }
+    return shared.writer
+  }
 }
 
 extension QuorumSettings {
   /// True if these nodes have quorum without the others.
   func canBeQuorate(_ ids: Set<NodeID>, withDevice: Bool, after history: History = .running) -> Bool
   {
-    verdicts(of: [ids], device: withDevice ? nil : [], after: history).contains(where: \.isQuorate)
+    // The nodes that can reach the quorum device; nil stands for all nodes.
+    let seeingDevice: Set<NodeID>? = withDevice ? nil : []
+    return verdicts(of: [ids], device: seeingDevice, after: history).contains(where: \.isQuorate)
   }
 }

@@ -27,7 +27,8 @@ struct RepairRisks {
     let costsQuorum = costsQuorum(stopping: stopped)
     for machine in stopped {
       let isNode = machine.runsOwnCluster || machine.hasStaleCopy
-      guard isNode || !machine.activeResources.isEmpty else { continue }
+      let hasResources = !machine.activeResources.isEmpty
+      guard isNode || hasResources else { continue }
       plan.objections += objections(toStopping: machine, costsQuorum).map { $0.on(machine.label) }
     }
     let stopsOtherPartition = stopped.contains { $0.hasQuorumToLose && !target.hasMember($0) }
@@ -46,6 +47,7 @@ struct RepairRisks {
     plan.warnings.append(
       "\(list(quorate.map { escaped($0.label) })) will lose quorum while corosync restarts")
     if plan.machines.contains(where: \.savesDatabase) {
+      // A command that supplies its own file has no `--from`.
       let choice = goal.file == nil ? "--from" : "the choice of a partition"
       plan.warnings.append(
         "\(choice) does not apply to /etc/pve: pmxcfs keeps the database with more writes, and the "
@@ -81,7 +83,9 @@ struct RepairRisks {
     return objections
   }
 
-  /// A member that the repair does not touch would load whatever file and key it has.
+  /// Objects to a reload that a member would refuse, or that reaches members outside of the repair.
+  ///
+  /// Those members would load whatever file and key they have.
   private func assessReload(_ plan: inout RepairPlan) {
     guard let working = target.working, plan.machines.contains(where: { $0.daemon == .reload })
     else { return }
@@ -130,9 +134,18 @@ struct RepairRisks {
   private func assessStarts(_ plan: inout RepairPlan) {
     let starting = ids(plan.machines.filter(\.startsCorosync))
     guard !starting.isEmpty else { return }
-    let kept = target.working?.ids.subtracting(starting) ?? []
-    let risksSplitBrain =
-      if kept.isEmpty { assessColdStart(&plan) } else { assessJoin(of: starting, to: kept, &plan) }
+    let stayingMembers = target.working?.ids.subtracting(starting) ?? []
+    let risksSplitBrain: Bool
+    if stayingMembers.isEmpty {
+      warnOfFencing(&plan)
+      risksSplitBrain = coldStartRisksSplitBrain
+    } else {
+      let bystanders = bystanders(besides: stayingMembers.union(starting))
+      // Daemons that start together could have quorum with the bystanders, and without the members.
+      plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
+      warnOfLoweredVotes(with: stayingMembers.union(starting), &plan)
+      risksSplitBrain = starting.contains { becomeQuorate(bystanders.union([$0])) }
+    }
     guard risksSplitBrain else { return }
     plan.objections.append(
       Objection(
@@ -141,16 +154,22 @@ struct RepairRisks {
         advice: "first make sure that the cluster network works, or that the other nodes are down"))
   }
 
+  /// True if these nodes have quorum when they start without the others, and without the device.
   private func becomeQuorate(_ ids: Set<NodeID>) -> Bool {
     settings.canBeQuorate(ids, withDevice: false, after: .coldStart)
   }
 
-  /// Returns true if two partitions could become quorate.
-  private func assessColdStart(_ plan: inout RepairPlan) -> Bool {
+  /// Warns if a Pacemaker keeps running through a cold start.
+  private func warnOfFencing(_ plan: inout RepairPlan) {
     let running = survey.machines.filter { $0.runsOwnCluster && plan[$0.label]?.daemon != .restart }
     if running.contains(where: { $0.state[.pacemaker].isRunning }) {
       plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
     }
+  }
+
+  /// True if two partitions could become quorate: the absent and the reached nodes, or two single
+  /// ones.
+  private var coldStartRisksSplitBrain: Bool {
     let absent = Set(survey.absentNodes(of: target.file).compactMap(\.id?.value))
     let reached = settings.ids.subtracting(absent)
     if settings.canBeQuorate(absent, withDevice: false), becomeQuorate(reached) { return true }
@@ -158,21 +177,22 @@ struct RepairRisks {
     return quorateAlone.count > 1
   }
 
-  /// Returns true if a starting node could become quorate with other outsiders.
-  private func assessJoin(of starting: Set<NodeID>, to kept: Set<NodeID>, _ plan: inout RepairPlan)
-    -> Bool
-  {
+  /// Returns the nodes that may be running the cluster, besides those that the repair brings
+  /// together.
+  private func bystanders(besides futureMembers: Set<NodeID>) -> Set<NodeID> {
     let stopped = survey.machines.filter { !$0.runsOwnCluster }
       .compactMap { $0.node(in: target.file)?.id?.value }
-    let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
-    plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
-    // A joining node takes over expected votes that were lowered by hand.
-    if !settings.canBeQuorate(kept.union(starting), withDevice: true) {
-      plan.warnings.append(
-        "quorum still rests on lowered expected votes; the absent nodes could form a second "
-          + "quorate partition")
-    }
-    return starting.contains { becomeQuorate(bystanders.union([$0])) }
+    return settings.ids.subtracting(futureMembers).subtracting(stopped)
+  }
+
+  /// Warns if the members will have quorum only because somebody has lowered the expected votes.
+  ///
+  /// A joining node takes the lowered value over.
+  private func warnOfLoweredVotes(with futureMembers: Set<NodeID>, _ plan: inout RepairPlan) {
+    if settings.canBeQuorate(futureMembers, withDevice: true) { return }
+    plan.warnings.append(
+      "quorum still rests on lowered expected votes; the absent nodes could form a second "
+        + "quorate partition")
   }
 
   /// A node that is only unplugged may still run a nodelist that the repair replaces on the others.
@@ -201,11 +221,19 @@ struct RepairRisks {
   /// Machines that the repair does not touch may have quorum, although no repairable one has.
   private func assessUntouchedQuorum(_ plan: inout RepairPlan) {
     guard target.working == nil, plan.machines.contains(where: \.startsCorosync) else { return }
-    // A daemon that has been alone since its start exits when it meets a higher config_version.
-    for node in survey.absentNodes(of: target.file) where target.file.version > 0 {
-      guard let id = node.id?.value, !survey.isSilent(node), !survey.isMember(node),
-        settings.canBeQuorate([id], withDevice: true, after: .coldStart)
-      else { continue }
+    let hasConfigVersion = target.file.version > 0
+    if hasConfigVersion { objectToEndingLoneNodes(&plan) }
+    objectToClustersOfSameName(&plan)
+  }
+
+  /// A daemon that has been alone since its start exits when it meets a higher `config_version`.
+  private func objectToEndingLoneNodes(_ plan: inout RepairPlan) {
+    for node in survey.absentNodes(of: target.file) {
+      guard let id = node.id?.value else { continue }
+      let mayRunAlone = !survey.isSilent(node) && !survey.isMember(node)
+      guard mayRunAlone, settings.canBeQuorate([id], withDevice: true, after: .coldStart) else {
+        continue
+      }
       let objection = Objection(
         forcedBy: Preflight.Check.quorum,
         "it can't be checked and may have quorum alone; if it runs an older config_version, its "
@@ -213,7 +241,12 @@ struct RepairRisks {
         advice: "make ssh work there, or give the address with --ssh NODE=HOST")
       plan.objections.append(objection.on(node.label))
     }
-    // To regain quorum, people delete all other nodes from the file of the last one.
+  }
+
+  /// Objects to starting nodes while one of them has quorum in another cluster of the same name.
+  ///
+  /// That happens if somebody has deleted all other nodes from its file, to regain quorum.
+  private func objectToClustersOfSameName(_ plan: inout RepairPlan) {
     for machine in survey.machines where [.foreign, .clone].contains(machine.kinship) {
       guard let cluster = machine.state.cluster, cluster.isQuorate == true else { continue }
       let hasSameClusterName = cluster.name == target.file.totem.clusterName?.value

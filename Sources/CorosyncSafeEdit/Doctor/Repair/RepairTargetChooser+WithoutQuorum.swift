@@ -6,6 +6,7 @@ extension RepairTargetChooser {
     let candidates = candidatesWithoutQuorum()
     guard let highest = candidates.map(\.file.version).max() else { return .none }
     let best = mostCredible(among: candidates.filter { $0.file.version == highest })
+    // A lower version is an answer too if its change was made in another partition.
     let diverged = candidates.filter { lower in
       lower.file.version < highest && best.contains { contents.haveDiverged(lower, $0) }
     }
@@ -57,14 +58,15 @@ extension RepairTargetChooser {
   /// Returns the different contents of one version that have the best evidence.
   private func mostCredible(among candidates: [KnownContents.Content]) -> [KnownContents.Content] {
     var best = candidates
-    // A node that has lost its addresses may still have quorum.
+    // Each preference narrows the candidates, unless it would leave none.
+    // A file may still run with quorum, on a node that does not count because it has lost its
+    // addresses.
     best.prefer { survey.isRunWithQuorum($0.file) }
-    // A daemon without quorum may have missed the addition or removal of a node.
+    // A file that has run wins only among those with the same nodes: a daemon without quorum may
+    // have missed the addition or removal of a node.
     let haveSameNodes = Set(best.map(\.file.nodeIDs)).count == 1
     if haveSameNodes { best.prefer { contents.hasRun($0.file) } }
-    best.prefer { content in
-      content.holders.contains { survey[$0]?.node(in: content.file) != nil }
-    }
+    best.prefer(where: listsOneOfItsHolders)
     // Files that differ only in comments or layout are one answer.
     var distinct: [KnownContents.Content] = []
     for content in best {
@@ -74,18 +76,24 @@ extension RepairTargetChooser {
     return distinct
   }
 
+  private func listsOneOfItsHolders(_ content: KnownContents.Content) -> Bool {
+    content.holders.contains { survey[$0]?.node(in: content.file) != nil }
+  }
+
   /// Returns the file that the user means by naming a machine; nil if it has none that could work.
   private func file(of chosen: SurveyedMachine, among answers: [KnownContents.Content])
     -> Configuration?
   {
     var held = answers.filter { $0.holders.contains(chosen.label) }
-    // A machine may run one answer and have another on disk, which a different machine stands for.
+    // A machine may run one answer and have another on disk. It then stands for the answer that
+    // the user can't choose by naming a machine that has only that one.
     held.prefer { $0.exclusiveHolders(among: answers).isEmpty }
     let content = held.first { $0.bytes == chosen.state.bytes } ?? held.first
     guard let file = (content ?? ownContent(of: chosen))?.file else { return nil }
-    // The user may have named the node only to find the cluster, and can't mean dead addresses.
-    let connected = answers.map { contents.machinesConnected(by: $0.file) }.min() ?? 0
-    return contents.machinesConnected(by: file) >= connected ? file : nil
+    // The user may have named the node only to find the cluster. Its file is not meant then if it
+    // connects fewer machines than every answer does.
+    let fewestConnected = answers.map { contents.machinesConnected(by: $0.file) }.min() ?? 0
+    return contents.machinesConnected(by: file) >= fewestConnected ? file : nil
   }
 
   /// Returns the contents that could be the cluster's file, without those that are known to be wrong.
@@ -99,18 +107,20 @@ extension RepairTargetChooser {
   /// Returns what the machines have on disk or run; if that is nothing, what they have run before.
   private func contentsOfMachines() -> [KnownContents.Content] {
     var candidates = contents.ofFiles
-    for running in running.all.filter(canBeTarget).map(KnownContents.Content.init) {
-      if let index = candidates.firstIndex(where: { $0.bytes == running.bytes }) {
-        candidates[index].holders += running.holders
+    for loaded in running.all.filter(canBeTarget).map(KnownContents.Content.init) {
+      if let index = candidates.firstIndex(where: { $0.bytes == loaded.bytes }) {
+        candidates[index].holders += loaded.holders
       } else {
-        candidates.append(running)
+        candidates.append(loaded)
       }
     }
     if candidates.isEmpty { return contents.ofJournals.filter { contents.hasRun($0.file) } }
     return candidates
   }
 
-  /// Leaves out the files of changes that were rolled back, unless not even a journal has another.
+  /// Leaves out the files of changes that were rolled back.
+  ///
+  /// If that leaves none, the newest other file in a journal counts; without one, all files stay.
   private func withoutRolledBack(_ candidates: [KnownContents.Content]) -> [KnownContents.Content] {
     let kept = candidates.filter { !contents.wasRolledBack($0.file) }
     if !kept.isEmpty { return kept }
@@ -123,11 +133,12 @@ extension RepairTargetChooser {
   private func withoutUnloadedEdits(_ candidates: [KnownContents.Content])
     -> [KnownContents.Content]
   {
-    let loaded = candidates.filter { !contents.wasNeverLoaded($0) }
+    let withoutEdits = candidates.filter { !contents.wasNeverLoaded($0) }
     let lastVersion = survey.lastVerifiedVersion ?? 0
-    if loaded.contains(where: { $0.file.version >= lastVersion }) { return loaded }
-    // A lower version would undo the cluster's last verified change, so even an unloaded edit is
-    // better. But a file that has run without any version is not known to be older.
+    let hasCurrentFile = withoutEdits.contains { $0.file.version >= lastVersion }
+    if hasCurrentFile { return withoutEdits }
+    // The other files would undo the cluster's last verified change, so the edits stay candidates.
+    // But a file that has run without any config_version is not known to be older, and wins.
     let unversioned = candidates.filter { $0.file.configVersion == nil && contents.hasRun($0.file) }
     return unversioned.isEmpty ? candidates : unversioned
   }

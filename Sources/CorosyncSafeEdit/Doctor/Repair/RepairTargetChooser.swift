@@ -42,8 +42,9 @@ struct RepairTargetChooser {
     }
     let answer = choose(in: chosen)
     guard case .target(var target) = answer else { return answer }
-    let notOlder = partitions.filter { $0.ids != chosen.ids && $0.version >= chosen.version }
-    target.isContested = notOlder.flatMap(\.machines).contains { !$0.runs(target.file) }
+    // The file is contested if another partition runs a different one that is at least as new.
+    let atLeastAsNew = partitions.filter { $0.ids != chosen.ids && $0.version >= chosen.version }
+    target.isContested = atLeastAsNew.flatMap(\.machines).contains { !$0.runs(target.file) }
     return .target(target)
   }
 
@@ -51,7 +52,8 @@ struct RepairTargetChooser {
 
   private func choose(in partition: Partition) -> Answer {
     let answer = evidentAnswer(in: partition)
-    // If the members agree, `--from` may only have been needed to find the cluster.
+    // If the members agree on an evident target, `--from` does not override it: the user may have
+    // named a node only to find the cluster.
     let membersAgree = runningContents(of: partition).factions.count == 1
     if case .target = answer, membersAgree { return answer }
     guard let chosenMachine, let chosen = target(of: chosenMachine, in: partition) else {
@@ -60,6 +62,7 @@ struct RepairTargetChooser {
     return .target(chosen)
   }
 
+  /// Returns the answer that the evidence gives, whatever machine the user has named.
   private func evidentAnswer(in partition: Partition) -> Answer {
     let targets = targets(in: partition)
     let rivals = rivals(of: partition)
@@ -80,6 +83,7 @@ struct RepairTargetChooser {
     guard targets.isEmpty else {
       return .ambiguous(targets, reason: "the members run different configurations")
     }
+    // The user has to pick one of the files on disk; the reason is shown once that has happened.
     let files = contents.ofFiles.map { target(for: $0, reason: "chosen with --from") }
     if files.isEmpty { return .none }
     return .ambiguous(files, reason: "no node has a file that matches the running configuration")
@@ -115,13 +119,17 @@ struct RepairTargetChooser {
     return running.filter { labels.contains($0.label) }
   }
 
-  /// False for a rebuilt file that lacks settings, or whose lost keys another file may have.
+  /// True if the file that some daemons run is known well enough to give it to all machines.
+  ///
+  /// If no copy of it is left, it was rebuilt from their maps. It then has to be complete, and no
+  /// file on disk may fit those maps, because that file could be the original.
   func canBeTarget(_ content: RunningContents.Content) -> Bool {
-    guard content.reconstruction != nil else { return true }
-    let hasRival = contents.ofFiles.contains { other in
+    let isRebuilt = content.reconstruction != nil
+    guard isRebuilt else { return true }
+    let mayBeOnDisk = contents.ofFiles.contains { other in
       content.daemons.contains { $0.mayRun(other.file) }
     }
-    return content.isComplete && !hasRival
+    return content.isComplete && !mayBeOnDisk
   }
 
   /// Returns one target for each faction of the members, the highest `config_version` first.
@@ -130,10 +138,10 @@ struct RepairTargetChooser {
       .map { target(running: $0, in: partition) }
   }
 
-  private func target(running content: RunningContents.Content, in partition: Partition)
+  private func target(running loaded: RunningContents.Content, in partition: Partition)
     -> RepairTarget
   {
-    let content = KnownContents.Content(content)
+    let content = KnownContents.Content(loaded)
     let names = list(content.holders.map { escaped($0) })
     let verb = content.holders.count == 1 ? "runs" : "run"
     var target = target(for: content, reason: "\(names) \(verb) it with quorum")
@@ -158,6 +166,7 @@ struct RepairTargetChooser {
       isContested: true, isChosenByUser: true)
   }
 
+  /// Returns the usable content of a machine's own file, or else that of its shared file.
   func ownContent(of machine: SurveyedMachine) -> KnownContents.Content? {
     contents.ofFiles.first { $0.bytes == machine.state.bytes }
       ?? contents.ofFiles.first { $0.holders.contains(machine.label) }
@@ -196,6 +205,8 @@ struct RepairTargetChooser {
 
   // MARK: Targets
 
+  /// Returns a content as a target; `answers` are all contents between which the user has to
+  /// choose.
   func target(
     for content: KnownContents.Content, among answers: [KnownContents.Content] = [], reason: String
   ) -> RepairTarget {

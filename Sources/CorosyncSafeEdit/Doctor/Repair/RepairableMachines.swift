@@ -7,14 +7,18 @@ struct RepairableMachines {
   /// The nodes of the cluster that have to wait until the user has fixed an outside cause.
   private(set) var waiting: [SurveyedMachine] = []
 
-  /// The reasons, by the labels of the machines; faults that a ``MachineCheck`` explains have none.
+  /// The reasons why machines don't belong to the cluster, by their labels.
   private(set) var exclusions: [String: Cause] = [:]
+
+  /// The reasons why nodes can't take the cluster's file or key, by their labels.
+  ///
+  /// The ``waiting`` nodes have none, because a ``MachineCheck`` explains their faults.
   private(set) var obstacles: [String: Cause] = [:]
 
   private let target: RepairTarget
   private let key: KeyChoice?
 
-  /// The names of the unreachable nodes if they may be a working cluster; otherwise empty.
+  /// The names of the nodes that can't be asked, if they may have quorum together; otherwise empty.
   private var possibleCluster: [String] = []
 
   private var file: Configuration { target.file }
@@ -22,13 +26,8 @@ struct RepairableMachines {
   init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<CheckName>) {
     self.target = target
     self.key = key
-    // A corosync that does not answer may have quorum, just like one that ssh does not reach.
-    let silent = survey.machines.filter { $0.state.isRunning && $0.running == nil }
-    let absent = survey.absentNodes(of: file) + silent.compactMap { $0.node(in: target.file) }
-    if target.working == nil, !forced.contains(.members),
-      QuorumSettings(file).canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true)
-    {
-      possibleCluster = absent.map { escaped($0.label) }
+    if target.working == nil, !forced.contains(.members) {
+      possibleCluster = unaskedNodesWithQuorum(in: survey).map { escaped($0.label) }
     }
     var able: [SurveyedMachine] = []
     for machine in survey.machines {
@@ -48,16 +47,28 @@ struct RepairableMachines {
     waiting += able.filter { reachesOnlySome(of: core, from: $0) }
   }
 
+  /// Returns the nodes that can't be asked if they have enough votes for quorum; otherwise none.
+  private func unaskedNodesWithQuorum(in survey: Survey) -> [Node] {
+    // A corosync that does not answer may have quorum, just like one that ssh does not reach.
+    let silent = survey.machines.filter { $0.state.isRunning && $0.running == nil }
+    let unasked = survey.absentNodes(of: file) + silent.compactMap { $0.node(in: file) }
+    let ids = Set(unasked.compactMap(\.id?.value))
+    return QuorumSettings(file).canBeQuorate(ids, withDevice: true) ? unasked : []
+  }
+
   /// False if the machine has a fault that the user has to correct first.
   private func canRun(on machine: SurveyedMachine) -> Bool {
     let state = machine.state
     guard state.hasCorosync, state.fileFault == nil, machine.node(in: file) != nil else {
       return false
     }
-    if file.keyPath != nil, key == nil { return false }
-    if machine.links(in: file).isEmpty, !target.hasMember(machine) { return false }
-    if state.isRunning { return state.cluster != nil && machine.running != nil }
-    return !state[.corosync].isMasked
+    let isKeyLost = file.keyPath != nil && key == nil
+    if isKeyLost { return false }
+    let lacksAllAddresses = machine.links(in: file).isEmpty
+    if lacksAllAddresses, !target.hasMember(machine) { return false }
+    guard state.isRunning else { return !state[.corosync].isMasked }
+    let doesDaemonAnswer = state.cluster != nil && machine.running != nil
+    return doesDaemonAnswer
   }
 
   /// Returns the reason why the machine can't take the cluster's file.
@@ -82,7 +93,8 @@ struct RepairableMachines {
       advice: "correct that")
   }
 
-  /// Returns the working members, with the most other machines that one link connects to all of them.
+  /// Returns the members of the working partition, and the largest group of other machines that
+  /// shares a working link with all of them.
   private func mostConnected(among machines: [SurveyedMachine]) -> [SurveyedMachine] {
     let members = target.working?.machines ?? []
     let others = machines.filter { !target.hasMember($0) }
@@ -107,7 +119,8 @@ struct RepairableMachines {
     return reached > 0 && reached < others.count
   }
 
-  /// Returns the reason not to give the machine other votes, addresses or another key.
+  /// Returns the reason to leave a machine's nodelist, votes and key alone: the ``possibleCluster``
+  /// may be running with them.
   private func doubt(about machine: SurveyedMachine) -> Cause? {
     guard !possibleCluster.isEmpty else { return nil }
     let hasOtherKey = machine.key(for: file).map { $0.checksum != key?.checksum } ?? false

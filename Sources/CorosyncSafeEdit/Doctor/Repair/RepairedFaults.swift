@@ -9,6 +9,7 @@ struct RepairedFaults {
   let action: RepairPlan.MachineSteps.DaemonAction?
   let target: RepairTarget
 
+  /// The cluster's file, without the raised `config_version` that the repair may give it.
   private var file: Configuration { target.original ?? target.file }
   private var isMember: Bool { target.hasMember(machine) }
 
@@ -25,7 +26,9 @@ struct RepairedFaults {
     return [fault]
   }
 
-  /// True if the machine has quorum beside the working partition, and without counting its votes.
+  /// True if the machine has quorum outside of the working partition.
+  ///
+  /// It does not count if it only has not noticed that the members have dropped it.
   private var hasRivalQuorum: Bool {
     guard machine.isQuorate, !isMember, let working = target.working else { return false }
     return !working.hasDropped(machine)
@@ -101,9 +104,10 @@ struct RepairedFaults {
     if machine.facts.usesOldAddresses, !isMember {
       return .repairable(kind, "corosync uses addresses that the host names no longer resolve to")
     }
-    // All members reload a raised config_version, which says nothing about their keys.
+    // The only reason left is the key, except on a member that reloads for a raised config_version.
     if isMember, target.isRaised { return nil }
-    guard let errors = machine.diagnostics?.decryptionErrors, errors.count > 0 else { return nil }
+    let decryptionErrorCount = machine.diagnostics?.decryptionErrors?.count ?? 0
+    guard decryptionErrorCount > 0 else { return nil }
     return .repairable(
       .keyDiffers, "corosync has not loaded its key file, and can't decrypt packets")
   }

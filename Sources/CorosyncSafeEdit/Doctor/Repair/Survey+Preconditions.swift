@@ -4,10 +4,10 @@ import CorosyncConf
 extension Survey {
   /// A change that must end before a repair may begin; nil if there is none.
   var changeInProgress: DoctorReport.Finding? {
-    // A change that has cost the quorum is about to be rolled back by its guards.
     for machine in machines where machine.runsOwnCluster {
       let cause: Cause
       switch machine.facts.openChange {
+      // This counts even without quorum: if the change has cost it, its guards will roll it back.
       case .inProgress:
         cause = Cause(
           kind: .changeUnfinished,
@@ -18,6 +18,7 @@ extension Survey {
         cause = Cause(
           kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
           cure: .recover(on: machine.place))
+      // Without quorum, an unconfirmed change is no reason to wait.
       case .unconfirmed, .stalled, nil: continue
       }
       return DoctorReport.Finding(node: machine.label, cause: cause)
@@ -27,12 +28,13 @@ extension Survey {
 
   /// Returns the cause if a change is waiting for confirmation; `here` is the preferred machine.
   func awaitedConfirmation(here: String?) -> Cause? {
-    // A job takes the user's decision itself.
+    // A change that belongs to a job is confirmed by that job, and not by the user.
     if possibleNodes.contains(where: { $0.state.job != nil }) { return nil }
     var running = machines.filter(\.runsOwnCluster)
     running.prefer { $0.isQuorate }
     var waiting = running.filter { $0.diagnostics?.openChange != nil }
-    // A node that has missed the rollback still believes that the change is waiting.
+    // If the versions differ or a deadline has passed, the change may be rolled back already; a
+    // node that has missed the rollback would still report it as waiting.
     let runSameVersion = Set(running.map(\.runningVersion)).count == 1
     guard runSameVersion, waiting.allSatisfy(\.hasTimeToConfirm) else { return nil }
     waiting.prefer { $0.label == here }
@@ -58,7 +60,7 @@ extension Survey {
       guard let highest = machine.facts.highestMemberVersion else { return false }
       return highest > working.version
     }
-    let isKeyUnproven = key.map { !$0.isInUse } ?? false
+    let isKeyUnproven = key?.isInUse == false
     let isKeyDisputed = isKeyUnproven && possibleKeys(of: working, with: target.file).count > 1
     guard runsNewerFile || isKeyDisputed else { return nil }
     let needed = runsNewerFile ? "the newest configuration" : "the key that the members use"
@@ -87,11 +89,12 @@ extension Survey {
   func outsidersThatMustBeAsked(for target: RepairTarget) -> [String: Cause] {
     let stopped = possibleNodes.filter { !$0.state.isRunning }
     let known = possibleNodes.flatMap(\.configurations) + [target.file]
-    guard target.working == nil,
-      let version = stopped.compactMap(\.diagnostics?.versionThatCausedExit).max(),
+    guard target.working == nil else { return [:] }
+    // A daemon that exits for an older file logs the version that it has met.
+    guard let version = stopped.compactMap(\.diagnostics?.versionThatCausedExit).max(),
       known.allSatisfy({ $0.version < version })
     else { return [:] }
-    // Members are not pinged.
+    // A member is alive even if it counts as silent, because the survey does not ping members.
     let answering = absentNodes(of: target.file).filter { isMember($0) || !isSilent($0) }
       .map(\.label)
     let suspects = unreachable.filter { answering.contains($0.label) }

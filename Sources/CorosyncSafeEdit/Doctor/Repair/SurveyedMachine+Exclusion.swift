@@ -13,7 +13,8 @@ extension SurveyedMachine {
     guard let node = node(in: file) else { return absence(from: target, key) }
     let hasKey = key != nil && self.key(for: file)?.checksum == key?.checksum
     let hasOtherName = node.name != nil && !state.hasName(of: node)
-    guard kinship == .blank, !hasKey, hasOtherName else { return nil }
+    let hasClusterFiles = kinship != .blank || hasKey
+    guard hasOtherName, !hasClusterFiles else { return nil }
     return Cause(
       kind: .nodeUnknown,
       message: "the machine at its address has neither the cluster's files nor its host name",
@@ -34,9 +35,9 @@ extension SurveyedMachine {
     case .foreign: evidence = "it belongs to another cluster"
     }
     guard let target, let node = node(in: target.file) else {
-      return separation(unlistedIn: target?.file, evidence: evidence)
+      return causeOfUnlistedMachine(clusterFile: target?.file, evidence: evidence)
     }
-    return separation(of: node, stillListedIn: target, evidence: evidence)
+    return causeOfListedNode(node, in: target, evidence: evidence)
   }
 
   private var isOfProxmox: Bool { facts.proxmox != nil }
@@ -60,7 +61,9 @@ extension SurveyedMachine {
   }
 
   /// Returns the cause for a machine that has left the cluster and its nodelist.
-  private func separation(unlistedIn file: Configuration?, evidence: String) -> Cause {
+  ///
+  /// `file` is nil if no cluster is known. Only then is the cause a fault, and not just a note.
+  private func causeOfUnlistedMachine(clusterFile file: Configuration?, evidence: String) -> Cause {
     let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
     let joining =
       if isOfProxmox {
@@ -74,7 +77,7 @@ extension SurveyedMachine {
   }
 
   /// Returns the cause for a machine that has left the cluster, but not its nodelist.
-  private func separation(of node: Node, stillListedIn target: RepairTarget, evidence: String)
+  private func causeOfListedNode(_ node: Node, in target: RepairTarget, evidence: String)
     -> Cause
   {
     let name = node.nameOrID ?? node.label
@@ -87,6 +90,7 @@ extension SurveyedMachine {
       }
       return cause
     }
+    // The machine has the file of another cluster, so it may come back instead of being removed.
     let advice =
       isOfProxmox ? adviceToRestoreLocalCopy(of: target.file) : adviceToReturn(to: target.file)
     if let advice {

@@ -51,6 +51,7 @@ struct KnownContents {
 
   /// The contents that only journals have, the highest `config_version` first.
   var ofJournals: [Content] {
+    // The contents are parsed as the corosync of the first machine would parse them.
     guard let reader = machines.first?.state else { return [] }
     var contents: [Content] = []
     for bytes in machines.flatMap(\.journalContents).uniqued() {
@@ -100,7 +101,10 @@ struct KnownContents {
       && changes.contains { $0.result == .rolledBack && $0.new.elementsEqual(file.document.bytes) }
   }
 
-  /// True if the content was written on a machine whose corosync runs on with an earlier one.
+  /// True if the content is an edit that no daemon has loaded.
+  ///
+  /// That shows on a machine that has the content, but whose corosync runs a file that is not
+  /// newer.
   func wasNeverLoaded(_ content: Content) -> Bool {
     if hasRun(content.file) { return false }
     return machines.contains { machine in
@@ -126,7 +130,8 @@ struct KnownContents {
     let holders = machines.filter { higher.holders.contains($0.label) }
     let haveSeenLower = holders.contains { $0.journalContents.contains(Data(lower.bytes)) }
     if haveSeenLower { return false }
-    // They have verified a change that began before `lower`, and so have bypassed it.
+    // The holders of `higher` have bypassed `lower` if they have verified a change of an older
+    // file.
     return holders.flatMap(\.facts.changes).contains { change in
       change.result == .verified
         && Configuration(ofClusterNode: change.old).version < lower.file.version
@@ -137,8 +142,9 @@ struct KnownContents {
 
   /// Returns the highest number of machines that have their address on one link of a file.
   func machinesConnected(by file: Configuration) -> Int {
-    let links = machines.map { $0.links(in: file) }
-    return file.links.map { link in links.count { $0.contains(link) } }.max() ?? 0
+    let linksByMachine = machines.map { $0.links(in: file) }
+    let machinesPerLink = file.links.map { link in linksByMachine.count { $0.contains(link) } }
+    return machinesPerLink.max() ?? 0
   }
 }
 

@@ -16,11 +16,12 @@ struct Partition {
   ///
   /// With udpu, a daemon that can't even reach itself never forms a new membership.
   func members(thatDropped outsider: MachineState) -> [SurveyedMachine] {
-    guard let cluster = outsider.cluster, !ids.contains(NodeID(rawValue: cluster.node)) else {
-      return []
-    }
+    guard let viewOfOutsider = outsider.cluster else { return [] }
+    let isStillMember = ids.contains(NodeID(rawValue: viewOfOutsider.node))
+    if isStillMember { return [] }
     return machines.filter { member in
-      member.state.nodeID.map { cluster.members.contains($0.rawValue) } ?? false
+      guard let id = member.state.nodeID else { return false }
+      return viewOfOutsider.members.contains(id.rawValue)
     }
   }
 
@@ -95,8 +96,11 @@ extension Partition {
   fileprivate func countsOnVotes(of other: Partition) -> Bool {
     guard machines.allSatisfy(other.hasDropped), let file = machines.first?.running?.configuration
     else { return false }
-    // Several nodes that have enough votes of their own may only be slow to notice the split.
     let rest = ids.subtracting(other.ids)
-    return rest.count == 1 || !QuorumSettings(file).canBeQuorate(rest, withDevice: true)
+    if rest.count == 1 { return true }
+    // Several nodes with enough votes of their own are a real partition, which may only be slow to
+    // notice the split.
+    let haveOwnQuorum = QuorumSettings(file).canBeQuorate(rest, withDevice: true)
+    return !haveOwnQuorum
   }
 }

@@ -45,7 +45,11 @@ final class SurveyConnector {
     return true
   }
 
-  func finishPendingLogins() { finish(exchange(&pendingLogins, with: [])) }
+  func finishPendingLogins() {
+    let logins = pendingLogins
+    pendingLogins = []
+    finish(logins)
+  }
 
   // MARK: Logging in
 
@@ -111,7 +115,8 @@ final class SurveyConnector {
       roster.contacts.append(SurveyContact(connection: connection, names: [label]))
     }
     if roster.isKnownNode(label) {
-      // This failure counts only if the machine turns out not to be the node.
+      // Another machine may have answered at the node's address. So a failure is noted in advance;
+      // the survey drops it if some machine turns out to be the node.
       roster.failures[label] = UnreachableNode(
         label: label, reason: "its address leads to \(report.hostName)", advice: nil,
         isOtherMachine: true)
@@ -158,12 +163,12 @@ final class SurveyConnector {
     }
   }
 
-  /// Returns the addresses that a node's host names have for daemons and on other machines, but not
-  /// on this one.
+  /// Returns the addresses to which daemons or other machines resolve a node's host names, without
+  /// those to which this machine resolves them.
   private func addressesKnownElsewhere(of node: Node, in locations: [NodeLocation]) -> [String] {
-    locations.filter { $0.isName && $0.node == node.id?.value }.flatMap { name -> [String] in
-      guard let own = roster.localMachine?.facts.names[name.written] else { return [] }
-      return name.addresses.map(\.description).filter { !own.contains($0) }
+    locations.filter { $0.isName && $0.node == node.id?.value }.flatMap { location -> [String] in
+      guard let resolvedHere = roster.localMachine?.facts.names[location.written] else { return [] }
+      return location.addresses.map(\.description).filter { !resolvedHere.contains($0) }
     }
   }
 

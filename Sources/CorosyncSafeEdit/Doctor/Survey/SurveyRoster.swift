@@ -2,8 +2,8 @@ import CorosyncConf
 
 /// The machines that a ``Surveyor`` has reached so far, and which node each of them is.
 ///
-/// A machine is known by its name and its addresses. Its nodeid proves nothing: the example of the
-/// package runs as node 1 on any machine.
+/// A machine is known by its name and its addresses. Its nodeid proves nothing: the example
+/// configuration of corosync's package runs as node 1 on any machine.
 final class SurveyRoster {
   /// The machines that have answered, this one first.
   var contacts: [SurveyContact] = []
@@ -61,7 +61,7 @@ final class SurveyRoster {
       guard let machine = contacts[index].machine else { continue }
       contacts[index].machine?.kinship = machine.kinship(to: reference)
     }
-    nameRecoveredNodes()
+    recoverDamagedMaps()
     let labels = labelByClaims()
     labelUnrecognizedNodes(besides: labels)
   }
@@ -82,7 +82,8 @@ final class SurveyRoster {
     let strongestFirst = contacts.indices.sorted { claims[$0] > claims[$1] }
     for index in strongestFirst {
       guard var machine = contacts[index].machine else { continue }
-      machine.label = files.lazy.compactMap(machine.node).first?.label ?? machine.state.hostName
+      let node = files.lazy.compactMap(machine.node(in:)).first
+      machine.label = node?.label ?? machine.state.hostName
       let isImpostor = machine.impersonatesMember(of: files, seenBy: machines(besides: index))
       if isImpostor || labels.contains(machine.label) {
         // A clone does not get the label, so that the real node is looked for at its addresses.
@@ -96,7 +97,8 @@ final class SurveyRoster {
     return labels
   }
 
-  /// Gives a node that has lost its host name and its addresses the name that has led to it.
+  /// Labels a node that has lost its host name and its addresses with the name under which ssh
+  /// has reached it.
   private func labelUnrecognizedNodes(besides taken: Set<String>) {
     var labels = taken
     for (index, contact) in contacts.enumerated() {
@@ -109,8 +111,10 @@ final class SurveyRoster {
     }
   }
 
-  /// Names the nodes that a refused reload has deleted from a map, so that no node has two labels.
-  private func nameRecoveredNodes() {
+  /// Restores the keys that a refused reload has deleted from the maps of daemons.
+  ///
+  /// The names of nodes are taken from all daemons, so that a node has the same label in each map.
+  private func recoverDamagedMaps() {
     let daemons = contacts.compactMap { $0.machine?.daemon }
     guard daemons.contains(where: \.keys.isDamaged) else { return }
     let names = daemons.nodeNames

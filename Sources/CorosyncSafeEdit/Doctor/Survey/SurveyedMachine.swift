@@ -21,7 +21,8 @@ struct SurveyedMachine {
   var label: String
   var kinship = Kinship.blank
 
-  /// True if another node has confirmed its `/etc/pve`, which its local copy contradicts.
+  /// True if its local copy of corosync.conf contradicts the file in `/etc/pve`, and another node
+  /// shows that the file in `/etc/pve` is right.
   ///
   /// Neither that copy nor a daemon that runs it says anything about the cluster then.
   var hasStaleCopy = false
@@ -34,6 +35,8 @@ struct SurveyedMachine {
 
   /// The file in `/etc/pve`; nil if there is none.
   let sharedFile: Configuration?
+
+  /// The configuration that its corosync runs; nil if none answers.
   var running: RunningConfiguration?
 
   /// The reason why its `corosync -t` refuses the cluster's file; nil if none is known.
@@ -55,10 +58,10 @@ struct SurveyedMachine {
   init(alone state: MachineState) {
     self.init(state, RepairFacts(names: state.diagnostics.value?.names ?? [:]))
     kinship = .own
-    label = file.flatMap(node)?.label ?? label
+    if let file, let node = node(in: file) { label = node.label }
   }
 
-  /// True if its corosync runs the example of the package, whatever the file says by now.
+  /// True if its corosync runs the package's example configuration, whatever the file says by now.
   var runsExample: Bool { running?.configuration.describesCluster == false }
 
   /// True if its corosync runs a configuration of the cluster, so that its quorum counts.
@@ -67,6 +70,7 @@ struct SurveyedMachine {
   /// True if its corosync says that it is quorate, whichever cluster's file it runs.
   var reportsQuorum: Bool { state.cluster?.isQuorate == true }
 
+  /// True if it is quorate as a node of the surveyed cluster.
   var isQuorate: Bool { runsOwnCluster && reportsQuorum }
 
   /// True if services may depend on its quorum, even if that was forced with a stale copy.

@@ -39,8 +39,11 @@ final class Surveyor {
   private let roster: SurveyRoster
   private let connector: SurveyConnector
 
+  /// The results of the last measurement, which later glances repeat.
   private var answeringAddresses: Set<IPAddress> = []
   private var qnetdFailures: [String: Cause] = [:]
+
+  /// The facts that all machines are asked for; it grows as their files become known.
   private var request = RepairFacts.Request(keyPaths: [Configuration.usualKeyPath])
 
   init(reach: NodeReach, state: FilePath, _ scope: Scope = Scope()) {
@@ -86,6 +89,7 @@ final class Surveyor {
   func survey(logAge: Double = usualLogAge) throws(Objection) -> Survey {
     let first = try measure(logAge: logAge)
     if first.isSettled { return first }
+    // The members were changing during the measurement, so it is repeated once they agree.
     let later = try settled()
     return later.isSettled ? try measure(logAge: logAge) : later
   }
@@ -164,22 +168,27 @@ final class Surveyor {
     return missing.flatMap(\.addresses.texts).compactMap(names.address).uniqued()
   }
 
-  /// Returns the addresses that answer; probes only those that the last measurement has left open.
+  /// Returns the addresses that answer.
+  ///
+  /// An address that has ignored the last measurement's pings is not probed again. It counts only
+  /// if it has answered ARP.
   private func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
-    var unknown = addresses
+    var toProbe = addresses
     var answeringARP: Set<IPAddress> = []
     let paths = roster.localMachine?.diagnostics?.watch?.paths ?? []
     for path in paths where path.isSilent {
       guard let address = path.remote, addresses.contains(address) else { continue }
-      unknown.removeAll { $0 == address }
+      toProbe.removeAll { $0 == address }
       if path.answersARP { answeringARP.insert(address) }
     }
-    return answeringARP.union(reach.machine.answering(unknown))
+    return answeringARP.union(reach.machine.answering(toProbe))
   }
 
   // MARK: Reading
 
   /// Connects to this machine, and to the nodes that it and their files name.
+  ///
+  /// Unless `awaitingAll` is true, logins on machines that seem to be down are left pending.
   private func connectToKnownNodes(awaitingAll: Bool = true) throws(Objection) {
     try readThisMachine()
     roster.identify()
@@ -196,16 +205,18 @@ final class Surveyor {
 
   /// Makes this machine the first contact, and reads enough of it to find the other nodes.
   private func readThisMachine() throws(Objection) {
+    // The nodeid is not known yet. Any will do, if the destination has the one given as `from`.
     let id = NodeID(rawValue: 0)
     let destination = MachineToReach(label: "this machine", id: id, targets: [])
     let (machines, missing) = reach.machines(at: [destination], from: id, state: state)
     if let failure = missing.first { throw Objection(message: escaped(failure.reason)) }
     roster.contacts = machines.map { SurveyContact(connection: $0) }
-    // If the host names don't resolve at once, the other nodes are looked for at the addresses in use.
     request.hostNames.formUnion(machines[0].report.configuration?.hostNames ?? [])
-    var first = request
-    first.isPreliminary = true
-    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(first)), in: nil)
+    // If the host names don't resolve at once, the other nodes are looked for at the addresses that
+    // corosync uses.
+    var preliminary = request
+    preliminary.isPreliminary = true
+    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(preliminary)), in: nil)
     // A failure shows again when the machine is read in full.
     roster.contacts[0].machine = SurveyedMachine(
       machines[0].report, (try? facts[0].get()) ?? RepairFacts())
