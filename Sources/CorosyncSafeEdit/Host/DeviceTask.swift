@@ -28,7 +28,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case takeCertificate(Data)
   /// Take a certificate with its private key.
   case takePair(Data)
-  /// Print something unless the certificates are final.
+  /// Print the paths that show an unfinished setup; nothing if the certificates are final.
   case readUnverified
   /// Bring back the certificates from before ``begin(authority:)``.
   case restore
@@ -43,7 +43,12 @@ enum DeviceTask: Codable, Hashable, Sendable {
 
   private static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
 
-  /// The first lines of every script.
+  /// The first lines of every script: its helper functions, and `$d` for the certificates'
+  /// directory.
+  ///
+  /// New certificates are marked with the file `$d/unproved` until ``keep`` makes them final, and
+  /// the former ones wait in `$d.before` meanwhile. After `quietly` or `reading`, `$o` has the
+  /// output of the tool.
   private static let start = """
     d=\(QdeviceStatusReader.certificateFolder)
     has_key() { certutil -K -d "$d" -f "$d/pwdfile.txt" 2>/dev/null | grep -q "Cluster Cert"; }
@@ -118,7 +123,9 @@ enum DeviceTask: Codable, Hashable, Sendable {
       cat "$d/qdevice-net-node.crq"
       """
     case .sign(let cluster, _):
-      // The tool exits with 0 even if it could not sign. Only a container may be able to write there.
+      // The tool exits with 0 even if it could not sign. So an older certificate is moved aside,
+      // and only a new file counts as success. That move may fail, if only a container can write
+      // there.
       """
       c=/etc/corosync/qnetd/nssdb/cluster-\(command: "\(cluster)").crt
       [ ! -e "$c" ] || mv "$c" "$c.before" 2>/dev/null

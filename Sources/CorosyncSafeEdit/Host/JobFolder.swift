@@ -49,13 +49,15 @@ struct JobFolder: Sendable {
     try files.removeWhole(path.appending("pacemaker"))
   }
 
-  /// Returns the job that the folder has, or that has left its mark in `configuration`.
+  /// Returns the job on record, or else a key renewal whose temporary key `configuration` still
+  /// names.
   func unfinishedJob(besides configuration: Configuration?) throws -> UnfinishedJob? {
-    // The record of a repair counts only while the repair runs.
-    guard let record = try record(), !record.isOfRepair || hasRunner else {
-      return UnfinishedJob(keyRenewalIn: configuration)
+    if let record = try record() {
+      // The record of a repair counts only while the repair runs.
+      let isOfEndedRepair = record.isOfRepair && !hasRunner
+      if !isOfEndedRepair { return UnfinishedJob(record, isRunning: hasRunner) }
     }
-    return UnfinishedJob(record, isRunning: hasRunner)
+    return UnfinishedJob(keyRenewalIn: configuration)
   }
 
   private func read<Value: Decodable>(_ name: String) throws -> Value? {
@@ -83,13 +85,15 @@ struct JobFolder: Sendable {
   /// Runs `body` as the only runner of jobs on this machine; returns nil if there is another one.
   func asRunner<Value>(_ body: () throws -> Value) throws -> Value? {
     try prepare()
-    // Programs that ask for the runner have the lock for a moment.
+    // The wait is for programs that only test the lock, and so hold it for a moment.
     return try locking(path.appending("runner"), for: .locking, within: .seconds(1), body)
   }
 
   /// Runs `body` when no other request of a job is carried out on this machine.
   ///
-  /// The agent of a runner that has died completes its last request, which takes a while.
+  /// If a runner has died, its agent still completes the last request, and this waits for it.
+  /// Unless `makingFolder` is true, a machine without the folder gets none, and has nothing to
+  /// lock.
   func exclusively<Value>(makingFolder: Bool, _ body: () throws -> Value) throws -> Value {
     if makingFolder { try prepare() }
     if files.isMissing(path) { return try body() }
@@ -104,6 +108,7 @@ struct JobFolder: Sendable {
     try StateDirectory(path: path, user: state.user, fileSystem: files).prepare()
   }
 
+  /// Runs `body` with a file locked; returns nil if the lock is not free within the limit.
   private func locking<Value>(
     _ path: FilePath, for purpose: OpenPurpose, within limit: Duration, _ body: () throws -> Value
   ) throws -> Value? {
@@ -112,6 +117,7 @@ struct JobFolder: Sendable {
     let isLocked: Bool? = try clock.poll(every: .milliseconds(50), within: limit) {
       try files.tryLock(file, shared: false) ? true : nil
     }
-    return isLocked == nil ? nil : try body()
+    guard isLocked == true else { return nil }
+    return try body()
   }
 }

@@ -54,7 +54,8 @@ package struct LocalDaemonProcess: Sendable {
   /// True if the daemon reads this file itself.
   package func uses(_ file: ConfigurationFile) -> Bool { realPath == file.realPath }
 
-  /// True if a path names another file in the directory of the daemon's file, or of the shared one.
+  /// True if a path looks like a copy of the live file: it has "corosync" in its name, and is
+  /// beside the daemon's file or the shared one.
   package func hasCopy(at path: String) -> Bool {
     // A path that can't be resolved is no copy.
     guard path != "-", let file = try? BoundedFileSystem().resolve(FilePath(path)),
@@ -91,9 +92,9 @@ package struct LocalDaemonProcess: Sendable {
     }
     let shared = folder.appending("corosync.conf")
     guard isThere(shared) else { return daemon?.configurationFile ?? defaultFile }
-    let startsAlone =
+    let isStoppedProxmoxNode =
       isStopped(daemon) && isThere(Pmxcfs.database) && isThere(FilePath(defaultFile))
-    return startsAlone ? defaultFile : shared.string
+    return isStoppedProxmoxNode ? defaultFile : shared.string
   }
 
   /// True if corosync reads this file when its service starts.

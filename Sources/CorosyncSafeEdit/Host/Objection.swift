@@ -99,6 +99,7 @@ extension Objection: Codable {
     if !node.isEmpty { try fields.encode(node, forKey: .node) }
     try fields.encode(id, forKey: .id)
     try fields.encode(message, forKey: .message)
+    // The risk has no field of its own, and stands in for missing advice.
     try fields.encode(advice.isEmpty ? risk : advice, forKey: .advice)
     try fields.encode(isForcible, forKey: .isForcible)
   }

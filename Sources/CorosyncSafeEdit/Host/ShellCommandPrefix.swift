@@ -54,6 +54,7 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
       })
   }
 
+  /// Gives a command of this program the program's path and `--ssh`; others stay as they are.
   private func completed(_ text: String, _ targets: [String: SSHTarget]) -> ShellCommand {
     let name = "corosync-edit"
     guard text.hasPrefix("\(name) ") else { return ShellCommand(stringLiteral: text) }
@@ -66,15 +67,18 @@ package struct ShellCommandPrefix: Codable, Hashable, Sendable {
 
   /// Adds a target for the node after `--from`, with the same login as the other targets.
   ///
-  /// Advice can tell the user to fetch from this node on another one. The user had no reason to
-  /// give a target for this node, but the other node needs one.
+  /// Advice may be to run `--from THIS-NODE` on another node. The user had no reason to give an ssh
+  /// target for this node, but the other node needs one.
   private func addingSourceNode(of arguments: String, to targets: [String: SSHTarget])
     -> [String: SSHTarget]
   {
     let source = arguments.split(separator: " ").drop { $0 != "--from" }.dropFirst().first
     guard let node = source.map(String.init), targets[node] == nil else { return targets }
-    let isHostName = node != "NODE" && UInt32(node) == nil
-    guard isHostName, let user = targets.values.compactMap(\.user).min() else { return targets }
+    let isPlaceholder = node == "NODE"
+    let isNodeID = UInt32(node) != nil
+    if isPlaceholder || isNodeID { return targets }
+    // If the targets have several users, the first in the alphabet keeps the advice stable.
+    guard let user = targets.values.compactMap(\.user).min() else { return targets }
     var targets = targets
     targets[node] = SSHTarget("\(user)@\(node)")
     return targets
@@ -92,6 +96,7 @@ extension ShellCommand {
   /// The commands between `&&`; `hasSyntax` is true if one is more than a list of words.
   fileprivate var parts: [(text: String, hasSyntax: Bool)] {
     var parts = [(text: "", hasSyntax: false)]
+    // The quotation mark that is open; nil outside of quotes.
     var quote: Character?
     var rest = description[...]
     while let character = rest.first {

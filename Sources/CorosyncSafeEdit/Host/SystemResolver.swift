@@ -32,7 +32,10 @@ extension Resolver {
 
   /// True if the text is a host name, and this program can look it up.
   package static func canLookUp(_ host: String) -> Bool {
-    system != nil && !host.isEmpty && IPAddress(host.prefix { $0 != "%" }) == nil
+    guard system != nil, !host.isEmpty else { return false }
+    // An IPv6 address may have a zone, as in `fe80::1%eth0`.
+    let isAddress = IPAddress(host.prefix { $0 != "%" }) != nil
+    return !isAddress
   }
 }
 
@@ -46,6 +49,9 @@ private final class SystemResolver: Sendable {
 
   /// The time for which a name whose lookup has timed out is not waited for again.
   private static let retryInterval = Duration.seconds(20)
+
+  /// The moment at which the lookup of each name has last timed out, in any resolver of this
+  /// process.
   private static let timeouts = Mutex<[String: ContinuousClock.Instant]>([:])
 
   private let known = Mutex<[Question: HostLookup]>([:])
@@ -73,7 +79,8 @@ private final class SystemResolver: Sendable {
 
   private func lookUp(_ question: Question) -> HostLookup {
     let timeout = HostLookup(.noAnswer, after: timeLimit)
-    // A command reads a machine several times, each time with a new resolver.
+    // A command reads a machine several times, each time with a new resolver, and should not wait
+    // for the same timeout each time.
     if let last = Self.timeouts.withLock({ $0[question.name] }), .now - last < Self.retryInterval {
       return timeout
     }
@@ -82,15 +89,16 @@ private final class SystemResolver: Sendable {
       let answer = Self.answer(to: question)
       let duration = ContinuousClock.now - start
       let settings = ResolverSettings()
+      // While the name servers are down, the system may make up an answer, which must not count.
       let isOutage =
         settings.mayHideOutage(answer, for: question.name, on: hostName())
         && NameServerProbe.areSilent(settings.nameServers)
       return HostLookup(isOutage ? .noAnswer : answer, after: duration)
     }
-    if lookup == nil, timeLimit >= Resolver.usualTimeLimit {
-      Self.timeouts.withLock { $0[question.name] = .now }
-    }
-    return lookup ?? timeout
+    if let lookup { return lookup }
+    // A timeout with a shorter limit is not remembered, because the usual limit may be enough.
+    if timeLimit >= Resolver.usualTimeLimit { Self.timeouts.withLock { $0[question.name] = .now } }
+    return timeout
   }
 
   private static func answer(to question: Question) -> HostLookup.Answer {

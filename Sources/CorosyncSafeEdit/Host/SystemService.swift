@@ -90,6 +90,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   private func stateOfScript() throws -> State {
     guard access("/etc/init.d/\(name)", X_OK) == 0 else { return State() }
     let files = WorkloadFileReader()
+    // An enabled service has a link such as `S01corosync` in one of the run levels 2 to 5.
     let links = (2...5).flatMap { files.names(in: "/etc/rc\($0).d") }
     if let failure = files.failures.first { throw NodeRefusal(failure) }
     return State(

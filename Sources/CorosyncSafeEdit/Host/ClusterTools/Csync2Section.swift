@@ -16,6 +16,7 @@ struct Csync2Section {
   static func groups(at path: String, on hostName: String, in files: WorkloadFileReader)
     -> [Csync2Section]
   {
+    // The statement `config FILE` includes another file.
     let all = statements(in: files.bytes(of: path) ?? []).flatMap { statement in
       guard statement.first == "config", statement.count == 2 else { return [statement] }
       return statements(in: files.bytes(of: statement[1]) ?? [])
@@ -42,6 +43,7 @@ struct Csync2Section {
       path.lastComponent == nil ? nil : path.removingLastComponent()
     }
     let forPath = patterns.last { pattern in
+      // Wildcards match slashes only in a pattern with `**`.
       let flags = pattern.text.contains("**") ? 0 : FNM_PATHNAME
       return pattern.text.hasPrefix("/")
         && pathAndParents.contains { fnmatch(pattern.text, $0.string, flags) == 0 }
@@ -56,7 +58,7 @@ struct Csync2Section {
     let values = statement.dropFirst()
     switch statement.first {
     case "host":
-      // The name of an interface follows an at sign, which may stand between blanks.
+      // An entry is `HOST` or `HOST@INTERFACE`, with or without blanks around the at sign.
       let list = values.joined(separator: " ").replacing(/\s?@\s?/, with: "@")
       let entries = list.split(separator: " ")
       hosts += entries.map { host in String(host.prefix { $0 != "@" }) }
@@ -67,7 +69,7 @@ struct Csync2Section {
     }
   }
 
-  /// Returns a pattern with the path of its `%prefix%`, and without slashes at its end.
+  /// Replaces a leading `%NAME%` with the path of that prefix, and removes trailing slashes.
   private static func expanding(_ pattern: String, _ prefixes: [String: String]) -> String {
     let name = pattern.dropFirst().prefix { $0 != "%" }
     guard pattern.hasPrefix("%"), let path = prefixes[String(name)] else {
@@ -81,18 +83,20 @@ struct Csync2Section {
     return String(path[...last])
   }
 
-  /// Returns the path of each `prefix` on a host: that of the first `on HOSTS: PATH` that matches.
+  /// Returns the paths of the prefixes on a host, by their names.
+  ///
+  /// In `prefix NAME { on HOSTS: PATH; … }`, the first `on` whose pattern matches the host counts.
   private static func prefixes(in statements: [Statement], on hostName: String) -> [String: String]
   {
     var paths: [String: String] = [:]
-    var current: String?
+    var prefixName: String?
     for statement in statements {
-      if statement.first == "prefix" { current = statement.last }
-      guard statement.first == "on", let current, paths[current] == nil else { continue }
+      if statement.first == "prefix" { prefixName = statement.last }
+      guard statement.first == "on", let prefixName, paths[prefixName] == nil else { continue }
       let hostsAndPath = statement.dropFirst().joined()
       let parts = hostsAndPath.split(separator: ":", maxSplits: 1).map(String.init)
       guard parts.count == 2, fnmatch(parts[0], hostName.lowercased(), 0) == 0 else { continue }
-      paths[current] = withoutTrailingSlashes(parts[1])
+      paths[prefixName] = withoutTrailingSlashes(parts[1])
     }
     return paths
   }
@@ -112,11 +116,12 @@ struct Csync2Section {
       case ";", "{", "}":
         rest.removeFirst()
         statements.append([])
-      // A host in parentheses only receives files.
+      // Parentheses mark a host that only receives files, which makes no difference here.
       case " ", "\t", "\r", "\n", "(", ")": rest.removeFirst()
       case "\"":
         rest.removeFirst()
         statements[statements.count - 1].append(take(until: "\""))
+        // The closing quote may be missing at the end of the file.
         rest = rest.dropFirst()
       default: statements[statements.count - 1].append(take(until: " \t\r\n();#\""))
       }

@@ -18,6 +18,8 @@ final class ICMPPingProbe {
   private let isIPv6: Bool
   private let id = UInt16.random(in: 1...UInt16.max)
   private var pings: [Ping] = []
+
+  /// The number of calls of ``send()``, including those that have sent nothing.
   private var calls = 0
   private var refusal: ICMPPingStatistics.SendFailure?
   private var buffer = [UInt8](repeating: 0, count: 128)
@@ -36,7 +38,8 @@ final class ICMPPingProbe {
 
   /// Sends a small ping; while none are answered, only every tenth call does.
   ///
-  /// Answers that the other machine can't deliver use up the buffer for its answers to everybody.
+  /// The other machine may get the pings and fail to deliver its answers. These would then fill its
+  /// send buffer, and hold up its answers to all other machines.
   func send() {
     calls += 1
     if !isDead || calls.isMultiple(of: 10) { send(size: PacketSize.small) }
@@ -54,13 +57,14 @@ final class ICMPPingProbe {
     let largest = min(routeMTU, max(limit, PacketSize.small + 1))
     let earlier = pings.filter { $0.size == largest }
     send(size: largest)
-    guard earlier.count >= 3, earlier.allSatisfy({ $0.roundTrip == nil }) else { return }
+    let doLargestGetLost = earlier.count >= 3 && earlier.allSatisfy { $0.roundTrip == nil }
+    guard doLargestGetLost else { return }
     for size in PacketSize.usual where size < largest { send(size: size) }
   }
 
   /// Reads the answers that have come.
   func collect() {
-    // The other node may send any number of packets; one call reads no more than were asked for.
+    // The other node may send any number of packets, so one call reads at most four for each ping.
     for _ in 0..<4 * pings.count {
       let count = recv(socket.descriptor, &buffer, buffer.count, 0)
       if count < 0, errno == EAGAIN { return }
@@ -72,8 +76,10 @@ final class ICMPPingProbe {
 
   /// Returns nil unless the packet in the buffer is an echo reply to this probe.
   private func sequenceNumberOfReply(length: Int) -> Int? {
-    // Only with IPv4 does the packet begin with the IP header.
+    // Only with IPv4 does the packet begin with the IP header. The low four bits of its first byte
+    // are its length, in words of 4 bytes.
     let start = isIPv6 ? 0 : Int(buffer[0] & 0x0F) * 4
+    // The 8 bytes of the ICMP header have the type at 0, the id at 4, and the sequence number at 6.
     let echoReply: UInt8 = isIPv6 ? 129 : 0
     guard length >= start + 8, buffer[start] == echoReply else { return nil }
     guard number(at: start + 4) == id else { return nil }
@@ -114,8 +120,11 @@ final class ICMPPingProbe {
   /// Returns an echo request that makes a packet of `size` bytes with the IP header.
   private func echoRequest(size: Int, sequenceNumber: UInt16) -> [UInt8] {
     let ipHeaderSize = isIPv6 ? 40 : 20
-    let typeAndCode = UInt16(isIPv6 ? 128 : 8) << 8
-    // All other bytes are 0. For IPv6 the kernel replaces the checksum.
+    let echoRequestType: UInt16 = isIPv6 ? 128 : 8
+    // The type is the first byte, and the second one is the code, which is 0.
+    let typeAndCode = echoRequestType << 8
+    // The checksum of RFC 1071 adds all 16-bit words, and then adds the carries back. Only these
+    // three words are not 0. For IPv6 the kernel replaces the checksum.
     var sum = UInt32(typeAndCode) + UInt32(id) + UInt32(sequenceNumber)
     while sum > 0xFFFF { sum = (sum & 0xFFFF) + (sum >> 16) }
     let checksum = ~UInt16(sum)
@@ -133,12 +142,14 @@ final class ICMPPingProbe {
     let packet = echoRequest(size: size, sequenceNumber: UInt16(pings.count))
     let time = LocalDateTime.now.seconds
     if !socket.send(packet) {
+      // A ping that is too large for the route was never sent, and does not count as lost.
       if errno == EMSGSIZE { return }
       if errno == EPERM { refusal = .firewall }
     }
     pings.append(Ping(size: size, sent: time))
   }
 
+  /// Returns the big-endian 16-bit number at an offset of the buffer.
   private func number(at place: Int) -> UInt16 {
     UInt16(buffer[place]) << 8 | UInt16(buffer[place + 1])
   }

@@ -37,7 +37,8 @@ struct PathProbe {
       let pings = ping.result
       if pings.answered > 0 { return .answered }
       if pings.refusal == .noRoute { return .noRoute }
-      return neighbors == nil || isResolved ? .unanswered : .unresolved
+      let isNeighbor = neighbors != nil
+      return isNeighbor && !isResolved ? .unresolved : .unanswered
     }
   }
 
@@ -101,18 +102,20 @@ struct PathProbe {
       if areResolved, round >= Self.rounds.resolved { return }
       for path in waiting {
         path.ping.send()
-        // The kernel does not ask for a neighbor that it remembers.
+        // The first ping usually makes the kernel ask for the neighbor. It does not if it remembers
+        // that neighbor, so from the second round on, this program asks itself.
         if round > 0, !path.isResolved { path.neighbors?.ask(for: path.remote) }
       }
       awaitAnswers(on: waiting)
     }
   }
 
-  private func awaitAnswers(on paths: [Path]) {
+  /// Collects the answers to one round of pings, until all paths have one or the interval is over.
+  private func awaitAnswers(on pinged: [Path]) {
     _ = SystemClock().poll(every: .milliseconds(5), within: Self.interval) { () -> Bool? in
-      for path in paths { path.ping.collect() }
+      for path in pinged { path.ping.collect() }
       return waiting.isEmpty ? true : nil
     }
-    for resolution in resolutions { resolution.collect(from: Set(paths.map(\.remote))) }
+    for resolution in resolutions { resolution.collect(from: Set(pinged.map(\.remote))) }
   }
 }

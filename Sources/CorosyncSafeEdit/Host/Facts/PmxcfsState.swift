@@ -80,7 +80,8 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     offlineNodes = members?.offlineNodes
     nodeName = members?.nodename
     let knowsNoCluster = members?.knowsCluster == false
-    // A pmxcfs that is still waiting for corosync knows no cluster either, but is read-only.
+    // In local mode, pmxcfs knows no cluster and is writable. One that is still waiting for
+    // corosync knows no cluster either, but is read-only.
     isStandalone = knowsNoCluster && isWritable
     let name = String(hostName().prefix { $0 != "." })
     address = members?.address(of: name)
@@ -106,11 +107,13 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     guard absence == nil, Self.isReportedOutside, isQuorate() else { return }
     let clock = SystemClock()
     var notice = LongWaitNotice(from: clock.uptime())
-    let hasJoined = clock.poll(every: .milliseconds(250), within: Self.joinLimit) { () -> Bool? in
+    let joined = clock.poll(every: .milliseconds(250), within: Self.joinLimit) { () -> Bool? in
       notice.tell(at: clock.uptime(), ["pmxcfs"])
       return Self.isReportedOutside ? nil : true
     }
-    failsToJoin = hasJoined == nil && isQuorate()
+    let hasTimedOut = joined == nil
+    // If corosync has lost quorum during the wait, pmxcfs is not to blame.
+    failsToJoin = hasTimedOut && isQuorate()
   }
 
   /// Waits until pmxcfs has joined a quorate corosync, and has the changes that it missed.
@@ -121,7 +124,8 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     guard isReportedOutside, var state = here() else { return true }
     state.awaitJoin { corosync()?.quorum?.isQuorate == true }
     if state.absence == .notJoined {
-      // Without a cluster_name, pmxcfs works but never reports a cluster.
+      // Without a cluster_name, pmxcfs works but never reports that it has joined. So a writable
+      // file counts as proof too.
       let status = try? BoundedFileSystem().status(at: "/etc/pve/corosync.conf")
       return status?.isWritableByOwner == true
     }
@@ -130,7 +134,8 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     // pmxcfs reports that it has joined a moment before it has the changes that it missed.
     _ = SystemClock().poll(every: .milliseconds(100), within: .seconds(2)) { () -> Bool? in
       let version = here()?.file.flatMap { ProxmoxVersion(firstIn: Array($0))?.value } ?? 0
-      return version < loadedVersion ? nil : true
+      let hasCaughtUp = version >= loadedVersion
+      return hasCaughtUp ? true : nil
     }
     return true
   }

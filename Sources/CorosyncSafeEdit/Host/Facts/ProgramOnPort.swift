@@ -14,18 +14,22 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
 
   /// Returns the programs other than corosync that use one of the ports on one of the addresses.
   static func others(at ports: [Int], on addresses: [IPAddress]) -> [ProgramOnPort] {
-    let rehearsal = RehearsalLock.inode
+    // A rehearsal is this program's own test of the ports. Its process is known by its lock socket.
+    let rehearsalLock = RehearsalLock.inode
     let sockets = tables.flatMap { Self.sockets(in: $0, at: ports, on: addresses) }
     // The sockets of corosync are quick to find; a search of all processes takes long.
-    let own = socketsOfCorosync
-    // If corosync has a port, the other sockets there have not kept it out.
-    let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
-    let foreign = sockets.filter { !bound.contains($0.port) }
+    let ofCorosync = socketsOfCorosync
+    // On a port that corosync has bound, other sockets evidently are not in its way.
+    let boundPorts = Set(sockets.filter { ofCorosync.contains($0.inode) }.map(\.port))
+    let foreign = sockets.filter { !boundPorts.contains($0.port) }
     if foreign.isEmpty { return [] }
 
     let table = ProcessTable()
-    let holders = holders(of: Set(foreign.map(\.inode) + [rehearsal].compactMap(\.self)), in: table)
-    let rehearser = rehearsal.flatMap { holders[$0] }
+    var inodes = Set(foreign.map(\.inode))
+    if let rehearsalLock { inodes.insert(rehearsalLock) }
+    let holders = holders(of: inodes, in: table)
+    let rehearser = rehearsalLock.flatMap { holders[$0] }
+    // Sockets may have been closed during the search, so the tables are read again.
     let stillOpen = Set(tables.flatMap(Self.sockets(in:)).map(\.inode))
     var programs: [ProgramOnPort] = []
     for socket in foreign where stillOpen.contains(socket.inode) {
@@ -87,6 +91,7 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
   {
     table.split(separator: "\n").dropFirst().compactMap { line in
       let fields = line.split(separator: " ")
+      // Field 1 is the local `ADDRESS:PORT` in hexadecimal, and field 9 is the inode.
       guard fields.count > 9, let colon = fields[1].lastIndex(of: ":"),
         let port = Int(fields[1][fields[1].index(after: colon)...], radix: 16),
         let address = address(fields[1][..<colon]), let inode = UInt64(fields[9])
@@ -105,7 +110,8 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
       rest = rest.dropFirst(8)
     }
     if words.count == 1 { return .v4(words[0]) }
-    return words.count == 4 ? .v6(words.reduce(0) { $0 << 32 | UInt128($1) }) : nil
+    guard words.count == 4 else { return nil }
+    return .v6(words.reduce(0) { higherBits, word in higherBits << 32 | UInt128(word) })
   }
 }
 

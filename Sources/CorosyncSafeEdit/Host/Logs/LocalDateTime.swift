@@ -6,6 +6,7 @@ package struct LocalDateTime: Sendable, Hashable, Comparable, CustomStringConver
   /// The seconds since 1970.
   package let seconds: Double
 
+  /// Creates a moment; a value from a damaged log is limited to what `time_t` can safely hold.
   package init(seconds: Double) { self.seconds = seconds.isNaN ? 0 : min(max(seconds, 0), 1e11) }
 
   package static var now: LocalDateTime {
@@ -97,7 +98,8 @@ extension LocalDateTime {
 
   /// Reads the time of syslog, which has no year: a date in the future is one of last year.
   private init?(month: Int32, day: Int32, time: Substring, now: LocalDateTime) {
-    // A line may be dated tomorrow if the clock has been set back over midnight.
+    // Tomorrow does not count as the future, because the clock may have been set back over
+    // midnight.
     var parts = now.dayAfter.parts
     let isInFuture = (month, day) > (parts.tm_mon, parts.tm_mday)
     if isInFuture { parts.tm_year -= 1 }
@@ -112,8 +114,9 @@ extension LocalDateTime {
       self.init(seconds: seconds)
     } else {
       // The offset from UTC is ignored: the log is of this machine, and so has its time zone.
-      let wholeSeconds = word.prefix(19)
-      let fraction = word.dropFirst(19).prefix { $0 == "." || $0.isNumber }
+      let length = "2026-11-21T04:05:06".count
+      let wholeSeconds = word.prefix(length)
+      let fraction = word.dropFirst(length).prefix { $0 == "." || $0.isNumber }
       self.init(date: wholeSeconds + fraction)
     }
   }
@@ -135,13 +138,17 @@ extension LocalDateTime {
 
   /// Reads `2026-11-21`, with or without a time behind it.
   private init?(date text: Substring) {
-    let numbers = text.prefix(10).split(separator: "-").compactMap { UInt16($0) }.map { Int32($0) }
+    let dateLength = "2026-11-21".count
+    let fields = text.prefix(dateLength).split(separator: "-")
+    let numbers = fields.compactMap { UInt16($0) }.map { Int32($0) }
     guard numbers.count == 3, numbers[0] >= 1970, (1...12).contains(numbers[1]) else { return nil }
     var day = tm()
     day.tm_year = numbers[0] - 1900
     day.tm_mon = numbers[1] - 1
     day.tm_mday = numbers[2]
-    self.init(day: day, time: text.count > 10 ? text.dropFirst(11) : "0:0")
+    // A blank or a "T" stands between the date and the time.
+    let hasTime = text.count > dateLength
+    self.init(day: day, time: hasTime ? text.dropFirst(dateLength + 1) : "0:0")
   }
 
   /// Reads `04:05` or `04:05:06.25` as a time of a day.
@@ -156,6 +163,7 @@ extension LocalDateTime {
     parts.tm_hour = Int32(hour)
     parts.tm_min = Int32(minute)
     parts.tm_sec = 0
+    // mktime(3) finds out whether daylight saving time applies.
     parts.tm_isdst = -1
     self.init(seconds: Double(mktime(&parts)) + second)
   }

@@ -57,7 +57,7 @@ struct LogEvent: Codable, Sendable, Hashable {
 }
 
 extension LogEvent {
-  /// A text by which the lines of an event are known, and the program that logs them.
+  /// Two texts that the lines of an event have: one of the message, and one that shows its origin.
   private typealias Sign = (text: String, program: String, kind: Kind)
 
   private static let killText = "Killed by node "
@@ -163,7 +163,8 @@ extension LogEvent {
   private mutating func readPause(in line: String) {
     let lengthInMilliseconds = UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0
     amount = Double(lengthInMilliseconds) / 1000
-    // The message has the time in milliseconds, even if the log has whole seconds.
+    // The message has its time in milliseconds, which replaces the log's whole seconds if both
+    // agree.
     let endInMilliseconds = UInt64(line.text(after: "(@").prefix { $0 != ")" }) ?? 0
     let exactEnd = Double(endInMilliseconds) / 1000
     if abs(exactEnd - time) < 1 { time = exactEnd }
@@ -172,7 +173,9 @@ extension LogEvent {
 
   /// Returns the way in which corosync ended, such as `SIGSEGV` or `status 8`.
   private static func ending(in line: String) -> String {
+    // corosync logs "exiting with status 8".
     guard line.has("code=") else { return "status \(line.word(after: "with status ").prefix(3))" }
+    // systemd logs "code=exited, status=8/n/a", or "code=killed, status=11/SEGV".
     let parts = line.word(after: "status=").prefix(20).split(separator: "/")
     return line.has("code=exited") ? "status \(parts.first ?? "")" : "SIG\(parts.last ?? "")"
   }
@@ -185,7 +188,7 @@ extension LogEvent.Kind {
     case .start, .stop, .pause, .peerStop, .linkDown, .linkUp, .retransmits, .tokenLate, .tokenLost,
       .bigFramesLost, .membersLeft, .membersJoined, .devicePoll, .reload:
       true
-    // pmxcfs logs a loss of quorum too.
+    // `quorumLost` is among these because pmxcfs logs it too.
     case .boot, .shutdown, .cardDown, .cardHang, .outOfMemory, .kernelStall, .watchdog, .crash,
       .uncleanRestart, .plannedStop, .quorumLost, .fenced, .fenceRequest, .change:
       false

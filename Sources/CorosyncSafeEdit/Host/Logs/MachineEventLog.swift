@@ -29,6 +29,7 @@ extension MachineEventLog {
   /// For the time before the journal begins, it reads the files of syslog and of Pacemaker.
   static func here(since: LocalDateTime, _ settings: LogSettings?) -> MachineEventLog {
     let journal = LogExcerpt.journal(since: since)
+    // Without a journal, all of the time is before its beginning.
     let journalStart = journal?.beginning ?? .infinity
     var systemLogs = [journal].compactMap(\.self)
     var earlierLines: [String] = []
@@ -39,7 +40,8 @@ extension MachineEventLog {
       // Where both files of syslog exist, they have the same lines.
       let lines = syslog.compactMap(\.lines).first { !$0.isEmpty } ?? []
       earlierLines = (lines + pacemaker).filter { line in
-        let time = LocalDateTime(startOf: line[...], now: .now)?.seconds ?? .infinity
+        guard let time = LocalDateTime(startOf: line[...], now: .now)?.seconds else { return false }
+        // The files may have only whole seconds.
         return time < journalStart.rounded(.down)
       }
     }
@@ -53,6 +55,7 @@ extension MachineEventLog {
     let corosyncLogs = [file].compactMap(\.self) + (usesSyslog ? systemLogs : [])
     log.hasCorosync = !corosyncLogs.isEmpty && corosyncLogs.allSatisfy { $0.lines != nil }
     log.beginning = corosyncLogs.map(\.beginning).min()
+    // The machine has booted when process 1 started.
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
     return log
@@ -66,25 +69,28 @@ extension MachineEventLog {
     // corosync may write each line to both logs, so its file counts only outside of the time for
     // which the system's log has its lines.
     let timesInSystemLog = events(in: system.filter { $0.contains(" corosync[") }).map(\.time)
-    let first = timesInSystemLog.min() ?? .infinity
-    let last = timesInSystemLog.max() ?? .infinity
-    let own = events(in: file).filter { $0.time < first - 1 || $0.time > last + 1 }
+    var ofFile = events(in: file)
+    if let first = timesInSystemLog.min(), let last = timesInSystemLog.max() {
+      // The two logs may differ by a second in the time of a line.
+      ofFile = ofFile.filter { $0.time < first - 1 || $0.time > last + 1 }
+    }
     self.init(isCut: max(system.count, file.count) >= LogExcerpt.lineLimit)
-    let all = Self.markingUncleanRestarts(in: events(in: system) + own)
+    let all = Self.markingUncleanRestarts(in: events(in: system) + ofFile)
+    // A pause counts if it ends after `since`; its amount is its length.
     add(all.filter { $0.time + $0.amount >= since.seconds })
   }
 
   /// Adds events; the retransmits of a few seconds become one event.
   mutating func add(_ new: [LogEvent]) {
     var merged: [LogEvent] = []
-    var lastRetransmits: Int?
+    var indexOfRetransmits: Int?
     for event in (events + new).sorted(by: { $0.time < $1.time }) {
       if event.kind == .retransmits {
-        if let last = lastRetransmits, event.time - merged[last].time < 5 {
+        if let last = indexOfRetransmits, event.time - merged[last].time < 5 {
           merged[last].amount += event.amount
           continue
         }
-        lastRetransmits = merged.count
+        indexOfRetransmits = merged.count
       }
       merged.append(event)
     }

@@ -15,6 +15,7 @@ struct KernelInterface {
     case other
   }
 
+  /// The numbers of the `IFLA_` attributes in `linux/if_link.h`.
   private enum Attribute: UInt16 {
     case hardwareAddress = 1
     case name = 3
@@ -27,6 +28,7 @@ struct KernelInterface {
     case alternativeNames = 52
   }
 
+  /// The attributes within ``Attribute/details``.
   private enum Detail: UInt16 {
     case kind = 1
     case settings = 2
@@ -74,7 +76,8 @@ struct KernelInterface {
     self.flags = flags
     self.attributes = attributes
     master = attributes[.master]?.number()
-    kind = flags & UInt32(IFF_LOOPBACK) != 0 ? .other : Self.kind(of: name, attributes)
+    let isLoopback = flags & UInt32(IFF_LOOPBACK) != 0
+    kind = isLoopback ? .other : Self.kind(of: name, attributes)
   }
 
   var isUp: Bool { flags & UInt32(IFF_UP) != 0 }
@@ -94,6 +97,7 @@ struct KernelInterface {
 
   /// The name, and the alternative ones that `ip link` shows as `altname`.
   var names: [String] {
+    // Each name is a nested attribute, behind 4 bytes with its length and type.
     let others = attributes[.alternativeNames]?.records(lengthType: UInt16.self, headerSize: 4)
     return [name] + (others ?? []).map { $0.dropFirst(4).text }
   }
@@ -107,7 +111,7 @@ struct KernelInterface {
 
   private static func kind(of name: String, _ attributes: [Attribute: NetlinkBytes]) -> Kind {
     let details = attributes[.details]?.attributes(Detail.self) ?? [:]
-    // The index of a parent in another namespace means nothing in this one.
+    // In a container, an interface whose parent or peer is in another namespace stands for the NIC.
     let leavesNamespace = attributes[.namespaceOfParent] != nil
     switch details[.kind]?.text {
     case nil: return .nic

@@ -59,13 +59,14 @@ final class Socket: Sendable {
   /// Returns the next datagram; nil if none has arrived.
   func receive(upTo limit: Int) -> Datagram? {
     var bytes = [UInt8](repeating: 0, count: limit)
-    // The port has the same place in the addresses of both families.
+    // An IPv4 address fits in here too, and has its port at the same offset.
     var sender = sockaddr_in6()
     var length = socklen_t(MemoryLayout<sockaddr_in6>.size)
     let (size, address) = withUnsafeMutablePointer(to: &sender) { pointer in
-      pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { sender in
-        let size = recvfrom(descriptor, &bytes, limit, Int32(MSG_TRUNC), sender, &length)
-        return (size, IPAddress(socket: sender))
+      pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { socketAddress in
+        // With MSG_TRUNC, the result is the full size, even if only `limit` bytes are read.
+        let size = recvfrom(descriptor, &bytes, limit, Int32(MSG_TRUNC), socketAddress, &length)
+        return (size, IPAddress(socket: socketAddress))
       }
     }
     guard size >= 0 else { return nil }
@@ -81,10 +82,11 @@ extension Socket {
   func prepareForMeasuring() {
     // Fragments would hide that large packets get lost.
     set(level, isIPv6 ? IPV6_MTU_DISCOVER : IP_MTU_DISCOVER, to: IP_PMTUDISC_DO)
-    set(SOL_SOCKET, SO_RCVBUFFORCE, to: 1 << 21)
+    let bufferSize: Int32 = 2 * 1024 * 1024
+    set(SOL_SOCKET, SO_RCVBUFFORCE, to: bufferSize)
     // Packets for a dead neighbor stay in this buffer, and must not hold up those for others.
-    set(SOL_SOCKET, SO_SNDBUFFORCE, to: 1 << 21)
-    // The first request makes the kernel note the times.
+    set(SOL_SOCKET, SO_SNDBUFFORCE, to: bufferSize)
+    // The kernel notes the arrival of packets only after it has been asked for that time once.
     _ = timeOfLastPacket
   }
 

@@ -25,6 +25,7 @@ struct ProxmoxStorage {
     // The LUNs of a target with the content "none" carry the volume group of another storage.
     if section.type.hasPrefix("iscsi") { return .disks }
     let kinds = section.elements(of: "content")
+    // Without the property, the default of the storage type applies.
     if kinds.isEmpty { return ["pbs", "cephfs"].contains(section.type) ? .backups : .disks }
     if kinds.contains("images") || kinds.contains("rootdir") { return .disks }
     return kinds.contains("backup") ? .backups : .files
@@ -32,6 +33,7 @@ struct ProxmoxStorage {
 
   /// Returns true if it is shared, and the cluster keeps it when a node leaves.
   func staysInCluster(without node: String) -> Bool {
+    // In doubt a storage is shared, so any value counts that is not a clear "no".
     let isMarked = section.properties["shared"] != nil && section.flag("shared") != false
     guard isMarked || Self.sharedTypes.contains(section.type) else { return false }
     let isOnlyOfLeavingNode = Set(nodes) == [node]
@@ -88,7 +90,7 @@ struct StoragesOfLeavingNode {
     Self.storageID(of: volume).map { !knownIDs.contains($0) } ?? false
   }
 
-  /// Returns the path, with `/dev/VG` in place of the device mapper's names for a volume in that group.
+  /// Returns the normalized path; for the device mapper's `/dev/mapper/VG-LV`, that is `/dev/VG`.
   private static func usualPath(of volume: String) -> FilePath {
     let path = normalizedPath(volume)
     // The device mapper joins VG and LV with a hyphen, and doubles those within the names.

@@ -105,7 +105,8 @@ extension SeparationFacts {
     func name(_ resource: ProxmoxSection) -> String { "\(resource.type):\(resource.id)" }
     haResources = resources.map(name)
     let active = resources.filter { $0.properties["state"] != "ignored" }
-    // The manager does not know a resource that was just added, and still knows a removed one.
+    // Both the configuration and the manager's state count: the manager does not know a resource
+    // that was just added, and still knows a removed one.
     let configured = active.filter { resource in
       let kind: ProxmoxGuest.Kind = resource.type == "ct" ? .container : .virtualMachine
       return files.exists("\(kind.directory(of: node))/\(resource.id).conf")
@@ -142,9 +143,8 @@ extension SeparationFacts {
   private static func isBackup(_ line: Substring, on node: String) -> Bool {
     let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
     guard words.contains("vzdump") else { return false }
-    guard let onlyNode = words.drop(while: { $0 != "--node" }).dropFirst().first else {
-      return true
-    }
+    let wordAfterNodeOption = words.drop { $0 != "--node" }.dropFirst().first
+    guard let onlyNode = wordAfterNodeOption else { return true }
     return onlyNode == node
   }
 

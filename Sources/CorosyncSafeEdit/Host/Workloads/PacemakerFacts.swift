@@ -39,11 +39,12 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// Returns the state of a machine; a CIB directory that can't be listed counts as a configuration.
   static func read(in files: WorkloadFileReader) -> PacemakerFacts? {
     let earlierFailures = files.failures
-    let isRunning = isRunning(in: files) != false
+    let mayBeRunning = isRunning(in: files) != false
     let hasFiles = !files.names(in: folder).isEmpty
-    guard isRunning || hasFiles || files.failures != earlierFailures else { return nil }
+    let hasReadFailed = files.failures != earlierFailures
+    guard mayBeRunning || hasFiles || hasReadFailed else { return nil }
     let configuration = files.bytes(of: "\(folder)/cib.xml", limit: 1 << 26) ?? []
-    return PacemakerFacts(isRunning: isRunning, configuration: configuration)
+    return PacemakerFacts(isRunning: mayBeRunning, configuration: configuration)
   }
 
   /// Moves the configuration away, so that Pacemaker takes that of the cluster that it joins.
@@ -87,7 +88,7 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The key file by which Pacemaker reaches its remote nodes.
   static let keyPath: FilePath = "/etc/pacemaker/authkey"
 
-  /// Writes the key file, and puts another one aside.
+  /// Writes the key file, after putting an existing one aside.
   ///
   /// The file is given to the user `hacluster`, because Pacemaker reads it as that user.
   static func putKey(_ key: [UInt8]) throws {
@@ -129,6 +130,7 @@ extension PacemakerFacts {
         if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
       case "nvpair" where isBeforeResources && element["name"] == "cluster-name":
         clusterName = element["value"]
+      // Every CIB has this element, so from here on a timeout that is missing is known to be unset.
       case "crm_config", "crm_config/": timeouts = [:]
       // The agents IPaddr, IPaddr2 and IPv6addr.
       case "primitive": isInAddressResource = element["type"]?.hasPrefix("IP") == true
@@ -145,8 +147,10 @@ extension PacemakerFacts {
     guard let name = property["name"], PacemakerCommand.timeoutProperties.contains(name),
       let value = property["value"]
     else { return }
-    // A value that can't be parsed counts as too short, so that the advice replaces it.
+    // A value that can't be parsed counts as 1 s, which is too short, so that the advice replaces
+    // it.
     let seconds = Int64(SBDSettings.seconds(in: value) ?? 1)
+    // Any negative value makes Pacemaker derive the timeout from that of sbd.
     timeouts?[name] = value.hasPrefix("-") ? -1 : seconds
   }
 

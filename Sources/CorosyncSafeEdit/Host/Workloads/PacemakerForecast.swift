@@ -75,6 +75,7 @@ extension PacemakerForecast {
   private static func resource(_ id: String?) -> String { String((id ?? "").prefix { $0 != ":" }) }
 
   private static func action(_ element: PacemakerXMLElement) -> Action? {
+    // "Fence (on)" is unfencing, which interrupts nothing.
     if let task = element["task"], task.hasPrefix("Fence"), task != "Fence (on)" {
       return Action(verb: "fence", subject: element["node"] ?? "", reason: element["reason"])
     }
@@ -89,10 +90,12 @@ extension PacemakerForecast {
     in status: ArraySlice<PacemakerXMLElement>, except ignored: Set<String>
   ) -> [Instance] {
     var instances: [Instance] = []
+    // The id of the bundle and the resource that enclose the element; nil outside of them.
     var bundle: String?
     var owner: PacemakerXMLElement?
     for element in status {
       switch element.name {
+      // An empty element, `<name/>`, encloses nothing, and the end tag of a bundle has no id.
       case "bundle", "/bundle": bundle = element.isEmpty ? nil : element["id"]
       case "resource": owner = element.isEmpty ? nil : element
       case "/resource": owner = nil
@@ -115,11 +118,13 @@ extension PacemakerForecast {
   /// Returns the disruptions that an earlier forecast did not have, one clause each.
   func disruptions(since earlier: PacemakerForecast) -> [String] {
     let new = actions.filter { action in !earlier.actions.contains(where: action.isSame) }
-    // The scheduler plans no stop for a resource that it no longer knows to be active.
-    let staying = Set(earlier.current).intersection(earlier.predicted)
+    // Actions don't show everything: the scheduler plans no stop for a resource that it no longer
+    // knows to be active. So the instances that were to stay in place are compared too.
+    let meantToStay = Set(earlier.current).intersection(earlier.predicted)
+    // A remote connection may come back on any node, and a resource with an action has its clause.
     let reconnected = connections.intersection(predicted.map(\.resource))
     let explained = reconnected.union(new.map(\.subject))
-    let displaced = staying.subtracting(predicted).filter { !explained.contains($0.resource) }
+    let displaced = meantToStay.subtracting(predicted).filter { !explained.contains($0.resource) }
     return (new.map(\.clause) + displaced.map(clause(ofDisplaced:)).sorted()).uniqued()
   }
 

@@ -56,7 +56,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
       case "clone": isInClone = !element.isEmpty
       case "/clone": isInClone = false
       case "resource": resource = element
-      // Inside a resource, such an element names the node on which the resource runs.
+      // Only a node element inside a resource has `cached`; it names the node on which that runs.
       case "node" where element["cached"] != nil:
         if let resource { add(resource, on: element["name"] ?? "", isInClone: isInClone) }
       case "current_dc": controller = element["name"]
@@ -76,12 +76,12 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
 
   private mutating func add(_ resource: PacemakerXMLElement, on node: String, isInClone: Bool) {
     if resource["managed"] == "false" { nodesWithUnmanaged.insert(node) }
-    guard let id = resource["id"], resource["resource_agent"]?.hasPrefix("stonith:") != true else {
-      return
-    }
+    let isFenceDevice = resource["resource_agent"]?.hasPrefix("stonith:") == true
+    guard let id = resource["id"], !isFenceDevice else { return }
     if resources == nil { resources = [:] }
     resources?[node, default: []].insert(id)
-    guard isInClone, !["Promoted", "Master"].contains(resource["role"]) else { return }
+    let isPromoted = ["Promoted", "Master"].contains(resource["role"])
+    guard isInClone, !isPromoted else { return }
     if cloneInstances == nil { cloneInstances = [:] }
     cloneInstances?[node, default: []].insert(id)
   }

@@ -25,12 +25,13 @@ package struct StaleReferenceFinder {
   package func tasks(
     afterRenaming old: String, to name: String, skippingHostsFile: Bool = false
   ) -> [String] {
-    let short = old.prefix { $0 != "." }
+    let oldWithoutDomain = old.prefix { $0 != "." }
     func isOld(_ word: Substring) -> Bool {
-      // A name can stand with a priority or a domain, or in a section of Ceph: `mon.NAME`.
+      // The forms are `NAME`, `NAME:PRIORITY`, `NAME.DOMAIN`, and Ceph's `mon.NAME`.
       word.split(separator: ":").contains { part in
+        // The new name may be the old one with another domain.
         if part == name { return false }
-        let isOldHost = part.prefix { $0 != "." } == short
+        let isOldHost = part.prefix { $0 != "." } == oldWithoutDomain
         return isOldHost || part.hasSuffix(".\(old)")
       }
     }
@@ -52,10 +53,10 @@ package struct StaleReferenceFinder {
 
   /// Returns the tasks for the addresses from which a change has moved links away.
   package func tasks(afterChanging old: Configuration, to new: Configuration) -> [String] {
-    let kept = Set(new.nodes.flatMap(\.addresses.texts))
+    let stillUsed = Set(new.nodes.flatMap(\.addresses.texts))
     return old.links(movedIn: new).flatMap { link -> [String] in
-      let former = old.addresses(on: link).filter { !kept.contains($0.value) }
-      let moved = new.addresses(on: link).filter { former[$0.key] != nil }
+      let abandoned = old.addresses(on: link).filter { _, address in !stillUsed.contains(address) }
+      let moved = new.addresses(on: link).filter { node, _ in abandoned[node] != nil }
       return moved.isEmpty ? [] : tasks(afterMoving: link, of: old, to: moved)
     }.uniqued()
   }
@@ -71,19 +72,20 @@ package struct StaleReferenceFinder {
       else { return nil }
       return Move(node: node.label, from: from, to: to)
     }
-    func found(in path: String) -> [Move] {
+    func staleMoves(in path: String) -> [Move] {
       let words = words(in: path)
       return moves.filter { words.contains(where: $0.isOutdated) }
     }
-    let managed = found(in: Self.pmxcfsMembers).map { escaped($0.node) }
+    // The nodes whose old address is also the one at which Proxmox VE manages them.
+    let managed = staleMoves(in: Self.pmxcfsMembers).map { escaped($0.node) }
     let outdated = places.filter { place in
-      if !found(in: place.path).isEmpty { return true }
+      if !staleMoves(in: place.path).isEmpty { return true }
       // On Proxmox VE, the address of a node may be only in its own hosts file.
       return place.path == Self.hostsFile && !managed.isEmpty
     }
     var tasks = outdated.map { "update \($0.subject): \(escaped($0.path))" }
     if !managed.isEmpty { tasks += ManagementAddressMove.tasks(on: list(managed)) }
-    let hosts = found(in: Self.pcsHosts).map { (name: $0.node, address: "\($0.to)") }
+    let hosts = staleMoves(in: Self.pcsHosts).map { (name: $0.node, address: "\($0.to)") }
     if !hosts.isEmpty {
       tasks.append("give pcsd the new addresses: \(PcsCommand.authenticate(hosts))")
     }
@@ -118,7 +120,8 @@ package struct StaleReferenceFinder {
 
   private var places: [Place] {
     let firewall = firewallFiles
-    // On Proxmox VE the usual path is a link into /etc/pve, which would bypass the time limit.
+    // On Proxmox VE, /etc/ceph/ceph.conf is a link into /etc/pve. If pmxcfs hangs, a read through
+    // that link would hang too, because only paths in /etc/pve get a time limit.
     let isShared = files.exists("/etc/pve/ceph.conf") || PmxcfsProbe.hangs(at: Pmxcfs().root)
     let ceph = isShared ? "/etc/pve/ceph.conf" : "/etc/ceph/ceph.conf"
     return [

@@ -42,6 +42,8 @@ package struct Workloads: Codable, Sendable, Hashable {
   static func manager(in files: WorkloadFileReader) -> String? {
     if PacemakerFacts.isRunning(in: files) == true { return "Pacemaker" }
     if !ProxmoxHAState(in: files).nodesOfResources.isEmpty { return "Proxmox VE HA" }
+    // If a file can't be read, a manager can't be ruled out. The text ends with a comma, because
+    // it is the subject of a longer sentence.
     return files.failures.first.map { "a resource manager, if there is one (\($0))," }
   }
 
@@ -130,16 +132,17 @@ extension Workloads {
 
   /// Returns the objection if SBD would not reset this machine when the members expect it to.
   func unsuitableSBD(comparedTo members: [Workloads]) -> Objection? {
-    let fenced = members.filter(\.hasSBD)
-    guard hasSBD, !fenced.isEmpty else { return missingSBD(comparedTo: members) }
-    if fenced.allSatisfy({ $0.hasSBDDisk != hasSBDDisk }) {
+    let withSBD = members.filter(\.hasSBD)
+    guard hasSBD, !withSBD.isEmpty else { return missingSBD(comparedTo: members) }
+    let differsInDisk = withSBD.allSatisfy { $0.hasSBDDisk != hasSBDDisk }
+    if differsInDisk {
       return Self.sbdObjection(
         "SBD_DEVICE is \(hasSBDDisk ? "set" : "unset"), unlike on the members")
     }
-    guard let own = watchdog?.seconds, let longest = fenced.compactMap(\.watchdog?.seconds).max(),
+    guard let own = watchdog?.seconds, let longest = withSBD.compactMap(\.watchdog?.seconds).max(),
       own > longest
     else { return nil }
-    let timeoutsAfterRestart = fenced.compactMap(\.watchdog?.secondsAfterRestart)
+    let timeoutsAfterRestart = withSBD.compactMap(\.watchdog?.secondsAfterRestart)
     if timeoutsAfterRestart.contains(where: { $0 >= own }) {
       return Objection(
         forcedBy: CheckID.sbdMissing,

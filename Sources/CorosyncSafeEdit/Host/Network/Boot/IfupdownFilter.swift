@@ -42,6 +42,8 @@ struct IfupdownFilter {
     "pre-up", "up", "post-up", "pre-down", "down", "post-down",
   ]
 
+  /// The options that only configure an interface that exists.
+  ///
   /// Any other option may create its interface, as `bridge-ports` and `pre-up` do.
   private static let optionsOfExistingInterface: Set<Substring> = [
     "address", "netmask", "network", "broadcast", "gateway", "metric", "mtu", "hwaddress",
@@ -57,7 +59,9 @@ struct IfupdownFilter {
   {
     let current = try IfupdownFilter(reading: mainFile, below: root)
     let pending = try IfupdownFilter(reading: pendingFile, below: root)
-    guard pending.stanzas.contains(where: { $0.file == pendingFile }) else {
+    // `pending` has the stanzas of the SDN file even if there is no pending file.
+    let hasPendingFile = pending.stanzas.contains { $0.file == pendingFile }
+    guard hasPendingFile else {
       return current.passages(of: mainFile, interfaces: interfaces)
     }
     let replaced = Passage(
@@ -67,7 +71,10 @@ struct IfupdownFilter {
     return pending.passages(of: pendingFile, interfaces: nil) + [replaced]
   }
 
-  /// `interfaces` is nil if the names that they will have are unknown.
+  /// Returns a passage for each stanza.
+  ///
+  /// `interfaces` are the names of the machine's interfaces at the next boot; nil if they are
+  /// unknown.
   private func passages(of place: FilePath, interfaces: Set<String>?) -> [Passage] {
     let isPredictable = !stanzas.contains(where: Self.computesNames)
     let started = startedInterfaces
@@ -91,19 +98,21 @@ struct IfupdownFilter {
 
   /// The interfaces of the `auto` and `allow-` lines, and all that these need.
   private var startedInterfaces: Set<Substring> {
-    var pending = stanzas.filter(\.isStartLine).flatMap { $0.words.joined() }
+    // Every word is taken for the name of an interface; a keyword among them does no harm.
+    var toVisit = stanzas.filter(\.isStartLine).flatMap { $0.words.joined() }
     var started: Set<Substring> = []
-    while let name = pending.popLast().map(withoutLabel) {
+    while let name = toVisit.popLast().map(withoutLabel) {
       guard started.insert(name).inserted else { continue }
       // A VLAN such as `eno1.10` starts its parent.
-      if let dot = name.lastIndex(of: "."), Self.isValidName(name) { pending.append(name[..<dot]) }
+      if let dot = name.lastIndex(of: "."), Self.isValidName(name) { toVisit.append(name[..<dot]) }
       for stanza in byInterface[name] ?? [] {
-        pending += stanza.options.filter(Self.mayStartInterface).joined()
+        toVisit += stanza.options.filter(Self.mayStartInterface).joined()
       }
     }
     return started
   }
 
+  /// True for any option but a hook, and for a hook that runs ifup.
   private static func mayStartInterface(_ option: [Substring]) -> Bool {
     guard let name = option.first, hooks.contains(name) else { return true }
     return option.contains { $0.hasSuffix("ifup") }
@@ -114,6 +123,7 @@ struct IfupdownFilter {
     var creatable: Set<Substring> = []
     for stanza in stanzas {
       for option in stanza.options where !Self.optionsOfExistingInterface.contains(option[0]) {
+        // The option may create the stanza's interface, or any that one of its words names.
         creatable.formUnion(option + [stanza.interface].compactMap(\.self))
       }
     }
@@ -133,6 +143,7 @@ struct IfupdownFilter {
   }
 
   private static func isValidName(_ name: Substring) -> Bool {
+    // The kernel's limit, IFNAMSIZ, is 16 bytes with the final NUL.
     guard name.utf8.count < 16 else { return false }
     return name.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
   }
@@ -143,11 +154,12 @@ struct IfupdownFilter {
   private init(reading first: FilePath, below root: String) throws {
     var reader = NetworkFileReader(root: root)
     var stanzas: [Stanza] = []
-    var pending = [Self.sdnFile, first]
-    while let pattern = pending.popLast() {
+    // The SDN file of Proxmox VE is read even if no file includes it.
+    var toRead = [Self.sdnFile, first]
+    while let pattern = toRead.popLast() {
       let found = try reader.files(matching: pattern).flatMap(Self.stanzas(in:))
       stanzas += found
-      pending += found.flatMap(Self.inclusions(by:))
+      toRead += found.flatMap(Self.inclusions(by:))
     }
     self.stanzas = stanzas
     byInterface = Dictionary(grouping: stanzas, by: \.interface)

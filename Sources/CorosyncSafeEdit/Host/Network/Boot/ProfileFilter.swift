@@ -73,14 +73,14 @@ struct ProfileFilter {
     let profiles = files.map { file in
       (file: file, settings: hasSettings ? Settings(file) : Settings())
     }
-    let startingPorts = profiles.filter { file, settings in
+    let starting = profiles.filter { file, settings in
       reasonInName(of: file) == nil && reason(in: settings) == nil
     }
     // A port that starts at boot brings up its bridge or bond, even if that is disabled.
-    let controllers = Set(startingPorts.flatMap { $0.settings.values(of: Self.controllerKeys) })
+    let controllers = Set(starting.flatMap { $0.settings.values(of: Self.controllerKeys) })
     return profiles.map { file, settings in
-      let startsWithPort = !controllers.isDisjoint(with: settings.values(of: Self.nameKeys))
-      let inSettings = startsWithPort ? nil : reason(in: settings)
+      let isStartedByPort = settings.values(of: Self.nameKeys).contains(where: controllers.contains)
+      let inSettings = isStartedByPort ? nil : reason(in: settings)
       let reason = reasonInName(of: file) ?? inSettings
       return ConfiguredAddresses.Passage(
         place: place, lines: file.lines,
@@ -89,11 +89,13 @@ struct ProfileFilter {
     }
   }
 
+  /// Returns the reason why the manager skips a file for its name; nil if it reads the file.
   private func reasonInName(of file: File) -> BootObstacle.Reason? {
     if let suffix, !file.name.hasSuffix(suffix) { return .wrongSuffix(expected: suffix) }
     return backups.contains(where: file.name.hasSuffix) ? .backupName : nil
   }
 
+  /// Returns the setting for which a profile does not start at boot; nil if it has none.
   private func reason(in settings: Settings) -> BootObstacle.Reason? {
     for line in settings.lines {
       if let correction = disablers[line] { return .disabled(by: line, correction: correction) }

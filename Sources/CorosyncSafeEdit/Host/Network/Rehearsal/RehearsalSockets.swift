@@ -29,7 +29,10 @@ final class RehearsalSockets: RunningRehearsal {
   }
 
   private struct State {
+    /// The reservation of the ports, which is only held until the sockets are closed.
     var lock: (any PortReservation)?
+
+    /// The open sockets; removing all of them tells the thread to end.
     var sockets: [UDPPath.End: Socket]
     var paths: [UDPPath: RehearsedPath]
 
@@ -39,8 +42,10 @@ final class RehearsalSockets: RunningRehearsal {
     /// Returns the result of a path, without a loss that its socket may have caused.
     func result(of path: UDPPath) -> RehearsedPath.Result? {
       var result = paths[path]?.result
-      let hasKeptAll = sockets[path.localEnd]?.droppedDatagrams == 0
-      if !hasKeptAll || congested.contains(path.localEnd) { result?.loss = nil }
+      // The number of drops is nil if it can't be read.
+      let mayHaveDroppedOnReceipt = sockets[path.localEnd]?.droppedDatagrams != 0
+      let hasDroppedOnSending = congested.contains(path.localEnd)
+      if mayHaveDroppedOnReceipt || hasDroppedOnSending { result?.loss = nil }
       return result
     }
   }
@@ -67,8 +72,8 @@ final class RehearsalSockets: RunningRehearsal {
     let counted = request.countedPaths ?? []
     let burst = RehearsedPath.burst(forEachOf: counted.count)
     let paths = request.paths.map { path in
-      let own = counted.contains(path) ? burst : 0
-      return (path, RehearsedPath(wantedSize: request.packetSize, burst: own))
+      let burstOfPath = counted.contains(path) ? burst : 0
+      return (path, RehearsedPath(wantedSize: request.packetSize, burst: burstOfPath))
     }
     self.bindings = bindings
     token = request.token
@@ -76,7 +81,9 @@ final class RehearsalSockets: RunningRehearsal {
     try DetachedThread.start { self.answerUntilClosed() }
   }
 
-  /// Without `SO_REUSEADDR`, a socket can't take packets away from corosync.
+  /// Opens a socket at one end of a path; the socket is nil unless it is bound.
+  ///
+  /// It does not set `SO_REUSEADDR`, so it can't take packets away from corosync.
   private static func bind(_ end: UDPPath.End) -> (Socket?, Binding?) {
     guard let address = IPAddress(end.address),
       let socket = Socket(family: address.socketFamily, type: SOCK_DGRAM)
@@ -94,11 +101,13 @@ final class RehearsalSockets: RunningRehearsal {
   }
 
   func measure(_ paths: [UDPPath]) -> [UDPPath: RehearsedPath.Result] {
+    // At the time limit, the results so far count.
     _ = SystemClock().poll(every: Self.interval, within: Self.roundLimit) { () -> Bool? in
       state.withLock { state in
-        let open = paths.filter { state.paths[$0]?.isMeasured == false }
-        for path in open { sendRequests(on: path, &state) }
-        return open.isEmpty ? true : nil
+        let unmeasured = paths.filter { state.paths[$0]?.isMeasured == false }
+        if unmeasured.isEmpty { return true }
+        for path in unmeasured { sendRequests(on: path, &state) }
+        return nil
       }
     }
     return state.withLock { state in
@@ -108,6 +117,7 @@ final class RehearsalSockets: RunningRehearsal {
     }
   }
 
+  /// Closes the sockets, and waits for the thread to end; returns false if none was open any more.
   func close() -> Bool {
     let wasOpen = state.withLock { state in
       defer { state.sockets = [:] }
@@ -156,6 +166,7 @@ final class RehearsalSockets: RunningRehearsal {
       var events = sockets.values.map {
         pollfd(fd: $0.descriptor, events: Int16(POLLIN), revents: 0)
       }
+      // This only waits, for at most 10 ms. All sockets are then read, because none of them blocks.
       poll(&events, nfds_t(events.count), 10)
       for (end, socket) in sockets { receive(at: end, socket) }
     }
@@ -176,7 +187,9 @@ final class RehearsalSockets: RunningRehearsal {
     switch datagram.kind {
     case .reply: state.withLock { $0.paths[path]?.record(datagram, at: arrival) }
     case .request:
-      guard state.withLock({ $0.paths[path] != nil }) else { return }
+      let isOwnPath = state.withLock { $0.paths[path] != nil }
+      guard isOwnPath else { return }
+      // The microseconds that the request has waited here, which the sender subtracts.
       let delay = UInt32(clamping: Int((LocalDateTime.now.seconds - arrival) * 1e6))
       let reply = RehearsalDatagram(
         token: token, kind: .reply, number: datagram.number, delay: delay)

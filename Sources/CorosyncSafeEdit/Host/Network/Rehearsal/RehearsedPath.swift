@@ -29,7 +29,7 @@ struct RehearsedPath {
   /// The number of bursts that are counted.
   private static let bursts = 20
 
-  /// The number of requests without any later answer at which the bursts pause.
+  /// The bursts pause while none of this many latest small requests has an answer.
   private static let window = 20
 
   /// The number of small requests at a time while the loss is counted; 0 if it is not.
@@ -39,7 +39,9 @@ struct RehearsedPath {
   private let wantedSize: Int?
 
   private var requests: [Request] = []
-  private var calls = 0
+
+  /// The number of calls of ``nextSizes(routeMTU:)``.
+  private var turns = 0
   private var answers = 0
   private var routeMTU = 0
   private var measured = Result()
@@ -49,8 +51,14 @@ struct RehearsedPath {
     self.burst = burst
   }
 
-  /// Returns smaller bursts for many paths, because the running link may share their NIC.
-  static func burst(forEachOf paths: Int) -> Int { min(max(40 / max(paths, 1), 1), 5) }
+  /// Returns the size of each path's burst, from 1 to 5.
+  ///
+  /// Many paths get smaller bursts, because the running link may share their NIC.
+  static func burst(forEachOf paths: Int) -> Int {
+    let requestsForAllPaths = 40
+    let share = requestsForAllPaths / max(paths, 1)
+    return min(max(share, 1), 5)
+  }
 
   var result: Result {
     var result = measured
@@ -80,19 +88,24 @@ struct RehearsedPath {
   /// Returns the sizes of the requests to send now.
   mutating func nextSizes(routeMTU: Int) -> [Int] {
     self.routeMTU = routeMTU
-    calls += 1
-    // A path that takes long gets only every fifth turn, to keep the traffic low.
-    let isDue = calls <= 3 || calls.isMultiple(of: 5)
-    guard measured.latency != nil else { return isDue ? [PacketSize.small] : [] }
+    turns += 1
+    // Requests that may get no answer are sent only in these turns, to keep the traffic low.
+    let isDue = turns <= 3 || turns.isMultiple(of: 5)
+    let hasAnswered = measured.latency != nil
+    guard hasAnswered else { return isDue ? [PacketSize.small] : [] }
     let small = Array(repeating: PacketSize.small, count: numberOfSmallRequests(isDue: isDue))
     return isDue && !hasPassedMTU ? small + largeSizes : small
   }
 
   private func numberOfSmallRequests(isDue: Bool) -> Int {
-    guard isCountingLoss else { return isDue || hasPassedMTU ? 1 : 0 }
-    let isPeerBehind = !smallAnswers.suffix(Self.window).contains(true)
-    if isPeerBehind { return isDue ? 1 : 0 }
-    return burst
+    if isCountingLoss {
+      let isPeerKeepingUp = smallAnswers.suffix(Self.window).contains(true)
+      if isPeerKeepingUp { return burst }
+    } else if hasPassedMTU {
+      // Only the latency is left to measure, with one request in every turn.
+      return 1
+    }
+    return isDue ? 1 : 0
   }
 
   private var largeSizes: [Int] {
@@ -113,7 +126,9 @@ struct RehearsedPath {
     requests[index].isAnswered = true
     answers += 1
     // Unlike corosync, the other end has no real-time priority, so its delay does not count.
-    let latency = max(0, (time - requests[index].time) * 1000 - Double(reply.delay) / 1000)
+    let roundTripInMilliseconds = (time - requests[index].time) * 1000
+    let delayInMilliseconds = Double(reply.delay) / 1000
+    let latency = max(0, roundTripInMilliseconds - delayInMilliseconds)
     measured.latency = min(latency, measured.latency ?? latency)
     measured.passedSize = max(measured.passedSize, requests[index].size)
   }
