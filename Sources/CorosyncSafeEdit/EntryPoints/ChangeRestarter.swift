@@ -17,7 +17,7 @@ struct ChangeRestarter {
     options.unifiesFiles = false
     options.forcedChecks.formUnion(request.waivedChecks)
     let store = context.store
-    // On Proxmox VE the file in use depends on whether corosync runs.
+    // On Proxmox VE the file in use depends on whether corosync runs, so the runner has to find it.
     let path = store.isOfProxmox ? nil : store.file.path.string
     runner = try rethrowing(
       JobRunner(
@@ -50,18 +50,20 @@ struct ChangeRestarter {
   /// `checkedJob` is the result of ``check(_:)``.
   func run(_ plan: ChangePlan, after file: FileOutcome, checkedJob: PreparedJob?) -> ChangeOutcome {
     let isDryRun = runner.options.isDryRun
+    let hasEarlierPhases = plan.phases.count > 1
+    let wasShownWithChange = plan.edit.restart != nil
     switch plan.phases.last {
-    // The job can only be tried with the running file on disk.
-    case .stopAll where isDryRun && plan.phases.count > 1: return ChangeOutcome(file: file)
     case .stopAll where isDryRun:
+      // The job can't be tried, because a dry run of the earlier phases has not written their file.
+      if hasEarlierPhases { return ChangeOutcome(file: file) }
       return ChangeOutcome(restart: run(.restart(with: plan.edit), asks: true))
     case .stopAll:
-      let restart = checkedJob.map { run($0) } ?? runConfirmed(.restart(with: plan.edit))
-      return ChangeOutcome(restart: restart)
+      if let checkedJob { return ChangeOutcome(restart: runPrepared(checkedJob)) }
+      return ChangeOutcome(restart: prepareAndRun(.restart(with: plan.edit)))
     case .restart where isDryRun:
-      let restart = run(.restart(after: plan.edit), asks: plan.edit.restart == nil)
+      let restart = run(.restart(after: plan.edit), asks: !wasShownWithChange)
       return ChangeOutcome(file: file, restart: restart)
-    case .restart: return restartIfNeeded(after: file, asks: plan.edit.restart == nil)
+    case .restart: return restartIfNeeded(after: file, asks: !wasShownWithChange)
     default: return ChangeOutcome(file: file)
     }
   }
@@ -74,7 +76,7 @@ struct ChangeRestarter {
 
   /// Shows a job and runs it; `asks` is false if the user has agreed to it along with the change.
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
-    runConfirmed(job) { prepared in
+    prepareAndRun(job) { prepared in
       guard prepared.hasWork else { return true }
       let restart = PreparedRestart(
         edit: prepared.edit, plan: prepared.shownPlan, wasAnnounced: !asks)
@@ -82,18 +84,18 @@ struct ChangeRestarter {
     }
   }
 
-  private func runConfirmed(
+  private func prepareAndRun(
     _ job: ClusterJob, if isConfirmed: (any PreparedWork) -> Bool = { _ in true }
   ) -> ChangeOutcome.Restart {
     do {
       let prepared = try runner.prepareWork(for: job)
-      return isConfirmed(prepared) ? run(prepared) : .declined
+      return isConfirmed(prepared) ? runPrepared(prepared) : .declined
     } catch {
       return .refused(error)
     }
   }
 
-  private func run(_ prepared: any PreparedWork) -> ChangeOutcome.Restart {
+  private func runPrepared(_ prepared: any PreparedWork) -> ChangeOutcome.Restart {
     do {
       let outcome = try prepared.run()
       if let refusal = outcome.refusal { return .refused(refusal) }

@@ -44,7 +44,7 @@ final class CommandTurn {
   private static func rivals(of editor: SafeEditor, by reach: NodeReach) throws(SafeEditError)
     -> (members: [Rival], outsiders: [Rival])
   {
-    // The checks of the change report it if these reads fail again.
+    // Errors are ignored here, because the checks of the change repeat these reads and report them.
     let cluster = try? editor.clusterState()
     let job = try? editor.jobFolder.record()
     let live = try editor.liveConfiguration()
@@ -60,7 +60,7 @@ final class CommandTurn {
       case .success(let connection):
         members.append(Rival(connection: connection, hasPriority: connection.node < own))
       case .failure(let failure):
-        // Its corosync may have been stopped just now.
+        // If ssh works, its corosync may have been stopped just now; it is tried as an outsider.
         if failure.isReached { outsiders.append(node) }
       }
     }
@@ -104,17 +104,22 @@ final class CommandTurn {
   /// Returns the name of a machine for whose command this one has to wait; nil if it has the turn.
   private func attempt(against rivals: [Rival]) -> String? {
     if lock == nil {
+      // The lock is not even taken while a rival with priority has its own.
       if let rival = contenders(among: rivals.filter(\.hasPriority)).first {
         return rival.connection.label
       }
       do {
         lock = try TurnLock(in: state)
       } catch {
-        // The change needs the same directory, and will say what is wrong with it.
+        // The command goes on without the turn. Its change needs the same directory, and will say
+        // what is wrong with it.
         return nil
       }
-      if lock == nil { return "this node" }
+      let isHeldByLocalCommand = lock == nil
+      if isHeldByLocalCommand { return "this node" }
     }
+    // With the lock held, this command lets go for a rival with priority. Any other rival has to
+    // let go or finish first.
     let contenders = contenders(among: rivals)
     if contenders.contains(where: \.hasPriority) { lock = nil }
     return contenders.first?.connection.label

@@ -36,7 +36,8 @@ struct PlanRunner: UsesEditContext {
   /// Continues the series or the job of an earlier run of the same request; nil if there is none.
   private func continueUnfinishedWork() throws(SafeEditError) -> ChangeOutcome? {
     if let restarter {
-      // The change would reach only this node's file, even if an unfinished restart could go on.
+      // Without a running corosync here, a change would reach only this node's file. So it is
+      // refused, even if an unfinished restart could go on.
       if cluster == nil { return ChangeOutcome(restart: .refused(JobContext.noCluster.error)) }
       if let job = try unfinishedStopOfAll() {
         return ChangeOutcome(restart: restarter.run(job, asks: true))
@@ -49,6 +50,7 @@ struct PlanRunner: UsesEditContext {
     return restarter.restartIfNeeded(after: file, asks: true)
   }
 
+  /// Returns the job on record if that stops all nodes to give them the requested file.
   private func unfinishedStopOfAll() throws(SafeEditError) -> ClusterJob? {
     // A record that can't be read is reported with those of other jobs.
     guard let record = try? jobFolder.record() else { return nil }
@@ -59,17 +61,22 @@ struct PlanRunner: UsesEditContext {
 }
 
 extension PlanRunner: PlanSupervisor {
+  /// Throws if the pmxcfs of a Proxmox VE member is in no state for a change; returns warnings.
   func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {
     guard store.backend.distributes, !role.isPreview, !plan.phases.isEmpty else { return [] }
     // A record that can't be read is reported with those of other jobs.
     let isMoveUnfinished = (try? jobFolder.record())?.repair?.move != nil
+    // Only new work is checked; a move that has begun must go on whatever pmxcfs does.
     if isMoveUnfinished { return [] }
     return try context.pmxcfsMemberCheck.run(keeping: plan.edit.candidate.nodeIDs)
   }
 
+  /// Adds the keys that will wait for a restart to a plan; returns an outcome if the restart is
+  /// refused.
   mutating func check(_ plan: inout ChangePlan) -> ChangeOutcome? {
     do {
-      if plan.changesFile, plan.edit.state != nil, plan.edit.pendingKeys == nil {
+      let isDaemonRunning = plan.edit.state != nil
+      if plan.changesFile, isDaemonRunning, plan.edit.pendingKeys == nil {
         plan.edit.pendingKeys = context.restartForecast.keys(after: plan.edit)
       }
       checkedRestart = try restarter?.check(&plan)
@@ -81,6 +88,9 @@ extension PlanRunner: PlanSupervisor {
 
   func showWithoutAsking(_ plan: ChangePlan) { observer.ofPlans?.show(plan.edit) }
 
+  /// Returns nil if the user agrees to the plan.
+  ///
+  /// Otherwise a stop of all nodes returns its outcome, and any other plan throws.
   mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> ChangeOutcome? {
     if isConfirmedAlready(plan) || userConfirms(plan) {
       confirmed = plan

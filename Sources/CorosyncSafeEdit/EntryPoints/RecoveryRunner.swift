@@ -73,7 +73,7 @@ package struct RecoveryRunner {
         outcome.move = try editor.finishMove()
         return outcome
       }
-      // The steps that the members have made can still be rolled back.
+      // The move itself can't be undone. Only an open series of its members can, further below.
       if try editor.openSeries().isEmpty { throw Refusal.moveCannotBeUndone(command: command) }
     }
 

@@ -39,7 +39,8 @@ extension ClusterJob {
       try context.reach(machines)
       let directories = machines.compactMap { context[$0]?.report.logDirectories }
       let fitted = Configuration(Document(configuration.logging(toOneOf: directories).bytes))
-      return try JoinClusterJob.plan([fitted.document], newcomer: nil, cluster: fitted, context)
+      return try JoinClusterJob.checkedPlan(
+        [fitted.document], newcomer: nil, cluster: fitted, context)
     }
   }
 
@@ -64,7 +65,8 @@ extension JoinClusterJob {
   ) throws(StepFailure) -> JobPlan {
     let (live, state) = try settledCluster(context)
     if let known = live.nodes.first(where: { $0.name?.value == node.name }) {
-      // The file has the node if its machine was not started when it was added.
+      // An earlier command may have added the same node to the file without starting its machine.
+      // The job then only makes it join.
       guard live.hasNode(node.name, at: node.addresses), known.isAway(from: state) else {
         throw StepFailure(refused: .edit(node.refusalAsKnown))
       }
@@ -94,12 +96,13 @@ extension JoinClusterJob {
       name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true
     ).knowing(NetworkInterface.networks())
     // Corosync can't change the address of a node that it has loaded, so the old node is removed
-    // first.
+    // first. An interrupted run may have done that already, and `removal` is empty then.
     let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }
     let isListedAlready = live.hasNode(name, at: places)
     let operations: [any EditOperation] = isListedAlready ? [] : removal + [addition]
     var plan = try plan(joining: name, to: live, state, by: operations, context)
-    let moved = operations.count > 1 ? "; its node is removed and added again" : ""
+    let removesOldNode = !isListedAlready && !removal.isEmpty
+    let moved = removesOldNode ? "; its node is removed and added again" : ""
     plan.shown.changes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
     return plan
   }
@@ -144,18 +147,21 @@ extension JoinClusterJob {
       documents.append(try refusing(rethrowing(last.applying([operation]), as: SafeEditError.edit)))
     }
     let wanted = Configuration(documents[documents.count - 1])
-    let change = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
+    // Only the first change can be checked now, because a later one needs its result to be running.
+    let firstChange = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
     let newcomer = wanted.nodes.filter { $0.name?.value == name }
       .map { Participant($0, isMember: false) }
     let members = live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) }
+    // An unreachable newcomer is reported first. Unreachable members refuse the change itself.
     try context.reach(newcomer)
-    if let edit = change?.edit {
+    if let edit = firstChange?.edit {
       let missing = context.connect(members)
       guard missing.isEmpty else { throw StepFailure(refused: .unreachable(missing, edit)) }
     }
     try context.reach(members + newcomer)
-    var plan = try plan(documents, newcomer: name, cluster: live, context)
-    if operations.count == 1 { plan.change = change }
+    var plan = try checkedPlan(documents, newcomer: name, cluster: live, context)
+    let isOnlyChange = operations.count == 1
+    if isOnlyChange { plan.change = firstChange }
     return plan
   }
 
@@ -172,13 +178,16 @@ extension JoinClusterJob {
         forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
       ).findings
       guard context.isResumed, state.hasReplacedFiles else { return findings }
-      // What runs there was started with the files of this job.
+      // The machine has the files of this job already, so a corosync there is no other cluster.
       return findings.filter { $0.id != NewcomerPreflight.otherCluster }
     }
   }
 
   /// Checks the new machines, and says what happens to them.
-  fileprivate static func plan(
+  ///
+  /// `documents` and `newcomer` become the job's ``contents`` and ``newcomer``. `cluster` is the
+  /// file that the members run now, or that of the new cluster.
+  fileprivate static func checkedPlan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
     let states = try context.states(
@@ -190,7 +199,8 @@ extension JoinClusterJob {
     var shown = ShownPlan()
     job.planReplacement(ofDaemonsOn: states, by: cluster, &shown)
     let members = try context.states(of: context.members, services: ServicesAtBoot.candidates)
-    let boot = newcomer == nil ? nil : ServicesAtBoot(for: states, like: members)
+    let isNewCluster = newcomer == nil
+    let boot = isNewCluster ? nil : ServicesAtBoot(for: states, like: members)
     job.servicesAtBoot = boot?.services
     let names = list(context.outsiders.map { escaped($0.name) })
     shown.changes.append("\(names): install the file and the key")

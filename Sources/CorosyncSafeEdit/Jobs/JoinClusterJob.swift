@@ -12,6 +12,8 @@ struct JoinClusterJob: Job {
 
   /// The name of the machine that joins a running cluster; nil for a new cluster.
   let newcomer: String?
+
+  /// The services of the new machines before the job.
   let former: ServiceStatesBeforeJob
 
   /// The names of the new machines on which Pacemaker is started in the end; nil for none.
@@ -26,14 +28,18 @@ struct JoinClusterJob: Job {
   /// That daemon would join with its old file as soon as the members list the node again.
   var runsAsNewNode: Bool?
 
+  fileprivate var isNewCluster: Bool { newcomer == nil }
+
   var steps: [any JobStep] {
     let stop: any JobStep = StopServicesOnNewcomers(job: self)
     let join: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]
     let enable = stepsToEnable(.corosync, byDefault: true)
-    guard let newcomer, contents.count > 1 else { return [stop] + join + enable }
+    let changesMembersFile = contents.count > 1
+    guard let newcomer, changesMembersFile else { return [stop] + join + enable }
 
     let name = escaped(newcomer)
-    // If this program dies, the members don't keep the vote of a machine that has not joined.
+    // The members roll the addition back unless `keep` confirms it. So if this program dies, they
+    // don't go on expecting the vote of a machine that has not joined.
     let add = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
     let keep: [any JobStep] = [ConfirmChangeStep(title: "keep \(name) in the file")]
     let mustStopFirst = runsAsNewNode ?? false
@@ -47,7 +53,7 @@ struct JoinClusterJob: Job {
       return stepsToEnable(.pacemaker, byDefault: false)
     }
     let start: [any JobStep] = [StartPacemaker(machines: pacemakerMachines)]
-    return start + stepsToEnable(.pacemaker, byDefault: newcomer != nil)
+    return start + stepsToEnable(.pacemaker, byDefault: !isNewCluster)
   }
 
   /// Returns the step that enables a service, or none.
@@ -69,8 +75,9 @@ struct JoinClusterJob: Job {
     let waiting: [ParticipantState] = try newcomers(context, services: [.corosync])
       .filter { !$0.runsFiles }.map { ($0.machine, $0.state) }
     try context.refuse(objections(to: waiting, joining: files(context).file, context))
-    guard newcomer != nil else { return }
-    // The replaced machine may be back. One that has just stopped is a member for some more seconds.
+    if isNewCluster { return }
+    // The replaced machine may be back, as a member with the newcomer's nodeid. This check waits,
+    // because a daemon that has just stopped counts as a member for some more seconds.
     try context.wait { () throws(StepFailure) in
       let (live, cluster) = try context.cluster()
       return waiting.compactMap { machine, state in
@@ -86,9 +93,9 @@ struct JoinClusterJob: Job {
   func finish(_ context: JobContext) -> [Objection] {
     // Starting a unit that requires Pacemaker would start that too, so the machines on which the
     // job has left Pacemaker stopped are skipped.
-    let stopped = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
-      .filter { !pacemakerMachines(context).contains($0) }
-    former.startDependents(on: context.outsiders.filter { !stopped.contains($0) }, context)
+    let ranPacemaker = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
+    let leftStopped = ranPacemaker.filter { !pacemakerMachines(context).contains($0) }
+    former.startDependents(on: context.outsiders.filter { !leftStopped.contains($0) }, context)
     return []
   }
 
@@ -111,19 +118,21 @@ struct JoinClusterJob: Job {
 
   /// Returns the file and the key that the machines get; the key is nil if the file uses none.
   func files(_ context: JobContext) throws(StepFailure) -> (file: Configuration, key: [UInt8]?) {
-    let file = newcomer == nil ? configuration : try context.cluster().live
+    let file = isNewCluster ? configuration : try context.cluster().live
     guard let path = file.keyPath else { return (file, nil) }
     var holder = context.here
-    if newcomer == nil {
+    if isNewCluster {
       // A new cluster has no key yet, unless an earlier run has sent one to some of its machines.
       let states = try context.states(of: context.machines, keys: [path])
       let served = states.first { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }
       holder = served?.machine ?? Self.holders(ofUnrecorded: file, states).first
     }
-    return (file, try context.key(at: path, on: holder) ?? context.newKey)
+    let existingKey = try context.key(at: path, on: holder)
+    return (file, existingKey ?? context.newKey)
   }
 
-  /// Returns the machines that have this file with a key from a job that has no record.
+  /// Returns the machines that have this file and a usable key already, from an earlier run of the
+  /// job whose record is gone.
   static func holders(
     ofUnrecorded file: Configuration, _ states: [ParticipantState]
   ) -> [Participant] {
@@ -135,7 +144,8 @@ struct JoinClusterJob: Job {
     var holders: [Participant] = []
     for (machine, state) in states where state.bytes == bytes {
       guard let key = state.keyFile, let checksum = key.checksum else { continue }
-      let isPrivate = key.permissions & 0o077 == 0
+      let rightsOfGroupAndOthers = key.permissions & 0o077
+      let isPrivate = rightsOfGroupAndOthers == 0
       if isPrivate, !keysInOtherUse.contains(checksum) { holders.append(machine) }
     }
     return holders
@@ -205,10 +215,12 @@ private struct StopServicesOnNewcomers: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let running = try running(context)
-    for newcomer in running where !newcomer.state.hasReplacedFiles && newcomer.hasPeers {
+    // A machine with peers is a member of another cluster, unless it has its files from this job.
+    if let newcomer = running.first(where: { $0.hasPeers && !$0.state.hasReplacedFiles }) {
       throw StepFailure("it runs \(newcomer.state.clusterText)", on: newcomer.machine.name)
     }
     for service in SystemService.stack {
+      // corosync is always told to stop, whatever the state of its service says.
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
       try context.perform(.service(service, .stop), on: machines.map(\.machine))
     }
@@ -246,7 +258,7 @@ private struct SendFilesToNewcomers: JobStep {
     var files = FilesForNewcomer(
       configuration: Data(file.document.bytes), key: key.map { Data($0) },
       command: context.runner.command)
-    if job.newcomer != nil {
+    if !job.isNewCluster {
       let store = try context.editor().store
       files = try refusing(files.withAccess(of: file, in: store))
     }

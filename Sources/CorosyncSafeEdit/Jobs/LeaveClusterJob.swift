@@ -38,13 +38,19 @@ extension ClusterJob {
 struct LeaveClusterJob: Job {
   static let name = "leave"
 
+  /// The names of the leaving nodes.
   let names: [String]
 
   /// The file before and after the job.
   let contents: [Data]
+
+  /// The services of the leaving machines before the job.
   let former: ServiceStatesBeforeJob
+
+  /// True to rename the file and the key on the leaving machines in the end.
   let putsFilesAside: Bool
 
+  /// True if Pacemaker ran on any member before the job.
   let hasPacemaker: Bool
 
   private var nodes: String { list(names.map { escaped($0) }) }
@@ -84,6 +90,7 @@ extension LeaveClusterJob {
   ) throws(StepFailure) -> JobPlan {
     let (live, state) = try context.settledCluster()
     let ids = try members(labels, of: live, state, context)
+    // Only the last removal adjusts two_node, when the final number of nodes is reached.
     let removals = ids.map { RemoveNode($0, settingTwoNode: $0 == ids.last) }
     let change = try context.dryRun(removals) {
       $0.hazardRules = $0.hazardRules.afterStopOfRemovedNodes
@@ -186,14 +193,14 @@ private struct StopAndDisableServices: JobStep {
   /// Stops Pacemaker, which has as much time to move its resources as its service gives it.
   private func stopPacemaker(_ context: JobContext) throws(StepFailure) {
     let machines = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
-    let failures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
+    let stopFailures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
     try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in
       let states = try context.states(of: machines, services: [.pacemaker])
-      // A stop request also fails if it only times out. Then the service is still being stopped,
-      // and does not count as running.
-      if !failures.isEmpty, states.contains(where: { $0.state[.pacemaker].isRunning }) {
-        throw StepFailure(failures)
-      }
+      // A request that has merely timed out leaves the service stopping, and the wait goes on. If
+      // the service is still active, the stop has really failed.
+      let isServiceActive = states.contains { $0.state[.pacemaker].isRunning }
+      if !stopFailures.isEmpty, isServiceActive { throw StepFailure(stopFailures) }
+      // Unlike the state of the service, this shows whether Pacemaker's processes have ended.
       return states.compactMap { machine, state in
         guard let pacemaker = state.pacemaker, pacemaker.isRunning else { return nil }
         return Objection(node: machine.name, message: "its Pacemaker has not stopped")

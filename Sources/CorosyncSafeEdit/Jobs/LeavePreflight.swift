@@ -61,10 +61,11 @@ struct LeavePreflight {
   private func objections(
     of own: Workloads, on machine: Participant, _ live: Configuration
   ) -> [Objection] {
-    // Where Pacemaker runs, it stops the users of DLM in order.
-    let stopsUnmanaged = !machine.isMember && own.pacemaker == nil
+    let isLeaving = !machine.isMember
+    // Where Pacemaker runs, it stops the users of DLM in order, so that corosync can stop safely.
+    let stopsUnmanaged = isLeaving && own.pacemaker == nil
     var objections = stopsUnmanaged ? own.objectionsToStop(costsQuorum: false) : own.readObjections
-    if machine.isMember, own.hasDisklessSBD, live.quorum.twoNode?.value == true {
+    if !isLeaving, own.hasDisklessSBD, live.quorum.twoNode?.value == true {
       objections.append(
         Objection(
           forcedBy: Workloads.CheckID.watchdogArmed, Workloads.twoNodeReset,

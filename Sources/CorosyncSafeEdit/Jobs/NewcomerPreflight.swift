@@ -41,11 +41,14 @@ package struct NewcomerPreflight {
     guard findings.isEmpty else { return }
 
     let report = machine.report
-    let isMember = cluster.map { report.runs($0) && report.isNode(name) } ?? false
-    let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
-    let isSafeToStop = report.isAloneInCluster || isLeftOver
-    let jobStopsIt = service != nil && isSafeToStop
-    if report.isRunning, !isMember, !jobStopsIt { addCluster() }
+    let hasJoinedAlready = cluster.map { report.runs($0) && report.isNode(name) } ?? false
+    if report.isRunning, !hasJoinedAlready {
+      let isLeftFromFailedJoin = report.isAlone(withKey: key?.checksum) && report.isNode(name)
+      let isSafeToStop = report.isAloneInCluster || isLeftFromFailedJoin
+      let jobManagesService = service != nil
+      let jobStopsIt = jobManagesService && isSafeToStop
+      if !jobStopsIt { addOtherCluster() }
+    }
     if service?.isMasked == true {
       add(
         "service-masked", "its corosync service is masked",
@@ -56,7 +59,7 @@ package struct NewcomerPreflight {
     }
     if let key { addOtherKey(than: key) }
     addAddresses(addresses)
-    if let cluster, !isMember { addRequirements(of: cluster) }
+    if let cluster, !hasJoinedAlready { addRequirements(of: cluster) }
   }
 
   /// Adds the problem after which nothing else can be checked, if there is one.
@@ -120,7 +123,8 @@ package struct NewcomerPreflight {
       Objection(node: name, id: id, message: message, advice: advice, isForcible: isForcible))
   }
 
-  private mutating func addCluster() {
+  /// Adds the finding that corosync runs another cluster there, with the way to leave that.
+  private mutating func addOtherCluster() {
     let report = machine.report
     let stop = machine.line("systemctl stop corosync")
     if report.hasAndRunsExample {
@@ -133,14 +137,14 @@ package struct NewcomerPreflight {
     let nodes = report.configuration?.nodes ?? []
     let members = report.cluster?.members ?? []
     let own = nodes.first { $0.id?.value.rawValue == report.cluster?.node }
-    let other = nodes.first { node in
+    let otherMember = nodes.first { node in
       guard let id = node.id, id != own?.id else { return false }
       return members.contains(id.value.rawValue)
     }
-    let removal = other.map { other in
-      let name = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
-      let place = CommandPlace(name: other.label, shell: nil)
-      return "; then " + place.advice(toRun: "corosync-edit node remove \(name) --with-files")
+    let removal = otherMember.map { member in
+      let nameThere = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
+      let place = CommandPlace(name: member.label, shell: nil)
+      return "; then " + place.advice(toRun: "corosync-edit node remove \(nameThere) --with-files")
     }
     add(
       Self.otherCluster, "it runs \(report.clusterText)",

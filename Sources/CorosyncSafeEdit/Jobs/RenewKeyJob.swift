@@ -27,11 +27,13 @@ struct RenewKeyJob: Job {
   /// The length of a key in bytes, as corosync-keygen(8) makes it.
   static let size = 256
 
-  /// The temporary path of the new key, and its final one.
+  /// The temporary path of the new key.
   let path: String
+
+  /// The final path of the new key, where it replaces the old one.
   let place: String
 
-  /// The file before the job, with the temporary key file, and after the job.
+  /// Three contents of corosync.conf: before the job, while it names ``path``, and after the job.
   let contents: [Data]
 
   /// The names of the checks that don't apply to the changes of the file.
@@ -62,6 +64,7 @@ struct RenewKeyJob: Job {
     ]
   }
 
+  /// None of the ``steps`` stays done: the final steps remove the temporary key file again.
   var lastingSteps: [any JobStep] { [] }
 
   func summary(on names: [String]) -> String {
@@ -92,38 +95,42 @@ extension RenewKeyJob {
     try refusing(check(live, state, editor))
     try context.reachMembers()
 
-    let begun = interruptedRenewal(in: live)
-    let fresh = newTemporaryPath(for: live, context)
-    let key = begun ?? fresh
+    let interruptedKey = interruptedRenewal(in: live)
+    let isResumed = interruptedKey != nil
+    let freshKey = newTemporaryPath(for: live, context)
+    let key = interruptedKey ?? freshKey
     // During a renewal, nodes that are offline still have the key at its final path.
     let paths = [live.keyPath, key.place].compactMap(\.self)
     let states = try context.states(of: context.members, keys: paths)
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
-    let keys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
-    let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: keys, context)
+    let formerKeys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
+    let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context)
+    let recipients = away.filter { $0.obstacle == nil }
+    let leftWithoutKey = away.filter { $0.obstacle != nil }
     var forced = CheckName.harmlessTogether.union(ShortTimers.checksWaivedAtEnd)
+    // The job deals with offline nodes at its end, so they need no `--force`, except on Proxmox VE.
     if !away.isEmpty, !editor.store.backend.distributes {
       forced.insert(.members)
     }
     let job = RenewKeyJob(
       path: key.path, place: key.place,
       contents: try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit)),
-      forced: forced.rawValues, formerKeys: keys,
-      recipients: Set(away.filter { $0.obstacle == nil }.map(\.node.label)))
+      forced: forced.rawValues, formerKeys: formerKeys,
+      recipients: Set(recipients.map(\.node.label)))
     let names = context.members.map { escaped($0.name) }
     var shown = ShownPlan()
     shown.changes =
-      if begun != nil {
+      if isResumed {
         ["\(job.summary(on: names)) already; put the key file in place"]
       } else {
         ["replace the authkey, without downtime"]
       }
     if !live.totem.crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
-    if begun == nil { shown.warn(try checkWatchdog(for: job, live, state, context)) }
+    if !isResumed { shown.warn(try checkWatchdog(for: job, live, state, context)) }
     shown.warn(csync2Warnings(of: states, in: live))
-    shown.notes = away.filter { $0.obstacle == nil }.map(\.note)
-    shown.warn(away.filter { $0.obstacle != nil }.map(\.note))
-    return JobPlan(job: job, shown: shown, isPastReturn: begun != nil)
+    shown.notes = recipients.map(\.note)
+    shown.warn(leftWithoutKey.map(\.note))
+    return JobPlan(job: job, shown: shown, isPastReturn: isResumed)
   }
 
   /// Returns the temporary key file that an interrupted renewal has left in use; nil for none.
@@ -150,8 +157,9 @@ extension RenewKeyJob {
     for job: RenewKeyJob, _ live: Configuration, _ state: ClusterState, _ context: JobContext
   ) throws(StepFailure) -> [String] {
     let editor = try context.editor()
+    let withTemporaryKey = editor.configuration(Array(job.contents[1]))
     let subject = HazardSubject(
-      from: live, to: editor.configuration(Array(job.contents[1])), cluster: state,
+      from: live, to: withTemporaryKey, cluster: state,
       host: HostFacts(machine: editor.options.host?.machine()))
     let hazards = editor.options.hazardRules.ofSplit.hazards(of: subject)
     try context.refuse(hazards.filter { $0.kind != .notice }.map { Objection($0) })
@@ -176,19 +184,24 @@ extension RenewKeyJob {
     try editor.refuseUnloadedEdit()
   }
 
+  /// Returns the job's three ``contents``; ``ShortTimers`` apply only in the second one.
   private static func contents(
     of live: Configuration, _ key: TemporaryKeyFilePath, _ editor: SafeEditor
   ) throws(EditError) -> [Data] {
-    let before = InterruptedEncryptionChange(leaving: live, in: editor.store)?.before
-    let protection = ShortTimers(insteadOf: before ?? live)
-    let former = live.totem.crypto.keyFile?.value
+    // An interrupted change has left its short timers in the file, and the real ones in the
+    // journal.
+    let interrupted = InterruptedEncryptionChange(leaving: live, in: editor.store)
+    let shortTimers = ShortTimers(insteadOf: interrupted?.before ?? live)
+    let livePath = live.totem.crypto.keyFile?.value
     var during = live.document
-    if former != key.path {
-      during = try during.applying([UseKeyFile(key.path, insteadOf: former)] + protection.beginning)
+    if livePath != key.path {
+      during = try during.applying(
+        [UseKeyFile(key.path, insteadOf: livePath)] + shortTimers.beginning)
     }
+    // The default path is not written to the file.
     let place = key.place == Configuration.usualKeyPath ? nil : key.place
     let after = try during.applying(
-      [UseKeyFile(place, insteadOf: key.path)] + protection.ending(in: Configuration(during)))
+      [UseKeyFile(place, insteadOf: key.path)] + shortTimers.ending(in: Configuration(during)))
     return [live.document, during, after].map { Data($0.bytes) }
   }
 }
@@ -202,8 +215,9 @@ private struct WriteTemporaryKey: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let keys = Set(try context.states(of: context.members, keys: [job.path]).map(\.state.keys))
-    guard keys.count == 1, let common = keys.first else { return false }
-    return !common.isEmpty
+    let doAllAgree = keys.count == 1
+    let doAllHaveKey = keys.allSatisfy { !$0.isEmpty }
+    return doAllAgree && doAllHaveKey
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -215,17 +229,20 @@ private struct WriteTemporaryKey: JobStep {
           of: live, context.states(of: context.members, keys: [path]), context)
         try context.copyKey(from: path, on: context.here)
       }
+      // If an earlier run has given some members a new key, the others get the same one.
       let holder = try context.states(of: context.members, keys: [job.path])
         .first { !$0.state.keys.isEmpty }
       if let holder { return try context.copyKey(from: job.path, on: holder.machine) }
       try context.perform(.putKey(Data(context.newKey), path: job.path), on: context.members)
     } catch {
+      // No daemon reads the new key yet, so a failure counts as a refusal.
       throw StepFailure(refused: error.error)
     }
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
+    // The key must stay on all members while the file of any one names it: on Proxmox VE, a member
+    // that is cut off does not see that the shared file still does.
     let states = context.mayHaveChangedFile ? try context.statesWithFiles(of: context.members) : []
     for (machine, state) in states where state.configuration?.namesNewKeyFile == true {
       throw StepFailure("its file still refers to the temporary key file", on: machine.name)
@@ -256,7 +273,7 @@ private struct ReplaceOldKey: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.members, keys: [job.path, job.place]).allSatisfy { _, state in
-      // The temporary file is removed only after this step.
+      // Without the temporary file the step is done, because only a later step removes that file.
       guard let newKey = state.keys[job.path] else { return true }
       return newKey == state.keys[job.place]
     }

@@ -6,7 +6,7 @@ package struct AddressesInNetwork {
   struct Machine {
     let addresses: [IPAddress]
 
-    /// Nil if they are unknown.
+    /// The same addresses with their prefixes and lifetimes; nil if these are unknown.
     var details: [AssignedAddress]?
   }
 
@@ -60,6 +60,7 @@ package struct AddressesInNetwork {
     let temporary = Set(details.filter { $0.lifetime == .temporary }.compactMap(\.address))
     let withSubnet = Set(details.filter(\.hasSubnet).compactMap(\.address))
     var fixed = addresses(of: node).filter { !floating.contains($0) && !temporary.contains($0) }
+    // An address without a subnet of its own counts only if the node has no other.
     fixed.prefer(where: withSubnet.contains)
     return fixed
   }

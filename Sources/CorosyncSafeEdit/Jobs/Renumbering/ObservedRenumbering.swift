@@ -41,8 +41,10 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
     let findings = try checkLinks(of: plan.edit.candidate)
     plan.edit.newLinks = findings.links
+    // In a cold start all nodes restart, so no member makes a change.
     let isColdStart = outsiders == nodes
     if isColdStart { move.member = nil }
+    // Any phases before the rejoin belong to the members' change.
     let changesMembers = plan.phases.count > 1
     if changesMembers {
       progress = askMember(to: options.isDryRun ? .dryRun : .settleAndCheck)
@@ -109,10 +111,14 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   // MARK: Running
 
   func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    // The check has prepared no repair if the plan lets no node rejoin.
     guard let repair else { return try plan.preview(of: situation.request, in: context) }
     guard case .stop(let outsiders) = plan.phases.first else {
+      // The members have no steps to make, so the repair is the whole move.
       return outcome(of: plan, after: try repair.run())
     }
+    // The first step stops the outsiders, the last one starts them, and the members make the
+    // others.
     let titles = titles(around: outsiders)
     var steps = ArraySlice(
       titles.indices.map { SeriesStep(number: $0 + 1, of: titles, isReversible: false) })
@@ -123,25 +129,35 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     observer.ofPlans?.didEnd(stop, succeeded: failures.isEmpty)
     do throws(SafeEditError) {
       guard failures.isEmpty else { throw .objected(failures) }
-      var progress = progress
-      while progress.position < progress.titles.count, steps.count > 1 {
-        let step = steps.removeFirst()
-        try begin(step)
-        progress = try makeStep(progress.position + 1)
-        observer.ofPlans?.didEnd(step, succeeded: true)
-      }
-      let last = steps.removeLast()
-      try begin(last)
-      var runner = runner
-      runner.observer = ConfirmedObserver(forPartOfMove: observer)
-      let rejoin = try PreparedRepair(runner, goal(for: configuration(Array(progress.file))))
-      let outcome = outcome(of: plan, after: try rejoin.run())
-      observer.ofPlans?.didEnd(last, succeeded: outcome.isSuccess)
+      let start = steps.removeLast()
+      let fileOfMembers = try makeStepsOfMembers(steps)
+      try begin(start)
+      let outcome = outcome(of: plan, after: try rejoinOutsiders(with: fileOfMembers))
+      observer.ofPlans?.didEnd(start, succeeded: outcome.isSuccess)
       return outcome
     } catch {
       let version = (try? liveConfiguration())?.configVersion
       return .single(unfinished(plan, error.reasons, version: version))
     }
+  }
+
+  /// Lets the members make their remaining steps; returns the file that they have afterwards.
+  private func makeStepsOfMembers(_ steps: ArraySlice<SeriesStep>) throws(SafeEditError) -> Data {
+    var current = progress
+    for step in steps {
+      guard current.position < current.titles.count else { break }
+      try begin(step)
+      current = try makeStep(current.position + 1)
+      observer.ofPlans?.didEnd(step, succeeded: true)
+    }
+    return current.file
+  }
+
+  /// Starts the stopped nodes with a file, by a new repair about which the user is not asked again.
+  private func rejoinOutsiders(with file: Data) throws(SafeEditError) -> RepairOutcome {
+    var confirmedRunner = runner
+    confirmedRunner.observer = ConfirmedObserver(forPartOfMove: observer)
+    return try PreparedRepair(confirmedRunner, goal(for: configuration(Array(file)))).run()
   }
 
   private static let unconfirmedStep = Objection(message: "the next step was not confirmed")
@@ -166,7 +182,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
   private func memberChange(for task: MemberChange.Task) -> MemberChange {
     let request = situation.request
-    // Until the last step, an offline node may be listed with an address that another one has taken.
+    // The members must keep quorum in any case. The stopped nodes are missing, and until the last
+    // step one of them may be listed with an address that another node has taken.
     let forced = perChange.forcedByCaller.subtracting([.quorum]).union([
       .members, .duplicateAddress,
     ])
@@ -214,9 +231,10 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       guard repair.isWhole else { return false }
       return finding.cause.has(.ofAddress) || finding.cause.has(.costsDeviceVote)
     }
-    let later = ofNextCommand.map { Objection($0) } + repair.deferredStarts
-    let excused = later + ofAbsent.map { Objection($0) }
+    let leftForLater = ofNextCommand.map { Objection($0) } + repair.deferredStarts
+    let excused = leftForLater + ofAbsent.map { Objection($0) }
     var failures = repair.objections.filter { !excused.contains($0) }
+    // That this move is unfinished is given as a reason only if there is no other.
     let ofThisMove = repair.remaining.filter(\.cause.isOfRecordedMove).map { Objection($0) }
     failures.prefer { !ofThisMove.contains($0) }
     if failures.isEmpty, !repair.isWhole {
@@ -226,7 +244,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       return .single(unfinished(plan, failures, version: version))
     }
     let warnings =
-      plan.edit.delivery.warnings + later.map(\.descriptionWithAdvice) + absent.map(adviceToRejoin)
+      plan.edit.delivery.warnings + leftForLater.map(\.descriptionWithAdvice)
+      + absent.map(adviceToRejoin)
     return .single(
       EditOutcome(
         .verified, plan.edit, version: version, nodes: nodes,
@@ -247,7 +266,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   {
     var reasons = failures.map(\.descriptionWithAdvice)
     var account = FailureAccount(causes: failures.uniqued(), nextStep: .doctor)
-    if (try? jobFolder.record())?.repair?.move != nil {
+    let isMoveOnRecord = (try? jobFolder.record())?.repair?.move != nil
+    if isMoveOnRecord {
       account.nextStep = .continueMove
       account.isInterruption = observer.interruption != nil || failures == [Self.unconfirmedStep]
       reasons.append("the move is not finished; to continue it: \(here: "corosync-edit recover")")

@@ -33,6 +33,7 @@ struct RenumberingReader: UsesEditContext {
     do {
       survey = try surveyor.settled()
     } catch {
+      // With corosync stopped here, an ordinary change may still work, unless a move is unfinished.
       if cluster == nil, suspicion.move == nil { return nil }
       throw .objected([error])
     }
@@ -48,8 +49,9 @@ struct RenumberingReader: UsesEditContext {
 
   // MARK: This node
 
+  /// Returns nil if this node alone can tell that the request is an ordinary change.
   private func suspicion() throws(SafeEditError) -> Suspicion? {
-    guard mayRestartNodes else { return nil }
+    guard mayBeRenumbering else { return nil }
     let live = try liveConfiguration()
     if let move = try interruptedMove() {
       return Suspicion(wanted: .file(configuration(Array(move.wanted))), live: live, move: move)
@@ -93,11 +95,12 @@ struct RenumberingReader: UsesEditContext {
     return requested.contains(where: inUse.contains)
   }
 
-  private var mayRestartNodes: Bool {
+  private var mayBeRenumbering: Bool {
     guard options.isLoaded, !role.isPreview, localNode.setup.unaskedDaemon == nil else {
       return false
     }
-    // If the user has edited the file and allowed no method, the refusal should name the right one.
+    // Without an allowed method no node may restart. An edited file is examined all the same, so
+    // that its refusal can name the method that it needs.
     if methods.isEmpty { return cluster != nil && request.isCompleteFile }
     return isOfDaemon
   }
@@ -117,6 +120,7 @@ struct RenumberingReader: UsesEditContext {
 
   // MARK: All machines
 
+  /// Returns the situation and the record of the move; nil for an ordinary change.
   private func situation(_ suspicion: Suspicion, in survey: Survey, here: String)
     throws(SafeEditError) -> (Situation, RepairRecord.Move)?
   {
@@ -130,8 +134,10 @@ struct RenumberingReader: UsesEditContext {
     let (base, running) = (plan.base, plan.running)
     let content = document(plan.file.configuration.document.bytes)
     let hasNoMovedNames = running.document.bytes == base.document.bytes
+    let hasQuoratePartition = plan.kept != nil
+    // If the members run the new file already, only the other nodes have to rejoin with it.
     let isRunByMembers =
-      plan.kept != nil && hasNoMovedNames
+      hasQuoratePartition && hasNoMovedNames
       && content.unversionedBytes == base.document.unversionedBytes
     if isRunByMembers, methods.isEmpty { return nil }
     let candidate = isRunByMembers ? base : try raisingVersion(of: content, above: survey)
@@ -139,8 +145,10 @@ struct RenumberingReader: UsesEditContext {
     var situation = Situation(
       request: request, edit: try edit(from: base, runAs: running, to: candidate, plan.kept),
       warnings: plan.file.notes)
-    // An interrupted last step may still be rolled back, which only a member can tell.
-    if isRunByMembers, suspicion.move?.member == nil { situation.work = .nothing }
+    // After an interrupted change of the members, they have to be asked even if they run the new
+    // file, because its last step may still be rolled back.
+    let hasInterruptedMemberChange = suspicion.move?.member != nil
+    if isRunByMembers, !hasInterruptedMemberChange { situation.work = .nothing }
     situation.renumbering = plan.renumbering
     let absent = plan.nodes.absent.map(\.node.label)
     let move = RepairRecord.Move(
@@ -160,6 +168,9 @@ struct RenumberingReader: UsesEditContext {
   }
 
   /// Checks the new file by itself; what it means for running daemons, their nodes check later.
+  ///
+  /// `running` is `base` with the addresses that the daemons use for its host names. `kept` is the
+  /// quorate partition that keeps running; nil if all nodes restart.
   private func edit(
     from base: Configuration, runAs running: Configuration, to candidate: Configuration,
     _ kept: Partition?
@@ -170,6 +181,7 @@ struct RenumberingReader: UsesEditContext {
     // The machines were seen to have their addresses.
     options.hazardRules = options.hazardRules.without([.addressNotHere])
     var snapshot = try rethrowing(store.read())
+    // The members' file is the one that changes, whatever this node has on disk.
     if kept != nil { snapshot = snapshot.with(bytes: base.document.bytes) }
     let check = context.with(options: options).loaded(by: nil).contentCheck
     return check.check(

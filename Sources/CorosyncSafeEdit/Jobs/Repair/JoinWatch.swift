@@ -42,7 +42,9 @@ struct JoinWatch {
   /// Stores the latest progress, and tracks for how long each daemon has lacked the same links.
   mutating func note(_ progress: [String: JoinProgress], at time: Duration) {
     self.progress = progress
-    for (label, own) in progress where !own.connected.isDisjoint(with: members) {
+    for (label, own) in progress {
+      let reachesAnyMember = !own.connected.isDisjoint(with: members)
+      guard reachesAnyMember else { continue }
       let missing = members.subtracting(own.connected)
       if missing.isEmpty {
         partial[label] = nil
@@ -76,7 +78,9 @@ struct JoinWatch {
   var isNegotiating: Bool {
     started.contains { label in
       guard let own = progress[label], own.isRunning else { return false }
-      return own.members == nil || partial[label] != nil
+      let isSilent = own.members == nil
+      let isPartlyConnected = partial[label] != nil
+      return isSilent || isPartlyConnected
     }
   }
 

@@ -50,17 +50,20 @@ package struct PreparedRepair {
     }
     self.goal.forced = runner.options.forcedChecks
     self.goal.alreadyChecked = runner.options.alreadyChecked
+    // The chosen node is the one after `--from`. If the repair is given a file, as in a move, it is
+    // the member whose partition keeps running, or else this node.
     if goal.file == nil {
       self.goal.choice = surveyor.named
     } else {
       self.goal.choice = goal.member ?? surveyor.here
     }
     diagnosis = Diagnosis(survey, self.goal, named: surveyor.here)
-    let refused = testFile()
+    let fatalRefusals = testFile()
+    // If other machines have refused the file, the plan is made again without them.
     if !refusals.isEmpty {
       diagnosis = Diagnosis(withRefusals(survey), self.goal, named: surveyor.here)
     }
-    let objections = plan.objections + refused
+    let objections = plan.objections + fatalRefusals
     guard objections.isEmpty else { throw .objected(objections) }
   }
 
@@ -83,7 +86,7 @@ package struct PreparedRepair {
   }
 
   /// Runs `corosync -t` where corosync will load the file; returns the refusals that rule the repair
-  /// out, and notes the others.
+  /// out, and adds the others to ``refusals``.
   private mutating func testFile() -> [Objection] {
     guard let target = plan.target, !goal.forced.contains(.daemonRefuses) else {
       return []
@@ -94,7 +97,9 @@ package struct PreparedRepair {
       .answers(to: .machine(.checkFile(Data(target.file.document.bytes))))
     var objections: [Objection] = []
     for case (let steps, .failure(let refusal)) in zip(tested, answers) {
-      if goal.file != nil || survey[steps.label]?.isQuorate == true {
+      // A file that the user has supplied is for all nodes, and a quorate node can't be left out.
+      let isNodeNeeded = goal.file != nil || survey[steps.label]?.isQuorate == true
+      if isNodeNeeded {
         objections.append(
           Objection(
             node: steps.label, id: CorosyncTestModeRun.name, message: refusal.message,
@@ -247,7 +252,8 @@ extension Diagnosis {
   /// True if no fault remains that costs a member or a vote.
   fileprivate var isHealthy: Bool {
     guard isWhole else { return false }
-    // If the user's own machine has left the cluster, the cluster is no less whole for that.
+    // If the user's own machine has left the cluster, its exclusion is a note, and findings of that
+    // kind cost the cluster no member.
     var excusedKind: Cause.Kind?
     if let named, let exclusion = plan.exclusions[named], exclusion.isNote {
       excusedKind = exclusion.kind
@@ -262,7 +268,9 @@ extension Diagnosis {
 extension DoctorReport.Finding {
   /// True for what links and Pacemaker show while they settle.
   fileprivate var isUsualAfterStart: Bool {
-    let isOfLinkQuality = !isBlocking && !concerned.isEmpty
+    // Only a finding about the network has concerned nodes.
+    let isOfNetwork = !concerned.isEmpty
+    let isOfLinkQuality = isOfNetwork && !isBlocking
     return isOfLinkQuality || cause.kind == .pacemakerUnsettled
   }
 }

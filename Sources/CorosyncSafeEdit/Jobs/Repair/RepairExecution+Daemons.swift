@@ -20,6 +20,7 @@ extension RepairExecution {
     try requireQuorateMachines()
     let members = labels { $0.daemon == .reload }
     guard let first = members.first, let file = plan.target?.file else { return }
+    // A reload on one member reaches all of them.
     _ = try ask(first, .repair(.reload))
     let isLoaded = wait {
       members.allSatisfy { member in
@@ -28,8 +29,9 @@ extension RepairExecution {
       }
     }
     guard isLoaded else { throw Objection(message: "not all members have loaded the file") }
+    // A running outsider that already has the reloaded key joins only now. If daemons have yet to
+    // start, the next step waits for all members.
     if plan.machines.contains(where: \.startsCorosync) { return }
-    // A running node that already has the reloaded key joins only now.
     let ids = Set(plan.expectedMembers.compactMap(id))
     wait {
       guard let cluster = cluster(of: first) else { return false }
@@ -39,7 +41,8 @@ extension RepairExecution {
 
   func startDevices(on group: [String]) {
     let starting = labels { group.contains($0.label) && $0.startedServices.contains(.device) }
-      .filter { devices.insert($0).inserted }
+      .filter { !startedDevices.contains($0) }
+    startedDevices.formUnion(starting)
     failures += answers(of: starting, to: .service(.device, .start)).failures()
   }
 
@@ -58,12 +61,14 @@ extension RepairExecution {
   private func awaitQuorum(on machines: [String]) {
     // The vote of a device arrives a moment after its start.
     wait(within: .seconds(10)) {
-      let answers = answers(of: machines.filter(devices.contains), to: .device(.readVote))
+      let answers = answers(of: machines.filter(startedDevices.contains), to: .device(.readVote))
       // The output is the reason why the device does not vote.
       let reasons = answers.compactMap { try? $0.get() }
       return reasons.allSatisfy(\.isEmpty)
     }
-    wait { !machines.contains { cluster(of: $0)?.isQuorate == false } }
+    // A machine that does not answer, or has no quorum provider, is not waited for.
+    func lacksQuorum(_ label: String) -> Bool { cluster(of: label)?.isQuorate == false }
+    wait { !machines.contains(where: lacksQuorum) }
   }
 
   /// Starts Pacemaker on the machines on which that is safe.
@@ -81,9 +86,8 @@ extension RepairExecution {
 
   /// Gives Pacemaker the time to elect a DC, and to start what it has stopped or is moving.
   private func awaitResources() {
-    guard survey.machines.contains(where: { !$0.activeResources.isEmpty }), failures.isEmpty else {
-      return
-    }
+    let hadResources = survey.machines.contains { !$0.activeResources.isEmpty }
+    guard hadResources, failures.isEmpty else { return }
     wait(within: runner.options.proofLimit + .seconds(60)) {
       // The final survey reports a failure.
       guard let now = try? surveyor.glance() else { return true }
@@ -110,6 +114,8 @@ extension RepairExecution {
     let absent = (plan.target?.file.nodes ?? []).filter { node in
       !cluster.members.contains { $0 == node.id?.value.rawValue }
     }
+    // A Pacemaker that starts on its own fences the absent nodes; one that joins another adds no
+    // harm.
     if joinsPacemaker || absent.isEmpty { return nil }
     return "it would fence \(list(absent.map { escaped($0.label) }))"
   }

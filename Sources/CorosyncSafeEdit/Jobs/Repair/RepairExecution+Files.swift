@@ -5,7 +5,7 @@ import SystemPackage
 
 /// The steps that replace files and keys.
 extension RepairExecution {
-  private var bytes: Data { Data(plan.target?.file.document.bytes ?? []) }
+  private var targetBytes: Data { Data(plan.target?.file.document.bytes ?? []) }
 
   func closeChanges() throws {
     perform(.repair(.closeChanges), on: labels(where: \.closesChanges))
@@ -33,12 +33,13 @@ extension RepairExecution {
 
   func writeFiles() throws {
     saveEdits()
-    let labels = labels { $0.replacedFile != nil }
-    let access = accessForNewFiles(on: labels)
-    for path in labels.compactMap({ survey[$0]?.state.path }).uniqued() {
+    let outdated = labels { $0.replacedFile != nil }
+    let access = accessForNewFiles(on: outdated)
+    // The machines may have the file at different paths, and each path needs a request of its own.
+    for path in outdated.compactMap({ survey[$0]?.state.path }).uniqued() {
       let task = RepairTask.replaceFile(
-        bytes, path: path, copies: copies, command: runner.command, access: access)
-      perform(.repair(task), on: labels.filter { survey[$0]?.state.path == path })
+        targetBytes, path: path, copies: copies, command: runner.command, access: access)
+      perform(.repair(task), on: outdated.filter { survey[$0]?.state.path == path })
     }
     try requireBackupsOnProxmox()
   }
@@ -70,6 +71,7 @@ extension RepairExecution {
   ///
   /// Otherwise `apply` would take them for outdated files.
   private func saveEdits() {
+    // Two phases call this, and only the first one saves the edits.
     guard savedEdits.isEmpty, let target = plan.target else { return }
     for (index, edit) in plan.edits.enumerated() {
       let node = plan.expectedMembers.contains(surveyor.here) ? surveyor.here : edit.holder
@@ -83,7 +85,7 @@ extension RepairExecution {
       let task = RepairTask.saveEdit(Data(document.bytes), name: name, copies: copies)
       // The copy of the replaced file has the edit too, so a failure loses nothing.
       guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
-      _ = try? ask(node, .repair(.saveEdit(bytes, name: "\(name).base", copies: copies)))
+      _ = try? ask(node, .repair(.saveEdit(targetBytes, name: "\(name).base", copies: copies)))
       let path = String(decoding: answer, as: UTF8.self)
       let method = Plan(from: target.file, to: edit.file).needsFullStop ? "--restart" : "--in-steps"
       let command = machine.state.line("corosync-edit apply \(path) \(method)")
@@ -101,9 +103,10 @@ extension RepairExecution {
         survey[label]?.sharedFile != nil && cluster(of: label)?.isQuorate == true
       }
       do throws(Objection) {
-        // The second round sees if a node that joined during the first one has undone the write.
+        // Each node is asked twice, because a node that joins during the first round can undo the
+        // write.
         for label in quorate + quorate {
-          let copy = try ask(label, .repair(.replaceSharedFile(bytes, copies: copies)))
+          let copy = try ask(label, .repair(.replaceSharedFile(targetBytes, copies: copies)))
           noteCopy(at: copy, on: label)
         }
       } catch {

@@ -23,10 +23,10 @@ extension RepairExecution {
   }
 
   /// Waits for the started daemons, and stops those that stay outside of the working partition.
-  private func supervise(_ join: JoinWatch, _ file: Configuration) throws {
-    var join = join
+  private func supervise(_ newJoin: JoinWatch, _ file: Configuration) throws {
+    var join = newJoin
     while !join.started.isEmpty {
-      let measured = wait(for: &join, file)
+      let measured = awaitJoin(&join, file)
       let outsiders = outsiders(in: join, file)
       let disturbing = outsiders.filter(join.halfConnected.contains)
       if disturbing.isEmpty { return try stop(outsiders, after: join, measured, file) }
@@ -48,7 +48,7 @@ extension RepairExecution {
 
   /// Waits until the started daemons have joined, or can't; returns the measurement that is made if
   /// that takes unusually long.
-  private func wait(for join: inout JoinWatch, _ file: Configuration) -> Survey? {
+  private func awaitJoin(_ join: inout JoinWatch, _ file: Configuration) -> Survey? {
     func isDecided() -> Bool {
       join.note(progress(of: join.started, file), at: runner.machine.clock.uptime())
       return join.isComplete || !join.halfConnected.isEmpty
@@ -66,8 +66,9 @@ extension RepairExecution {
       }
     }
     // If the network is cut, waiting for the full time limit would not help.
-    wait(within: isCut ? usualTime : nil, until: isDecided)
-    // Links that came up after the reload show that the measured key mismatch is over.
+    wait(within: isCut ? usualTime : runner.options.proofLimit, until: isDecided)
+    // If a daemon is half connected after the reload, some of its links have come up. The key
+    // mismatch in the measurement is then no longer the reason why it has not joined.
     let isMeasurementOutdated = hasReloaded && !join.halfConnected.isEmpty
     return isMeasurementOutdated ? nil : measured
   }
@@ -96,11 +97,13 @@ extension RepairExecution {
   }
 
   /// Stops the daemons that have not joined, and notes the causes.
+  ///
+  /// `measured` is the survey that was made while they ran; nil if there is none.
   private func stop(
     _ outsiders: [String], after join: JoinWatch, _ measured: Survey?, _ file: Configuration
   ) throws {
     if outsiders.isEmpty { return }
-    perform(.service(.device, .stop), on: outsiders.filter(devices.contains))
+    perform(.service(.device, .stop), on: outsiders.filter(startedDevices.contains))
     let stops = answers(of: outsiders, to: .service(.corosync, .stop))
     for case (let label, .success) in zip(outsiders, stops) {
       let message = "corosync did not join all members, and was stopped again"

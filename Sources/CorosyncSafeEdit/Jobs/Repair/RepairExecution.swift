@@ -16,7 +16,7 @@ final class RepairExecution {
   let runner: JobRunner
   private let record: JobRecord
 
-  /// The name of the directory that gets the copies on each machine.
+  /// The name of the directory on each machine that gets the backups of what the repair replaces.
   let copies: String
 
   /// The labels of the machines that have the record.
@@ -26,7 +26,7 @@ final class RepairExecution {
   private(set) var failed: Set<String> = []
 
   /// The labels of the machines on which corosync-qdevice has been started.
-  var devices: Set<String> = []
+  var startedDevices: Set<String> = []
 
   var failures: [Objection] = []
 
@@ -36,6 +36,8 @@ final class RepairExecution {
   /// The reasons why daemons have not joined, which no survey can see once they are stopped again.
   var causesOfFailedJoins: [DoctorReport.Finding] = []
   var savedEdits: [RepairOutcome.SavedEdit] = []
+
+  /// The paths of the backups, by the labels of their machines.
   private(set) var backups: [String: [String]] = [:]
 
   init(
@@ -81,7 +83,9 @@ final class RepairExecution {
       }
     }
     // If a move has failed, its record stays, because `recover` finishes the move from it.
-    let isUnfinishedMove = failures != deferredStarts && record.repair?.move != nil
+    let hasRealFailures = failures != deferredStarts
+    let isMove = record.repair?.move != nil
+    let isUnfinishedMove = isMove && hasRealFailures
     if !isUnfinishedMove { closeRecords() }
   }
 
@@ -122,7 +126,8 @@ final class RepairExecution {
   }
 
   func answers(of labels: [String], to task: MachineTask) -> [Result<Data, Objection>] {
-    // A machine that has the record refuses requests once another repair has taken over.
+    // With the run in the request, a machine refuses it once another repair has taken over. That
+    // works only on machines that have the record.
     let run = labels.allSatisfy(recorded.contains) ? record.run : nil
     var answers = labels.compactMap { surveyor[$0] }.answers(to: .machine(task, of: run))[...]
     return labels.map { label in
@@ -147,6 +152,7 @@ final class RepairExecution {
     }
   }
 
+  /// Notes the output of a request, which is the path of its backup; empty if it has made none.
   func noteCopy(at path: Data, on label: String) {
     if !path.isEmpty { backups[label, default: []].append(String(decoding: path, as: UTF8.self)) }
   }
@@ -159,7 +165,8 @@ final class RepairExecution {
   func holdPacemaker(on label: String, because reason: String) {
     let objection = Objection(node: label, message: "Pacemaker was not started: \(reason)")
     fail(label, objection)
-    if record.repair?.move?.absent != nil { deferredStarts.append(objection) }
+    let isMoveWithoutSomeNodes = record.repair?.move?.absent != nil
+    if isMoveWithoutSomeNodes { deferredStarts.append(objection) }
   }
 
   /// Throws if a step has failed on a machine that has quorum, on which the next steps rely.
@@ -193,14 +200,16 @@ final class RepairExecution {
   /// Records the repair, so that other changes are refused; the record of another job stays.
   private func writeRecords() {
     for label in (plan.expectedMembers + plan.machines.map(\.label) + plan.staleRecords).uniqued() {
-      guard let machine = survey[label],
-        machine.state.record == nil || plan.staleRecords.contains(label)
-      else { continue }
+      guard let machine = survey[label] else { continue }
+      let mayGetRecord = machine.state.record == nil || plan.staleRecords.contains(label)
+      guard mayGetRecord else { continue }
       do {
         _ = try ask(label, .record(record, replaced: machine.state.record?.id))
         recorded.insert(label)
       } catch {
-        if plan[label] != nil { fail(label, error) }
+        // A machine without steps can do without the record.
+        let hasSteps = plan[label] != nil
+        if hasSteps { fail(label, error) }
       }
     }
   }
@@ -211,7 +220,8 @@ final class RepairExecution {
     for label in recorded.sorted() {
       // Every repair starts the service of a quorum device, with or without a record.
       let services = plan[label]?.startedServices.filter { $0 != .device } ?? []
-      guard failed.contains(label), !services.isEmpty else {
+      let hasServicesLeft = failed.contains(label) && !services.isEmpty
+      guard hasServicesLeft else {
         closed.append(label)
         continue
       }

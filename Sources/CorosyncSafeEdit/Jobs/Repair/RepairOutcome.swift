@@ -141,6 +141,7 @@ extension RepairOutcome: Encodable {
 
 extension RepairOutcome {
   init(_ result: Result, _ plan: RepairPlan, _ findings: [DoctorReport.Finding], _ survey: Survey) {
+    // The second sort is stable, so findings of the same priority stay in the order of their kinds.
     let byKind = findings.sorted { $0.cause.kind < $1.cause.kind }
     self.init(result: result, remaining: byKind.sorted { $0.priority < $1.priority }, plan: plan)
     let reached = survey.machines.map { machine in
@@ -178,8 +179,9 @@ extension DoctorReport.Finding {
 extension Objection {
   /// Describes a cause that `doctor` has found; that is no check, so the objection has no id.
   init(_ finding: DoctorReport.Finding) {
-    // The message of a problem of the network names its nodes.
-    let node = finding.concerned.isEmpty ? finding.node : nil
+    // A problem of the network has concerned nodes, which its message names already.
+    let isOfNetwork = !finding.concerned.isEmpty
+    let node = isOfNetwork ? nil : finding.node
     self.init(node: node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
   }
 }

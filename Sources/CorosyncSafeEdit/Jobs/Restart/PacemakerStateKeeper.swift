@@ -39,7 +39,10 @@ struct PacemakerStateKeeper {
   private func attributes() throws(StepFailure) -> [PacemakerNodeAttribute] {
     let all: [PacemakerNodeAttribute] = try context.askPacemaker(.readAttributes, on: machines)
     let offline = all.contains(where: \.key.isRemote) ? try offlineRemoteNodes() : []
-    return all.filter { !($0.key.isRemote && offline.contains($0.key.node)) }
+    return all.filter { attribute in
+      let isOfOfflineRemoteNode = attribute.key.isRemote && offline.contains(attribute.key.node)
+      return !isOfOfflineRemoteNode
+    }
   }
 
   // MARK: Saving and restoring
@@ -47,10 +50,12 @@ struct PacemakerStateKeeper {
   /// Saves the attributes on all members before a stop, so that any of them can resume the job.
   func save() throws(StepFailure) {
     var snapshot = try snapshot()
-    // An earlier version may have stopped Pacemaker without saving anything.
+    // In a resumed job, Pacemaker may be stopped even without a snapshot, which earlier versions of
+    // this program did not save.
     let stopped = context.isResumed ? try context.offlinePacemakers(on: machines) : []
     // The CIB lacks the attributes of a stopped Pacemaker, and those that are not restored yet.
-    let isCIBComplete = stopped.isEmpty && snapshot?.pending == nil
+    let isRestoreDue = snapshot?.pending != nil
+    let isCIBComplete = stopped.isEmpty && !isRestoreDue
     if isCIBComplete {
       let attributes = try attributes()
       if snapshot == nil {
@@ -61,7 +66,10 @@ struct PacemakerStateKeeper {
     if let snapshot { try context.perform(.putPacemakerSnapshot(snapshot), on: machines) }
   }
 
-  /// Returns what Pacemaker would do without the restart; empty if it is too late to ask.
+  /// Returns what Pacemaker would do without the restart.
+  ///
+  /// The forecast is empty if a daemon has restarted already, or if the user accepts any
+  /// disruption.
   private func baseline() throws(StepFailure) -> PacemakerForecast {
     let isUntouched = try context.states(of: machines).allSatisfy(job.runsFormerDaemon)
     return isUntouched && !isForced ? try context.forecast(on: machines) : PacemakerForecast()
@@ -133,7 +141,8 @@ struct PacemakerStateKeeper {
     if isForced { return [] }
     do throws(StepFailure) {
       let snapshot = try snapshot()
-      if snapshot == nil, !context.isResumed { return [] }
+      let hasStoppedNoNode = snapshot == nil && !context.isResumed
+      if hasStoppedNoNode { return [] }
       let clauses = try context.forecast(on: machines)
         .disruptions(since: snapshot?.forecast ?? PacemakerForecast())
       if clauses.isEmpty { return [] }
@@ -141,7 +150,9 @@ struct PacemakerStateKeeper {
         forcedBy: Workloads.CheckID.resourcesDisrupted,
         "if maintenance mode ended now, \(clauses.joined(separator: "; "))", advice: "")
       guard let snapshot else { return [objection] }
-      let stopsAllAtOnce = job.groups.first?.count == job.starts.count
+      // The job has the start of a daemon for each member.
+      let memberCount = job.starts.count
+      let stopsAllAtOnce = job.groups.first?.count == memberCount
       let causes = try snapshot.causes(
         current: attributes(), offlineRemoteNodes: offlineRemoteNodes(), isRolling: !stopsAllAtOnce)
       return [objection] + causes

@@ -17,8 +17,10 @@ struct RestartClusterJob: Job {
   /// The file with which the nodes ran; nil if that is ``file``, or if it is not known.
   let formerFile: Data?
 
-  /// The starts of the daemons before the job, by the names of their nodes.
+  /// The ``MachineState/daemonStart`` of each member before the job, by the name of its node.
   let starts: [String: String]
+
+  /// The services of the members before the job.
   let former: ServiceStatesBeforeJob
 
   /// True if the cluster had quorum before the job.
@@ -66,6 +68,7 @@ struct RestartClusterJob: Job {
   }
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
+    // The rollback of a new file leaves all machines as they were, which needs no summary.
     if replacesFile { return nil }
     guard let hasFormerFile = try? hasFormerFile(context) else {
       return "all nodes were started again, but their files could not be read afterwards"
@@ -146,7 +149,8 @@ extension RestartClusterJob {
     state.daemonStart == starts[machine.name]
   }
 
-  /// Returns the members whose file is none that the job has seen or written on its way forward.
+  /// Returns an objection for each member whose file is neither ``file`` nor the one that it
+  /// replaces.
   fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let known = replacesFile ? [file, formerFile] : [file]
     let states = try context.statesWithFiles(of: context.members)
@@ -163,7 +167,8 @@ extension RestartClusterJob {
   ) throws(StepFailure) {
     var objections = try otherFiles(context)
     let workloads = try context.workloads(of: context.members)
-    if group == context.members, try hasStoppedService(context) {
+    let stopsAllMembers = group == context.members
+    if stopsAllMembers, try hasStoppedService(context) {
       objections += workloads.flatMap { $0.value.objectionsToStop(costsQuorum: false) }
     } else {
       let (live, state) = try context.cluster()
@@ -211,25 +216,29 @@ extension RestartClusterJob {
 extension RestartClusterJob {
   /// Makes all nodes run again; if one does not start with the file, all get the former values.
   fileprivate func undo(_ context: JobContext) throws(StepFailure) {
-    if replacesFile {
-      let states = try context.states(of: context.members)
-      if states.contains(where: { $0.state.file == file }) {
-        try stopForRollback(context.members, giving: formerFile, context)
-      }
-      try start(context)
-      // A file that can't be read may still be the new one.
-      _ = try context.statesWithFiles(of: context.members)
-      return
-    }
+    if replacesFile { return try undoReplacementOfFile(context) }
     do {
       try start(context)
     } catch {
+      // The nodes that don't start with the file get the former values, and then all others do.
       guard let formerFile, let failed = try failedGroup(context) else { throw error }
       try stopForRollback(failed, giving: formerFile, context)
       try start(context)
       return try bringAll(to: formerFile, context)
     }
+    // An interrupted rollback may have given the former values to only some members.
     if let formerFile, try hasFormerFile(context) { try bringAll(to: formerFile, context) }
+  }
+
+  /// Starts all members with the former file, after stopping them if any has got the new one.
+  private func undoReplacementOfFile(_ context: JobContext) throws(StepFailure) {
+    let states = try context.states(of: context.members)
+    if states.contains(where: { $0.state.file == file }) {
+      try stopForRollback(context.members, giving: formerFile, context)
+    }
+    try start(context)
+    // This throws if a file can't be read, because that file may still be the new one.
+    _ = try context.statesWithFiles(of: context.members)
   }
 
   private func stopForRollback(
@@ -256,7 +265,8 @@ extension RestartClusterJob {
     }
   }
 
-  /// Returns the group that was stopped last; nil unless its start is why corosync has a problem.
+  /// Returns the group that was stopped last if corosync has a problem, and runs on all other
+  /// members; otherwise nil.
   private func failedGroup(_ context: JobContext) throws(StepFailure) -> [Participant]? {
     let states = try context.states(of: context.members)
     let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
@@ -323,8 +333,9 @@ private struct StopAndStartNodes: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let states = try states(context)
     if states.contains(where: { needsStop($0.machine, $0.state) }) {
-      // An earlier program may have died while it waited for the node before.
-      if names.count < context.members.count, context.isResumed { try job.start(context) }
+      // An earlier program may have died before the previous node was back, so that comes first.
+      let isRolling = names.count < context.members.count
+      if isRolling, context.isResumed { try job.start(context) }
       try job.checkBeforeStop(of: states.map(\.machine), context)
       try PacemakerStateKeeper(job, context)?.save()
       try job.stop(states.map(\.machine), giving: job.replacesFile ? job.file : nil, context)
@@ -344,11 +355,13 @@ private struct WaitForRestartedNodes: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard try (job.otherFiles(context) + job.problems(context)).isEmpty else { return false }
-    return try PacemakerStateKeeper(job, context)?.snapshot()?.pending == nil
+    let attributesToRestore = try PacemakerStateKeeper(job, context)?.snapshot()?.pending
+    return attributesToRestore == nil
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    // An earlier program may have died during a rollback, which this one then continues.
+    // Another file may be from a rollback during which an earlier program has died. Failing here
+    // makes this program continue that rollback.
     try context.refuse(job.otherFiles(context))
     try job.start(context)
   }

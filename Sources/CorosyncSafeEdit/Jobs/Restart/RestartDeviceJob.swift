@@ -37,7 +37,7 @@ extension RestartDeviceJob {
     try check(wanted, context)
     let names = outdated.map(\.machine.name)
     let keys = outdated.flatMap(\.keys).uniqued()
-    // corosync-qnetd refuses a node that differs from the others in these.
+    // corosync-qnetd refuses a node whose algorithm or tie breaker differs from that of the others.
     let stopsAll = keys.contains("algorithm") || keys.contains("tie_breaker")
     var shown = ShownPlan()
     shown.changes = ["the restart applies the device's \(list(keys))"]

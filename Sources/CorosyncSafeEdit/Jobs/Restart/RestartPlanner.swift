@@ -14,6 +14,10 @@ struct RestartPlanner {
     try context.reachMembers()
   }
 
+  /// Plans a restart with the members' current file.
+  ///
+  /// With `allAtOnce`, all members stop together. With `onlyIfNeeded`, only settings that wait for
+  /// a restart cause one, and all members stop together if those settings require it.
   func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
     let pending = try context.pendingRestarts()
     if onlyIfNeeded, pending.isEmpty { return try planForDevices(with: nil) }
@@ -54,7 +58,8 @@ struct RestartPlanner {
   /// Returns the file with the values that the daemons still use, for a rollback; nil if unknown.
   private func formerFile(of restarts: [PendingRestart]) -> Document? {
     guard let bytes = restarts.first(where: { !$0.keys.isEmpty })?.formerFile else { return nil }
-    // A node with a lower config_version than the others would stop at once.
+    // The file gets the current config_version: with a lower one, a restarted node would exit at
+    // once.
     return try? SetConfigVersion(live.version).apply(to: Document(ofClusterNode: Array(bytes)))
   }
 
@@ -66,11 +71,15 @@ struct RestartPlanner {
   }
 
   private func machines(toRestartFor pending: [Participant]) throws(StepFailure) -> [Participant] {
-    // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
+    // On Proxmox VE all members restart, because some may not know that they need to: a change
+    // without ssh is only in the journal of the node that has made it.
     try context.editor().store.isOfProxmox ? context.members : pending
   }
 
   /// Returns what a restart with this node's file changes for the daemons.
+  ///
+  /// `former` has the values that the `pending` members still use, and `edit` is an edit in this
+  /// node's file that the cluster has not loaded. Each is nil if there is none.
   private func change(pendingOn pending: [Participant], former: Document?, edit: UnloadedEdit?)
     -> RestartChange
   {
@@ -103,6 +112,7 @@ struct RestartPlanner {
     }
   }
 
+  /// Plans to stop all members, and to start them with a new file that no reload could bring.
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
     let editor = try context.editor { options in
       options.hazardRules = options.hazardRules.besidesReload
@@ -143,6 +153,7 @@ struct RestartPlanner {
     return findings.warnings
   }
 
+  /// Plans the restart that an edit will need once the members have reloaded it.
   func plan(after edit: PreparedEdit) throws(StepFailure) -> JobPlan {
     let change = RestartChange(old: live, new: edit.candidate, reloadsFirst: true)
     let current = try context.pendingRestarts()
@@ -172,15 +183,16 @@ struct RestartPlanner {
       context: context, live: live, state: state,
       workloads: try context.workloads(of: context.members), groups: groups, change: change)
     try context.refuse(preflight.objections(to: file))
-    let losers = preflight.losers
+    let costingQuorum = preflight.machinesCostingQuorum
+    // The job switches maintenance mode on only if Pacemaker runs, and is not in that mode already.
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
     var shown = ShownPlan()
-    if preflight.isAll, groups.joined().count > 1 {
+    if preflight.stopsAll, groups.joined().count > 1 {
       shown.warn(["the cluster loses quorum in between"])
     }
-    if !losers.isEmpty {
-      let anyLoser = list(losers.map { escaped($0.name) }, "or")
-      shown.warn(["the others have no quorum while \(anyLoser) restarts"])
+    if !costingQuorum.isEmpty {
+      let names = list(costingQuorum.map { escaped($0.name) }, "or")
+      shown.warn(["the others have no quorum while \(names) restarts"])
     }
     if holdsResources { shown.effects = [ShownPlan.heldResources] }
     let job = try job(

@@ -16,16 +16,16 @@ struct RestartPreflight {
   let change: RestartChange
 
   /// True if all members are stopped together.
-  var isAll: Bool { groups == [context.members] }
+  var stopsAll: Bool { groups == [context.members] }
 
   var pacemaker: PacemakerStatus? { workloads.compactMap(\.value.pacemaker).first }
 
   /// The machines during whose restart another member has no quorum.
-  var losers: [Participant] {
-    if isAll { return [] }
+  var machinesCostingQuorum: [Participant] {
+    if stopsAll { return [] }
     let order = Array(groups.joined())
-    let losers = Set(change.quorum(in: state).losers(in: order.map(\.nodeID)))
-    return order.filter { losers.contains($0.nodeID) }
+    let ids = Set(change.quorum(in: state).losers(in: order.map(\.nodeID)))
+    return order.filter { ids.contains($0.nodeID) }
   }
 
   /// Returns all objections to a restart with a file.
@@ -40,14 +40,14 @@ struct RestartPreflight {
 
   /// The objections of watchdogs, SBD and DLM.
   var objectionsOfWorkloads: [Objection] {
-    let costsQuorum = !losers.isEmpty
-    let leavesPeer = !isAll && change.new.quorum.twoNode?.value == true
+    let costsQuorum = !machinesCostingQuorum.isEmpty
+    let leavesPeer = !stopsAll && change.new.quorum.twoNode?.value == true
     return workloads.flatMap { machine, own in
-      var objections = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)
-        .map { objection in
-          // Only a failure to read names its machine; equal objections of members are merged.
-          own.readObjections.contains(objection) ? objection.on(machine.name) : objection
-        }
+      let ofStop = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)
+      // Only a failure to read names its machine, so that equal objections of members are merged.
+      var objections = ofStop.map { objection in
+        own.readObjections.contains(objection) ? objection.on(machine.name) : objection
+      }
       if own.pacemaker != nil, let missing = own.missingSBD(comparedTo: workloads.map(\.value)) {
         objections.append(missing.on(machine.name))
       }
@@ -74,6 +74,7 @@ struct RestartPreflight {
   private func objectionsOfForecast() -> [Objection] {
     let machines = workloads.filter { $0.value.pacemaker != nil }.map(\.machine)
     do {
+      // The forecast itself is not needed yet, only the proof that one can be made.
       if !machines.isEmpty { _ = try context.forecast(on: machines) }
       return []
     } catch {
@@ -83,12 +84,13 @@ struct RestartPreflight {
 
   /// Returns the checks of the running cluster that fail.
   private func objectionsOfCluster(startingWith file: Configuration) -> [Objection] {
+    var findings = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
     // Nodes that all start anew need not have loaded the file.
-    let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
-      .filter { !isAll || $0.check != .version }.map(Objection.init)
+    if stopsAll { findings.removeAll { $0.check == .version } }
+    let checks = findings.map(Objection.init)
     let offline = file.nodes(awayFrom: state).map { escaped($0.label) }
     let isQuorate = state.quorum?.isQuorate == true
-    guard isAll, isQuorate, !offline.isEmpty else { return checks }
+    guard stopsAll, isQuorate, !offline.isEmpty else { return checks }
     if membersAreQuorateAfterColdStart(with: file) { return checks }
     let waiting = Objection(
       message: "after the restart, the members would not be quorate without \(list(offline))",
@@ -98,10 +100,9 @@ struct RestartPreflight {
 
   private func membersAreQuorateAfterColdStart(with file: Configuration) -> Bool {
     let isDeviceVoting = state.quorum?.device == .cast
-    // A device that does not vote now is taken to reach no node afterwards.
-    let verdicts = QuorumSettings(file).verdicts(
-      of: [state.joinedIDs], device: isDeviceVoting ? nil : [], after: .coldStart)
-    return verdicts.contains(where: \.isQuorate)
+    // A device that does not vote now is taken not to vote afterwards either.
+    return QuorumSettings(file).canBeQuorate(
+      state.joinedIDs, withDevice: isDeviceVoting, after: .coldStart)
   }
 
   /// Returns the reasons why a member would not stop, or would not start with a file and join.
@@ -168,7 +169,7 @@ struct RestartPreflight {
           message: "its Pacemaker does not respond, or was not started as a service",
           advice: "to see its state there: crm_mon -1"))
     }
-    guard isAll else { return objections }
+    guard stopsAll else { return objections }
     // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
     for node in pacemaker?.nodes ?? [] where !node.isOnline && !node.isUnclean {
       objections.append(

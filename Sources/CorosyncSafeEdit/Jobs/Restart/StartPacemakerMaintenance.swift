@@ -5,7 +5,8 @@ struct StartPacemakerMaintenance: JobStep {
   let job: RestartClusterJob
   let title = "put Pacemaker into maintenance mode, so that its resources keep running"
 
-  /// The mode is stored in Pacemaker's configuration, so it lasts while no Pacemaker runs.
+  /// True also if no Pacemaker answers: the mode is stored in the CIB, and lasts while all are
+  /// stopped.
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try job.maintenance(context).allSatisfy(\.isOn)
   }
@@ -24,7 +25,8 @@ struct EndPacemakerMaintenance: JobStep {
   let title = "take Pacemaker out of maintenance mode"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    // A node that is left out may run resources, which Pacemaker would start a second time.
+    // If a node is left out, the step is skipped, and the mode stays on: that node may run
+    // resources, which Pacemaker would start a second time.
     if job.leavesNodesOut(context) { return true }
     return try job.isMaintenanceOff(context)
   }
@@ -77,6 +79,7 @@ extension RestartClusterJob {
 
   /// True if the user lets the job go on without a node that does not answer.
   fileprivate func leavesNodesOut(_ context: JobContext) -> Bool {
+    // `starts` has an entry for each member with which the job began.
     context.members.count < starts.count
   }
 

@@ -88,7 +88,9 @@ final class JobContext {
 
   /// Returns an editor for changes that belong to the job, about which nobody is asked.
   ///
-  /// Throws if no corosync runs here, because the editor would change only this node's file then.
+  /// `managesShortTimers` is false if the contents of the change add and remove ``ShortTimers``
+  /// themselves. Throws if no corosync runs here, because the editor would change only this node's
+  /// file then.
   func editor(managesShortTimers: Bool = true, _ adjust: (inout EditOptions) -> Void = { _ in })
     throws(StepFailure) -> SafeEditor
   {
@@ -194,7 +196,8 @@ final class JobContext {
       last = try problems()
       return last.isEmpty ? true : nil
     }
-    if isOver == nil { throw StepFailure(last) }
+    let hasTimedOut = isOver == nil
+    if hasTimedOut { throw StepFailure(last) }
   }
 
   // MARK: All machines
@@ -212,6 +215,7 @@ final class JobContext {
     if !lost.isEmpty {
       for node in open(lost) {
         // A machine that is off takes seconds for each attempt, and every step would wait for it.
+        // So the pause before the next attempt is twice as long as this one has taken.
         let timeOfAttempt = clock.uptime() - start
         unreachable[node.label] = (node, until: start + timeOfAttempt * 3)
       }
@@ -219,20 +223,23 @@ final class JobContext {
     return machines.compactMap { unreachable[$0.name]?.node }
   }
 
+  /// Opens new connections to machines; returns those that can't be reached.
   private func open(_ lost: [Participant]) -> [UnreachableNode] {
     let reach = runner.reach
     // To recognize a member, its identity is read from this node's file and daemon.
-    let file = lost.contains(where: \.isMember) ? try? runner.live() : nil
-    let editor = file?.editor(runner.options, observer: SilentObserver())
+    // All of these are nil if no member is lost, or if they can't be read.
+    let storeAndDaemon = lost.contains(where: \.isMember) ? try? runner.live() : nil
+    let editor = storeAndDaemon?.editor(runner.options, observer: SilentObserver())
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
-    let identity = editor?.identities()
+    let identityOfNode = editor?.identities()
     let local = (try? editor?.clusterState())?.localNode
     let destinations = lost.map { machine in
       let id = NodeID(rawValue: machine.id)
       var destination = reach.destination(
         label: machine.name, id: id, name: machine.name, addresses: machine.addresses)
       if machine.isMember {
-        destination.identity = live?.nodes(in: [id]).first.flatMap { identity?($0) }
+        let node = live?.nodes(in: [id]).first
+        destination.identity = node.flatMap { identityOfNode?($0) }
       }
       return destination
     }
@@ -257,6 +264,7 @@ final class JobContext {
       hostName: local == nil ? runner.machine.identity.host : nil,
       addresses: runner.machine.addresses.filter { !$0.isLoopback })
     return own.find(among: machines) { machine in
+      // A machine that joins or leaves is recognized by its addresses alone.
       guard machine.isMember else { return .init(addresses: machine.addresses) }
       return .init(
         id: NodeID(rawValue: machine.id), names: [machine.name], addresses: machine.addresses)

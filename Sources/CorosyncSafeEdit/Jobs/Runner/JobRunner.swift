@@ -103,7 +103,9 @@ public struct JobRunner: Sendable {
         return try PreparedJob(resuming: record, .onward, context)
       }
       var plan = try job.plan(context)
-      if plan.whyUnchanged == nil, !plan.isPastReturn {
+      let hasWork = plan.whyUnchanged == nil
+      // A job that is past its point of no return has to go on, whatever these checks would say.
+      if hasWork, !plan.isPastReturn {
         if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
       }
@@ -127,6 +129,7 @@ public struct JobRunner: Sendable {
     if survey.isOver(record) { return false }
     try survey.refuseIfRunning()
     guard record.subject == job.subject else {
+      // On a machine outside of the job, the advice has to name one on which it can be finished.
       let place = context.here == nil ? record.machines.first.map { context.place($0.name) } : nil
       throw StepFailure([UnfinishedJob(record, isRunning: false).objection(on: place)])
     }
@@ -148,29 +151,34 @@ public struct JobRunner: Sendable {
       return try rethrowing(
         PreparedJob(resuming: record, direction, context), as: \StepFailure.error)
     }
-    guard direction == .onward, (try? context.cluster())?.live.namesNewKeyFile == true else {
+    // A key renewal can be finished even without its record, if the file names its temporary key.
+    guard direction == .onward, let live = try? context.cluster().live, live.namesNewKeyFile else {
       return nil
     }
     return try prepare(.renewKey)
   }
 
-  /// True if ``resume(_:)`` has something to do for a file; nil is that of the running corosync.
+  /// True if ``resume(_:)`` has something to do.
+  ///
+  /// `path` is the file that the user has named; nil for that of the running corosync.
   static func hasWork(
     path: String?, state: FilePath?, _ direction: SeriesDirection,
     on machine: any LocalFileEnvironment = RealMachineEnvironment()
   ) -> Bool {
     let live = try? machine.live(path: path, state: state, command: "")
     let isRunning = live?.cluster != nil
-    guard path == nil || isRunning, let state = try? machine.stateDirectory(at: state) else {
-      return false
-    }
-    let folder = JobFolder(in: state, clock: machine.clock)
+    // Jobs have nothing to do with a named file that no corosync runs.
+    if path != nil, !isRunning { return false }
+    guard let directory = try? machine.stateDirectory(at: state) else { return false }
+    let folder = JobFolder(in: directory, clock: machine.clock)
+    // The running file shows a key renewal that has no record, which can only go onward.
     var runningFile: Configuration?
     if let live, direction == .onward {
       if isRunning {
         runningFile = (try? live.store.read().bytes).map { Configuration(Document($0)) }
       } else if let open = try? live.store.openEntries(), !open.isEmpty {
-        // Without corosync, only the interrupted change of the file can be dealt with.
+        // With corosync stopped, an interrupted change of the file comes before the job, except on
+        // a machine that has got its files from the job.
         let hasReplacedFiles = (try? folder.replacedFiles()) != nil
         if !hasReplacedFiles { return false }
       }
@@ -189,13 +197,18 @@ public struct JobRunner: Sendable {
     return state.isSplit(from: live)
   }
 
+  /// Returns this machine's record of a job; nil if it has none, or only that of a repair.
   private func storedRecord(_ context: JobContext) throws(SafeEditError) -> JobRecord? {
     let record = try rethrowing(context.folder.record()) { SafeEditError.objected([Objection($0)]) }
     return record?.isOfRepair == true ? nil : record
   }
 
   func newJobID() -> String {
-    String(machine.randomBytes(6).reduce(UInt64(1)) { $0 << 8 | UInt64($1) }, radix: 36)
+    // The leading 1 gives all ids the same length.
+    let number = machine.randomBytes(6).reduce(UInt64(1)) { number, byte in
+      number << 8 | UInt64(byte)
+    }
+    return String(number, radix: 36)
   }
 
   private func newRecord(

@@ -62,9 +62,11 @@ package struct PreparedJob: PreparedWork {
       try requireResumable()
       return outcome(.dryRun, warnings: plan.shown.warnings.map { Objection(message: $0.message) })
     }
-    var run = self
+    // Running updates the record, so it needs a mutable copy.
+    var copy = self
     do {
-      if let outcome = try context.folder.asRunner({ try run.runAlone() }) { return outcome }
+      if let outcome = try context.folder.asRunner({ try copy.runAlone() }) { return outcome }
+      // Another program on this machine has the runner's lock.
       let other = try context.folder.record().map { UnfinishedJob($0, isRunning: true) }
       throw other?.objection ?? JobRecordsOfMachines.otherRunner
     } catch {
@@ -88,8 +90,9 @@ package struct PreparedJob: PreparedWork {
     // because each has taken the lock of its machine first.
     let survey = JobRecordsOfMachines(of: record.machines, context)
     try survey.refuseIfRunning(isRunner: true)
-    if context.isResumed, direction == .stay || survey.isOver(record) {
-      return closing(.closed, warnings: unconfirmedChange)
+    if context.isResumed {
+      let isOnlyRecordLeft = direction == .stay || survey.isOver(record)
+      if isOnlyRecordLeft { return closing(.closed, warnings: unconfirmedChange) }
     }
 
     // 2. Record the job on all of them.
@@ -114,15 +117,16 @@ package struct PreparedJob: PreparedWork {
 
   /// Records that the job can no longer be undone, and tries several times to finish it.
   private mutating func makeFinalSteps() -> JobOutcome {
-    // A machine may have failed since an earlier program saw the first steps done.
-    let unseen = record.isPastReturn ? job.lastingSteps : []
+    // If an earlier program has passed this point, its steps are checked again, because a machine
+    // may have failed since.
+    let stepsToRecheck = record.isPastReturn ? job.lastingSteps : []
     record.isPastReturn = true
     context.isInterruptible = false
     var failure: StepFailure?
     for _ in 1...Self.tries {
       do {
         try context.perform(.record(record, replaced: nil), on: context.machines)
-        try make(unseen, from: 0, after: failure) { _ in }
+        try make(stepsToRecheck, from: 0, after: failure) { _ in }
         try make(job.finalSteps, from: job.steps.count, after: failure) { _ in }
         return closing(.done, warnings: job.finish(context))
       } catch {
@@ -137,36 +141,47 @@ package struct PreparedJob: PreparedWork {
 
   /// Writes the record with this program as its runner; throws if the job can't begin or go on.
   private mutating func claim(_ survey: JobRecordsOfMachines) throws(StepFailure) {
-    for other in survey.records where other.id != record.id && !survey.isOver(other) {
-      let place = survey.reached.first { $0.state.record == other }?.machine
-      let job = UnfinishedJob(other, isRunning: false)
-      let elsewhere = place == context.here ? nil : place?.name
-      throw StepFailure([job.objection(on: elsewhere.map(context.place))])
-    }
-    let own = survey.records.filter { $0.id == record.id }
-    record.isPastReturn = record.isPastReturn || own.contains(where: \.isPastReturn)
+    try refuseOtherJob(in: survey)
+    // The machines' copies of the record differ if an earlier program died while it wrote them.
+    let copies = survey.records.filter { $0.id == record.id }
+    if copies.contains(where: \.isPastReturn) { record.isPastReturn = true }
     try requireMachines(survey)
     let (host, process) = context.runner.machine.identity
     record.run = JobRecord.Run(
-      job: record.id, number: (own.map(\.run.number).max() ?? 0) + 1,
+      job: record.id, number: (copies.map(\.run.number).max() ?? 0) + 1,
       node: context.here?.name ?? host, process: process)
     record.logins = context.runner.reach.loginsToRecord
     context.runner.observer.willWrite()
-    var failures: [Objection] = []
+    try writeRecord(on: survey)
+    context.run = record.run
+  }
+
+  /// Throws if one of the machines has the record of another job that is not over.
+  private func refuseOtherJob(in survey: JobRecordsOfMachines) throws(StepFailure) {
+    let other = survey.records.first { $0.id != record.id && !survey.isOver($0) }
+    guard let other else { return }
+    let holder = survey.reached.first { $0.state.record == other }?.machine
+    let job = UnfinishedJob(other, isRunning: false)
+    let elsewhere = holder == context.here ? nil : holder?.name
+    throw StepFailure([job.objection(on: elsewhere.map(context.place))])
+  }
+
+  /// Writes the record on one machine after the other; throws at the first failure.
+  private func writeRecord(on survey: JobRecordsOfMachines) throws(StepFailure) {
+    // The members come last, because a job counts as begun once all of them have its record.
     let ordered =
       survey.reached.filter { !$0.machine.isMember } + survey.reached.filter(\.machine.isMember)
-    for (machine, state) in ordered where failures.isEmpty || direction == .back {
-      failures += context.answers(of: [machine], to: .record(record, replaced: state.record?.id))
-        .failures()
-    }
-    // A full disk does not keep a job from being undone.
-    guard failures.isEmpty || direction == .back else {
+    for (machine, state) in ordered {
+      let task = MachineTask.record(record, replaced: state.record?.id)
+      let failures = context.answers(of: [machine], to: task).failures()
+      // A rollback ignores failures, so that a full disk does not keep a job from being undone.
+      if failures.isEmpty || direction == .back { continue }
+      // A new job has done nothing yet, so its record is removed again.
       if !context.isResumed {
         _ = context.answers(of: context.machines, to: .closeRecord(record.id))
       }
       throw StepFailure(failures)
     }
-    context.run = record.run
   }
 
   /// Throws if the job can't go in its direction with the machines that answer.
@@ -183,7 +198,9 @@ package struct PreparedJob: PreparedWork {
         "only a member can finish or roll back \"\(escaped(record.command))\"",
         advice: context.place(member.name).advice(toRun: command))
     }
-    if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
+    // `cluster()` throws if corosync is not running here.
+    let needsRunningDaemon = !context.members.isEmpty && !job.stopsMembers
+    if needsRunningDaemon { _ = try context.cluster() }
     // A machine without the record was reinstalled or replaced, and has not passed the job's checks.
     let repeatsFirstSteps = context.isResumed && direction == .onward && !record.isPastReturn
     let withoutRecord = survey.reached.first { $0.state.record?.id != record.id }
@@ -199,7 +216,7 @@ package struct PreparedJob: PreparedWork {
   private func leaveOutOrRequire(
     _ lost: [(machine: Participant, reason: Objection)]
   ) throws(StepFailure) {
-    // Without the machine that joins or leaves, a job can only be rolled back.
+    // Any member can be left out, but a machine that joins or leaves only in a rollback.
     let dispensable = lost.map(\.machine).filter { $0.isMember || direction == .back }
     if context.isResumed, context.runner.options.forcedChecks.contains(.members) {
       context.machines.removeAll(where: dispensable.contains)
@@ -209,9 +226,9 @@ package struct PreparedJob: PreparedWork {
     guard context.isResumed else { throw StepFailure(needed.map(\.reason)) }
     // A rollback can do without a machine that joins or leaves, unless the job has a point of no
     // return: that machine may be the only one which knows that the job has passed it.
-    if direction == .back, job.finalSteps.isEmpty, !needed.contains(where: \.machine.isMember) {
-      return
-    }
+    let lacksOnlyOutsiders = needed.allSatisfy { !$0.machine.isMember }
+    let hasPointOfNoReturn = !job.finalSteps.isEmpty
+    if direction == .back, lacksOnlyOutsiders, !hasPointOfNoReturn { return }
     let alternative =
       if record.isPastReturn {
         "close the job: \(here: "corosync-edit recover --keep")"
@@ -234,12 +251,13 @@ package struct PreparedJob: PreparedWork {
 
   /// Makes the steps that are not done, and checks that all are done in the end.
   ///
-  /// `willRun` gets the number of steps that must be undone from then on. `failure` is that of the
-  /// previous attempt.
+  /// `offset` is the number of the job's steps that come before these. `failure` is that of the
+  /// previous attempt. `willRun` gets the number of steps that must be undone from then on.
   private func make(
     _ steps: [any JobStep], from offset: Int, after failure: StepFailure? = nil,
     willRun: (Int) -> Void
   ) throws(StepFailure) {
+    // Only the first step that runs names the failure as the reason for the retry.
     var unannounced = failure
     for (index, step) in steps.enumerated() {
       if let reason = context.interruption { throw StepFailure(reason) }
@@ -266,7 +284,8 @@ package struct PreparedJob: PreparedWork {
       }
     }
     if problems.isEmpty { return closing(.rolledBack, for: failure) }
-    if !context.connect(context.machines).isEmpty {
+    let unreachable = context.connect(context.machines)
+    if !unreachable.isEmpty {
       problems.append(
         Objection(
           id: Preflight.Check.members.rawValue, message: "the rollback did not reach all machines",
@@ -311,18 +330,20 @@ package struct PreparedJob: PreparedWork {
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
     let warnings = warnings + job.leftovers(context)
-    var open = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
-    // If all witnesses keep the record, the next program would take the job up again.
-    // Only the user can say that they are gone for good.
-    let isGivenUp = direction == .stay && !record.witnesses.contains { context[$0] != nil }
-    let isClosedOnSomeWitness = open.count < record.witnesses.count
+    // The witnesses are the members, or all machines of a new cluster. The job is over once one of
+    // them lacks the record; otherwise the next program would take it up again.
+    var unclosed = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
+    let isClosedOnSomeWitness = unclosed.count < record.witnesses.count
+    // With `recover --keep`, the user says that unreachable witnesses are gone for good.
+    let areWitnessesUnreachable = record.witnesses.allSatisfy { context[$0] == nil }
+    let isGivenUp = direction == .stay && areWitnessesUnreachable
     guard isClosedOnSomeWitness || isGivenUp else {
-      return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + open))
+      return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + unclosed))
     }
     let others = record.machines.filter { !record.witnesses.contains($0) }
-    open += context.answers(of: others, to: .closeRecord(record.id)).failures()
+    unclosed += context.answers(of: others, to: .closeRecord(record.id)).failures()
     context.run = nil
-    let left = open.map {
+    let left = unclosed.map {
       Objection(
         node: $0.node, message: "it still has the record of the job: \($0.message)",
         advice: context.place($0.node).advice(toRun: "corosync-edit recover"))
@@ -382,6 +403,7 @@ package struct PreparedJob: PreparedWork {
         + (version.map { ", config_version \($0)" } ?? "")
     case .unchanged: return "nothing to do: \(plan.whyUnchanged ?? "")"
     case .dryRun: return "dry run: nothing was changed"
+    // The user has left machines out, so only the others are known to be unchanged.
     case .rolledBack where context.machines != record.machines:
       let names = context.machines.map { escaped($0.name) }
       return "rolled back: \(list(names)) \(names.count == 1 ? "is" : "are") unchanged"

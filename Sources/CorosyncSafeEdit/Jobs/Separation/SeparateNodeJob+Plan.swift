@@ -16,6 +16,7 @@ extension ClusterJob {
 }
 
 extension SeparateNodeJob {
+  /// Plans the separation of one node; with `ifNeeded`, one that is not in the file is no error.
   static func plan(_ labels: [String], ifNeeded: Bool, _ context: JobContext) throws(StepFailure)
     -> JobPlan
   {
@@ -59,7 +60,8 @@ extension SeparateNodeJob {
       return JobPlan(job: NoSeparation(), whyUnchanged: "\(escaped(name)) is not in a cluster")
     }
     let others = file.labels(besides: formerName ?? name)
-    // The checks would look for its guests and storages under the wrong name.
+    // With a changed host name, the checks would look for the node's guests and storages under the
+    // wrong name. The last node needs none of these checks.
     if let formerName, !others.isEmpty { throw otherHostName(than: formerName) }
     try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
     let job = try SeparateNodeJob(
@@ -114,6 +116,7 @@ extension SeparateNodeJob {
     _ id: NodeID, _ name: String, _ live: Configuration, _ state: ClusterState,
     _ context: JobContext
   ) throws(StepFailure) {
+    // This node gets here only if it was not recognized by its host name.
     guard id != state.localNode else { throw otherHostName(than: name) }
     guard state.joinedIDs.contains(id) else {
       let place = live.node(id).map(context.place(asking:)) ?? context.place(name)
@@ -140,6 +143,7 @@ extension SeparateNodeJob {
     return try refusing(rethrowing(raise.apply(to: live.document), as: SafeEditError.edit))
   }
 
+  /// Reads the node's services and facts; `contents` is empty if the job runs on the node itself.
   private init(
     _ name: String, formerName: String? = nil, in file: Configuration, contents: [Document],
     withMoreVotes: Document?, _ context: JobContext
@@ -163,6 +167,8 @@ extension SeparateNodeJob {
       facts: try SeparationPreflight(context).facts())
   }
 
+  private var isLastNode: Bool { others.isEmpty }
+
   private var shown: ShownPlan {
     let node = escaped(name)
     var shown = ShownPlan()
@@ -183,10 +189,11 @@ extension SeparateNodeJob {
         "this node will have an extra vote while \(node) stops, so that it stays quorate")
     }
     shown = shown.adding(planForGuests)
-    if contents.isEmpty, !others.isEmpty {
+    let runsOnLeavingNode = contents.isEmpty
+    if runsOnLeavingNode, !isLastNode {
       shown.warn(["its guests that start at boot may start as soon as it has quorum"])
     }
-    if !others.isEmpty { shown.notes.append("Proxmox recommends reinstalling a removed node") }
+    if !isLastNode { shown.notes.append("Proxmox recommends reinstalling a removed node") }
     return shown
   }
 
@@ -198,7 +205,7 @@ extension SeparateNodeJob {
       ]
       return shown
     }
-    if others.isEmpty { return shown }
+    if isLastNode { return shown }
     guard let guests = facts.guests else {
       shown.warn(["corosync-edit on \(escaped(name)) is too old to check its guests' volumes"])
       return shown

@@ -10,14 +10,20 @@ extension SeparateNodeJob {
     }
   }
 
+  /// True if the members' file still has the leaving node.
   fileprivate func isInFile(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.cluster().live.node(nameOrID: name) != nil
   }
 
-  /// The node's id in a set, if it is a member of this node's partition; otherwise empty.
+  /// Returns the id of the leaving node as a set if it is still a member; otherwise an empty set.
   fileprivate func joinedIDs(in state: ClusterState, _ context: JobContext) -> Set<NodeID> {
     state.joinedIDs.intersection(context.outsiders.map { NodeID(rawValue: $0.id) })
   }
+}
+
+extension JobContext {
+  /// False if the separation runs on the leaving node itself; the job then has no members.
+  fileprivate var runsOnMember: Bool { !members.isEmpty }
 }
 
 /// The step that copies the node's database and files; a rollback leaves the copies.
@@ -49,6 +55,7 @@ struct GiveMemberMoreVotes: JobStep {
   var reloadedContents: [Data] { change.reloadedContents }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    // The later removal of the node also takes the extra vote away again.
     guard try job.isInFile(context) else { return true }
     return try change.isDone(context)
   }
@@ -84,12 +91,12 @@ struct StopNodeServices: JobStep {
     try job.stop(SystemService.proxmoxHA, context)
     // An HA guest may have arrived since the plan was made.
     try preflight.checkNode(leaving: job.others)
-    if !context.members.isEmpty {
+    if context.runsOnMember {
       let (live, state) = try context.cluster()
       try LeavePreflight.requireQuorum(without: job.joinedIDs(in: state, context), live, state)
     }
     try job.stop(Self.disabled, context)
-    // From here on, the node's copy of /etc/pve no longer changes.
+    // The check is repeated, because only now has the node's copy of /etc/pve stopped changing.
     try preflight.checkNode(leaving: job.others)
     for service in Self.disabled {
       let machines = job.former.machines(context.outsiders, where: service, \.isInstalled)
@@ -99,16 +106,14 @@ struct StopNodeServices: JobStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     let node = context.outsiders
-    if !context.members.isEmpty {
-      try context.updateFile(ofStopped: node)
-    }
+    if context.runsOnMember { try context.updateFile(ofStopped: node) }
     for service in Self.disabled.reversed() {
       try context.perform(
         .service(service, .enable), on: job.former.machines(node, where: service, \.isEnabled))
       try context.perform(
         .service(service, .start), on: job.former.machines(node, where: service, \.isRunning))
     }
-    if !context.members.isEmpty { try context.awaitMembership(of: node) }
+    if context.runsOnMember { try context.awaitMembership(of: node) }
     try RestartHAServices(job: job).run(context)
     job.former.startDependents(on: node, context)
   }
@@ -137,8 +142,8 @@ struct RemoveNodeFromFile: JobStep {
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    // If the node is still in the file, there is nothing to undo. `change` would not see that if the
-    // file lacks the extra vote, because that content is not one of its own.
+    // If the node is still in the file, there is nothing to undo. In a job with an extra vote,
+    // `change` can't always tell: its contents begin with that vote, which the file may lack.
     if job.fileWithMoreVotes != nil {
       let editor = try context.editor()
       try refusing(editor.awaitOpenChange())
@@ -168,7 +173,7 @@ struct StandAlone: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    // A reboot since the earlier steps has started them again.
+    // The services may be running again, if the node has rebooted since the earlier steps.
     try job.stop(SeparateNodeJob.services, context)
     try context.perform(.separation(.standAlone(keyPath: job.keyPath)), on: context.outsiders)
   }

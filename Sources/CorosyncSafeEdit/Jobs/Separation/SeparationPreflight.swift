@@ -50,7 +50,9 @@ struct SeparationPreflight {
   func objectionsOfNode(leaving others: [String]) throws(StepFailure) -> [Objection] {
     let name = context.outsiders.first?.name ?? ""
     // /etc/pve is writable on a member of a quorate cluster, and on the last node.
-    let isWritable = !context.members.isEmpty || others.isEmpty
+    let isRunByMember = !context.members.isEmpty
+    let isLastNode = others.isEmpty
+    let isWritable = isRunByMember || isLastNode
     return try facts().objections(leaving: others, isWritable: isWritable).map { $0.on(name) }
   }
 
@@ -58,7 +60,9 @@ struct SeparationPreflight {
     try context.refuse(objectionsOfNode(leaving: others))
   }
 
-  /// Throws `objections`, along with those of the nodes that may still count this machine.
+  /// Throws `objections`, along with one for each node that may still count this machine.
+  ///
+  /// Objections that the user has overridden are left out; if none remains, nothing is thrown.
   func checkFormerPeers(besides objections: [Objection] = []) throws(StepFailure) {
     guard let file = try ownFile() else { return try context.refuse(objections) }
     let name = ownName
@@ -69,9 +73,11 @@ struct SeparationPreflight {
     let answers = Array(zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })))
     // If a quorate partition has removed this node, the other nodes don't matter: they can't
     // change the file.
-    for case (_, .success(let state)) in answers where state.hasRemoved(name, whoseFileIs: file) {
-      return try context.refuse(objections)
+    let isRemoved = answers.contains { _, answer in
+      guard case .success(let state) = answer else { return false }
+      return state.hasRemoved(name, whoseFileIs: file)
     }
+    if isRemoved { return try context.refuse(objections) }
     let removal = RemovalAdvice(for: name, in: file, answers: answers)
     let doubts = answers.compactMap { peer, answer in objection(of: peer, answer, file, removal) }
     try context.refuse(objections + doubts)

@@ -34,7 +34,9 @@ struct SeparationRemains {
     facts.guestsOfOtherDirectories?[directory] ?? []
   }
 
-  /// Returns true if a directory has guests, and is not known to belong to another machine.
+  /// Returns true if another directory in `/etc/pve/nodes` has guests that may be this node's.
+  ///
+  /// It may be this node's directory from before a rename, unless it is that of a known member.
   private func mayHaveOwnGuests(_ directory: String) -> Bool {
     let isOfMember = isClusterSeen && others.contains(directory)
     return !isOfMember && !guests(in: directory).isEmpty
