@@ -77,9 +77,9 @@ public struct ConfigurationFile: Sendable {
         fileSystem.rest(of: file, limit: Self.sizeLimit, expecting: before.size))
     else { throw .tooLarge(realPath, limit: Self.sizeLimit) }
     let after = try calling(fileSystem.status(of: file))
-    guard after.hasSameContent(as: before), after.size == bytes.count, after.linkCount > 0 else {
-      return nil
-    }
+    let wasWritten = !after.hasSameContent(as: before) || after.size != bytes.count
+    let wasRemovedOrReplaced = after.linkCount == 0
+    if wasWritten || wasRemovedOrReplaced { return nil }
     var live = SnapshotWithAttributes(
       snapshot: Snapshot(path: realPath, bytes: bytes, status: after))
     for attribute in attributes {
@@ -148,14 +148,14 @@ extension ConfigurationFile {
     fileSystem: any FileSystem = BoundedFileSystem()
   ) throws(StoreError) {
     let fileSystem = retrying(fileSystem)
-    let name = try unrecordedName(for: path)
+    let temporaryName = try unrecordedName(for: path)
     let parent = path.removingLastComponent()
     let folder = try calling(
       fileSystem.open(fileSystem.resolve(parent.isEmpty ? "." : parent), for: .folder))
     defer { fileSystem.close(folder) }
-    let target = folder.path.appending(path.lastComponent ?? name)
+    let target = folder.path.appending(path.lastComponent ?? temporaryName)
     let replacement = AtomicFileReplacement(
-      target: target, temporary: folder.path.appending(name),
+      target: target, temporary: folder.path.appending(temporaryName),
       fileSystem: fileSystem.staying(in: folder))
     do throws(FileSystemError) {
       let prepared = try replacement.prepare(
@@ -166,7 +166,8 @@ extension ConfigurationFile {
       _ = replacement.discard()
       throw .call(error)
     }
-    // The file exists now; only a power failure at this moment could remove it again.
+    // A failure to flush the directory is ignored: the file exists now, and only a power failure at
+    // this moment could remove it again.
     try? replacement.settle()
   }
 

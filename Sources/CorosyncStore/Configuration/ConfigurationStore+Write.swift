@@ -33,6 +33,7 @@ extension ConfigurationStore {
         change, of: file.realPath, from: snapshot.bytes, to: bytes, under: lock)
       var doubts: [StoreError]
       do throws(WriteErrorWithStage) {
+        // On pmxcfs, the old content is first saved beside the file, as `corosync.conf.bak`.
         if !keepingBackup, let backup = backend.pmxcfs?.backup(of: file.realPath),
           let name = try? held.entry.id.temporaryName(for: backup)
         {
@@ -40,6 +41,7 @@ extension ConfigurationStore {
         }
         doubts = try writer.replace(with: bytes, by: held.entry.temporaryName)
       } catch {
+        // The entry is closed only if the file is unchanged and no temporary file is left.
         if error.isClean {
           // If this fails too, the entry stays open, and a later check finds that nothing was
           // changed.
@@ -122,14 +124,15 @@ extension ConfigurationStore {
     return try file.inHeldFolder { (file) throws(StoreError) in
       let snapshot = try file.read()
       guard snapshot.bytes != bytes else { return [] }
-      guard try journal.content(of: entry, equalTo: snapshot.bytes) != nil else {
+      let hasRecordedContent = try journal.content(of: entry, equalTo: snapshot.bytes) != nil
+      guard hasRecordedContent else {
         throw .changedMeanwhile(now: snapshot)
       }
       let writer = try ExistingFileWriter(
         file, on: backend, ifStill: snapshot, allowingHardLinks: true)
       // A program that was killed here may have left its temporary file.
-      let left = entry.file.sibling(entry.temporaryName)
-      _ = try calling(file.fileSystem.removeIfPresent(left))
+      let leftover = entry.file.sibling(entry.temporaryName)
+      _ = try calling(file.fileSystem.removeIfPresent(leftover))
       return try ignoringStage(writer.replace(with: bytes, by: entry.temporaryName))
     }
   }

@@ -58,6 +58,7 @@ public struct ConfigurationStore: Sendable {
     do {
       file = try ConfigurationFile(path: path, fileSystem: fileSystem, clock: clock)
     } catch {
+      // While pve-cluster is stopped, the shared file is missing; that cause is the better error.
       throw try Pmxcfs.objection(to: path, in: fileSystem) ?? error
     }
     if let backend {
@@ -82,6 +83,7 @@ public struct ConfigurationStore: Sendable {
     var store = self
     switch objection {
     case .nodeCopy(_, let shared): store.sharedFile = shared
+    // This matches only if the store's file is the node's copy, not the shared file.
     case .pveClusterStopped(Pmxcfs().nodeCopy):
       store.sharedFile = Pmxcfs().sharedFile
     default: return self
@@ -94,6 +96,7 @@ public struct ConfigurationStore: Sendable {
   ///
   /// This store needs no quorum, and does not touch pmxcfs.
   package func ownCopy() throws(StoreError) -> ConfigurationStore {
+    // Outside of pmxcfs, this store has that file already.
     guard let path = backend.pmxcfs?.nodeCopy else { return forNextStart }
     var store = try ConfigurationStore(
       path: path, state: journal.directory, process: journal.process, backend: .directory,
@@ -121,11 +124,12 @@ public struct ConfigurationStore: Sendable {
     return try content(of: path)
   }
 
+  /// Reads a file; nil if it is missing or too large.
   private func content(of path: FilePath) throws(StoreError) -> [UInt8]? {
     let limit = ConfigurationFile.sizeLimit
-    return try calling(
+    let contentIfPresent = try calling(
       tolerating(.noSuchFileOrDirectory, fileSystem.content(of: path, limit: limit)))
-      ?? nil
+    return contentIfPresent ?? nil
   }
 
   /// Takes the lock for changing the file, on this machine and, for pmxcfs, in the whole cluster.

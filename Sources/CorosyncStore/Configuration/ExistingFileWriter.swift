@@ -55,7 +55,7 @@ struct ExistingFileWriter {
     do {
       try replacement.swap()
     } catch {
-      try judge(error, writing: bytes, by: replacement)
+      try requireSuccessDespite(error, writing: bytes, by: replacement)
     }
     let lost = prepared.lost.isEmpty ? [] : [StoreError.notKept(file.realPath, prepared.lost)]
     do {
@@ -72,10 +72,12 @@ struct ExistingFileWriter {
   /// on that.
   func rehearse(with bytes: [UInt8], by temporary: FilePath.Component) throws(StoreError) {
     let replacement = replacement(of: file.realPath, by: temporary)
-    file.fileSystem.close(try ignoringStage(prepare(bytes, replacement)).file)
+    let prepared = try ignoringStage(prepare(bytes, replacement))
+    file.fileSystem.close(prepared.file)
     guard replacement.discard() else { throw .unsettled(file.realPath, tries: 1) }
   }
 
+  /// Saves the content that was read as the file `target`, by way of `temporary` beside it.
   func copy(to target: FilePath, by temporary: FilePath.Component) throws(WriteErrorWithStage) {
     let replacement = replacement(of: target, by: temporary)
     let prepared = try prepare(live.snapshot.bytes, replacement)
@@ -93,6 +95,8 @@ struct ExistingFileWriter {
   private func prepare(
     _ bytes: [UInt8], _ replacement: AtomicFileReplacement
   ) throws(WriteErrorWithStage) -> AtomicFileReplacement.PreparedFile {
+    // The new file gets the owner and mode of the old one, except on pmxcfs, which sets them
+    // itself.
     let model = backend.distributes ? nil : live
     return try aborting(replacement, ifFailing: replacement.prepare(bytes, like: model))
   }
@@ -101,18 +105,24 @@ struct ExistingFileWriter {
   /// temporary file is gone.
   ///
   /// A network or cluster file system can report a failure although the call succeeded.
-  private func judge(
+  private func requireSuccessDespite(
     _ error: FileSystemError, writing new: [UInt8], by replacement: AtomicFileReplacement
   ) throws(WriteErrorWithStage) {
-    let now = try? file.read().bytes
-    if now == new, replacement.discard() { return }
-    if now == live.snapshot.bytes { throw aborted(by: error, discarding: replacement) }
-    let failure = failure(error, liveContent: now == new ? .new : nil)
+    let contentNow = try? file.read().bytes
+    let hasNewContent = contentNow == new
+    if hasNewContent {
+      let isTemporaryFileGone = replacement.discard()
+      if isTemporaryFileGone { return }
+    }
+    let hasOldContent = contentNow == live.snapshot.bytes
+    if hasOldContent { throw aborted(by: error, discarding: replacement) }
+    let failure = failure(error, liveContent: hasNewContent ? .new : nil)
     throw WriteErrorWithStage(error: .write(failure), isClean: false, stage: .failed)
   }
 
   // MARK: Failures before the file was touched
 
+  /// Makes a call; if it fails, discards the temporary file and throws.
   private func aborting<Value>(
     _ replacement: AtomicFileReplacement,
     ifFailing call: @autoclosure () throws(FileSystemError) -> Value
@@ -135,6 +145,8 @@ struct ExistingFileWriter {
     return WriteErrorWithStage(error: .write(failure), isClean: isGone, stage: .failed)
   }
 
+  /// Discards the temporary file, and returns the error for a file that another program has
+  /// changed.
   private func abortedByOthers(discarding replacement: AtomicFileReplacement) -> WriteErrorWithStage
   {
     let isGone = replacement.discard()

@@ -29,6 +29,7 @@ extension Pmxcfs {
     while true {
       do throws(FileSystemError) {
         try makeLock(in: fileSystem)
+        // The record only names the holder; the lock works without it.
         try? record(process, in: retrying(fileSystem, clock: clock))
         return
       } catch {
@@ -39,7 +40,7 @@ extension Pmxcfs {
           guard waited < limitForHolder else {
             throw .clusterLocked(lockDirectory, waited: waited, by: holder)
           }
-          if let holder, isLeftBehind(holder, by: process, in: fileSystem) {
+          if let holder, isLeftBehind(holder, thisProcess: process, in: fileSystem) {
             try removeLock(in: fileSystem)
           } else {
             // This asks pmxcfs to check if the lock has expired. A failure does not matter.
@@ -49,6 +50,7 @@ extension Pmxcfs {
               hasReportedWait = true
             }
           }
+        // pmxcfs is synchronizing, so try again after the pause below.
         case .resourceBusy where waited < limit: break
         default: throw failure(error, in: fileSystem, waited: waited)
         }
@@ -66,6 +68,7 @@ extension Pmxcfs {
       WriteFailure(cause: error, backendError: reason, file: lockDirectory, liveContent: .old))
   }
 
+  /// Creates the directory of the lock, and its parents if they are missing.
   private func makeLock(in fileSystem: any FileSystem) throws(FileSystemError) {
     do {
       try fileSystem.makeDirectory(lockDirectory, permissions: 0o700)
@@ -78,6 +81,7 @@ extension Pmxcfs {
     }
   }
 
+  /// Removes the lock; if it is gone already or pmxcfs is busy, the next try finds that out.
   private func removeLock(in fileSystem: any FileSystem) throws(StoreError) {
     do {
       try fileSystem.removeDirectory(lockDirectory)
@@ -131,7 +135,7 @@ extension Pmxcfs {
   ///
   /// This program leaves its lock behind if quorum is lost, because the lock can't be removed then.
   private func isLeftBehind(
-    _ holder: ProcessFacts, by process: ProcessFacts, in fileSystem: any FileSystem
+    _ holder: ProcessFacts, thisProcess process: ProcessFacts, in fileSystem: any FileSystem
   ) -> Bool {
     guard let node = holder.node, !node.isEmpty, node == process.node else { return false }
     return holder.id == process.id || fileSystem.isMissing(FilePath("/proc/\(holder.id)"))

@@ -51,7 +51,7 @@ public struct Pmxcfs: Sendable {
   /// The folder for records that all nodes have to see.
   var sharedRecords: FilePath { root.appending("priv").appending("corosync-edit") }
 
-  /// The file beside `file` with the last good content.
+  /// The path `FILE.bak` beside `file`, which has the last good content.
   func backup(of file: FilePath) -> FilePath? { FilePath(bytes: file.bytes + Array(".bak".utf8)) }
 
   /// The meaning of a failed call on pmxcfs; nil if there is nothing to add to the error.
@@ -84,6 +84,7 @@ public struct Pmxcfs: Sendable {
     guard isProxmox else { return nil }
     let backend = try ConfigurationBackend(holding: shared, in: fileSystem)
     guard backend.distributes else { return .pveClusterStopped(path) }
+    // Without a shared file, as on a node outside of any cluster, there is no objection.
     do {
       _ = try fileSystem.status(at: shared)
     } catch {

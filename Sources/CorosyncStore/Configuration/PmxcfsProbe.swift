@@ -38,6 +38,8 @@ package enum PmxcfsProbe {
   private static let limitWhileHanging = Duration.seconds(1)
 
   private static let verdicts = Mutex<[Scope: Verdict]>([:])
+
+  /// True once this process has asked about a write below `/etc/pve`.
   private static let hasWritten = Atomic(false)
 
   /// True if a call at a path would hang now; false for a path outside of `/etc/pve`.
@@ -49,6 +51,7 @@ package enum PmxcfsProbe {
     guard let path = path.absolute(ifBelow: root) else { return false }
     let isFirstWrite = isWrite && !hasWritten.exchange(true, ordering: .acquiringAndReleasing)
     if isFirstWrite {
+      // Forget that pmxcfs has answered, so that it is probed again; a known hang still counts.
       verdicts.withLock { verdicts in verdicts = verdicts.filter(\.value.hangs) }
     }
     let isAtTop = path == root || path.removingLastComponent() == root
@@ -60,22 +63,28 @@ package enum PmxcfsProbe {
 
   private static func hangs(in scope: Scope, within usualLimit: Duration) -> Bool {
     let device = root.withPlatformString { mounted_device($0) }
-    guard device != 0 else { return false }
+    let isMounted = device != 0
+    guard isMounted else { return false }
     let earlier = verdicts.withLock { $0 }
     if let known = reusableVerdict(for: scope, among: earlier) { return known.hangs }
 
     let files = PmxcfsProbeFiles(device: device)
-    // A write waits for a new membership, and so has a longer limit that no other process shortens.
-    let hasHungForOthers = usualLimit <= Self.limit && files.showRecentHang
+    // A write has a longer limit, because it may wait for a new membership. A hang that another
+    // process has noted shortens only the limit of a read.
+    let hasLimitOfRead = usualLimit <= Self.limit
+    let hasHungForOthers = hasLimitOfRead && files.showRecentHang
     let wasHanging = hasHungForOthers || earlier.values.contains(where: \.hangs)
     let limit = wasHanging ? limitWhileHanging : usualLimit
-    // Without a child, only the time limit of the call itself remains.
-    guard let end = startChild(in: scope, holding: files.lock(for: scope.rawValue), limit: limit)
-    else { return false }
-    let hangs = end.wait(until: .now + limit) == nil
+    let lock = files.lock(for: scope.rawValue)
+    // If no child can be started, no hang is assumed; the caller's call has a time limit too.
+    guard let childEnd = startChild(in: scope, holding: lock, limit: limit) else { return false }
+    let hangs = childEnd.wait(until: .now + limit) == nil
     verdicts.withLock { $0[scope] = Verdict(hangs: hangs) }
+
+    // Tell other processes when a hang begins, and when all directories answer again.
+    let answersEverywhere = !hangs && scope == .all
     if hangs, !wasHanging { files.noteHang() }
-    if !hangs, scope == .all, wasHanging { files.forgetHang() }
+    if answersEverywhere, wasHanging { files.forgetHang() }
     return hangs
   }
 
@@ -83,7 +92,7 @@ package enum PmxcfsProbe {
   private static func reusableVerdict(for scope: Scope, among all: [Scope: Verdict]) -> Verdict? {
     let current = all.filter { $0.value.expiry > .now }
     if let own = current[scope] { return own }
-    // The top is one of all directories: its hang is theirs, and their answer is also its own.
+    // `.all` includes `.top`. So a hang of `.top` holds for both, and so does an answer of `.all`.
     if let top = current[.top], top.hangs { return top }
     if let everywhere = current[.all], !everywhere.hangs { return everywhere }
     return nil

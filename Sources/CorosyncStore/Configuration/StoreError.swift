@@ -61,7 +61,8 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
     case .otherHardLinks(let path, let count):
       "\(quoted(path)) has \(count) hard links, and the others would keep the old content"
     case .protected(let path, let protection): protection.explained(for: path)
-    case .tooLarge(let path, let limit): "\(quoted(path)) exceeds the limit of \(limit >> 20) MiB"
+    case .tooLarge(let path, let limit):
+      "\(quoted(path)) exceeds the limit of \(limit / (1024 * 1024)) MiB"
     case .unsettled(let path, let tries):
       "\(quoted(path)) changed while it was read, \(tries) times in a row"
     case .locked(let path, let waited, let holder):
@@ -147,7 +148,8 @@ extension Duration {
   /// The duration as text, such as `10 s` or `0.5 s`.
   package var inSeconds: String {
     let (seconds, attoseconds) = components
-    let tenths = attoseconds / 100_000_000_000_000_000
+    let attosecondsPerTenth: Int64 = 100_000_000_000_000_000
+    let tenths = attoseconds / attosecondsPerTenth
     return tenths == 0 ? "\(seconds) s" : "\(seconds).\(tenths) s"
   }
 }

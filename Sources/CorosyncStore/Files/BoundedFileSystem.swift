@@ -8,8 +8,8 @@ public import SystemPackage
 public struct BoundedFileSystem: FileSystem {
   /// The way to deal with a file system that does not carry out a call at once.
   private enum Policy {
-    /// Calls below `root` are given up. Those that change something get the longer limit, because
-    /// the cluster has to agree on each change first.
+    /// Calls below `root` are given up after a time limit: `looking` for those that only read, and
+    /// the longer `changing` for the others, because the cluster has to agree on each change first.
     case giveUp(root: FilePath, looking: Duration, changing: Duration)
     /// Calls that fail with `EBUSY` are repeated, each for at most this time.
     case repeatWhileBusy(limit: Duration, clock: any StoreClock)
@@ -40,6 +40,8 @@ public struct BoundedFileSystem: FileSystem {
   }
 
   /// Makes a call with a path, unless the probe finds that it would hang.
+  ///
+  /// `name`, `path` and `destination` describe the call in errors. `changes` is true if it writes.
   private func call<Value: Sendable>(
     _ name: String, _ path: FilePath, to destination: FilePath? = nil, changes: Bool = false,
     _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value
@@ -52,7 +54,8 @@ public struct BoundedFileSystem: FileSystem {
     return try perform(name, path, to: destination, changes: changes, body)
   }
 
-  /// Makes a call with an open file, which needs no lookup and has to be closed in any case.
+  /// Makes a call with an open file, without a probe: the call looks up no path, and an open file
+  /// has to be closed even while its file system hangs.
   private func call<Value: Sendable>(
     _ name: String, _ file: OpenFile, changes: Bool = false,
     _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value

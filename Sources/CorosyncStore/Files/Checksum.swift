@@ -5,13 +5,13 @@ package struct Checksum: Hashable {
 
   package init(_ bytes: [UInt8]) {
     var state = Self.start
-    let whole = bytes.count / 64 * 64
+    let wholeBlocksLength = bytes.count - bytes.count % 64
     bytes.withUnsafeBufferPointer { bytes in
-      for block in stride(from: 0, to: whole, by: 64) {
+      for block in stride(from: 0, to: wholeBlocksLength, by: 64) {
         Self.mix(bytes[block..<block + 64], &state)
       }
     }
-    let end = Self.padded(bytes[whole...], ofLength: bytes.count)
+    let end = Self.padded(bytes[wholeBlocksLength...], ofLength: bytes.count)
     end.withUnsafeBufferPointer { end in
       for block in stride(from: 0, to: end.count, by: 64) {
         Self.mix(end[block..<block + 64], &state)
@@ -34,6 +34,7 @@ package struct Checksum: Hashable {
   private static func digits(of state: State) -> String {
     String(unsafeUninitializedCapacity: 64) { text in
       for place in 0..<64 {
+        // Each word gives 8 digits of 4 bits, the highest bits first.
         let word = state[place / 8]
         let shift = 28 - 4 * (place % 8)
         let digit = UInt8((word >> shift) & 0xF)
@@ -45,9 +46,8 @@ package struct Checksum: Hashable {
 
   /// Adds a block of 64 bytes to the hash (section 6.2.2, which also names the variables).
   private static func mix(_ block: Slice<UnsafeBufferPointer<UInt8>>, _ state: inout State) {
-    // The exclusive or of two rotations of a word to the right.
-    func turned(_ word: UInt32, _ first: UInt32, _ second: UInt32) -> UInt32 {
-      (word >> first | word << (32 - first)) ^ (word >> second | word << (32 - second))
+    func rotatedRight(_ word: UInt32, _ count: UInt32) -> UInt32 {
+      word >> count | word << (32 - count)
     }
     let bytes = UnsafeRawBufferPointer(UnsafeBufferPointer(rebasing: block))
     var words = InlineArray<64, UInt32>(repeating: 0)
@@ -58,9 +58,9 @@ package struct Checksum: Hashable {
     for index in 16..<64 {
       let near = words[index - 2]
       let far = words[index - 15]
-      words[index] =
-        words[index - 16] &+ words[index - 7] &+ (turned(far, 7, 18) ^ far >> 3)
-        &+ (turned(near, 17, 19) ^ near >> 10)
+      let smallSigma0 = rotatedRight(far, 7) ^ rotatedRight(far, 18) ^ (far >> 3)
+      let smallSigma1 = rotatedRight(near, 17) ^ rotatedRight(near, 19) ^ (near >> 10)
+      words[index] = words[index - 16] &+ words[index - 7] &+ smallSigma0 &+ smallSigma1
     }
     var a = state[0]
     var b = state[1]
@@ -71,8 +71,8 @@ package struct Checksum: Hashable {
     var g = state[6]
     var h = state[7]
     for index in 0..<64 {
-      let sigma1 = turned(e, 6, 11) ^ (e >> 25 | e << 7)
-      let sigma0 = turned(a, 2, 13) ^ (a >> 22 | a << 10)
+      let sigma1 = rotatedRight(e, 6) ^ rotatedRight(e, 11) ^ rotatedRight(e, 25)
+      let sigma0 = rotatedRight(a, 2) ^ rotatedRight(a, 13) ^ rotatedRight(a, 22)
       let choice = (e & f) ^ (~e & g)
       let majority = (a & b) ^ (a & c) ^ (b & c)
       let sum = h &+ sigma1 &+ choice &+ constants[index] &+ words[index]

@@ -4,8 +4,10 @@ import SystemPackage
 ///
 /// Attributes that the user is not allowed to set are left out.
 struct FileAttributeCopier {
+  /// The file that is replaced.
   let live: SnapshotWithAttributes
 
+  /// The new file.
   let file: OpenFile
 
   let fileSystem: any FileSystem
@@ -13,21 +15,21 @@ struct FileAttributeCopier {
   private static let setUserID: UInt32 = 0o4000
   private static let setGroupID: UInt32 = 0o2000
 
-  private var status: FileStatus { live.snapshot.status }
+  private var oldStatus: FileStatus { live.snapshot.status }
 
   /// Sets the attributes, and returns those that could not be kept.
   func keep() throws(FileSystemError) -> [LostAttribute] {
     // The owner comes first: changing it can clear mode bits, and the ACL is part of the mode.
     let (user, group) = try keepOwner()
     var lost: [LostAttribute] = []
-    var permissions = status.permissions
-    if user != status.user {
-      lost.append(.owner(status.user, now: user))
+    var permissions = oldStatus.permissions
+    if user != oldStatus.user {
+      lost.append(.owner(oldStatus.user, now: user))
       permissions &= ~Self.setUserID
     }
-    let hasOtherGroup = group != status.group
+    let hasOtherGroup = group != oldStatus.group
     if hasOtherGroup {
-      lost.append(.group(status.group, now: group))
+      lost.append(.group(oldStatus.group, now: group))
       permissions = Self.restrictingGroup(permissions) & ~Self.setGroupID
     }
     try fileSystem.setPermissions(of: file, to: permissions)
@@ -47,7 +49,8 @@ struct FileAttributeCopier {
   private static func restrictingGroup(_ permissions: UInt32) -> UInt32 {
     let allButGroup: UInt32 = 0o7707
     let ofOthers = permissions & 0o007
-    return permissions & (allButGroup | (ofOthers << 3))
+    let allowedForGroup = ofOthers << 3
+    return permissions & (allButGroup | allowedForGroup)
   }
 
   /// An access control list in which the owning group has no more permissions than all other users.
@@ -57,7 +60,10 @@ struct FileAttributeCopier {
   static func restrictingGroup(inList list: [UInt8]) -> [UInt8] {
     let owningGroup: UInt8 = 0x04
     let others: UInt8 = 0x20
-    let entries = stride(from: 4, to: list.count - 7, by: 8)
+    let versionSize = 4
+    let entrySize = 8
+    // The offsets at which whole entries begin.
+    let entries = stride(from: versionSize, through: list.count - entrySize, by: entrySize)
     let permissionsOffset = 2
     let entryOfOthers = entries.first { list[$0] == others }
     let allowed = entryOfOthers.map { list[$0 + permissionsOffset] } ?? 0
@@ -71,16 +77,19 @@ struct FileAttributeCopier {
   /// Sets the owner and the group as far as the user is allowed to; returns the ids that the file
   /// has afterwards.
   private func keepOwner() throws(FileSystemError) -> (user: UInt32, group: UInt32) {
-    if try isAllowed(fileSystem.setOwner(of: file, user: status.user, group: status.group)) {
-      return (status.user, status.group)
+    if try isAllowed(fileSystem.setOwner(of: file, user: oldStatus.user, group: oldStatus.group)) {
+      return (oldStatus.user, oldStatus.group)
     }
     // A user who may not change the owner can still set a group that the user belongs to.
     let own = try fileSystem.status(of: file)
     let isOfGroup = try isAllowed(
-      fileSystem.setOwner(of: file, user: own.user, group: status.group))
-    return (own.user, isOfGroup ? status.group : own.group)
+      fileSystem.setOwner(of: file, user: own.user, group: oldStatus.group))
+    return (own.user, isOfGroup ? oldStatus.group : own.group)
   }
 
+  /// Copies the ACL; returns false if the user may not set it.
+  ///
+  /// With `isRestricted`, the owning group gets no more permissions than all other users.
   private func keepList(isRestricted: Bool) throws(FileSystemError) -> Bool {
     guard let list = live.attributes[.accessControlList] else {
       // The new file may have inherited the default ACL of its directory.
@@ -93,6 +102,7 @@ struct FileAttributeCopier {
     return isKept
   }
 
+  /// Sets the SELinux label; returns false if the user may not set it.
   private func keepLabel(_ label: [UInt8]) throws(FileSystemError) -> Bool {
     do {
       try fileSystem.set(.securityLabel, to: label, in: file)
@@ -101,7 +111,8 @@ struct FileAttributeCopier {
       // A policy can forbid setting a label, even if the new file has it already.
       if try fileSystem.value(of: .securityLabel, in: file) == label { return true }
       // A confined daemon may have to read a file that belongs to root, so its label must be right.
-      guard error.isRefusal, status.user != 0 else { throw error }
+      let belongsToRoot = oldStatus.user == 0
+      guard error.isRefusal, !belongsToRoot else { throw error }
       return false
     }
   }

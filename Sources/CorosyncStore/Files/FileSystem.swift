@@ -97,13 +97,17 @@ extension FileSystem {
     of file: OpenFile, limit: Int, expecting size: Int64
   ) throws(FileSystemError) -> [UInt8]? {
     var bytes: [UInt8] = []
-    var wanted = Int(clamping: min(max(size, 4095), Int64(limit))) + 1
+    // The first read asks for one byte more than is expected or allowed, to notice a longer file.
+    let pageSize = 4096
+    let expected = max(size, Int64(pageSize - 1))
+    var wanted = Int(clamping: min(expected, Int64(limit))) + 1
     while true {
       let part = try read(from: file, upTo: wanted)
       if part.isEmpty { return bytes }
+      // The first part is usually the only one, and is taken without a copy.
       if bytes.isEmpty { bytes = part } else { bytes += part }
       if bytes.count > limit { return nil }
-      wanted = max(wanted - part.count, 4096)
+      wanted = max(wanted - part.count, pageSize)
     }
   }
 

@@ -21,7 +21,7 @@ public struct LocalFileSystem: FileSystem {
     let flags = purpose.flags | O_CLOEXEC
     let permissions = purpose.permissions
     let number = try check("open", path) {
-      locate(path) { openat($0, $1, flags, permissions) }
+      locate(path) { directory, name in openat(directory, name, flags, permissions) }
     }
     return OpenFile(number: number, path: path)
   }
@@ -90,8 +90,9 @@ public struct LocalFileSystem: FileSystem {
 
   public func tryLock(_ file: OpenFile, shared: Bool) throws(FileSystemError) -> Bool {
     let operation = (shared ? LOCK_SH : LOCK_EX) | LOCK_NB
-    return try tolerating(.wouldBlock, check("flock", file.path) { flock(file.number, operation) })
-      != nil
+    let resultUnlessBusy = try tolerating(
+      .wouldBlock, check("flock", file.path) { flock(file.number, operation) })
+    return resultUnlessBusy != nil
   }
 
   /// Repeats a call while signals interrupt it; -1 becomes an error with the name of the call.
@@ -129,8 +130,10 @@ extension OpenPurpose {
 extension LocalFileSystem {
   public func rename(_ path: FilePath, to destination: FilePath) throws(FileSystemError) {
     try check("rename", path, to: destination) {
-      locate(path) { from, old in
-        locate(destination) { renameat(from, old, $0, $1) }
+      locate(path) { oldDirectory, oldName in
+        locate(destination) { newDirectory, newName in
+          renameat(oldDirectory, oldName, newDirectory, newName)
+        }
       }
     }
   }
@@ -138,8 +141,10 @@ extension LocalFileSystem {
   public func place(_ path: FilePath, at destination: FilePath) throws(FileSystemError) {
     do throws(FileSystemError) {
       try check("rename", path, to: destination) {
-        locate(path) { from, old in
-          locate(destination) { renameat2(from, old, $0, $1, RENAME_WITHOUT_REPLACING) }
+        locate(path) { oldDirectory, oldName in
+          locate(destination) { newDirectory, newName in
+            renameat2(oldDirectory, oldName, newDirectory, newName, RENAME_WITHOUT_REPLACING)
+          }
         }
       }
     } catch {
@@ -201,6 +206,7 @@ extension LocalFileSystem {
     return names
   }
 
+  /// Returns the name in a directory entry; nil for `.` and `..`.
   private func name(of entry: UnsafeMutablePointer<dirent>) -> FilePath.Component? {
     let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
     let start = UnsafeRawPointer(entry).advanced(by: offset).assumingMemoryBound(to: CChar.self)

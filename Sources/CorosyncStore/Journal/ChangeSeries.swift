@@ -29,8 +29,10 @@ public struct ChangeSeries: Hashable, Sendable {
     /// The login name of this user.
     public var login: String?
 
-    /// False if the user has accepted that the changes replace the shared file of Proxmox VE, where
-    /// the nodes can't undo them by themselves.
+    /// True if, on Proxmox VE, each step has to change the local copies of the nodes.
+    ///
+    /// False if the user has accepted that the steps replace only the shared file, although the
+    /// nodes then can't undo them by themselves.
     package var needsOwnCopies = true
 
     /// The ssh targets at which the nodes were reached, by their names or nodeids.
@@ -99,7 +101,8 @@ extension ChangeSeries {
     do throws(EntryDamage) {
       guard let text = KeyValueText(bytes) else { throw .brokenLine }
       let version = try text.required("corosync-edit-series") { $0 }
-      let expectedVersion = contents == nil ? Self.formatVersion : 1
+      let hasSeparateFiles = contents != nil
+      let expectedVersion = hasSeparateFiles ? 1 : Self.formatVersion
       guard version == String(expectedVersion) else { throw .unknownFormat(version) }
       id = try text.required("id") { EntryID($0) }
       guard path.lastComponent?.string == id.description else { throw .wrongID(id) }
@@ -113,6 +116,7 @@ extension ChangeSeries {
 }
 
 extension ChangeSeries.Plan {
+  /// Reads a plan; `files` are the contents of a record of format 1, and nil if the text has them.
   fileprivate init(_ text: KeyValueText, _ files: [[UInt8]]?) throws(EntryDamage) {
     let count = try text.required("changes") { Int($0) }
     guard (1...ChangeSeries.limit).contains(count) else { throw .badValue(key: "changes") }
@@ -120,6 +124,7 @@ extension ChangeSeries.Plan {
     for number in 1...count { titles.append(try text.required("change-\(number)") { $0 }) }
     let contents: [[UInt8]]
     if let files {
+      // The files are numbered from 0, so their count is the number of the first missing one.
       guard files.count == count + 1 else { throw .missing(file: "\(files.count).conf") }
       contents = files
     } else {
@@ -129,6 +134,7 @@ extension ChangeSeries.Plan {
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
       user: try text.required("user") { UInt32($0) }, login: text.text("login"))
     needsOwnCopies = text.text("own-copies") != "no"
+    // The value of each key `ssh-N` is `NODE=TARGET`.
     for key in text.values.keys where key.hasPrefix("ssh-") {
       guard let login = text.text(key), let sign = login.lastIndex(of: "=") else { continue }
       logins[String(login[..<sign])] = String(login[sign...].dropFirst())

@@ -8,7 +8,7 @@ extension Journal {
   ///
   /// On pmxcfs all nodes see these files. Records are not directories there, because pmxcfs can't
   /// rename a directory that is not empty.
-  private var seriesFolder: RecordFolder {
+  private var folderForNewSeries: RecordFolder {
     seriesFolder(at: pmxcfs?.sharedRecords ?? directory.series)
   }
 
@@ -23,8 +23,9 @@ extension Journal {
   /// This can be the state directory even if nodes share their series, because earlier releases of
   /// this program kept all series there.
   private func seriesFolder(of id: EntryID) -> RecordFolder {
-    let own = seriesFolder(at: directory.series)
-    return pmxcfs == nil || own.isGone(id) ? seriesFolder : own
+    guard pmxcfs != nil else { return folderForNewSeries }
+    let local = seriesFolder(at: directory.series)
+    return local.isGone(id) ? folderForNewSeries : local
   }
 
   /// Records a series before its first change; everything is on disk when this returns.
@@ -40,8 +41,8 @@ extension Journal {
   ) throws(StoreError) -> HeldSeries {
     guard lock.isHeld else { throw .lockReleased }
     let series = ChangeSeries(
-      id: try seriesFolder.nextID(), file: file, plan: plan, process: process)
-    let hold = try calling(seriesFolder.make(series.id, series.text))
+      id: try folderForNewSeries.nextID(), file: file, plan: plan, process: process)
+    let hold = try calling(folderForNewSeries.make(series.id, series.text))
     return HeldSeries(series, hold: hold, fileSystem: fileSystem)
   }
 
@@ -59,7 +60,7 @@ extension Journal {
     _ text: [UInt8], as id: EntryID, of file: FilePath, under lock: WriteLock
   ) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
-    let folder = seriesFolder
+    let folder = folderForNewSeries
     let ids = try folder.ids()
     if ids.complete.contains(id) { return }
     // After a power cut, a half-written copy of this very record may be in the way.
@@ -69,7 +70,9 @@ extension Journal {
       if let held = try hold(former) { try end(held, under: lock) }
     }
     let copy = ChangeSeries(id: id, file: file, plan: series.plan, process: series.process)
-    fileSystem.close(try calling(folder.make(id, copy.text)))
+    // The new record comes locked, but this node does not work on it.
+    let lockedRecord = try calling(folder.make(id, copy.text))
+    fileSystem.close(lockedRecord)
   }
 
   /// The unfinished series of a file, oldest first, without damaged ones.
@@ -98,7 +101,8 @@ extension Journal {
   private func readSeries() throws(StoreError) -> (open: [ChangeSeries], damaged: [DamagedEntry]) {
     var open: [ChangeSeries] = []
     var damaged: [DamagedEntry] = []
-    var ids = try seriesFolder.ids().complete
+    var ids = try folderForNewSeries.ids().complete
+    // Earlier releases kept their series in the state directory, even on pmxcfs.
     if pmxcfs != nil { ids += try seriesFolder(at: directory.series).ids().complete }
     for id in ids.sorted() {
       let folder = seriesFolder(of: id)
@@ -122,19 +126,24 @@ extension Journal {
       return try ChangeSeries(
         text: try folder.content(of: id, limit: Self.seriesLimit), at: path)
     } catch {
-      // A record of format 1 is a folder with a file for each content.
+      // A record of format 1 is a folder, and so is unreadable as a file.
       guard case .entryDamaged(_, .unreadable) = error,
         let text = try? folder.content("series", of: id, limit: 1 << 20)
       else { throw error }
-      var contents: [[UInt8]] = []
-      while contents.count <= ChangeSeries.limit,
-        let content = try? folder.content(
-          "\(contents.count).conf", of: id, limit: ConfigurationFile.sizeLimit)
-      {
-        contents.append(content)
-      }
-      return try ChangeSeries(text: text, at: path, contents: contents)
+      return try ChangeSeries(text: text, at: path, contents: contentsOfFormat1(id, in: folder))
     }
+  }
+
+  /// Reads the files `0.conf`, `1.conf` and so on of a record, up to the first unreadable one.
+  private func contentsOfFormat1(_ id: EntryID, in folder: RecordFolder) -> [[UInt8]] {
+    var contents: [[UInt8]] = []
+    for number in 0...ChangeSeries.limit {
+      let name = "\(number).conf"
+      guard let content = try? folder.content(name, of: id, limit: ConfigurationFile.sizeLimit)
+      else { break }
+      contents.append(content)
+    }
+    return contents
   }
 
   /// Takes over a series; returns nil if a running process is working on it, or has ended it.

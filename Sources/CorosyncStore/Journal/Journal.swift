@@ -80,6 +80,7 @@ public struct Journal: Sendable {
         if recorded == checksum { return content }
         continue
       }
+      // Entries of earlier releases have no checksums, so the content itself is compared.
       do {
         if try self.content(content, of: entry) == bytes { return content }
       } catch {
@@ -99,6 +100,7 @@ public struct Journal: Sendable {
     for id in try folder.ids().complete.sorted(by: >) {
       do {
         let entry = try entry(id)
+        // This read only checks that the old content is intact.
         if entry.isOpen { _ = try content(.old, of: entry) }
         listing.entries.append(entry)
       } catch {
@@ -174,8 +176,9 @@ extension Journal {
     wayBack: [UInt8]? = nil, as id: EntryID? = nil, under lock: WriteLock
   ) throws(StoreError) -> HeldEntry {
     guard lock.isHeld else { throw .lockReleased }
-    let next = try folder.nextID()
-    let id = id ?? next
+    // This is called even if the id is given, because it also removes partial entries.
+    let nextID = try folder.nextID()
+    let id = id ?? nextID
     var entry = JournalEntry(
       id: id, file: file, stage: wayBack == nil ? .prepared : .staged, change: change,
       process: process, temporaryName: try id.temporaryName(for: file))

@@ -34,7 +34,7 @@ public struct JournalEntry: Hashable, Sendable {
   /// True if this node's guard kept the change without being told that all nodes keep it.
   package internal(set) var isClosedAlone = false
 
-  /// The note of such a change, which is its only mark in the entries of earlier releases.
+  /// The ``note`` that stands for ``isClosedAlone`` in the entries of earlier releases.
   static let noteOfClosingAlone = "completed by the guard of this node"
 
   /// The ``Checksum`` of each content; empty in records from earlier releases of this program.
@@ -46,8 +46,10 @@ public struct JournalEntry: Hashable, Sendable {
   /// True if a cluster had to load the new content, or may have had to.
   ///
   /// Records from the earliest releases do not say if it had to, so this is true for all of them.
-  /// They are recognized by their missing checksums.
-  package var concernsCluster: Bool { change.members != nil || checksums.isEmpty }
+  package var concernsCluster: Bool {
+    let isFromEarliestReleases = checksums.isEmpty
+    return change.members != nil || isFromEarliestReleases
+  }
 
   /// True if all nodes make the change together, each with its own file.
   public var isOfAllNodes: Bool { change.wayBackVersion != nil }
@@ -122,7 +124,8 @@ extension Change {
       members: try text.optional("members") { text in
         let words = text.split(separator: " ")
         let ids = words.compactMap { UInt32($0) }
-        return ids.count == words.count ? ids : nil
+        let areAllNumbers = ids.count == words.count
+        return areAllNumbers ? ids : nil
       })
     job = text.text("job")
     step = try Step(text)

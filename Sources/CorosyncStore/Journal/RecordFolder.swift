@@ -52,7 +52,7 @@ extension RecordFolder {
   func removePartial(_ ids: [EntryID]) -> [EntryID] {
     // Only the holder of the write lock makes and removes records, so no other program is working
     // on these.
-    ids.filter { (try? removeDirectory(partialPath(of: $0))) != nil }
+    ids.filter { (try? removeRecord(at: partialPath(of: $0))) != nil }
   }
 
   /// Moves a record that can't be read out of the way, and returns its new path.
@@ -72,8 +72,8 @@ extension RecordFolder {
     _ id: EntryID, _ files: [(name: String, bytes: [UInt8])]
   ) throws(FileSystemError) -> OpenFile {
     let partial = partialPath(of: id)
-    try inFolder(fileSystem.makeDirectory(partial, permissions: 0o700))
-    return try make(id, opening: .directory) { (_) throws(FileSystemError) in
+    try creatingFolderIfMissing(fileSystem.makeDirectory(partial, permissions: 0o700))
+    return try fillAndName(id, opening: .directory) { (_) throws(FileSystemError) in
       for file in files {
         try fileSystem.writeFile(partial.appending(file.name), file.bytes, for: .creating)
       }
@@ -82,39 +82,40 @@ extension RecordFolder {
 
   /// Makes a record that is a single file; returns it, open and locked, when it is on disk.
   func make(_ id: EntryID, _ bytes: [UInt8]) throws(FileSystemError) -> OpenFile {
-    try inFolder(
-      make(id, opening: .creating) { (file) throws(FileSystemError) in
+    try creatingFolderIfMissing(
+      fillAndName(id, opening: .creating) { (file) throws(FileSystemError) in
         try fileSystem.writeAll(bytes, to: file)
       })
   }
 
   /// Fills a partial record, and then gives it its final name.
-  private func make(
+  private func fillAndName(
     _ id: EntryID, opening purpose: OpenPurpose,
     _ fill: (OpenFile) throws(FileSystemError) -> Void
   ) throws(FileSystemError) -> OpenFile {
     let partial = partialPath(of: id)
-    var hold: OpenFile?
-    var isNamed = false
+    // These two say how much has to be undone after a failure.
+    var openedRecord: OpenFile?
+    var hasFinalName = false
     do throws(FileSystemError) {
       let record = try fileSystem.open(partial, for: purpose)
-      hold = record
+      openedRecord = record
       guard try fileSystem.tryLock(record, shared: false) else {
         throw FileSystemError(call: "flock", path: partial, errno: .wouldBlock)
       }
       try fill(record)
       try fileSystem.synchronize(record)
       try fileSystem.rename(partial, to: path(of: id))
-      isNamed = true
+      hasFinalName = true
       try fileSystem.synchronizeDirectory(path)
       // From now on errors must show the new name of the record.
       return OpenFile(number: record.number, path: path(of: id))
     } catch {
-      if let hold { fileSystem.close(hold) }
+      if let openedRecord { fileSystem.close(openedRecord) }
       // If the record can't be removed either, the next change finds it by the dot in its name and
       // removes it.
-      if isNamed { try? fileSystem.rename(path(of: id), to: partial) }
-      try? removeDirectory(partial)
+      if hasFinalName { try? fileSystem.rename(path(of: id), to: partial) }
+      try? removeRecord(at: partial)
       throw error
     }
   }
@@ -123,21 +124,22 @@ extension RecordFolder {
     // The record is renamed first, because a record with a final name counts as complete.
     let partial = partialPath(of: id)
     try fileSystem.rename(path(of: id), to: partial)
-    try removeDirectory(partial)
+    try removeRecord(at: partial)
   }
 
   /// Makes something in the folder; makes the folder first if it is missing.
-  private func inFolder<Value>(
+  private func creatingFolderIfMissing<Value>(
     _ make: @autoclosure () throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
+    // The first try fails if the folder is missing.
     if let value = try tolerating(.noSuchFileOrDirectory, make()) { return value }
     try fileSystem.makeDirectory(path, permissions: 0o700)
     try fileSystem.synchronizeDirectory(path.removingLastComponent())
     return try make()
   }
 
-  /// Removes a record's directory with its files; if a link is in its place, removes only the link.
-  private func removeDirectory(_ path: FilePath) throws(FileSystemError) {
+  /// Removes a record: a directory with its files, or else the single file or link at the path.
+  private func removeRecord(at path: FilePath) throws(FileSystemError) {
     guard try fileSystem.status(at: path).kind == .directory else {
       return try fileSystem.removeFile(path)
     }
@@ -158,7 +160,7 @@ extension RecordFolder {
     defer { if !isHeld { fileSystem.close(record) } }
     // A program that only checks the lock also holds it for a moment, so this always waits a
     // little.
-    isHeld = try poll(record, within: max(limit, .milliseconds(200)), shared: false)
+    isHeld = try lock(record, within: max(limit, .milliseconds(200)), shared: false)
     return isHeld ? record : nil
   }
 
@@ -167,26 +169,33 @@ extension RecordFolder {
     let record = try open(id)
     defer { fileSystem.close(record) }
     // The lock is shared, so that programs that only check it do not disturb each other.
-    return try poll(record, within: limit, shared: true)
+    return try lock(record, within: limit, shared: true)
   }
 
   private func open(_ id: EntryID) throws(StoreError) -> OpenFile {
     try calling(fileSystem.open(path(of: id), for: holding))
   }
 
-  private func poll(
+  /// Tries to lock an open record until the time is up; returns true if it is locked.
+  private func lock(
     _ record: OpenFile, within limit: Duration, shared: Bool
   ) throws(StoreError) -> Bool {
-    try clock.poll(every: .milliseconds(20), within: limit) { () throws(StoreError) -> Bool? in
-      try calling(fileSystem.tryLock(record, shared: shared) ? true : nil)
-    } ?? false
+    let result = try clock.poll(every: .milliseconds(20), within: limit) {
+      () throws(StoreError) -> Bool? in
+      let isLocked = try calling(fileSystem.tryLock(record, shared: shared))
+      // Nil asks for another try.
+      return isLocked ? true : nil
+    }
+    return result ?? false
   }
 }
 
 // MARK: Reading
 
 extension RecordFolder {
-  /// The content of a record's file, or of a record that is a single file, checked by its checksum.
+  /// The content of the file `name` in a record, or without a name that of a single-file record.
+  ///
+  /// The content is checked against `checksum` if one is given.
   ///
   /// Throws ``StoreError/entryDamaged(_:_:)`` if the content is not as it was recorded.
   func content(

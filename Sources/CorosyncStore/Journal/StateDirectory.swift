@@ -91,15 +91,19 @@ public struct StateDirectory: Sendable {
 
   /// Makes the directory and its missing parents, each on disk before the next.
   private func makeMissingDirectories() throws(FileSystemError) {
-    // Go up until a directory can be made, and then make those below it on the way down.
-    var missing = [path]
-    while let directory = missing.last, try !makeDirectory(directory) {
-      missing.append(directory.removingLastComponent())
+    // Go up until a directory can be made.
+    var directory = path
+    var stillMissing: [FilePath] = []
+    while try !makeDirectory(directory) {
+      stillMissing.append(directory)
+      directory = directory.removingLastComponent()
     }
-    // A parent that is still missing is an error: it is a symbolic link that leads nowhere, or it
-    // was removed meanwhile.
-    for directory in missing.dropLast().reversed() where try !makeDirectory(directory) {
-      throw FileSystemError(call: "mkdir", path: directory, errno: .noSuchFileOrDirectory)
+    // Make the others on the way down. A parent that is missing even now is a symbolic link that
+    // leads nowhere, or was removed meanwhile.
+    for directory in stillMissing.reversed() {
+      guard try makeDirectory(directory) else {
+        throw FileSystemError(call: "mkdir", path: directory, errno: .noSuchFileOrDirectory)
+      }
     }
   }
 
@@ -109,9 +113,8 @@ public struct StateDirectory: Sendable {
     do {
       try fileSystem.makeDirectory(directory, permissions: 0o700)
     } catch {
-      if error.errno == .noSuchFileOrDirectory, parent != directory, !parent.isEmpty {
-        return false
-      }
+      let canGoUp = parent != directory && !parent.isEmpty
+      if error.errno == .noSuchFileOrDirectory, canGoUp { return false }
       // Another program may have made it at the same time.
       guard error.errno == .fileExists else { throw error }
     }
@@ -161,6 +164,7 @@ public struct StateDirectory: Sendable {
         hasReportedWait = true
         whenLocked(holder())
       }
+      // Nil asks for another try.
       return nil
     }
     guard isTaken != nil else { throw .locked(lock, waited: limit, by: holder()) }

@@ -93,9 +93,11 @@ package struct ExternalProgram: Sendable {
         case .file(let input):
           try await start(file, .fileDescriptor(input, closeAfterSpawningProcess: false))
         }
-      // The status of timeout(1) depends on its maker and on the signal that it needed.
-      if result.isSuccess || ContinuousClock.now < deadline { return .success(result) }
-      return .failure(.timedOut(name, seconds: limit, output: result.output))
+      // The clock shows a timeout, not the status: that differs between the implementations of
+      // timeout(1), and with the signal that ended the program.
+      let hasTimedOut = !result.isSuccess && ContinuousClock.now >= deadline
+      if hasTimedOut { return .failure(.timedOut(name, seconds: limit, output: result.output)) }
+      return .success(result)
     } catch {
       return .failure(.notRun(name, reason: "\(error)"))
     }
