@@ -28,6 +28,8 @@ struct SetUpDeviceJob: Job {
 
   /// The file before and after the job.
   let contents: [Data]
+
+  /// Which services were running or enabled before the job, so that a rollback can restore that.
   let former: ServiceStatesBeforeJob
 
   /// True if the nodes had no valid certificates when the job began.
@@ -37,7 +39,9 @@ struct SetUpDeviceJob: Job {
   var startingAtBoot: [String]?
 
   /// True if a running corosync-qdevice must start again, for new settings or certificates.
-  fileprivate var needsRestart: Bool { makesCertificates || contents.first != contents.last }
+  fileprivate var needsRestart: Bool { makesCertificates || changesFile }
+
+  private var changesFile: Bool { contents.first != contents.last }
 
   var steps: [any JobStep] {
     let starting: [any JobStep] = [
@@ -45,12 +49,17 @@ struct SetUpDeviceJob: Job {
       ChangeFile(title: "add the device to the file", contents: contents),
       StartDevice(job: self),
     ]
-    if startingAtBoot == [] { return starting }
+    let noMemberStartsAtBoot = startingAtBoot == []
+    if noMemberStartsAtBoot { return starting }
     return starting + [EnableService(service: .device, machines: machinesToEnable, former: former)]
   }
 
   private func machinesToEnable(_ context: JobContext) -> [Participant] {
-    context.members.filter { startingAtBoot?.contains($0.name) ?? true }
+    context.members.filter(startsCorosyncAtBoot)
+  }
+
+  private func startsCorosyncAtBoot(_ member: Participant) -> Bool {
+    startingAtBoot?.contains(member.name) ?? true
   }
 
   var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
@@ -104,22 +113,24 @@ extension SetUpDeviceJob {
     do {
       change = try context.dryRun(operations(host: host, settings, for: live))
     } catch {
-      // If a node has left meanwhile, the overrides that the objections offer would not help.
+      // If a node has left meanwhile, this call throws and reports that instead, because the
+      // overrides that the objections offer would not help.
       _ = try fileOfWholeCluster(context)
       throw error
     }
     try context.reachMembers()
     let net = change.edit.candidate.quorum.device?.net
-    let isPlain = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
-    let unversioned = live.configVersion.flatMap {
+    let isUnencrypted = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
+    // The job's contents keep the live `config_version`; each change raises it when it is made.
+    let withLiveVersion = live.configVersion.flatMap {
       try? SetConfigVersion($0).apply(to: change.edit.candidate.document)
     }
     let states = try context.states(
       of: context.members, services: [.device] + SystemService.startersOfCorosync)
     let clusterName = live.totem.clusterName?.value ?? ""
     var job = SetUpDeviceJob(
-      host: host, cluster: isPlain ? nil : clusterName,
-      contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
+      host: host, cluster: isUnencrypted ? nil : clusterName,
+      contents: [live.document.bytes, withLiveVersion?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(states))
     let startingAtBoot = states.filter { member in
       ServicesAtBoot.startCorosync { service in member.state[service] }
@@ -128,18 +139,16 @@ extension SetUpDeviceJob {
     var shown = ShownPlan()
     shown.notes = try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
-    let names = list(context.members.map { escaped($0.name) })
-    let isOdd =
-      settings.algorithm == nil && live.quorum.device == nil
-      && DeviceAlgorithm.suiting(live) == .lms
     if let old = live.quorum.device?.net.host?.value, old != host {
       shown.notes.append(
         "the device at \(redacted(old)) will be replaced; that host is not contacted")
     }
     if job.makesCertificates {
+      let names = list(context.members.map { escaped($0.name) })
       shown.changes.append("certificates: new ones on \(names), signed on \(redacted(host))")
     }
-    if isOdd {
+    let usesDefaultAlgorithm = settings.algorithm == nil && live.quorum.device == nil
+    if usesDefaultAlgorithm, DeviceAlgorithm.suiting(live) == .lms {
       shown.notes.append(
         "algorithm lms is used for an odd number of nodes (\(live.nodes.count)): with the "
           + "device, even the last node stays quorate, but without it no node may fail"
@@ -154,8 +163,8 @@ extension SetUpDeviceJob {
       list(members.map { escaped($0.machine.name) })
     }
     var shown = ShownPlan()
-    let manual = members.filter { startingAtBoot?.contains($0.machine.name) == false }
-    let automatic = members.filter { startingAtBoot?.contains($0.machine.name) != false }
+    let manual = members.filter { !startsCorosyncAtBoot($0.machine) }
+    let automatic = members.filter { startsCorosyncAtBoot($0.machine) }
     if !automatic.isEmpty {
       shown.changes = ["service: enable corosync-qdevice at boot on \(names(automatic))"]
     }
@@ -179,7 +188,8 @@ extension SetUpDeviceJob {
   private static func checkCluster(
     _ live: Configuration, for settings: DeviceSettings, _ context: JobContext
   ) throws(StepFailure) {
-    let cluster = live.quorum.device == nil ? try context.editor().cluster : nil
+    let addsDevice = live.quorum.device == nil
+    let cluster = addsDevice ? try context.editor().cluster : nil
     let objections = try refusing(
       rethrowing(
         DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
@@ -197,6 +207,7 @@ extension SetUpDeviceJob {
       ]
     }
     guard device.net.host?.value == host else { return [SetDevice(settings)] }
+    // The host stays the same, so only the other settings can be a change.
     var asked = settings
     asked.host = nil
     asked.hostAddresses = []
@@ -209,70 +220,85 @@ extension SetUpDeviceJob {
   private func checkMachines(_ context: JobContext) throws(StepFailure) -> [String] {
     let net = Configuration(Document(Array(contents.last ?? Data()))).quorum.device?.net
     let port = net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-    func lines(_ output: [UInt8]) -> [Substring] {
-      String(decoding: output, as: UTF8.self).split(separator: "\n")
-    }
-    /// `line` turns a command for the machine into the command to type on this one.
-    func objections(
-      _ label: String, _ findings: [Substring], _ line: (ShellCommand) -> ShellCommand
-    ) -> [Objection] {
-      findings.compactMap { text in
-        let words = text.split(separator: " ").map(String.init)
-        let message: String
-        let command: ShellCommand
-        switch words.first {
-        case "missing":
-          message = "the package \(escaped(words.last ?? "")) is not installed"
-          command = ShellCommand(words: Array(words.dropFirst()))
-        case "uncertified":
-          message = "corosync-qnetd has no certificates"
-          command = "corosync-qnetd-certutil -i"
-        case "stopped":
-          message = "corosync-qnetd is not running"
-          command = "systemctl enable --now corosync-qnetd"
-        default: return nil
-        }
-        return Objection(node: label, message: message, advice: line(command).description)
-      }
-    }
     let check = MachineTask.device(.checkNode(server: host, port: port))
     let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
     var found = outputs.flatMap { node, output in
-      objections(node.name, lines(output)) { context[node]?.line($0) ?? $0 }
+      Self.objections(to: Self.findings(in: output), on: node.name) { command in
+        context[node]?.line(command) ?? command
+      }
     }
-    let closed = outputs.compactMap { node, output in
-      lines(output).contains("closed") ? escaped(node.name) : nil
+    // A node prints "closed" if it can't connect to the port of corosync-qnetd.
+    let nodesWithoutConnection = outputs.compactMap { node, output in
+      Self.findings(in: output).contains("closed") ? escaped(node.name) : nil
     }
-    let isAnswering = closed.count < context.members.count
+    let isPortOpenToAnyNode = nodesWithoutConnection.count < context.members.count
+    let usesCertificates = cluster != nil
     var notes: [String] = []
-    // Without certificates, nothing is done on the host.
-    if cluster != nil || !isAnswering {
+    // A login on the host is needed only to sign certificates, or to see why its port is closed.
+    if usesCertificates || !isPortOpenToAnyNode {
       let server = try reachHost(context)
       let output = try server.output(of: .checkHost)
-      var findings = lines(output)
-      if isAnswering, findings.contains("stopped") || findings.contains("unseen") {
+      var findings = Self.findings(in: output)
+      // "stopped": corosync-qnetd-tool gets no answer; "unseen": the host lacks that tool.
+      let cannotQueryQnetd = findings.contains("stopped") || findings.contains("unseen")
+      if isPortOpenToAnyNode, cannotQueryQnetd {
+        // The open port shows that corosync-qnetd runs all the same.
         findings.removeAll { $0 == "stopped" }
         notes.append(
           "corosync-qnetd can't be queried on \(redacted(host)), as in a container; only its "
             + "port was checked")
       }
-      // Missing certificates explain a failed start, and have their own advice.
+      // "stopped" is the first finding only if the host has its certificates. If they are missing,
+      // they explain the failed start, and have their own advice.
       if findings.first == "stopped", let failure = QnetdFailure(in: output) {
         found.append(
           Objection(node: host, message: failure.message, advice: failure.advice(line: server.line))
         )
       } else {
-        found += objections(host, findings, server.line)
+        found += Self.objections(to: findings, on: host, line: server.line)
       }
     }
     guard found.isEmpty else { throw StepFailure(found) }
-    guard closed.isEmpty else {
+    guard nodesWithoutConnection.isEmpty else {
       throw StepFailure(
-        "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
+        "\(list(nodesWithoutConnection)) can't reach corosync-qnetd at \(redacted(host)), "
+          + "TCP port \(port)",
         advice: "check that it is running, and open that port in the firewalls, or choose another "
           + "one with --port")
     }
     return notes
+  }
+
+  /// Splits the output of a machine's check, which prints one finding on each line.
+  private static func findings(in output: [UInt8]) -> [Substring] {
+    String(decoding: output, as: UTF8.self).split(separator: "\n")
+  }
+
+  /// Returns an objection for each finding that a command on the machine corrects.
+  ///
+  /// `line` turns a command for that machine into the command to type on this one.
+  private static func objections(
+    to findings: [Substring], on machine: String, line: (ShellCommand) -> ShellCommand
+  ) -> [Objection] {
+    findings.compactMap { text in
+      let words = text.split(separator: " ").map(String.init)
+      let message: String
+      let command: ShellCommand
+      switch words.first {
+      case "missing":
+        // The command that installs the package follows, as in "missing dnf install -y PACKAGE".
+        message = "the package \(escaped(words.last ?? "")) is not installed"
+        command = ShellCommand(words: Array(words.dropFirst()))
+      case "uncertified":
+        message = "corosync-qnetd has no certificates"
+        command = "corosync-qnetd-certutil -i"
+      case "stopped":
+        message = "corosync-qnetd is not running"
+        command = "systemctl enable --now corosync-qnetd"
+      default: return nil
+      }
+      return Objection(node: machine, message: message, advice: line(command).description)
+    }
   }
 }
 
@@ -285,12 +311,16 @@ private struct MakeCertificates: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard let cluster = job.cluster else { return true }
-    func visible(_ bytes: [UInt8]) -> [UInt8] { bytes.filter { $0 > UInt8(ascii: " ") } }
-    let all = Set(
+    func withoutWhitespace(_ bytes: [UInt8]) -> [UInt8] { bytes.filter { $0 > UInt8(ascii: " ") } }
+    // A node prints the certificate of its authority and then its own, or nothing if it has no
+    // valid one. All nodes must print the same, beginning with the authority of the host.
+    let distinctChains = Set(
       try context.outputs(of: .device(.readCertificates(cluster: cluster)), on: context.members))
-    guard all.count == 1, let own = all.first, !own.isEmpty else { return false }
-    let authority = visible(try job.reachHost(context).output(of: .readAuthority))
-    return !authority.isEmpty && visible(own).starts(with: authority)
+    guard distinctChains.count == 1, let chain = distinctChains.first, !chain.isEmpty else {
+      return false
+    }
+    let authority = withoutWhitespace(try job.reachHost(context).output(of: .readAuthority))
+    return !authority.isEmpty && withoutWhitespace(chain).starts(with: authority)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -301,6 +331,7 @@ private struct MakeCertificates: JobStep {
     }
     let authority = Data(try host.output(of: .readAuthority))
     try context.perform(.device(.begin(authority: authority)), on: context.members)
+    // The first member gets a certificate signed, and the others get a copy with its private key.
     let request = try onFirst(.request(cluster: cluster))
     let certificate = Data(try host.output(of: .sign(cluster: cluster, request: request)))
     let pair = try onFirst(.takeCertificate(certificate))
@@ -309,10 +340,10 @@ private struct MakeCertificates: JobStep {
 
   /// Also starts the services that ran before, which need their old certificates and settings.
   func undo(_ context: JobContext) throws(StepFailure) {
-    let former = job.former.machines(context.members, where: .device, \.isRunning)
+    let formerlyRunning = job.former.machines(context.members, where: .device, \.isRunning)
     let answers =
       context.answers(of: context.members, to: .device(.restore))
-      + context.answers(of: former, to: .service(.device, .start))
+      + context.answers(of: formerlyRunning, to: .service(.device, .start))
     _ = try answers.all()
   }
 }
@@ -324,6 +355,7 @@ private struct StartDevice: JobStep {
 
   func daemons(_ context: JobContext) -> [DaemonEffect] {
     let all = context.members.namesByNodeID
+    // Without a restart, the step touches only the nodes on which the device does not vote.
     let silent = job.needsRestart ? nil : try? context.silentDevices(on: context.members)
     let starting = silent?.map(\.node) ?? all
     let running = starting.filter { job.former.wasRunning(.device, on: $0) }
@@ -332,15 +364,17 @@ private struct StartDevice: JobStep {
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    // The settings with which the service runs can't be seen.
-    guard !job.needsRestart || context.restarted.contains(.device) else { return false }
+    // The settings with which the service runs can't be seen, so only a restart by this program
+    // proves that it has the new ones.
+    if job.needsRestart, !context.restarted.contains(.device) { return false }
     return try context.silentDevices(on: context.members).isEmpty
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    // corosync-qnetd refuses a node whose settings differ from those of another node.
     if job.needsRestart {
-      try undo(context)
+      // corosync-qnetd refuses a node whose settings differ from those of another node, so all
+      // daemons stop before the first one starts.
+      try context.perform(.service(.device, .stop), on: context.members)
     } else {
       // A daemon that gets no vote may hold certificates that were replaced after its start.
       let silent = try context.silentDevices(on: context.members).map(\.node)

@@ -12,13 +12,14 @@ final class JSONLineChannel: Sendable {
   struct ConnectionLost: Error {}
 
   private struct State {
+    /// The input that has arrived, and was not yet returned as a line.
     var bytes: [UInt8] = []
 
-    /// The number of bytes at the start that contain no line end.
-    var seen = 0
+    /// The number of ``bytes`` at the start that were searched, and contain no line end.
+    var searchedCount = 0
 
     /// The number of calls that use the stream now.
-    var uses = 0
+    var activeCalls = 0
     var isClosed = false
     var hasReceived = false
   }
@@ -41,11 +42,13 @@ final class JSONLineChannel: Sendable {
 
   /// Closes the connection; further calls do nothing.
   func close() {
-    let isLast = state.withLock { state in
-      defer { state.isClosed = true }
-      return !state.isClosed && state.uses == 0
+    let mustCloseStream = state.withLock { state in
+      if state.isClosed { return false }
+      state.isClosed = true
+      // If calls are active, the last of them closes the stream.
+      return state.activeCalls == 0
     }
-    if isLast { stream.close() }
+    if mustCloseStream { stream.close() }
   }
 
   /// Uses the stream, and closes it afterwards if ``close()`` was called meanwhile.
@@ -54,14 +57,14 @@ final class JSONLineChannel: Sendable {
   ) throws(ConnectionLost) -> Value {
     try state.withLock { state throws(ConnectionLost) in
       guard !state.isClosed else { throw ConnectionLost() }
-      state.uses += 1
+      state.activeCalls += 1
     }
     defer {
-      let isLast = state.withLock { state in
-        state.uses -= 1
-        return state.isClosed && state.uses == 0
+      let mustCloseStream = state.withLock { state in
+        state.activeCalls -= 1
+        return state.isClosed && state.activeCalls == 0
       }
-      if isLast { stream.close() }
+      if mustCloseStream { stream.close() }
     }
     return try body(stream)
   }
@@ -94,7 +97,8 @@ final class JSONLineChannel: Sendable {
     _ type: Message.Type, within limit: Duration
   ) throws(ConnectionLost) -> Message? {
     let deadline = clock.uptime() + limit
-    for _ in 0..<100 {
+    let lineCountLimit = 100
+    for _ in 0..<lineCountLimit {
       guard let line = try line(within: clock.remaining(until: deadline)) else { return nil }
       if let message = Self.decode(type, from: line) { return message }
     }
@@ -109,23 +113,25 @@ final class JSONLineChannel: Sendable {
   /// Waits for input; returns true if there is some or if the connection has ended, false after the
   /// limit.
   func hasInput(within limit: Duration = .zero) throws(ConnectionLost) -> Bool {
-    if state.withLock({ $0.bytes.count > $0.seen }) { return true }
+    let hasUnsearchedBytes = state.withLock { $0.bytes.count > $0.searchedCount }
+    if hasUnsearchedBytes { return true }
     return try withStream { stream throws(ConnectionLost) in try stream.hasInput(within: limit) }
   }
 
   private func takeLine() -> [UInt8]? {
     state.withLock { state in
-      guard let end = state.bytes[state.seen...].firstIndex(of: UInt8(ascii: "\n")) else {
-        state.seen = state.bytes.count
+      guard let end = state.bytes[state.searchedCount...].firstIndex(of: UInt8(ascii: "\n")) else {
+        state.searchedCount = state.bytes.count
         return nil
       }
       let line = Array(state.bytes[..<end])
       state.bytes.removeFirst(end + 1)
-      state.seen = 0
+      state.searchedCount = 0
       return line
     }
   }
 
+  /// Reads more input; throws at its end, and if a line is too long.
   private func fill() throws(ConnectionLost) {
     let part = try withStream { stream throws(ConnectionLost) in stream.read() }
     guard !part.isEmpty else { throw ConnectionLost() }

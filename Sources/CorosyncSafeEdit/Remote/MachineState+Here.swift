@@ -17,6 +17,7 @@ extension MachineState {
     let path = file ?? daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
     let (bytes, fileFault) = readFile(at: path)
     let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
+    // The development version, `next`, has the defaults of a corosync that always encrypts.
     let release: Release = alwaysEncrypts ? .next : .newest
     let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
     let (job, jobFault) = readJob(in: stateDirectory, besides: configuration)
@@ -81,13 +82,17 @@ extension MachineState {
     let cluster = LocalCluster()
     guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
     let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
-    let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
+    let downLinksToMembers = state.links.filter {
+      !$0.isConnected && state.joinedIDs.contains($0.peer)
+    }
     return CurrentCluster(
       name: name?.text,
       node: state.localNode.rawValue, version: state.loadedVersion,
       members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
-      halfConnected: Set(down.map(\.peer.rawValue)).sorted(),
-      downLinks: down.map { DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue) })
+      halfConnected: Set(downLinksToMembers.map(\.peer.rawValue)).sorted(),
+      downLinks: downLinksToMembers.map {
+        DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue)
+      })
     #else
     return nil
     #endif
@@ -100,7 +105,8 @@ extension MachineState {
     guard statvfs(folder.string, &disk) == 0 else {
       return "\(folder): \(Errno(rawValue: errno))"
     }
-    if disk.f_flag & UInt(ST_RDONLY) != 0 { return "\(folder) is read-only" }
+    let isReadOnly = disk.f_flag & UInt(ST_RDONLY) != 0
+    if isReadOnly { return "\(folder) is read-only" }
     return disk.f_bavail == 0 ? "the disk of \(folder) is full" : nil
   }
 }

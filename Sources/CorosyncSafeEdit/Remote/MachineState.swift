@@ -96,7 +96,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The path of the copy of this program that made the report; nil if the program is installed.
   var program: String?
 
-  /// A text that is another one after every start of corosync; nil if none runs.
+  /// An id of the corosync process, which changes with every start; nil if none runs.
   var daemonStart: String?
 
   /// The reason why the file can't be read, as one clause; nil if it was read or does not exist.
@@ -171,6 +171,8 @@ extension MachineState {
   package var configuration: Configuration? { configuration(for: readingRelease) }
 
   /// The version by whose defaults the machine's files are read.
+  ///
+  /// Only the development version, `next`, always encrypts.
   var readingRelease: Release { alwaysEncrypts == true ? .next : .newest }
 
   func configuration(for release: Release) -> Configuration? {
@@ -190,10 +192,11 @@ extension MachineState {
     return "\(name) with \(counted(cluster.members.count, "member"))"
   }
 
-  /// True if the file is the example of the package, and corosync runs it alone.
+  /// True if the file is the example that the corosync package installs, and corosync runs it as
+  /// the only member.
   var hasAndRunsExample: Bool {
     guard let cluster, let configuration, configuration.isExample else { return false }
-    // A file that was emptied has no nodes either.
+    // An emptied file looks like the example too, so the running cluster must have the file's name.
     return cluster.members.count == 1 && cluster.name == configuration.totem.clusterName?.value
   }
 
@@ -220,8 +223,9 @@ extension MachineState {
   package func systemctl(_ action: SystemService.Action) -> ShellCommand {
     let name = configuration?.totem.clusterName?.value
     var services = ["corosync"]
-    if let pacemaker, pacemaker.isRunning || pacemaker.clusterName == name {
-      services.append("pacemaker")
+    if let pacemaker {
+      let isConfiguredForThisCluster = pacemaker.clusterName == name
+      if pacemaker.isRunning || isConfiguredForThisCluster { services.append("pacemaker") }
     }
     if action == .stop { services.reverse() }
     return ShellCommand(words: ["systemctl", action.rawValue] + services)

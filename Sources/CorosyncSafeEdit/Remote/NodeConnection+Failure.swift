@@ -3,10 +3,10 @@ import CorosyncStore
 extension NodeConnection {
   /// The reason why there is no connection to a machine.
   struct Failure: Error {
-    /// The causes of a failure; the first that occurs at any address of a machine is reported.
+    /// The causes of a failure, the most informative one first.
     ///
-    /// A machine that has shown a trusted host key at one address says more than an unknown key at
-    /// another one.
+    /// If the addresses of a machine fail in different ways, the earliest case is reported. For
+    /// example, a refused login proves a trusted host key, and so beats an unknown key elsewhere.
     enum Kind: CaseIterable {
       /// sshd refused the login; a password may help.
       case login
@@ -61,13 +61,16 @@ extension NodeConnection {
 
     /// True if the machine would fail in the same way at another of its targets.
     func rulesOut(_ other: SSHTarget) -> Bool {
-      guard kind == .login || kind == .machine else { return false }
-      return target?.hasSameLogin(as: other) ?? true
+      let isIndependentOfAddress = kind == .login || kind == .machine
+      guard isIndependentOfAddress else { return false }
+      guard let target else { return true }
+      return target.hasSameLogin(as: other)
     }
 
     /// True if a machine that may be the node has shown that it is up.
     var isSignOfLife: Bool {
       switch kind {
+      // Without a target, no other machine was contacted at all.
       case .hostKey, .login, .machine, .hung, .slow: target != nil
       case .stranger: false
       case .address: isPortClosed
@@ -96,13 +99,16 @@ extension NodeConnection.Failure {
     if message.contains("Host key verification failed") || message.contains("host key is known") {
       self.init(reason: "its host key is not known here, or has changed", kind: .hostKey)
     } else if message.contains("Permission denied (") {
-      // sshd's refusal lists the ways to log in; that of a route or a firewall does not.
+      // The parenthesis begins sshd's list of the ways to log in, as in "(publickey,password)". A
+      // route or a firewall causes a "Permission denied" without it.
       self.init(reason: message, kind: .login)
     } else {
-      let isSlow = message.contains("timed out") && !message.contains("connect to host")
-      self.init(reason: message, kind: isSlow ? .slow : .address)
+      let failedToConnect = message.contains("connect to host")
+      let failedToResolve = message.contains("resolve hostname")
+      let timedOutAfterConnecting = message.contains("timed out") && !failedToConnect
+      self.init(reason: message, kind: timedOutAfterConnecting ? .slow : .address)
       isPortClosed = message.contains("Connection refused")
-      isOfSSH = !["connect to host", "resolve hostname"].contains { message.contains($0) }
+      isOfSSH = !failedToConnect && !failedToResolve
     }
   }
 

@@ -48,16 +48,21 @@ final class NodeConnection: Sendable {
     return node.isPmxcfsDead == true
   }
 
-  /// The state of the last request; `isLost` is true once the other side is known to be gone.
+  /// The state of the last request.
   private struct State {
+    /// The number of the last request, which its answer repeats.
     var number = 0
+
+    /// True once the other side is gone, or has missed the time limit of a request.
     var isLost = false
 
     /// The number of the request that the other side did not answer in time; nil if there is none.
     var unanswered: Int?
 
-    /// The notice to show if the answer takes long, and what it names; nil to show none.
+    /// The notice to show if the answer takes long; nil before the first request.
     var notice: LongWaitNotice?
+
+    /// The words after "waiting for" in that notice; nil to show no notice.
     var awaited: String?
   }
 
@@ -87,9 +92,13 @@ final class NodeConnection: Sendable {
     }
     self.process = process
     greeting = BackgroundResult(onThread: process.isReal) {
-      func keep(_ line: String) { process.loginMessage.withLock { $0 = line.lastLine ?? $0 } }
+      // The last line of the login shell that is not blank may explain a failure.
+      func noteLoginMessage(_ line: String) {
+        guard let message = line.lastLine else { return }
+        process.loginMessage.withLock { $0 = message }
+      }
       return Result { () throws(JSONLineChannel.ConnectionLost) in
-        try SSHCommand.greeting(of: process.channel, loginOutput: keep) { line in
+        try SSHCommand.greeting(of: process.channel, loginOutput: noteLoginMessage) { line in
           AgentGreeting.decode(line, as: destination.role)
         }
       }
@@ -108,7 +117,12 @@ final class NodeConnection: Sendable {
   private var isLost: Bool { state.withLock { $0.isLost } }
 
   /// True if the connection is lost, unless the other side was only too slow for the last request.
-  var isBroken: Bool { state.withLock { $0.isLost && $0.unanswered != $0.number } }
+  var isBroken: Bool {
+    state.withLock { state in
+      let hasLastRequestTimedOut = state.unanswered == state.number
+      return state.isLost && !hasLastRequestTimedOut
+    }
+  }
 
   /// Sends a request; ``answer(within:isStopped:)`` waits for the answer.
   ///
@@ -182,6 +196,7 @@ extension NodeConnection {
     _ destination: MachineToReach, state: FilePath, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
     try NodeConnection(destination, nil, by: reach) {
+      // The raw value of a role is its options as a text, empty or with a space in front.
       let role = destination.role.rawValue.split(separator: " ").map(String.init)
       let words = [command, "\(NodeProtocol.version)", "--state-dir", state.string] + role
       return (.path(OwnExecutable.path), words)
@@ -233,11 +248,13 @@ extension NodeConnection {
     case .success(let greeting?): return greeting
     case .success(nil):
       var failure = Failure(reason: "no answer in time", kind: .address)
+      // Only a real ssh counts as unanswered; tests simulate the program without one.
       failure.isUnanswered = process.isReal && !channel.hasReceived
       throw failure
     case .failure:
       guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
-      if target == nil { throw Failure(reason: end.lastError ?? "it exited without a message") }
+      let isOnThisMachine = target == nil
+      if isOnThisMachine { throw Failure(reason: end.lastError ?? "it exited without a message") }
       throw Failure(of: end, loginMessage: process.loginMessage.withLock { $0 })
     }
   }

@@ -10,17 +10,20 @@ extension NodeReach {
   /// The started connections to the addresses of one machine; the first that answers is used.
   fileprivate struct AttemptsToOneMachine {
     var plan: SSHLoginAttemptOrder
+
+    /// The attempts that were started, and whose results are not collected yet.
     var running: [Connecting] = []
+
+    /// The first connection that has answered, or the failure of all; nil until that is known.
     var result: Connecting?
 
     var destination: MachineToReach { plan.destination }
 
     /// The words after "waiting for" while the machine has not answered.
     var awaited: String {
-      guard case .success(let connection)? = running.first, connection.target == nil else {
-        return destination.label
-      }
-      return NodeTask.awaitedLocalState
+      guard case .success(let connection)? = running.first else { return destination.label }
+      let isThisMachine = connection.target == nil
+      return isThisMachine ? NodeTask.awaitedLocalState : destination.label
     }
   }
 
@@ -36,9 +39,10 @@ extension NodeReach {
   /// ssh's own time limits don't include the lookup of a name.
   private static let headStart = Duration.seconds(10)
 
-  /// The same time if the first address does not even answer TCP.
+  /// The shorter time after which they are tried if the first address does not even answer TCP.
   ///
-  /// A login that is only slow is not doubled, because sshd counts each one that it refuses.
+  /// A login that is merely slow gets no second attempt this early, because sshd counts each login
+  /// that it refuses.
   private static let shortHeadStart = Duration.seconds(1)
 
   /// Starts the program on machines; `local` is this node, nil if it is none of them.
@@ -106,6 +110,7 @@ extension NodeReach {
     return attempts
   }
 
+  /// Starts ssh on each route; if no attempt is running afterwards, the machine has failed.
   private func start(_ routes: [SSHTargetWithOptions], _ attempts: inout AttemptsToOneMachine) {
     let destination = attempts.destination
     attempts.running += routes.map { route in
@@ -123,17 +128,18 @@ extension NodeReach {
     var notice = LongWaitNotice(from: begin)
     var machines = machines
     var unfinished: [Int] { machines.indices.filter { machines[$0].result == nil } }
-    var hasProbed = false
+    var hasLookedForDeadAddresses = false
     while !unfinished.isEmpty {
       for index in unfinished { machines[index].collect() }
 
       let isLate = clock.uptime() - begin > Self.headStart
       for index in unfinished { startFurtherAttempts(&machines[index], isLate: isLate) }
-      if !hasProbed, clock.uptime() - begin > Self.shortHeadStart {
-        hasProbed = true
+      if !hasLookedForDeadAddresses, clock.uptime() - begin > Self.shortHeadStart {
+        hasLookedForDeadAddresses = true
         bypassDeadAddresses(of: &machines)
       }
 
+      // Sleep only if no machine has a result for the next round.
       let waiting = unfinished.filter { !machines[$0].hasResultToCollect }
       let areAllWaiting = !waiting.isEmpty && waiting == unfinished
       if areAllWaiting {

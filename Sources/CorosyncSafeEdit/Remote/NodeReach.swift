@@ -19,7 +19,7 @@ public struct NodeReach: Sendable {
   var machine: any MachineEnvironment = RealMachineEnvironment()
 
   /// The connections that earlier changes left open.
-  private let kept = ConnectionPool()
+  private let pool = ConnectionPool()
 
   let logins = KnownLogins()
   let hungLogins = HungLogins()
@@ -54,11 +54,12 @@ public struct NodeReach: Sendable {
 
   /// Connects like ``connectWithoutPassword(to:)``, and keeps the new connections with the old ones.
   func connectAndKeep(to nodes: [Node]) -> [Result<NodeConnection, UnreachableNode>] {
-    let earlier = kept.take()
-    kept.put(earlier)
+    // The pool can only be read by emptying it, and the next call needs its connections too.
+    let earlier = pool.take()
+    pool.put(earlier)
     let results = connectWithoutPassword(to: nodes)
     let (reached, _) = results.valuesAndErrors()
-    kept.put((earlier + reached).uniqued(on: \.label))
+    pool.put((earlier + reached).uniqued(on: \.label))
     return results
   }
 
@@ -66,11 +67,13 @@ public struct NodeReach: Sendable {
   private func connections(
     to nodes: [Node], start: ([MachineToReach]) -> [Connecting]
   ) -> [Result<NodeConnection, UnreachableNode>] {
-    let kept = self.kept.take()
+    let kept = pool.take()
     let destinations = nodes.map { destination(of: $0) }
     func keptConnection(to destination: MachineToReach) -> NodeConnection? {
       kept.first { $0.node == destination.id && $0.label == destination.label }
     }
+    // `start` returns its results in order, so each destination without a connection takes the
+    // next.
     var started = start(destinations.filter { keptConnection(to: $0) == nil })[...]
     return destinations.map { destination in
       let connection: Connecting =
@@ -83,7 +86,7 @@ public struct NodeReach: Sendable {
   }
 
   /// Keeps connections on which no change is open for their next use.
-  func keep(_ group: [NodeConnection]) { kept.put(group) }
+  func keep(_ group: [NodeConnection]) { pool.put(group) }
 
   /// Returns the destination of a node; with an `identity`, only that machine may answer there.
   func destination(of node: Node, expecting identity: ExpectedNodeIdentity? = nil) -> MachineToReach
@@ -98,23 +101,27 @@ public struct NodeReach: Sendable {
   /// Returns the ssh targets of a machine: those that the user gave, else all that are known.
   ///
   /// The management address of Proxmox VE often works when corosync's networks don't. It comes
-  /// first if the node's host key is known for any address.
+  /// before the node's name if Proxmox VE has stored the node's host key, which is valid at any
+  /// address.
   func destination(
     label: String, id: NodeID?, name: String?, addresses: [String]
   ) -> MachineToReach {
     let keys = [name, id.map { "\($0)" }].compactMap(\.self)
     let given = keys.compactMap { targets[$0] }
-    let options = name.map { machine.hostKeys(of: $0) } ?? []
+    let hostKeyOptions = name.map { machine.hostKeys(of: $0) } ?? []
     let management = name.map(managementAddresses) ?? []
 
+    // The known targets, the preferred one first; a repeated target keeps its first place.
     var known = ([label] + keys).compactMap { logins.recorded[$0] }
-    let isHostKeyKnown = !options.isEmpty
+    let isHostKeyKnown = !hostKeyOptions.isEmpty
     if isHostKeyKnown { known += SSHTarget.all(name: nil, addresses: management) }
     known += SSHTarget.all(name: name, addresses: management + addresses)
-    // This comes last, because the caller may have given the name to another machine since.
+    // The target at which this program has reached the label before comes last, because the caller
+    // may have given that label to another machine since.
     if let reached = logins.reached[label] { known.append(reached) }
     return MachineToReach(
-      label: label, id: id, targets: given.isEmpty ? known.uniqued() : given, options: options)
+      label: label, id: id, targets: given.isEmpty ? known.uniqued() : given,
+      options: hostKeyOptions)
   }
 
   private func managementAddresses(of node: String) -> [String] {

@@ -28,11 +28,13 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func seemDown(_ machines: [[SSHTarget]]) -> [Bool] {
-    machines.map { targets in
+    // All probes start before the first result is awaited, so that they run at the same time.
+    let probes = machines.map { targets in
       BackgroundResult(onThread: true) {
         ReachabilityProbe.areSilent(targets, within: .milliseconds(250))
       }
-    }.map(\.value)
+    }
+    return probes.map(\.value)
   }
 
   func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {

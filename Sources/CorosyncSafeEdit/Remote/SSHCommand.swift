@@ -40,6 +40,7 @@ package enum SSHCommand {
   /// seconds.
   static func timeLimits(connecting: Int, silent: Int) -> [String] {
     [
+      // A probe goes out every 2 seconds, so half as many probes as seconds may stay unanswered.
       "-o", "ConnectTimeout=\(connecting)", "-o", "ServerAliveInterval=2", "-o",
       "ServerAliveCountMax=\(silent / 2)",
     ]
@@ -57,7 +58,8 @@ package enum SSHCommand {
   /// Returns an empty array if there is no such key.
   static func hostKeys(of node: String) -> [String] {
     let path = "/etc/pve/nodes/\(node)/ssh_known_hosts"
-    guard SSHTarget(node)?.host == node, isReadable(path) else { return [] }
+    let isPlainHostName = SSHTarget(node)?.host == node
+    guard isPlainHostName, isReadable(path) else { return [] }
     return [
       "-o", "HostKeyAlias=\(node)", "-o", hostKeyFileOption + path, "-o",
       "GlobalKnownHostsFile=none",
@@ -83,6 +85,7 @@ package enum SSHCommand {
   /// spaces: then sh, fish and csh all read the quoted line in the same way. Its lines are joined
   /// with spaces.
   package static func asRoot(_ script: String) -> String {
+    // The script is the first argument after `start`, which sees it as `$0`.
     let start = #"if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; fi; exec sudo -n sh -c "$0""#
     return "exec sh -c '\(start)' '\(script.replacing("\n", with: " "))'"
   }
@@ -103,39 +106,93 @@ package enum SSHCommand {
     in folders: [String] = OwnExecutable.copyFolders
   ) -> String {
     let copies = folders.map { "\($0)/[0-9a-f]*" }.joined(separator: " ")
-    let processor = ProgramToUpload.processor
+    let parts = [
+      "PATH=$PATH:/usr/local/sbin:/usr/sbin; \(markingStart); v=\"\(version)\";",
+      runningInstalledProgram(arguments, version: version, removing: copies),
+      requestingChecksum,
+      findingFolder(among: folders),
+      receivingMissingCopy,
+      startingCopy(arguments, removingOthersAmong: copies),
+    ]
+    return asRoot(parts.joined(separator: "\n"))
+  }
+
+  // MARK: The parts of the script
+  //
+  // They share these variables: `v` is the version and `h` the checksum of this program, `d` the
+  // folder of the copy, `t` a temporary file in that folder, and `u` the original umask.
+
+  /// Runs an installed `corosync-edit` and ends the script, unless it has another version.
+  ///
+  /// The program reports another version with status 64. `copies` are shell patterns for the
+  /// uploaded copies, which a suitable installed program makes unnecessary.
+  private static func runningInstalledProgram(
+    _ arguments: String, version: String, removing copies: String
+  ) -> String {
     // A program that links this library may have no `corosync-edit` to compare or to send.
     let condition = version.isEmpty ? "" : #"--if-version "$v""#
-    return asRoot(
-      """
-      PATH=$PATH:/usr/local/sbin:/usr/sbin; \(markingStart); v="\(version)";
+    return """
       if p=$(command -v corosync-edit); then
       "$p" \(arguments) \(condition); r=$?; [ $r = 64 ] || { rm -f \(copies); exit $r; }; fi;
+      """
+  }
+
+  /// Checks the architecture, then prints `program` and reads the checksum into `h`.
+  ///
+  /// Also defines `unfit`, which ends the script with the advice to install the program.
+  private static var requestingChecksum: String {
+    let processor = ProgramToUpload.processor
+    return """
       unfit() { echo "$1; install corosync-edit $v there$2" >&2; exit 1; };
       [ "$(uname -m)" = \(processor) ] ||
       unfit "its architecture is $(uname -m), but this build is for \(processor)";
       u=$(umask); umask 077; echo program; read -r h || exit 1;
-      for d in \(folders.joined(separator: " ")); do
-      for t in "$d"/.*.*; do [ -e "/proc/${t##*.}" ] || rm -f "$t"; done;
-      t=$d/.$h.$$; mkdir -p "$d" && [ -O "$d" ] && chmod 700 "$d" &&
-      : >"$t" && chmod 700 "$t" && "$t" && break;
-      rm -f "$t"; t=; done 2>/dev/null;
-      [ "$t" ] || unfit "cannot execute programs in \(folders[0])";
-      sum() { openssl sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; };
-      has() { [ "$(sum "$1" | cut -c 1-64)" = "$h" ]; };
-      if has "$d/$h" 2>/dev/null; then rm -f "$t";
-      else echo send $(command -v zstd); read -r n f || exit 1;
-      timeout 900 head -c "$n" | $f >"$t"; has "$t" || { rm -f "$t"; exit 1; };
-      o=$("$t" --version 2>&1 </dev/null) || { rm -f "$t";
-      o=$(echo "$o" | sed -e "s#.*$t: ##" -e "s# (required by.*##" -e q);
-      unfit "this program does not start there: $o" ", built on that system"; };
-      mv "$t" "$d/$h" || exit 1; fi;
-      l=$d/\(OwnExecutable.linkName);
-      for t in \(copies); do [ "$t" = "$d/$h" ] || [ "$t" = "$l" ] || rm -f "$t"; done;
-      [ -e "$l" ] || ln -sf "$h" "$l";
-      echo there; umask "$u"; exec "$d/$h" \(arguments)
-      """)
+      """
   }
+
+  /// Sets `d` to the first folder in which the empty file `t` can be created and executed.
+  ///
+  /// The name of a temporary file ends with a process id; those of dead processes are removed.
+  private static func findingFolder(among folders: [String]) -> String {
+    """
+    for d in \(folders.joined(separator: " ")); do
+    for t in "$d"/.*.*; do [ -e "/proc/${t##*.}" ] || rm -f "$t"; done;
+    t=$d/.$h.$$; mkdir -p "$d" && [ -O "$d" ] && chmod 700 "$d" &&
+    : >"$t" && chmod 700 "$t" && "$t" && break;
+    rm -f "$t"; t=; done 2>/dev/null;
+    [ "$t" ] || unfit "cannot execute programs in \(folders[0])";
+    """
+  }
+
+  /// Unless `$d/$h` is an intact copy, prints `send` and receives the program under that name.
+  ///
+  /// The program follows a line with its size `n` and the filter `f` that unpacks it. It must have
+  /// the checksum and be able to start; otherwise the first line of its error is reported.
+  private static let receivingMissingCopy = """
+    sum() { openssl sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; };
+    has() { [ "$(sum "$1" | cut -c 1-64)" = "$h" ]; };
+    if has "$d/$h" 2>/dev/null; then rm -f "$t";
+    else echo send $(command -v zstd); read -r n f || exit 1;
+    timeout 900 head -c "$n" | $f >"$t"; has "$t" || { rm -f "$t"; exit 1; };
+    o=$("$t" --version 2>&1 </dev/null) || { rm -f "$t";
+    o=$(echo "$o" | sed -e "s#.*$t: ##" -e "s# (required by.*##" -e q);
+    unfit "this program does not start there: $o" ", built on that system"; };
+    mv "$t" "$d/$h" || exit 1; fi;
+    """
+
+  /// Removes the other copies, links `l` to the copy `$d/$h`, prints `there` and starts that copy.
+  private static func startingCopy(_ arguments: String, removingOthersAmong copies: String)
+    -> String
+  {
+    """
+    l=$d/\(OwnExecutable.linkName);
+    for t in \(copies); do [ "$t" = "$d/$h" ] || [ "$t" = "$l" ] || rm -f "$t"; done;
+    [ -e "$l" ] || ln -sf "$h" "$l";
+    echo there; umask "$u"; exec "$d/$h" \(arguments)
+    """
+  }
+
+  // MARK: Answering the script
 
   /// Returns the first message of the program on the other machine; nil if none arrives in time.
   ///
@@ -147,16 +204,16 @@ package enum SSHCommand {
   ) throws(JSONLineChannel.ConnectionLost) -> Greeting? {
     let limit = Duration.seconds(loginSeconds)
     var deadline = channel.clock.uptime() + limit
-    var isStarted = false
+    var hasScriptStarted = false
     while let line = try channel.line(within: channel.clock.remaining(until: deadline)) {
       if let greeting = decode(line) { return greeting }
       let text = String(decoding: line, as: UTF8.self)
       // Each line of the script shows progress, and so renews the time limit.
       let isFromScript: Bool
-      if isStarted {
+      if hasScriptStarted {
         isFromScript = try answer(text, on: channel)
       } else if text.hasSuffix(startMark) {
-        isStarted = true
+        hasScriptStarted = true
         isFromScript = true
       } else {
         loginOutput(text)
@@ -176,10 +233,12 @@ package enum SSHCommand {
     switch words.first {
     case "program": try channel.send(Array("\(ProgramToUpload.checksum)\n".utf8))
     case "send":
-      // The second word is the path of zstd.
-      let copy: ProgramToUpload = words.count == 1 ? .plain : .compressed
+      // A second word is the path of zstd on that machine.
+      let hasZstd = words.count > 1
+      let copy: ProgramToUpload = hasZstd ? .compressed : .plain
       try channel.send(Array("\(copy.head)\n".utf8))
       try channel.send(copy.bytes)
+    // "there" only shows progress, and needs no answer.
     default: return line == "there"
     }
     return true

@@ -28,20 +28,26 @@ struct SSHLoginAttemptOrder: Sendable {
 
   /// The folder of the logins on the terminal; nil if none can be kept.
   private var folder: FilePath?
+
+  /// True if the user may be asked on the terminal for a password or about a host key.
   private var mayAsk = false
 
   /// The logins that have hung before, with the clock by which they are forgotten.
   var memory: (logins: HungLogins, clock: any StoreClock)?
 
   private var untried: [SSHTarget] = []
+
+  /// The last failure at each target, in the order of the machine's targets.
   private var failures: [NodeConnection.Failure] = []
+
+  /// True once ``next()`` has been called.
   private var hasBegun = false
 
   /// True once a slow login was repeated with more time.
-  private var hasWaited = false
+  private var hasRetriedSlowLogin = false
 
   /// The address of the login on the terminal; nil if there was none.
-  private var asked: SSHTarget?
+  private var terminalLoginTarget: SSHTarget?
 
   init(
     _ destination: MachineToReach, _ need: MachineImportance, folder: FilePath?,
@@ -70,31 +76,33 @@ struct SSHLoginAttemptOrder: Sendable {
     for kind in NodeConnection.Failure.Kind.allCases where kind != .address {
       if let failure = failures.first(where: { $0.kind == kind }) { return failure }
     }
-    // Names come before addresses, and the failure at an address says more than that of a name
-    // which can't be looked up.
+    // No sshd has answered. A closed port says most. Otherwise the last failure is taken: targets
+    // list names before addresses, and a silent address says more than a failed lookup.
     return failures.last(where: \.isPortClosed) ?? failures.last
   }
 
   /// Notes the failure of a route.
-  mutating func add(_ failure: NodeConnection.Failure) {
-    if failure.kind == .login { failure.target.flatMap(login)?.noteRefusal() }
-    let failure = hang(shownBy: failure) ?? failure
+  mutating func add(_ reported: NodeConnection.Failure) {
+    if reported.kind == .login { reported.target.flatMap(login)?.noteRefusal() }
+    let failure = hang(shownBy: reported) ?? reported
     // Connections end in any order, but the report must not depend on it.
     func place(_ failure: NodeConnection.Failure) -> Int {
       destination.targets.firstIndex { $0 == failure.target } ?? 0
     }
     failures.removeAll { $0.target == failure.target }
-    failures.insert(failure, at: failures.count { place($0) < place(failure) })
+    let sortedPosition = failures.count { earlier in place(earlier) < place(failure) }
+    failures.insert(failure, at: sortedPosition)
   }
 
   /// Returns a hang if sshd has accepted the connection, and the login has had all of its time.
   private func hang(shownBy failure: NodeConnection.Failure) -> NodeConnection.Failure? {
     guard let target = failure.target else { return nil }
-    if hasWaited {
+    if hasRetriedSlowLogin {
       let hasTimedOut = failure.kind == .slow || failure.isUnanswered
       return hasTimedOut ? .hang(at: target) : nil
     }
-    // ssh gives up on a silent address much earlier, but not on the lookup of a name.
+    // ssh gives up early on an address at which nothing answers. So if it was still waiting, sshd
+    // had accepted the connection. With a host name, it may have been waiting for the lookup.
     let isAddress = IPAddress(target.host) != nil
     guard failure.isUnanswered, isAddress else { return nil }
     return .hang(at: target)
@@ -105,34 +113,43 @@ struct SSHLoginAttemptOrder: Sendable {
   mutating func next() -> [SSHTargetWithOptions] {
     guard hasBegun else {
       hasBegun = true
-      if let memory, let hung = memory.logins.first(of: untried, by: memory.clock) {
-        failures = [.hang(at: hung)]
-        return []
-      }
-      return first()
+      return firstRoutes()
     }
     let promising = untried.filter { target in !failures.contains { $0.rulesOut(target) } }
-    if !promising.isEmpty { return take(promising, seconds: 4) }
-    let failure = failure
+    if !promising.isEmpty { return take(promising, connectSeconds: 4) }
+    return routesForLastResort(after: failure)
+  }
+
+  /// Returns the route for a login with more time or on the terminal, if that can help against the
+  /// most telling failure; otherwise empty.
+  private mutating func routesForLastResort(after failure: NodeConnection.Failure)
+    -> [SSHTargetWithOptions]
+  {
     guard let target = failure.target else { return [] }
     if failure.kind == .hung, let memory { memory.logins.note(target, by: memory.clock) }
-    if failure.kind == .slow, !hasWaited {
-      hasWaited = true
+    if failure.kind == .slow, !hasRetriedSlowLogin {
+      hasRetriedSlowLogin = true
       let seconds = SSHCommand.loginSeconds
       return [route(target, SSHCommand.timeLimits(connecting: seconds, silent: seconds))]
     }
-    guard failure.needsPerson, target != asked else { return [] }
+    guard failure.needsPerson, target != terminalLoginTarget else { return [] }
     return ask(at: target)
   }
 
-  var hasOtherAddresses: Bool { asked == nil && !untried.isEmpty }
+  /// True if more addresses can be tried beside a silent one; never after a login on the terminal.
+  var hasOtherAddresses: Bool { terminalLoginTarget == nil && !untried.isEmpty }
 
   /// Returns the routes to the addresses that were not tried, while the first one is silent.
   mutating func otherAddresses() -> [SSHTargetWithOptions] {
-    hasOtherAddresses ? take(untried, seconds: 4) : []
+    hasOtherAddresses ? take(untried, connectSeconds: 4) : []
   }
 
-  private mutating func first() -> [SSHTargetWithOptions] {
+  /// Returns the routes with which the login begins; empty if it is known to fail.
+  private mutating func firstRoutes() -> [SSHTargetWithOptions] {
+    if let memory, let hung = memory.logins.first(of: untried, by: memory.clock) {
+      failures = [.hang(at: hung)]
+      return []
+    }
     guard let preferred = untried.first else { return [] }
     // Only targets with the same user count: a refusal of root says nothing about another user,
     // such as the one that an interrupted job has recorded.
@@ -140,7 +157,7 @@ struct SSHLoginAttemptOrder: Sendable {
     let logins = alike.compactMap(login)
     if let open = logins.first(where: \.isOpen) { return share(open) }
     if let refused = logins.first(where: \.wasRefused) { return retry(refused) }
-    if need == .optionalAtOnce { return take(alike, seconds: 4) }
+    if need == .optionalAtOnce { return take(alike, connectSeconds: 4) }
     return takeFirst(preferred)
   }
 
@@ -148,6 +165,8 @@ struct SSHLoginAttemptOrder: Sendable {
   private mutating func retry(_ refused: SSHPasswordLogin) -> [SSHTargetWithOptions] {
     let routes = ask(at: refused.target)
     if !routes.isEmpty { return routes }
+    // Another refusal so soon could make sshd lock this machine out; an optional login is not worth
+    // it.
     if need != .needed, refused.isPenalized {
       let reason = "its sshd has just refused a login without a password"
       failures = [NodeConnection.Failure(reason: reason, kind: .login, target: refused.target)]
@@ -158,26 +177,28 @@ struct SSHLoginAttemptOrder: Sendable {
 
   /// Returns the route to the first target, which gets more time if it is the only one.
   private mutating func takeFirst(_ target: SSHTarget) -> [SSHTargetWithOptions] {
-    take([target], seconds: untried.count > 1 ? 5 : 9)
+    take([target], connectSeconds: untried.count > 1 ? 5 : 9)
   }
 
   /// Lets the user log in on the terminal; returns the route over this login if it succeeds.
   private mutating func ask(at target: SSHTarget) -> [SSHTargetWithOptions] {
     guard mayAsk, let login = login(at: target) else { return [] }
-    asked = target
+    terminalLoginTarget = target
     return login.open() ? share(login) : []
   }
 
+  /// Returns the route that reuses the open connection of a login on the terminal.
   private mutating func share(_ login: SSHPasswordLogin) -> [SSHTargetWithOptions] {
-    asked = login.target
-    return take([login.target], seconds: 9, login.sharing)
+    terminalLoginTarget = login.target
+    return take([login.target], connectSeconds: 9, login.sharing)
   }
 
+  /// Marks targets as tried, and returns their routes; ssh gets `connectSeconds` to connect.
   private mutating func take(
-    _ targets: [SSHTarget], seconds: Int, _ options: [String] = []
+    _ targets: [SSHTarget], connectSeconds: Int, _ options: [String] = []
   ) -> [SSHTargetWithOptions] {
     untried.removeAll(where: targets.contains)
-    let limits = SSHCommand.timeLimits(connecting: seconds, silent: 8)
+    let limits = SSHCommand.timeLimits(connecting: connectSeconds, silent: 8)
     return targets.map { route($0, options + limits) }
   }
 
@@ -185,6 +206,7 @@ struct SSHLoginAttemptOrder: Sendable {
     SSHTargetWithOptions(target: target, options: options + destination.options)
   }
 
+  /// Returns the login on the terminal for a target, open or not; nil if there is no ``folder``.
   private func login(at target: SSHTarget) -> SSHPasswordLogin? {
     folder.map { SSHPasswordLogin(target: target, options: destination.options, folder: $0) }
   }

@@ -24,7 +24,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if the machine answers, but nothing listens on its ssh port.
   var isPortClosed = false
 
-  /// The ``solution`` for a failure that neither a key nor another address corrects.
+  /// What to do, as one clause, if neither an ssh key nor another address helps; otherwise nil.
+  ///
+  /// Messages show it in place of ``advice``.
   var remedy: String?
 
   /// True if a machine that may be the node has answered, although the login has failed.
@@ -63,7 +65,7 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
     return fullReason + (advice.map { "; first try: \($0)" } ?? "")
   }
 
-  /// The thing that the user can do, as one clause.
+  /// What the user can do, as one clause: the ``remedy``, the ``advice``, or else a general hint.
   package var solution: String {
     if let remedy { return remedy }
     if isReached { return "fix that first" }
@@ -83,10 +85,12 @@ extension UnreachableNode {
     switch (failure.kind, target) {
     case (.login, let target?):
       advice = target.lineToCopyKey
-      guard target.user == nil else { break }
-      let option = "\(label)=USER@\(target)"
-      if reason.hasSuffix(".") { reason.removeLast() }
-      reason += "; to log in as another user, add \(command: "--ssh \(option)")"
+      let usesDefaultUser = target.user == nil
+      if usesDefaultUser {
+        let option = "\(label)=USER@\(target)"
+        if reason.hasSuffix(".") { reason.removeLast() }
+        reason += "; to log in as another user, add \(command: "--ssh \(option)")"
+      }
     case (.hostKey, let target?):
       if let file = SSHCommand.hostKeyFile(in: destination.options) {
         reason = "its host key is not the one that Proxmox VE has stored"
@@ -94,6 +98,7 @@ extension UnreachableNode {
           "if \(escaped(label)) has a new host key, renew \(escaped(file)); run there, while it "
           + "has quorum: \(command: PvecmCommand.updatecerts)"
       } else {
+        // A login by hand lets the user see and accept the key.
         advice = target.line("true")
       }
       if target.host != label { reason = "at \(target) \(reason)" }
@@ -115,7 +120,9 @@ extension UnreachableNode {
     isPmxcfsDead = failure.isPmxcfsDead
     showsLife = failure.isSignOfLife
     switch failure.kind {
-    case .machine: isReached = target != nil && !failure.isOfAccount
+    case .machine:
+      let usedSSH = target != nil
+      isReached = usedSSH && !failure.isOfAccount
     case .login: refusedLogin = target
     case .hung: seemsToHang = true
     case .address: if !failure.isOfSSH { tried = failure.tried }
@@ -129,6 +136,7 @@ extension UnreachableNode {
     let wasAnswered = earlier.showsLife || earlier.isOtherMachine
     let isEarlierMoreTelling = wasAnswered && !showsLife
     var combined = isEarlierMoreTelling ? earlier : self
+    // The list of targets is only filled if nothing has answered; it then covers both attempts.
     if !combined.tried.isEmpty { combined.tried = (earlier.tried + tried).uniqued() }
     return combined
   }

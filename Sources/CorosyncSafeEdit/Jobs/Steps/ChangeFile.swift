@@ -15,14 +15,17 @@ struct ChangeFile: JobStep {
   /// True if the members undo the last change unless ``ConfirmChangeStep`` follows in time.
   var isGuarded = false
 
-  /// A job that is repeated has the same content before and after, which is not reloaded.
+  /// The contents that corosync has to reload: those that differ from the one before.
+  ///
+  /// A job that is repeated has the same content before and after.
   var reloadedContents: [Data] {
     zip(contents, contents.dropFirst()).compactMap { old, new in old == new ? nil : new }
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let (live, _) = try context.cluster()
-    guard next(after: live, through: contents) == nil else { return false }
+    let hasLastContent = next(after: live, through: contents) == nil
+    guard hasLastContent else { return false }
     return try problems(context, allowsOpenChange: hasTimeLeft(context)).isEmpty
   }
 
@@ -33,17 +36,22 @@ struct ChangeFile: JobStep {
     try walk(contents.reversed(), isUndo: true, context)
   }
 
+  /// Makes the changes up to the last of `contents`, and waits until all members run the result.
   private func walk(_ contents: [Data], isUndo: Bool, _ context: JobContext) throws(StepFailure) {
     try settle(context)
+    // Only the way forward waits for a confirmation.
+    let isGuardedWalk = isGuarded && !isUndo
     // Each round makes one change, so the number of contents limits the rounds.
     for _ in contents {
       let (live, state) = try context.cluster()
       guard let (operation, isLast) = next(after: live, through: contents) else { break }
-      let awaitsConfirmation = isGuarded && isLast && !isUndo && state.joined.count > 1
-      // The contents on the way forward have the short timers that a new encryption needs.
+      let hasOtherMembers = state.joined.count > 1
+      let awaitsConfirmation = isGuardedWalk && isLast && hasOtherMembers
+      // A change of the encryption needs short timers. On the way forward the contents have them
+      // already; on the way back the editor adds and removes them.
       let editor = try context.editor(managesShortTimers: isUndo) { options in
         options.forcedChecks.formUnion(forced)
-        options.confirmWithin = awaitsConfirmation ? Self.patience(context) : nil
+        options.confirmWithin = awaitsConfirmation ? Self.secondsToConfirm(context) : nil
       }
       let request = context.runner.request(.operations([operation]))
       try context.note(try refusing(editor.applyUnattended(request)))
@@ -52,7 +60,7 @@ struct ChangeFile: JobStep {
       throw StepFailure("the file does not contain the result of this step: \(title)")
     }
     try context.wait { () throws(StepFailure) in
-      try problems(context, allowsOpenChange: isGuarded && !isUndo)
+      try problems(context, allowsOpenChange: isGuardedWalk)
     }
   }
 
@@ -60,8 +68,9 @@ struct ChangeFile: JobStep {
   ///
   /// A change without one of them would leave it with a file that it can't start with.
   private func settle(_ context: JobContext) throws(StepFailure) {
-    // The machines refuse this if another program has taken the job over.
+    // The answer is not needed: the request throws if another program has taken the job over.
     _ = try context.look(at: context.here.map { [$0] } ?? []).all()
+    // Rolls back a guarded change of this job, if one is still waiting for its confirmation.
     if context.mayHaveChangedFile { _ = try? context.editor().decide(.back) }
     try context.wait { () throws(StepFailure) in
       let (live, state) = try context.cluster()
@@ -74,7 +83,7 @@ struct ChangeFile: JobStep {
     let editor = try context.editor { $0.forcedChecks.formUnion(forced) }
     _ = try refusing(editor.recover())
     try refusing(editor.context.openChangeWait.runOnAllMembers())
-    // A change of votes takes steps by itself.
+    // A change of votes is made as a series of steps; an unfinished one is rolled back.
     if let series = try refusing(editor.openSeries()).first {
       _ = try refusing(editor.resume(series, .back))
     }
@@ -85,10 +94,10 @@ struct ChangeFile: JobStep {
     _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
     guard let state = try? context.states(of: [machine]).first?.state,
-      needsSync(state, with: live), let own = context.here, let reached = context[machine]
+      needsSync(state, with: live), let thisNode = context.here, let reached = context[machine]
     else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
-      reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
+      reached.report.systemctl(.stop), "corosync-edit sync --from \(thisNode.name) --yes",
       reached.report.systemctl(.start),
     ]
     return "it has an older file\(ManualStop.missedChangeOfJob.cost(on: state)); "
@@ -107,6 +116,8 @@ struct ChangeFile: JobStep {
   }
 
   /// Returns the change that leads to the next content; nil if the file has the last one.
+  ///
+  /// `isLast` is true if no other change follows it.
   private func next(
     after live: Configuration, through contents: [Data]
   ) -> (operation: any EditOperation, isLast: Bool)? {
@@ -118,15 +129,18 @@ struct ChangeFile: JobStep {
       return MergeChanges(from: live.document, to: numbered ?? wanted)
     }
     if let position = ContentPosition(of: live.document, in: documents.map(\.bytes)) {
+      // An interrupted change of the encryption has left its short timers: go straight to the end.
       if position.hasLeftoverTimers { return (change(to: last), true) }
       let remaining = documents.dropFirst(position.index + 1)
       guard let next = remaining.first else { return nil }
       return (change(to: next), remaining.count == 1)
     }
-    // Somebody has edited the file meanwhile, and that is kept.
+    // The file has none of the contents, so somebody has edited it meanwhile. To keep that edit,
+    // the whole step is merged into the file as one change.
     let merge = MergeChanges(from: first, to: last)
     let merged = try? merge.apply(to: live.document)
-    if merged?.unversionedBytes == live.document.unversionedBytes { return nil }
+    let isMergedAlready = merged?.unversionedBytes == live.document.unversionedBytes
+    if isMergedAlready { return nil }
     return (merge, true)
   }
 
@@ -148,7 +162,7 @@ struct ChangeFile: JobStep {
   }
 
   /// The number of seconds after which the members undo a guarded change.
-  private static func patience(_ context: JobContext) -> Int {
+  private static func secondsToConfirm(_ context: JobContext) -> Int {
     150 + Int(context.runner.options.proofLimit.components.seconds)
   }
 
@@ -159,7 +173,8 @@ struct ChangeFile: JobStep {
     guard let entry = try refusing(editor.unconfirmedEntry()),
       let seconds = entry.secondsToConfirm(at: editor.clock.now())
     else { return false }
-    return seconds > 60
+    let secondsForOtherSteps = 60
+    return seconds > secondsForOtherSteps
   }
 }
 
@@ -173,7 +188,8 @@ struct ConfirmChangeStep: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let editor = try context.editor()
-    guard try refusing(editor.decide(.confirmed)) != nil else {
+    let wasStillWaiting = try refusing(editor.decide(.confirmed)) != nil
+    guard wasStillWaiting else {
       throw StepFailure("the job took too long, and the members have rolled its change back")
     }
     try context.wait { () throws(StepFailure) in

@@ -2,11 +2,15 @@ import CorosyncConf
 
 /// The waits for corosync and the programs on top of it, which several jobs share.
 extension JobContext {
-  /// Returns the reasons why machines are not one cluster that has quorum, if that is needed.
+  /// Returns an objection for each of `machines` that does not see all of `cluster` as members.
+  ///
+  /// With `needsQuorum` each must also be quorate, and with `needsLinks` all of its links to the
+  /// machines of `cluster` must be connected.
   func missingMembers(
     on machines: [Participant], of cluster: [Participant], needsQuorum: Bool = true,
     needsLinks: Bool = false
   ) throws(StepFailure) -> [Objection] {
+    /// Lists the machines of `cluster` with matching nodeids; nil if there are none.
     func names(where isMeant: (UInt32) -> Bool) -> String? {
       let names = cluster.filter { isMeant($0.id) }.map { escaped($0.name) }
       return names.isEmpty ? nil : list(names)
@@ -100,13 +104,13 @@ extension JobContext {
   func requireSBD(on newcomers: [Participant]) throws(StepFailure) {
     if newcomers.isEmpty || members.isEmpty { return }
     let ofMembers = try workloads(of: members)
-    var objections = ofMembers.flatMap { machine, own in
-      own.readObjections.map { $0.on(machine.name) }
+    var objections = ofMembers.flatMap { machine, ofMember in
+      ofMember.readObjections.map { $0.on(machine.name) }
     }
     if ofMembers.contains(where: \.value.hasSBD) {
-      for (machine, own) in try workloads(of: newcomers) {
-        objections += own.readObjections.map { $0.on(machine.name) }
-        if let unsuitable = own.unsuitableSBD(comparedTo: ofMembers.map(\.value)) {
+      for (machine, ofNewcomer) in try workloads(of: newcomers) {
+        objections += ofNewcomer.readObjections.map { $0.on(machine.name) }
+        if let unsuitable = ofNewcomer.unsuitableSBD(comparedTo: ofMembers.map(\.value)) {
           objections.append(unsuitable.on(machine.name))
         }
       }
@@ -123,9 +127,11 @@ extension JobContext {
   /// Returns the reasons why the Pacemakers of machines don't see each other online.
   func offlinePacemakers(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     try workloads(of: machines).compactMap { machine, workloads in
-      guard let status = workloads.pacemaker, status.controller != nil else {
-        let problem = workloads.pacemaker == nil ? "does not respond" : "has no DC"
-        return Objection(node: machine.name, message: "its Pacemaker \(problem)")
+      guard let status = workloads.pacemaker else {
+        return Objection(node: machine.name, message: "its Pacemaker does not respond")
+      }
+      guard status.controller != nil else {
+        return Objection(node: machine.name, message: "its Pacemaker has no DC")
       }
       let offline = machines.filter { !status.isOnline($0.id) }.map { escaped($0.name) }
       if offline.isEmpty { return nil }

@@ -16,9 +16,10 @@ struct RepairFacts: Codable, Hashable, Sendable {
     /// The paths to test; nil for none.
     var paths: [PathProbe.Ends]?
 
-    /// True if the names will be looked up again, so that a slow name server is not waited for now.
+    /// True if a later request looks up the same names again; nil means false.
     ///
-    /// All machines then wait for it at the same time, and not this one before the others.
+    /// This request then gives up early on a slow name server. Otherwise this machine would wait
+    /// for the name server first, and then once more together with the other machines.
     var isPreliminary: Bool?
   }
 
@@ -37,7 +38,7 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// A change in the machine's journal.
   struct Change: Codable, Hashable, Sendable {
-    /// An open change that lacks its confirmation counts as rolled back.
+    /// The end of a change; an open one that lacks its confirmation counts as rolled back.
     enum Result: String, Codable { case verified, rolledBack, other }
 
     let old: Data
@@ -81,7 +82,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// True if corosync has refused its last reload, so that ``running`` may lack keys.
   var isMapDamaged = false
 
-  /// What corosync is seen to use if its map is damaged; otherwise nil, as from earlier programs.
+  /// The settings that corosync is seen to use, if ``isMapDamaged``.
+  ///
+  /// Nil if the map is intact, or if the program there is too old to send them.
   var observed: ObservedSettings?
 
   /// The contents of `corosync.conf.bak`, which a running corosync may have loaded.
