@@ -29,6 +29,7 @@ struct CorosyncEditCommand: ParsableCommand {
     StandardOutput.reserveNumbers()
     OwnExecutable.useThisProcess()
     CommonSignalSetup.begin()
+    // Makes the library word its advice with the commands of this program.
     EditAdvice.word { $0.forCommandLine }
     // Swift needs /proc: it reads the arguments there, and its threads end the program if they
     // can't read their state there.
@@ -70,7 +71,8 @@ struct CorosyncEditCommand: ParsableCommand {
         // The command has already been parsed. ArgumentParser would print the usage of the whole
         // program with this error, so only the message is shown.
         console.complain(error: error.message)
-        return code(ExitCode.validationFailure.rawValue, error.message, for: arguments, console)
+        return adaptedForNagios(
+          ExitCode.validationFailure.rawValue, error.message, for: arguments, console)
       }
       return ExitStatus.done.rawValue
     } catch {
@@ -81,7 +83,8 @@ struct CorosyncEditCommand: ParsableCommand {
   /// Makes long waits of a command appear on the progress line.
   private static func showWaits(of command: any CommandWithConsole, on console: Console) {
     LongWaitNotice.show { names in
-      names.isEmpty ? ProgressLine.end() : console.progress(Console.waitText(for: names))
+      let isWithdrawn = names.isEmpty
+      if isWithdrawn { ProgressLine.end() } else { console.progress(Console.waitText(for: names)) }
     }
     if let command = command as? any ReadOnlyCommand, command.isReadOnly {
       ProgressLine.showIfSilent()
@@ -95,7 +98,7 @@ struct CorosyncEditCommand: ParsableCommand {
     if let failure = CommandError(error) {
       console.complain(failure)
       if let error = error as? SafeEditError { console.complain(error.advice) }
-      return self.code(failure.status.rawValue, "\(failure)", for: arguments, console)
+      return adaptedForNagios(failure.status.rawValue, "\(failure)", for: arguments, console)
     }
     // For ArgumentParser the help and the version are errors too.
     let code = exitCode(for: error)
@@ -112,12 +115,13 @@ struct CorosyncEditCommand: ParsableCommand {
     }
     let usage = UsageError(message, in: arguments)
     console.complain(error: usage.message, hints: usage.hints)
-    return self.code(code.rawValue, message, for: arguments, console)
+    return adaptedForNagios(code.rawValue, message, for: arguments, console)
   }
 
   /// The command that the arguments stand for; no error repeats a secret among them.
   private static func parsed(_ arguments: [String]) throws -> any ParsableCommand {
-    // Other commands would take such an argument for a name or a file, and repeat it.
+    // Commands other than these two would take `totem.key=SECRET` for a name or a file, and repeat
+    // it in their messages.
     if !["set", "explain"].contains(arguments.first),
       arguments.contains(where: { $0.hasPrefix("totem.key=") })
     {
@@ -128,18 +132,18 @@ struct CorosyncEditCommand: ParsableCommand {
     } catch {
       // ArgumentParser quotes the argument that it can't read.
       let message = message(for: error)
-      if Secrets(inCommand: arguments).hidden(in: message) == message { throw error }
+      let quotesSecret = Secrets(inCommand: arguments).hidden(in: message) != message
+      guard quotesSecret else { throw error }
       throw ValidationError(
         "an argument with a secret can't be read; if the secret begins with \"-\", write \"--\" "
           + "before it")
     }
   }
 
-  /// The exit code of a command that failed.
+  /// Returns the exit code of a failure; with `--format nagios`, prints the message as UNKNOWN.
   ///
-  /// With `--format nagios` the code is 3 (UNKNOWN), because Nagios reads 1 and 2 as WARNING and
-  /// CRITICAL.
-  private static func code(
+  /// The code is then 3 (UNKNOWN), because Nagios reads 1 and 2 as WARNING and CRITICAL.
+  private static func adaptedForNagios(
     _ code: Int32, _ message: String, for arguments: [String], _ console: Console
   ) -> Int32 {
     guard NagiosReport.isWanted(by: arguments) else { return code }

@@ -31,18 +31,21 @@ struct ChangeOutcomePrinter: Sendable {
         return try write(change, to: path)
       }
       if needsText(file, before: outcome.restart) { showText(file) }
+      // With a restart, the JSON is printed together with the result of the restart.
       if outcome.restart == nil { try screen.printIfJSON(file, warnings: file.warnings) }
       try file.exitStatus.throwUnlessDone()
     }
     if let restart = outcome.restart { try show(restart, after: outcome.file) }
   }
 
-  /// False if the result of the restart says it all, or if the file's was shown before the restart.
+  /// True if the outcome of the file still has to be printed as text.
   private func needsText(_ file: FileOutcome, before restart: ChangeOutcome.Restart?) -> Bool {
     guard let restart else { return true }
-    guard options.dryRun || file.isUnchanged else { return false }
-    if case .ran(let job) = restart { return job.result == .unchanged }
-    return false
+    let wasShownBeforeRestart = !options.dryRun && !file.isUnchanged
+    if wasShownBeforeRestart { return false }
+    // The result of the restart says it all, unless the restart had nothing to do.
+    guard case .ran(let job) = restart else { return false }
+    return job.result == .unchanged
   }
 
   /// Prints the result of a change that a restart will follow, unless nothing was changed.
@@ -61,14 +64,17 @@ struct ChangeOutcomePrinter: Sendable {
 
   private func show(_ restart: ChangeOutcome.Restart, after file: FileOutcome?) throws {
     var printer = JobPrinter(path: target.path, screen: screen)
-    if file != nil, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart }
+    let isFileInPlace = file != nil && !options.dryRun
+    if isFileInPlace { printer.stateIfRefused = Self.stateBeforeRestart }
     switch restart {
     case .refused(let error):
-      // If corosync is still stopped, that is the reason, and has an exit code of its own.
+      // corosync did not run when the command began. If a fresh look finds it still stopped, this
+      // throws that as the reason, with an exit code of its own.
       if target.cluster == nil { try TargetFile(target.files, console).requireAllNodes() }
       try printer.refuse(error)
     case .declined: try printer.decline()
     case .ran(let job):
+      // A restart alone, or one that has failed, is reported like any other job.
       guard let file, job.exitStatus == .done else {
         try printer.show(job)
         return try job.exitStatus.throwUnlessDone()
@@ -94,6 +100,7 @@ struct ChangeOutcomePrinter: Sendable {
   }
 
   private func show(_ outcome: EditOutcome) {
+    // An unchanged file has no plan, but the command's own effects on daemons must be shown.
     if outcome.result == .unchanged, !planner.additions.daemons.isEmpty {
       screen.show(planner.additions)
     }
@@ -109,7 +116,8 @@ struct ChangeOutcomePrinter: Sendable {
     screen.warn(outcome.warnings)
     if !startsWithSummary { console.output(ending.summary) }
     if !options.restart { console.note(ending.pendingRestart.advice) }
-    if options.nodes.reach(for: console) != nil {
+    let mayUseSSH = options.nodes.reach(for: console) != nil
+    if mayUseSSH {
       let away = ending.awayNodes
       console.note(ending.advice(for: away, editor.reports(of: away)))
     }

@@ -68,7 +68,9 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
     let needsNoAnswer = isConfirmed || restart.wasAnnounced
+    // An earlier plan may have shown all that the restart does.
     if needsNoAnswer, screen.hasAnnounced(restart.plan.daemons) { return true }
+    // If the restart belongs to a change of the file, the plan of that change shows both.
     if let edit = restart.edit, edit.restart != nil { return confirm(edit) }
     let plan = EditPlanner(path: planner.path).plan(ofJob: restart.plan, changing: restart.edit)
     return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
@@ -81,6 +83,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       guard console.agrees(to: "\(StepHeading(step))?") else { return false }
     }
     guard let signals else { return true }
+    // The step begins now, so the lines for a signal are fixed with the current state.
     let lines = finalLines(before: step)
     signals.mayEnd(before: step) { lines }
     return true
@@ -112,7 +115,8 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       let expiry = isOnThisNode ? "" : "; if it has died, its lock expires within 2 minutes"
       console.note("waiting for \(owner) which holds the lock on the file\(expiry)")
     case .nodeCopyKept(let version, let path):
-      let content = version == 0 ? "file" : "file, config_version \(version),"
+      let hasNoVersion = version == 0
+      let content = hasNoVersion ? "file" : "file, config_version \(version),"
       console.complain("the replaced \(content) is saved as \(escaped(path))")
     case .recovering(let entry):
       console.note("change \(entry.id) was left unfinished; completing or rolling it back first")
@@ -145,10 +149,11 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   private func willRollBack(for reasons: [String]) {
     // After a signal, the user has been told already what happens next.
-    let wasAnnounced = isInterruption(reasons)
-    let isPause = wasAnnounced && signals?.pausesSeries == true
+    let isAfterSignal = isInterruption(reasons)
+    // A signal that only pauses a series is no error.
+    let isPause = isAfterSignal && signals?.pausesSeries == true
     if !isPause { console.complain(reasons.map { "error: \($0)" }) }
-    if !wasAnnounced { console.note("rolling back") }
+    if !isAfterSignal { console.note("rolling back") }
     progress.beginRollback()
   }
 

@@ -103,7 +103,7 @@ struct ChangeRunner {
     try printer.show(outcome)
     guard changesFile, let file = outcome.file else { return }
     console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: file))
-    // A change that can still be rolled back may need its copy again.
+    // The copies that `edit` has saved stay while the change can still be rolled back.
     if options.confirmWithin == nil { UnfinishedEditCopy.removeApplied(in: target) }
   }
 
@@ -141,12 +141,15 @@ struct ChangeRunner {
   }
 
   private func planner(for content: EditRequest.Content, from source: String?) -> EditPlanner {
+    // Operations with a source are the merge of a file that the user has written.
     let isWholeFile = if case .operations = content { source != nil } else { true }
-    let reachesAllNodes = reach != nil && options.confirmWithin == nil
+    // The plan may suggest `--restart` or `--confirm-within`. Both need ssh, and neither fits a
+    // command that has `--confirm-within` already.
+    let mayAddOptions = reach != nil && options.confirmWithin == nil
     return EditPlanner(
       path: target.path, source: source == target.path ? nil : source,
-      showsLines: isWholeFile || console.isVerbose, offersRestart: reachesAllNodes,
-      offersConfirmation: reachesAllNodes, additions: additions)
+      showsLines: isWholeFile || console.isVerbose, offersRestart: mayAddOptions,
+      offersConfirmation: mayAddOptions, additions: additions)
   }
 
   private func apply(_ request: EditRequest, _ methods: ChangeMethods, with editor: SafeEditor)
@@ -178,11 +181,14 @@ struct ChangeRunner {
         "--no-reload is not possible here: Proxmox VE reloads corosync on all nodes automatically",
         hints: ["to write a copy instead: --output FILE"])
     }
-    // Without a daemon, another command may be restarting it, and the change waits for that.
+    // A missing daemon is not refused here: another command may be restarting corosync, and the
+    // change waits for that.
     if options.restart, target.cluster != nil { try target.requireAllNodes() }
   }
 
   /// Runs `body`, which can fail before anything is written, and shows its error.
+  ///
+  /// `source` is the path by which findings name the new content.
   func explainingErrors<Outcome>(
     of body: @autoclosure () throws(SafeEditError) -> Outcome, _ source: String
   ) throws -> Outcome {
@@ -204,7 +210,7 @@ struct ChangeRunner {
     }
   }
 
-  private func text(_ edit: PreparedEdit, _ source: String) -> RefusalText {
+  private func refusalText(_ edit: PreparedEdit, _ source: String) -> RefusalText {
     RefusalText(
       edit: edit, path: source, isOwnText: source != target.path, corrections: corrections)
   }
@@ -241,7 +247,7 @@ struct ChangeRunner {
 
   /// Returns the lines for a refused change, with the option that would make it possible.
   func objections(to edit: PreparedEdit, _ source: String) -> [String] {
-    let text = text(edit, source)
+    let text = refusalText(edit, source)
     switch edit.missingMethod {
     case .steps?:
       let steps = PlanText(edit.plan, from: edit.live, to: edit.candidate).steps

@@ -7,6 +7,8 @@ struct ConfigurationWithUidgid {
   let path: String
 
   let configuration: Configuration
+
+  /// The reader of `uidgid.d` beside the file; nil for the standard input.
   let folder: UidgidFolderReader?
   let uidgidFiles: [UidgidFile]
 
@@ -45,8 +47,9 @@ struct ConfigurationWithUidgid {
   /// The reasons why the daemon refuses the file or does not start with it, as text.
   var refusals: [String] {
     let text = FindingText(path: path, document: configuration.document)
-    let own = RuleSet.daemonOnly.check(configuration).filter { $0.severity == .error }
-    return own.flatMap(text.lines) + uidgidFiles.indices.flatMap { refusals(ofFile: $0) }
+    let errorsInMainFile = RuleSet.daemonOnly.check(configuration).filter { $0.severity == .error }
+    return errorsInMainFile.flatMap(text.lines)
+      + uidgidFiles.indices.flatMap { refusals(ofFile: $0) }
   }
 
   private func refusals(ofFile index: Int) -> [String] {
@@ -82,8 +85,10 @@ struct ConfigurationWithUidgid {
   /// A note says if corosync runs another `config_version` than the file has, because the link
   /// states then don't belong to the file that is drawn.
   func runningState(_ console: Console) throws -> ClusterState? {
-    // Only the standard input has no folder.
-    guard folder != nil, let state = try ClusterStateReader.state(ofFile: path) else { return nil }
+    let isStandardInput = folder == nil
+    guard !isStandardInput, let state = try ClusterStateReader.state(ofFile: path) else {
+      return nil
+    }
     let version = configuration.totem.configVersion?.value
     if version != state.loadedVersion {
       func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }

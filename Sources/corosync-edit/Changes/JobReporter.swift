@@ -25,8 +25,10 @@ struct JobReporter {
     printer = JobPrinter(path: path, screen: screen)
     asks = !isConfirmed && !options.isDryRun
     let signals = StopSignals(ofJob: console)
+    // The user is asked once about the whole job, and not about each of its changes.
     reporter = ChangeReporter(
       EditPlanner(path: path), on: screen, isConfirmed: true, signals: signals)
+    // The steps of the job make their own changes, so the request has no operations.
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
@@ -34,6 +36,8 @@ struct JobReporter {
   }
 
   /// Sets up the runner of a job that changes the running cluster of the target file.
+  ///
+  /// `isHere` is true if the user gave `--here`, which is refused if there are other nodes.
   init(
     _ job: some JobOptionsProtocol, _ target: TargetFile, isHere: Bool = false
   ) throws {
@@ -42,7 +46,7 @@ struct JobReporter {
       EditOptions(job, target.console), target.files, target.console, isConfirmed: job.yes)
   }
 
-  /// Prepares a job, runs it and prints its result; without a `question`, the job is a restart.
+  /// Prepares a job, runs it and prints its result; the default `question` is that of a restart.
   func perform(_ job: ClusterJob, asking question: String? = nil) throws {
     let work = try refusing(runner.prepareWork(for: job))
     try confirm(work, asking: question)
@@ -56,7 +60,7 @@ struct JobReporter {
     return prepared
   }
 
-  /// Shows the plan of a job, and asks if the command does; ends the command unless the user agrees.
+  /// Shows the plan of a job; if ``asks`` is true, ends the command unless the user agrees.
   func confirm(_ work: some PreparedWork, asking question: String? = nil) throws {
     guard work.hasWork else { return }
     let planner = EditPlanner(

@@ -5,10 +5,15 @@ import CorosyncSafeEdit
 struct OutcomeText {
   let outcome: EditOutcome
   let path: String
+
+  /// The reason why no daemon uses the file; nil if one does, or with `--no-reload`.
   var reasonForNoCluster: String?
 
   /// True if a change that waited for a confirmation has got it since.
   var isConfirmed = false
+
+  /// True if the files of all nodes were changed together, and not only that of this node.
+  private var isOfAllNodes: Bool { !outcome.nodes.isEmpty }
 
   var summary: String {
     let version = versionText(outcome.version)
@@ -19,19 +24,19 @@ struct OutcomeText {
     case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
     case .verified where !outcome.connectedNewLinks.isEmpty:
       "\(state): \(newLinks), config_version \(version)"
-    case .verified where !outcome.nodes.isEmpty:
-      "\(state): \(nodes) run config_version \(version)"
+    case .verified where isOfAllNodes:
+      "\(state): \(reachedNodes) run config_version \(version)"
     case .verified:
-      "\(state): \(members) config_version \(version)"
+      "\(state): \(membersRun) config_version \(version)"
     case .unconfirmed(let seconds):
-      "\(nodes) run config_version \(version); automatic rollback in \(seconds) s unless "
+      "\(reachedNodes) run config_version \(version); automatic rollback in \(seconds) s unless "
         + wayToConfirm
     case .rolledBack where !outcome.lostNodes.isEmpty:
-      "rolled back: \(restoredQuorum)the previous configuration is restored on \(nodes), "
+      "rolled back: \(restoredQuorum)the previous configuration is restored on \(reachedNodes), "
         + "config_version \(version); "
         + "\(list(outcome.lostNodes.map { escaped($0) })) can't be reached, and will roll back automatically"
-    case .rolledBack where !outcome.nodes.isEmpty:
-      "rolled back: \(restoredQuorum)the previous configuration is restored on \(nodes), "
+    case .rolledBack where isOfAllNodes:
+      "rolled back: \(restoredQuorum)the previous configuration is restored on \(reachedNodes), "
         + "config_version \(version)"
     case .rolledBack:
       "rolled back: the previous configuration is restored, config_version \(version)"
@@ -44,16 +49,18 @@ struct OutcomeText {
 
   /// The clause that says how and where a change is confirmed.
   var wayToConfirm: String {
-    // The command tells all other nodes, and it is not known if each can log in to them.
+    // `confirm` has to tell all other nodes, and it is not known if every node can log in to them.
     let place =
       outcome.isConfirmableOnAllNodes ? "any node with ssh access to the others" : "this node"
     return "you run \"\(here: "corosync-edit confirm")\" on \(place)"
   }
 
-  /// Each node of a change of all nodes has verified its links; otherwise only this one has.
+  /// The clause that says where the new links were seen to be connected.
+  ///
+  /// In a change of all nodes, each node has verified its links; otherwise only this one has.
   private var newLinks: String {
     let links = outcome.connectedNewLinks
-    let place = outcome.nodes.isEmpty ? "to all other members" : "on \(nodes)"
+    let place = isOfAllNodes ? "on \(reachedNodes)" : "to all other members"
     return "\(text(of: links)) \(links.count == 1 ? "is" : "are") connected \(place)"
   }
 
@@ -78,7 +85,7 @@ struct OutcomeText {
       return ["\(lead): \(here: "corosync-edit recover")"]
     }
     if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }
-    // The other commands need this node's corosync.
+    // If this node's corosync answered before the change and no longer does, only `doctor` works.
     let hasLostDaemon = outcome.edit.state != nil && outcome.state == nil
     let step = hasLostDaemon ? .doctor : account?.nextStep
     return switch step {
@@ -103,15 +110,21 @@ struct OutcomeText {
 
   /// The nodes that were offline during the change, and may still have the former file.
   var awayNodes: [Node] {
+    // A renumbering has its own advice for absent nodes.
     guard let state = outcome.state, !outcome.edit.delivery.isOfRenumbering else { return [] }
-    let away = outcome.edit.live.nodeIDs.subtracting(state.joinedIDs)
+    let before = outcome.edit.live
+    // Only nodes of the old file count; the steps for new nodes are printed elsewhere.
+    let offlineNow = before.nodeIDs.subtracting(state.joinedIDs)
     switch outcome.result {
-    // The steps for new nodes are printed elsewhere.
-    case .verified: return outcome.edit.candidate.nodes(in: away)
-    case .unconfirmed where isConfirmed: return outcome.edit.candidate.nodes(in: away)
-    // A node that was lost during the change rolls back by itself.
-    case .rolledBack where outcome.version != outcome.edit.live.totem.configVersion?.value:
-      return outcome.edit.live.nodes(in: away.subtracting(outcome.edit.state?.joinedIDs ?? []))
+    case .verified: return outcome.edit.candidate.nodes(in: offlineNow)
+    case .unconfirmed where isConfirmed: return outcome.edit.candidate.nodes(in: offlineNow)
+    case .rolledBack:
+      // A rollback that raises the `config_version` leaves offline nodes with an older file.
+      let hasNewVersion = outcome.version != before.totem.configVersion?.value
+      guard hasNewVersion else { return [] }
+      // A node that was lost during the change rolls back by itself.
+      let onlineBefore = outcome.edit.state?.joinedIDs ?? []
+      return before.nodes(in: offlineNow.subtracting(onlineBefore))
     default: return []
     }
   }
@@ -123,7 +136,8 @@ struct OutcomeText {
     for awayNodes: [Node], _ answers: [Result<MachineState, UnreachableNode>]
   ) -> [String] {
     let candidate = outcome.edit.candidate
-    guard candidate.node(outcome.state?.localNode) != nil else { return [] }
+    let isThisNodeInNewFile = candidate.node(outcome.state?.localNode) != nil
+    guard isThisNodeInNewFile else { return [] }
     return zip(awayNodes, answers).compactMap { node, answer in
       let label = escaped(node.label)
       let doctor = "\(here: "corosync-edit doctor \(node.label)")"
@@ -135,8 +149,8 @@ struct OutcomeText {
         return "\(label) may have the old file; \(escaped(fault))"
       }
       if report.bytes == candidate.document.bytes { return nil }
-      let names = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
-      if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {
+      let ourClusterNames = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
+      if let file = report.configuration, !ourClusterNames.contains(file.totem.clusterName?.value) {
         return "the machine that answers as \(label) has the file of another cluster"
       }
       return "\(label) has the old file, with which its corosync can't join; run: "
@@ -166,7 +180,7 @@ struct OutcomeText {
     switch outcome.result {
     case .unchanged, .dryRun, .written: false
     // The summary names the nodes.
-    case .verified where !outcome.nodes.isEmpty, .unconfirmed: false
+    case .verified where isOfAllNodes, .unconfirmed: false
     case .verified: evenIfHealthy || !outcome.edit.candidate.nodes(awayFrom: state).isEmpty
     case .rolledBack, .uncertain: evenIfHealthy || !isRestoredEverywhere
     }
@@ -175,15 +189,16 @@ struct OutcomeText {
   /// True if the rollback was verified on each node of the file.
   private var isRestoredEverywhere: Bool {
     guard case .rolledBack = outcome.result, let state = outcome.state else { return false }
-    return !outcome.nodes.isEmpty && outcome.lostNodes.isEmpty
+    return isOfAllNodes && outcome.lostNodes.isEmpty
       && outcome.edit.live.nodes(awayFrom: state).isEmpty
   }
 
-  private var nodes: String {
+  /// The names of the nodes that were changed together, without those that were lost.
+  private var reachedNodes: String {
     list(outcome.nodes.filter { !outcome.lostNodes.contains($0) }.map { escaped($0) })
   }
 
-  private var members: String {
+  private var membersRun: String {
     let count = outcome.state?.joined.count ?? 0
     if count == 1 { return "the only member runs" }
     return "all \(counted(count, "member")) run"

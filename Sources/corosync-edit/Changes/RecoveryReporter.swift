@@ -4,6 +4,9 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// Shows the progress and the result of `recover`.
+///
+/// The recovery calls either ``makeJobRunner()`` or ``makeEditor()``, which set ``job`` or
+/// ``file``.
 struct RecoveryReporter: RecoveryCaller {
   private let direction: SeriesDirection
   private let options: EditOptions
@@ -16,7 +19,10 @@ struct RecoveryReporter: RecoveryCaller {
   /// The file with its editor; nil if a job is recovered.
   private var file: (target: TargetFile, editor: SafeEditor)?
 
+  /// The stage of the recovery that has begun last; nil before the first one.
   private var stage: RecoveryRunner.Stage?
+
+  /// The copies of unfinished edits, as they were found after the recovery of the changes.
   private var keptCopies: [UnfinishedEditCopy] = []
 
   init(
@@ -137,7 +143,8 @@ struct RecoveryReporter: RecoveryCaller {
     try reporter.printer.screen.printIfJSON(json)
     guard let outcome else { return }
     reporter.printer.showText(outcome)
-    if direction == .back, outcome.result == .rolledBack { return }
+    let isRequestedRollback = direction == .back && outcome.result == .rolledBack
+    if isRequestedRollback { return }
     try outcome.exitStatus.throwUnlessDone()
   }
 
@@ -163,12 +170,12 @@ struct RecoveryReporter: RecoveryCaller {
     ]
     try target.screen.printIfJSON(json)
     let failures = outcome.failedChanges(going: direction)
-    // The timers do no harm, so a failed read must not change the result.
+    // Short timers that a change has left behind do no harm, so an error of this check is ignored.
     if failures.isEmpty, let warning = try? editor.warningOfLeftoverTimers() {
       console.note("warning: \(warning)")
     }
-    // Without steps to roll back, the user probably means another change. The hint must not change
-    // the result.
+    // If `--back` has found no steps to roll back, the user probably means another change, so the
+    // command for that is named. An error in finding that command is ignored.
     let hadSteps = outcome.series != nil || outcome.skippedSeries != nil
     if direction == .back, !hadSteps, let undo = try? editor.undoCommand(), undo != .recover {
       console.complain("hint: \(undo.advice)")
@@ -177,10 +184,9 @@ struct RecoveryReporter: RecoveryCaller {
       SeriesRunner(target: target, editor: editor).show(series)
       try series.exitStatus.throwUnlessDone()
     }
-    // A change that is still open has its own advice, and comes before the steps.
-    if outcome.skippedSeries != nil, failures.allSatisfy(\.result.advice.isEmpty) {
-      console.complain(SeriesText.advice)
-    }
+    // Advice on a failed change has to be followed first, so the series then gets no advice yet.
+    let hasAdviceOnChange = failures.contains { !$0.result.advice.isEmpty }
+    if outcome.skippedSeries != nil, !hasAdviceOnChange { console.complain(SeriesText.advice) }
     if let worst = failures.map(\.result.exitStatus.rawValue).max() { throw ExitCode(worst) }
   }
 }

@@ -10,7 +10,8 @@ extension SafeEditError {
   func lines(for path: String, state: String? = nil) -> [String] {
     if let state { return reasons.lines + ["error: \(state)"] }
     let nodes = reasons.compactMap(\.nodeRefusingLogin)
-    if nodes.count == reasons.count, let login = RefusedLoginText(nodes) { return login.lines }
+    let areAllRefusedLogins = nodes.count == reasons.count
+    if areAllRefusedLogins, let login = RefusedLoginText(nodes) { return login.lines }
     let details =
       switch self {
       case .refused(let edit): RefusalText(edit: edit, path: path).objections
@@ -50,6 +51,7 @@ extension SafeEditError {
         "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
           + "\(command: "--theirs \(conflict.path)")"
       }
+    // A file that is known to be an unloaded edit has its own advice.
     case .differentFiles(let files) where files.allSatisfy { $0.edit == nil }:
       Self.adviceToSync(files)
     case .awaitsWord:
@@ -86,9 +88,11 @@ extension SafeEditError {
   /// Instructions to copy the content to all nodes without ssh.
   private static func byHand(_ edit: PreparedEdit) -> [String] {
     let text = String(decoding: edit.bytes, as: UTF8.self)
-    let isPlain = Array(text.utf8) == edit.bytes && printable(text) == text
+    let isPrintable = Array(text.utf8) == edit.bytes && printable(text) == text
     let hasSecrets = Secrets(in: edit.bytes).start(inLine: 0..<edit.bytes.count) != nil
-    guard isPlain, !hasSecrets, text.hasSuffix("\n") else {
+    // The content is printed for pasting only if a here-document reproduces it, and it has no
+    // secret.
+    guard isPrintable, !hasSecrets, text.hasSuffix("\n") else {
       return [
         "without ssh: write the new content with --output FILE, and copy FILE to every node",
         "  on every node: corosync-edit apply --here --no-reload FILE",

@@ -27,8 +27,12 @@ struct SeriesText {
 
   private var count: Int { outcome.series.titles.count }
 
+  /// True if the file contains all steps; `position` is the number of those that it contains.
+  private var areAllStepsApplied: Bool { outcome.position == count }
+  private var isAnyStepApplied: Bool { outcome.position > 0 }
+
   var pendingRestart: PendingRestartText {
-    guard case .completed = outcome.ending, outcome.position == count,
+    guard case .completed = outcome.ending, areAllStepsApplied,
       let edit = outcome.checkedEdit
     else { return PendingRestartText() }
     return PendingRestartText(after: edit)
@@ -36,12 +40,12 @@ struct SeriesText {
 
   var summary: String {
     switch outcome.ending {
-    case .completed where outcome.position == count:
+    case .completed where areAllStepsApplied:
       "\(pendingRestart.state): \(Self.result(of: outcome.series.contents, network: network))"
-        + extent
-    case .completed: "done: all steps are rolled back\(extent)"
+        + nodesAndVersion
+    case .completed: "done: all steps are rolled back\(nodesAndVersion)"
     case .unconfirmed where outcome.wasInterrupted:
-      "rolled back: \(Self.unchanged(in: outcome.series.contents))\(extent)"
+      "rolled back: \(Self.unchanged(in: outcome.series.contents))\(nodesAndVersion)"
     case .unconfirmed: "rolled back: the change was not confirmed in time"
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
@@ -55,11 +59,16 @@ struct SeriesText {
 
   private func summary(afterFailureOf step: EditOutcome) -> String {
     let isRolledBack = step.result.exitStatus == .rolledBack
-    if isRolledBack, outcome.position == 0 {
-      return "rolled back: \(restoredQuorum)\(Self.unchanged(in: outcome.series.contents))\(extent)"
+    if isRolledBack, !isAnyStepApplied {
+      let unchanged = Self.unchanged(in: outcome.series.contents)
+      return "rolled back: \(restoredQuorum)\(unchanged)\(nodesAndVersion)"
     }
-    if outcome.wasInterrupted { return "stopped: \(restoredQuorum)\(positionText)\(extent)" }
-    if isRolledBack { return "the step was rolled back: \(restoredQuorum)\(positionText)\(extent)" }
+    if outcome.wasInterrupted {
+      return "stopped: \(restoredQuorum)\(positionText)\(nodesAndVersion)"
+    }
+    if isRolledBack {
+      return "the step was rolled back: \(restoredQuorum)\(positionText)\(nodesAndVersion)"
+    }
     let version = versionText(outcome.version)
     if step.quorumChange == .lostAfterwards {
       return "quorum is lost: \(stepsText), config_version \(version)"
@@ -73,7 +82,7 @@ struct SeriesText {
     switch outcome.ending {
     case .failed where outcome.wasInterrupted: []
     // The error would say that nothing was written, which is true only of the next step.
-    case .stopped(.interrupted) where outcome.position > 0: []
+    case .stopped(.interrupted) where isAnyStepApplied: []
     case .stopped(let error): error.lines(for: path)
     case .failed(let step) where step.result.exitStatus != .done:
       OutcomeText(outcome: step, path: path).failureLines
@@ -84,7 +93,7 @@ struct SeriesText {
   /// The summary and the states of the members, the more urgent first.
   func result(withHealthyMembers: Bool) -> [String] {
     let members = lastStep?.memberLines(evenIfHealthy: withHealthyMembers) ?? []
-    return restoredQuorum.isEmpty ? members + [summary] : [summary] + members
+    return hasRestoredQuorum ? [summary] + members : members + [summary]
   }
 
   /// The next step for each node that has missed a series; `reports` asks their machines.
@@ -93,9 +102,13 @@ struct SeriesText {
   ) -> [String] {
     guard var last = lastStep else { return [] }
     switch outcome.ending {
-    case .completed, .unconfirmed: last.isConfirmed = true
-    // While steps are left, the nodes would miss those too.
-    default: if !outcome.wasDiscarded { return [] }
+    case .completed, .unconfirmed:
+      // The series is over, so its last step no longer waits for a confirmation.
+      last.isConfirmed = true
+    default:
+      // While steps are left, the advice would come too early: the nodes will miss those too.
+      let hasStepsLeft = !outcome.wasDiscarded
+      if hasStepsLeft { return [] }
     }
     return last.advice(for: last.awayNodes, reports(last.awayNodes))
   }
@@ -104,10 +117,12 @@ struct SeriesText {
     outcome.lastStep.map { OutcomeText(outcome: $0, path: path) }
   }
 
+  /// The first clause of a summary if a rollback has restored quorum; otherwise empty.
   private var restoredQuorum: String { lastStep?.restoredQuorum ?? "" }
+  private var hasRestoredQuorum: Bool { !restoredQuorum.isEmpty }
 
   private var stepsText: String {
-    outcome.position == 0 ? "all steps are rolled back" : "all \(count) steps are applied"
+    isAnyStepApplied ? "all \(count) steps are applied" : "all steps are rolled back"
   }
 
   /// What is still true if a series with these contents was rolled back.
@@ -142,7 +157,7 @@ struct SeriesText {
   }
 
   /// The nodes that run the last step, and its version; empty if this command has made no step.
-  private var extent: String {
+  private var nodesAndVersion: String {
     guard let last = outcome.lastStep, let state = last.state else { return "" }
     let online = state.joined.count
     let all = last.edit.candidate.nodes.count
@@ -162,17 +177,17 @@ struct SeriesText {
   /// True if the series has come to rest before its end, in a state that was verified.
   var hasStoppedHalfway: Bool {
     switch outcome.ending {
-    case .paused, .stopped, .dropped: outcome.position > 0
+    case .paused, .stopped, .dropped: isAnyStepApplied
     case .failed(let step) where step.result.exitStatus == .rolledBack:
-      outcome.position > 0 || outcome.wasInterrupted
+      isAnyStepApplied || outcome.wasInterrupted
     case .failed, .completed, .dryRun, .unconfirmed, .overtaken: false
     }
   }
 
   /// Returns the line about the cluster after a series that has stopped halfway.
   func clusterLines(isQuorate: Bool?) -> [String] {
-    let summarySaysQuorumIsBack = !restoredQuorum.isEmpty
-    let wouldRepeatSummary = summarySaysQuorumIsBack && (isQuorate ?? false)
+    // After a rollback has restored quorum, the summary says so already.
+    let wouldRepeatSummary = hasRestoredQuorum && (isQuorate ?? false)
     return Self.clusterLines(
       isQuorate: wouldRepeatSummary ? nil : isQuorate,
       temporaryLinks: outcome.series.temporaryLinks(at: outcome.position))
@@ -192,18 +207,23 @@ struct SeriesText {
 
   /// The message if the program ends before a step.
   static func finalLines(before step: SeriesStep, _ path: String, isQuorate: Bool?) -> [String] {
+    // The number of applied steps: one that is about to be undone still counts.
     let position = step.isUndone ? step.number : step.number - 1
-    let ways = step.isReversible ? advice : Array(advice.prefix(1))
+    let wayToContinue = Array(advice.prefix(1))
+    let ways = step.isReversible ? advice : wayToContinue
     return ["stopped: \(positionText(position, of: step.count, path))"]
       + clusterLines(isQuorate: isQuorate, temporaryLinks: step.temporaryLinks) + ways
   }
 
+  /// The commands to type next; empty if nothing is left to do.
   var advice: [String] {
     if case .failed(let step) = outcome.ending {
-      // Steps can go on or back only if the last one has ended, and has lost no member.
-      let needsAttentionFirst = step.failureAccount != nil || step.hasLostMembers
+      // The series can go on or back only after an uncertain step or a lost member is dealt with.
+      let isUncertain = step.failureAccount != nil
+      let needsAttentionFirst = isUncertain || step.hasLostMembers
       if outcome.wasDiscarded || needsAttentionFirst { return advice(startingWith: step) }
     }
+    // A discarded series has left no record that `recover` could resume.
     if outcome.wasDiscarded { return [] }
     return switch outcome.ending {
     case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
@@ -224,12 +244,14 @@ struct SeriesText {
     guard hasStepsLeft else { return first }
     let ways = Self.advice(
       overriding: forced, continuing: "afterwards, to make the remaining steps")
-    return first + ways.prefix(1)
+    let wayToContinue = ways.prefix(1)
+    return first + wayToContinue
   }
 
+  /// The commands to continue, to roll back and to keep the current state, in this order.
   static let advice = advice(overriding: [])
 
-  /// The commands to type next, with the checks that they have to override.
+  /// Returns the same three commands, with the checks that they have to override.
   private static func advice(
     overriding checks: Set<String>, continuing: String = "to continue"
   ) -> [String] {

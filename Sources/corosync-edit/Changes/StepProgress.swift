@@ -24,6 +24,8 @@ final class StepProgress: Sendable {
     /// The steps within a step of a job count as its stages.
     var running: RunningStep?
     var skipped = SkippedSteps()
+
+    /// True once the timer that redraws the live line every second was started.
     var isTicking = false
   }
 
@@ -33,7 +35,8 @@ final class StepProgress: Sendable {
 
   init(_ console: Console) { self.console = console }
 
-  private var isTransient: Bool { console.showsProgress && !console.isVerbose }
+  /// True if a running step is shown only on the live line, which is overwritten.
+  private var usesOnlyLiveLine: Bool { console.showsProgress && !console.isVerbose }
 
   /// Takes the steps of a plan, to tell of those that turn out to have nothing to do.
   func expect(_ steps: ShownPlan.Steps) {
@@ -43,18 +46,21 @@ final class StepProgress: Sendable {
   func begin(_ step: SeriesStep) {
     let heading = StepHeading(step)
     if let reason = step.reasonsForRetry.first { console.note("trying again after: \(reason)") }
+    // A step within a step of a job is shown as a stage of the outer step.
     if step.isPartOfJob {
-      return isTransient ? showOnLiveLine(step.title) : console.note(heading.description)
+      if usesOnlyLiveLine { showOnLiveLine(step.title) } else { console.note(heading.description) }
+      return
     }
     let running = RunningStep(heading: heading, start: clock.uptime())
     show(skipped: state.withLock { $0.skipped.steps(before: heading) })
     state.withLock { $0.running = running }
     if console.showsProgress {
       LongWaitNotice.show { [self] names in
-        names.isEmpty ? ProgressLine.end() : showOnLiveLine(Console.waitText(for: names))
+        let isWithdrawn = names.isEmpty
+        if isWithdrawn { ProgressLine.end() } else { showOnLiveLine(Console.waitText(for: names)) }
       }
     }
-    guard isTransient else { return console.note(heading.description) }
+    guard usesOnlyLiveLine else { return console.note(heading.description) }
     console.progress(liveLine(of: running))
     startTicking()
   }
@@ -62,7 +68,7 @@ final class StepProgress: Sendable {
   func end(_ step: SeriesStep, succeeded: Bool) {
     guard !step.isPartOfJob, let running = state.withLock({ $0.running.take() }) else { return }
     let result = "\(succeeded ? "ok" : "failed"), \(elapsed(since: running.start))"
-    console.note(isTransient ? StepHeading(step).line(with: result) : "  \(result)")
+    console.note(usesOnlyLiveLine ? StepHeading(step).line(with: result) : "  \(result)")
   }
 
   /// Shows the following stages as those of the rollback of the current step, if there is one.
@@ -75,7 +81,7 @@ final class StepProgress: Sendable {
 
   private func show(skipped steps: [StepHeading]) {
     let state = "nothing to do"
-    console.note(steps.map { isTransient ? $0.line(with: state) : "\($0) (\(state))" })
+    console.note(steps.map { usesOnlyLiveLine ? $0.line(with: state) : "\($0) (\(state))" })
   }
 
   /// Shows a stage of the current step; with `--verbose` as a line that stays.
@@ -97,6 +103,7 @@ final class StepProgress: Sendable {
     return step.heading.line(with: state, width: console.progressWidth)
   }
 
+  /// The time since `start`, rounded to whole seconds.
   private func elapsed(since start: Duration) -> String {
     "\((clock.uptime() - start + .milliseconds(500)).components.seconds) s"
   }

@@ -13,6 +13,7 @@ final class StopSignals: StopSignalHandler {
     var finalLines: @Sendable () -> [String]
     var status: ExitStatus
 
+    /// True while a signal has to undo the change; false while it can end the program at once.
     var isWriting = false
 
     /// True if the change is a step of a series whose earlier steps stay after a signal.
@@ -60,7 +61,8 @@ final class StopSignals: StopSignalHandler {
   /// Handles the signals during a job.
   convenience init(ofJob console: Console) {
     let state = State(finalLines: { ["nothing was changed"] }, status: .refused)
-    // A repair, and a job past its point of no return, would leave nodes down if they stopped.
+    // A repair, and a job past its point of no return, are finished despite the signal, because
+    // stopping them would leave nodes down.
     self.init(console, state, consequence: "the job is rolled back if possible, or else finished") {
       ["error: aborted: the job is not finished; to finish it, run the same command again"]
     }
@@ -89,7 +91,9 @@ final class StopSignals: StopSignalHandler {
   /// Makes a later signal roll back all steps of a series, as the lack of a confirmation would.
   func willAwaitConfirmation() { state.withLock { $0.awaitsConfirmation = true } }
 
-  /// Makes later signals end the program at once, with this message.
+  /// Makes later signals end the program at once, with this message and status.
+  ///
+  /// Without `finalLines`, the earlier message and status stay.
   func mayEnd(saying finalLines: [String]? = nil, _ status: ExitStatus = .refused) {
     state.withLock { state in
       state.isWriting = false
@@ -120,13 +124,15 @@ final class StopSignals: StopSignalHandler {
   /// Handles a signal; the lock is held to the end, so that nothing is written meanwhile.
   func handle(signal name: String) {
     state.withLock { state in
+      // Ends the line on which the terminal has echoed "^C".
       if console.isInteractive { console.complain("") }
       guard state.isWriting else {
         console.complain("error: stopped by \(name)")
         console.complain(state.finalLines())
         return Invocation.current.exit(with: state.status)
       }
-      guard state.reason == nil else {
+      let isSecondSignal = state.reason != nil
+      if isSecondSignal {
         console.complain(state.awaitsConfirmation ? Self.linesOfBackgroundRollback : fileState())
         return Invocation.current.exit(with: .uncertain)
       }

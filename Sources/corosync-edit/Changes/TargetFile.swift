@@ -36,6 +36,9 @@ final class TargetFile: Sendable {
   var disk: any FileSystem { store.journal.directory.fileSystem }
 
   /// Finds the file and its daemon; throws if the file can't be used.
+  ///
+  /// `change` has the options of a command that changes the file; `isDryRun` counts only without
+  /// it.
   init(
     _ files: TargetFileOptions, _ console: Console, for change: ChangeOptions? = nil,
     isDryRun: Bool = false
@@ -57,6 +60,7 @@ final class TargetFile: Sendable {
       profile = nil
       if change?.profile != nil { console.complain("warning: --for is ignored for the live file") }
     }
+    // The content is read only to refuse a file that is unreadable or too large.
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }
 
@@ -113,11 +117,14 @@ final class TargetFile: Sendable {
   }
 
   /// Throws unless the command can reach all members of a running cluster, as a job must.
+  ///
+  /// `isHere` is true if the user gave `--here`.
   func requireAllNodes(isHere: Bool = false) throws {
     if let reason = reasonForNoCluster {
       throw CommandError(.daemon, reason, hints: ["run this on a member of the cluster"])
     }
-    if isHere || NodeReach.isSwitchedOff, try configuration().nodes.count > 1 {
+    let isSSHForbidden = isHere || NodeReach.isSwitchedOff
+    if isSSHForbidden, try configuration().nodes.count > 1 {
       throw CommandError(
         .refused, "this command needs all nodes", hints: ["leave out --here and COROSYNC_EDIT_HERE"]
       )
@@ -197,6 +204,7 @@ extension TargetFile {
         hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
       ]
     }
+    // A change on which a program is still working is no reason for a warning.
     if try store.journal.isHeldByLivingProcess(entry.id) { return [] }
     return [
       "warning: change \(entry.id) was left unfinished by process \(entry.process.id)",
@@ -207,6 +215,7 @@ extension TargetFile {
   private func warningAboutOpenSeries() throws -> [String] {
     // While the last step waits for confirmation, `recover` is refused.
     if try dryRunEditor().unconfirmedEntry() != nil { return [] }
+    // The check that precedes every change throws an error that describes the open series.
     do {
       try dryRunEditor().refuseDuringSeries()
       return []
@@ -226,7 +235,7 @@ extension TargetFile {
   func view() throws -> FileWithClusterState {
     let state = try clusterState()
     let configuration = try self.configuration()
-    // The running state is shown even if the file can't be read.
+    // A file whose sections corosync can't see is refused, unless there is a running state to show.
     if state == nil { try configuration.document.requireSections(in: path) }
     return FileWithClusterState(
       path: path, configuration: configuration.withoutSecrets, state: state,

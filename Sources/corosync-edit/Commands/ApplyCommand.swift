@@ -71,24 +71,25 @@ struct ApplyCommand: ChangingCommand {
     var runner = ChangeRunner(target, change)
     runner.throwsStaleCandidates = true
     runner.offersMethods = true
+    // Without --owned, the candidate's config_version shows if it is older than the live file.
     runner.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
-    let base = owned ? nil : try baseBytes(target)
+    let baseContent = owned ? nil : try baseBytes(target)
     let source = candidate == "-" ? "standard input" : candidate
     do {
       if merge {
         // The merged content has the line numbers of the candidate only if nobody else has changed
         // the live file.
-        let isFresh = base == (try? target.store.read().bytes)
+        let isFresh = baseContent == (try? target.store.read().bytes)
         try runner.run(
-          .operations([try merging(bytes, base, target)]), from: isFresh ? source : nil)
+          .operations([try merging(bytes, baseContent, target)]), from: isFresh ? source : nil)
       } else {
-        try runner.run(.candidate(bytes, base: base), from: source)
+        try runner.run(.candidate(bytes, base: baseContent), from: source)
       }
     } catch let error as SafeEditError {
       try runner.show(error, source)
       if !owned, case .staleCandidate(let madeFrom, _, _) = error {
-        console.complain(advice(bytes, hasBase: base != nil, madeFrom: madeFrom, target))
+        console.complain(advice(bytes, hasBase: baseContent != nil, madeFrom: madeFrom, target))
       }
       throw error.exitStatus.code
     }
@@ -122,7 +123,7 @@ struct ApplyCommand: ChangingCommand {
   /// Returns the content that the candidate is based on; nil if it is not known.
   private func baseBytes(_ target: TargetFile) throws -> [UInt8]? {
     guard let base else { return try baseBesideCandidate(target) }
-    // A file wins over a change whose id is its name.
+    // `--base` counts as the id of a change only if no file has that name.
     if let id = EntryID(base), access(base, F_OK) != 0 {
       return try target.store.journal.oldBytes(of: id)
     }
@@ -139,18 +140,19 @@ struct ApplyCommand: ChangingCommand {
 
   /// Advice for a candidate that was made from other content than the file has now.
   ///
-  /// `hasBase` is true if the user gave the content from which the candidate was made.
+  /// `hasBase` is true if the user gave the content from which the candidate was made. If not, the
+  /// advice names the change that replaced it; `base` is that content, or nil if it is not known.
   private func advice(
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ target: TargetFile
   ) -> [String] {
     var words = Invocation.current.arguments + ["--merge"]
-    let owning =
+    let hintToOwn =
       "if a repository is the source of truth: add --owned"
     if !hasBase {
       guard let change = changeAfter(base, candidate, target) else {
         return [
           "to keep both changes: add --merge, and --base with the file that the candidate is based on",
-          owning,
+          hintToOwn,
         ]
       }
       words += ["--base", change.description]
@@ -159,7 +161,7 @@ struct ApplyCommand: ChangingCommand {
       "to keep both changes: \(command: "corosync-edit \(Array(words))")",
       "to overwrite the other changes this time: --force base",
     ]
-    if !hasBase { hints.append(owning) }
+    if !hasBase { hints.append(hintToOwn) }
     return hints
   }
 
@@ -172,11 +174,11 @@ struct ApplyCommand: ChangingCommand {
   ) -> EntryID? {
     let journal = target.store.journal
     let changes = (try? journal.list().entries) ?? []
-    let own = changes.filter { target.store.isAbout($0) }
-    if let base { return own.first { (try? journal.oldBytes(of: $0.id)) == base }?.id }
+    let changesOfFile = changes.filter { target.store.isAbout($0) }
+    if let base { return changesOfFile.first { (try? journal.oldBytes(of: $0.id)) == base }?.id }
     let document = Document(candidate, release: target.release)
     guard let version = Configuration(document).totem.configVersion?.value else { return nil }
-    let matches = own.filter { $0.change.oldVersion == String(version) }
+    let matches = changesOfFile.filter { $0.change.oldVersion == String(version) }
     return matches.count == 1 ? matches[0].id : nil
   }
 }

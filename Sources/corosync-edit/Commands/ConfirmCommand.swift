@@ -13,6 +13,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
       program is /var/lib/corosync-edit/program/corosync-edit.
       """)
 
+  /// The seconds until the new deadline; nil to confirm the change now.
   @Option(
     name: .customLong("in"),
     help: ArgumentHelp(
@@ -33,7 +34,11 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
     let state =
-      more.map { "is rolled back in \($0) s unless it is confirmed" } ?? "is confirmed on all nodes"
+      if let more {
+        "is rolled back in \(more) s unless it is confirmed"
+      } else {
+        "is confirmed on all nodes"
+      }
     try console.print(json, ["change \(entry) \(state)"])
   }
 }
@@ -96,7 +101,7 @@ extension ConfirmOrRollbackCommand {
     return target.editor(EditOptions(reach: nodes.reach(for: console)))
   }
 
-  /// Sends the decision to all nodes; returns the change.
+  /// Sends the decision to all nodes and returns the change; throws if no change waits for it.
   fileprivate func decide(_ decision: UserDecision, with editor: SafeEditor) throws -> JournalEntry
   {
     do {

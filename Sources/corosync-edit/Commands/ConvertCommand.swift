@@ -65,15 +65,17 @@ struct ConvertCommand: CommandWithOutputOptions {
     let (conversion, new) = try convert(old, by: operation, path: path)
 
     let hasChanges = !conversion.changes.isEmpty
-    let isForKnet = Configuration(old.document).totem.transportName?.value == "knet"
-    let changesTransport = hasChanges && !isForKnet && !runsKnet
+    // A file needs no new transport if it names knet, or if the corosync that uses it runs knet.
+    let namesKnet = Configuration(old.document).totem.transportName?.value == "knet"
+    let changesTransport = hasChanges && !namesKnet && !runsKnet
     if changesTransport { try refuseReload(target) }
     let report = ConversionReport(
-      conversion: conversion, new: new, file: path, wasForKnet: isForKnet,
+      conversion: conversion, new: new, file: path, wasForKnet: namesKnet,
       isDryRun: change.dryRun)
     if let target {
-      // No steps remain if the cluster need not stop, or if this command stops it.
-      console.note(isForKnet || change.restart ? report.changeLines : report.lines)
+      // The cluster has to stop for a new transport, and with --restart this command does that.
+      let leavesStepsToUser = !namesKnet && !change.restart
+      console.note(leavesStepsToUser ? report.lines : report.changeLines)
       return try ChangeRunner(target, change).run(.candidate(new.bytes, base: bytes), from: path)
     }
     let findings = RuleSet.standard.check(
@@ -105,7 +107,8 @@ struct ConvertCommand: CommandWithOutputOptions {
 
   /// The file that gets the result; nil for the standard output, and in a dry run.
   private var outputFile: String? {
-    change.dryRun || change.output == "-" ? nil : change.output
+    if change.dryRun || change.output == "-" { return nil }
+    return change.output
   }
 
   private func showWarnings(among findings: [Diagnostic], _ new: Document) {
@@ -127,6 +130,7 @@ struct ConvertCommand: CommandWithOutputOptions {
       names: named, nodes: try nodes.map { try NewNode(option: $0) }, runsKnet: runsKnet)
   }
 
+  /// Throws if the command would reload a running corosync, which can't change its transport.
   private func refuseReload(_ target: TargetFile?) throws {
     let wouldReload = !change.noReload && !change.dryRun && !change.restart
     guard target?.cluster != nil, wouldReload else { return }

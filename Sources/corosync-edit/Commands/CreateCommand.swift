@@ -87,9 +87,10 @@ struct CreateCommand: CommandWithConsole {
     let document = Document(new.bytes, release: target.release)
     let rules = RuleOptions(profile: profile)
     try refuse(new, for: RuleSet.standard.check(Configuration(document), options: rules))
-    if start { return try start(new) }
+    if start { return try startCluster(new) }
     let content = new.forThisSystem.bytes
     if dryRun { return try console.print(json(new, content), ["dry run: nothing was written"]) }
+    // The JSON is printed inside, so that the files are removed again if the output fails.
     try writingFiles(content, key: ClusterJob.makeKey()) {
       guard console.format == .json else { return }
       try console.output(json: json(new, content))
@@ -109,7 +110,9 @@ struct CreateCommand: CommandWithConsole {
         try NewFileWriter.make(key, of: bytes, .ownerRead)
         made.append(key)
       }
-      let defaultOutput = console.format == .text && !start ? "-" : nil
+      // Without --output the file is printed, unless JSON contains it or --start installs it.
+      let printsFileByDefault = console.format == .text && !start
+      let defaultOutput = printsFileByDefault ? "-" : nil
       if let path = output ?? defaultOutput {
         try NewFileWriter.write(content, to: path, console)
         if path != "-" { made.append(path) }
@@ -118,7 +121,7 @@ struct CreateCommand: CommandWithConsole {
       if let key { console.note("written to \(key)") }
       return value
     } catch {
-      // An unfinished job may still make a cluster that needs them.
+      // The files stay after an unfinished job, which may still make a cluster that needs them.
       let isJobUnfinished = (error as? ExitCode) == ExitStatus.uncertain.code
       if !isJobUnfinished {
         for path in made { unlink(path) }
@@ -127,7 +130,7 @@ struct CreateCommand: CommandWithConsole {
     }
   }
 
-  private func start(_ new: NewConfiguration) throws {
+  private func startCluster(_ new: NewConfiguration) throws {
     if profile == .proxmox || LocalDaemonProcess.file().hasPrefix("/etc/pve/") {
       throw ProxmoxNodeAdvice.refusalToCreate(new)
     }
@@ -151,9 +154,12 @@ struct CreateCommand: CommandWithConsole {
       throw ValidationError("--output - can't be combined with --format json")
     }
     let checks = start ? NewcomerPreflight.forcible : []
-    for rule in force where !checks.contains(rule) && RuleSet.rule(RuleID(rawValue: rule)) == nil {
-      throw ValidationError(
-        "--force \(rule): unknown rule (\"corosync-edit explain\" lists them)")
+    for rule in force {
+      let isKnown = checks.contains(rule) || RuleSet.rule(RuleID(rawValue: rule)) != nil
+      guard isKnown else {
+        throw ValidationError(
+          "--force \(rule): unknown rule (\"corosync-edit explain\" lists them)")
+      }
     }
     if yes, !start { throw ValidationError("--yes needs --start") }
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }

@@ -63,10 +63,12 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
       throw ValidationError("--here can't be combined with a node name")
     }
     try overridden.check()
-    if fix, node != nil || since != nil || nodes.here {
+    let limitsExamination = node != nil || since != nil || nodes.here
+    if fix, limitsExamination {
       throw ValidationError("--fix repairs the whole cluster, and takes no node, --since or --here")
     }
-    if !fix, from != nil || !overridden.force.isEmpty {
+    let hasRepairOptions = from != nil || !overridden.force.isEmpty
+    if hasRepairOptions, !fix {
       throw ValidationError("--from and --force need --fix")
     }
   }

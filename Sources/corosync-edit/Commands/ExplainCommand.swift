@@ -35,6 +35,7 @@ struct ExplainCommand: CommandWithOutputOptions {
     let text = words.joined(separator: " ")
     if text.isEmpty { return try list() }
     if text == "-" { return try explainLog() }
+    // A name in brackets was copied from the end of a finding or a refusal.
     let isBracketed = text.hasPrefix("[") && text.hasSuffix("]")
     let id = RuleID(rawValue: isBracketed ? String(text.dropFirst().dropLast()) : text)
     let check = CheckExplanation(id)
@@ -42,11 +43,13 @@ struct ExplainCommand: CommandWithOutputOptions {
 
     let explanation =
       RuleDescription(id).map(Explanation.rule) ?? Explanation(text, release: corosync ?? .newest)
-    let checks = check.map { [$0.lines] } ?? []
+    // A check can have the same name as a rule or a key; the text then shows both.
+    let blocksOfCheck = check.map { [$0.lines] } ?? []
     switch (explanation, check) {
-    case (.rule(let rule), _): try console.print(rule, Self.blocks([rule.lines] + checks))
-    case (.keys(let keys), _): try console.print(keys, Self.blocks(checks + keys.map(\.lines)))
-    case (_, let check?): try console.print(check.json, Self.blocks(checks))
+    case (.rule(let rule), _): try console.print(rule, Self.blocks([rule.lines] + blocksOfCheck))
+    case (.keys(let keys), _):
+      try console.print(keys, Self.blocks(blocksOfCheck + keys.map(\.lines)))
+    case (_, let check?): try console.print(check.json, Self.blocks(blocksOfCheck))
     case (.messages(let messages), nil):
       try console.print(messages, Self.blocks(messages.map(\.lines)))
     case (nil, nil): throw Self.error(aboutUnknown: text)

@@ -66,11 +66,16 @@ struct FmtCommand: CommandWithConsole {
     let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
     let snapshot = try file?.read()
     let old =
-      try snapshot.map { try InputReader.withinLimit($0.bytes, of: path) } ?? InputReader.read(path)
+      if let snapshot {
+        try InputReader.withinLimit(snapshot.bytes, of: path)
+      } else {
+        try InputReader.read(path)
+      }
     guard let new = formatted(Document(old, release: release), at: path, as: layout) else {
       return .refused
     }
-    if !check, !diff, path == "-" {
+    let isFilter = path == "-" && !check && !diff
+    if isFilter {
       console.output(bytes: new)
       return .done
     }
@@ -84,6 +89,7 @@ struct FmtCommand: CommandWithConsole {
       console.output(escaped(name))
       return .refused
     }
+    // Only the standard input has no file, and all of its cases have returned above.
     guard let file, let snapshot else { return .done }
     if let reason = try reasonNotToWrite(file) { throw CommandError(.refused, reason) }
     console.complain(try file.replace(with: new, over: snapshot).map { "warning: \($0)" })

@@ -48,6 +48,7 @@ struct HistoryText {
     var kept: [Substring] = []
     while let word = words.popFirst() {
       if ["--file", "-f", "--state-dir"].contains(word) {
+        // The option's value is left out too.
         _ = words.popFirst()
       } else if !["--yes", "-y"].contains(word) {
         kept.append(word)
@@ -59,6 +60,7 @@ struct HistoryText {
   /// Splits a command at the spaces outside of single quotes.
   private static func words(of command: String) -> [Substring] {
     var isQuoted = false
+    // True after a backslash outside of quotes, as in the `'\''` that stands for a quote.
     var isEscaped = false
     return command.split { character in
       if character == "'", !isEscaped { isQuoted.toggle() }
@@ -71,17 +73,19 @@ struct HistoryText {
   static func details(of change: ChangesOfOneCommand, in journal: Journal) throws -> [String] {
     let first = change.first
     let entries = change.entries
+    let isSingleEntry = entries.count == 1
     var lines = [
       "change:  \(first.id)", "date:    \(change.time)",
       "user:    \(escaped(first.change.userName))",
-      "command: \(escaped(entries.count == 1 ? first.change.command : change.command))",
+      "command: \(escaped(isSingleEntry ? first.change.command : change.command))",
       "version: \(change.versions)",
-      "result:  \(entries.count == 1 ? first.stage.rawValue : change.stageName)",
+      "result:  \(isSingleEntry ? first.stage.rawValue : change.stageName)",
     ]
     if entries.count > 1 {
       lines += entries.map { "step:    \($0.id)  \($0.stage.rawValue)" }
     }
     let old = try journal.oldBytes(of: first.id)
+    // `change.last` is the last entry that has succeeded; nil if none has.
     let new = try journal.newBytes(of: (change.last ?? first).id)
     return lines + LineDifference(from: old, to: new).lines
   }

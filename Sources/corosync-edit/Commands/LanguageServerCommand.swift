@@ -17,6 +17,7 @@ struct LanguageServerCommand: ParsableCommand {
   @OptionGroup var layout: FileLayoutOptions
   @OptionGroup var target: ReleaseOptions
 
+  /// Has no effect; it is accepted because some editors pass it to every language server.
   @Flag(help: .hidden)
   var stdio = false
 
@@ -28,10 +29,10 @@ struct LanguageServerCommand: ParsableCommand {
   }
 
   func run() throws {
-    let files = LSPLintChecksChooser(given: target.corosync, release: target.release)
+    let chooser = LSPLintChecksChooser(given: target.corosync, release: target.release)
     var server = LanguageServer(
       layout: { RepositorySettings().layout(of: $0, chosen: layout.indent) },
-      standard: { files.standard(for: $0) })
+      standard: { chooser.standard(for: $0) })
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {
       // Waiting input may change the text, so all input is read before the next check.
@@ -42,7 +43,8 @@ struct LanguageServerCommand: ParsableCommand {
       let count = try piece.withUnsafeMutableBytes {
         try FileDescriptor.standardInput.read(into: $0)
       }
-      if count == 0 { break }
+      let hasInputEnded = count == 0
+      if hasInputEnded { break }
       StandardOutput.write(server.receive(piece[..<count]))
       try StandardOutput.check()
     }
@@ -74,9 +76,9 @@ struct LSPLintChecksChooser {
   private func replacement(_ copy: FilePath) -> EditorCheckMode? {
     let origin = copy.removingLastComponent().appending(UnfinishedEditCopy.originName)
     guard let base = try? InputReader.readIfPresent("\(copy).base"),
-      let path = try? InputReader.readIfPresent(origin.string),
+      let pathOfLiveFile = try? InputReader.readIfPresent(origin.string),
       let live = try? StoreAndDaemon(
-        path: String(decoding: path, as: UTF8.self), command: CurrentUser.command)
+        path: String(decoding: pathOfLiveFile, as: UTF8.self), command: CurrentUser.command)
     else { return nil }
     return .replacement(
       of: Configuration(Document(base, release: release)),
@@ -84,6 +86,7 @@ struct LSPLintChecksChooser {
       isRunning: live.cluster != nil)
   }
 
+  /// Returns the linter for a file with its settings file; without settings if they are faulty.
   private func linter(_ path: FilePath?) -> Linter {
     var options = LintOptions()
     options.release = given ?? release

@@ -80,11 +80,13 @@ struct ReloadCommand: CommandWithOutputOptions {
       isDryRun: dryRun)
     let editor = target.editor(options, signals: signals, onlyReloads: true)
     do {
-      if options.reach == nil {
+      let isOnlyHere = options.reach == nil
+      if isOnlyHere {
         // With `--here` the configuration files may differ, but a node with another key file would
-        // be cut off.
+        // be cut off. So the keys are compared over ssh all the same.
+        let unreachable = try editor.requireSameKeys(by: nodes.ssh.reach(for: console))
         console.note(
-          try editor.requireSameKeys(by: nodes.ssh.reach(for: console)).map {
+          unreachable.map {
             "note: the key file of \(escaped($0.label)) was not compared: \(escaped($0.reason))"
           })
       }
@@ -105,6 +107,7 @@ struct ReloadCommand: CommandWithOutputOptions {
       console.complain(objections(to: edit, editor, target))
       throw CommandError(.refused, "nothing was loaded")
     case .differentFiles:
+      // If the differences are edits that were not loaded, these have better advice than the error.
       let edits = unloadedEdits(editor)
       console.complain(edits.isEmpty ? error.details : edits.flatMap(\.errorLines))
       throw CommandError(.refused, "\(error)", hints: edits.isEmpty ? error.advice : [])
@@ -126,6 +129,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     let text = RefusalText(edit: edit, path: target.path)
     let isAboutFile = !edit.objections.findings.isEmpty || !edit.objections.hazards.isEmpty
     let edits = isAboutFile ? unloadedEdits(editor) : []
+    // If a command can apply the unloaded edit, its advice replaces that of the objections.
     let isApplicable = edits.contains { if case .applicable = $0.verdict { true } else { false } }
     return (isApplicable ? text.objectionsWithoutAdvice : text.objections)
       + edits.flatMap(\.causeLines)

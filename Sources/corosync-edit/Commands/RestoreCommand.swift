@@ -36,6 +36,7 @@ struct RestoreCommand: ChangingCommand {
     let entries = try target.store.journal.list().entries.filter { target.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
     try refuseImpossible(chosen, named: numbers[id], target)
+    // The change is named, unless the user has typed the full id of a single change.
     let isExactlyAsTyped = choice == .named(.id(id)) && !chosen.isInSteps
     if !isExactlyAsTyped {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
@@ -46,7 +47,8 @@ struct RestoreCommand: ChangingCommand {
       if onlyThis {
         content = .operations([try undoing(chosen, named: numbers[id], target)])
       } else {
-        // This comes before the checks, because the later changes are often why they fail.
+        // The later changes that get undone too are listed before the checks, because they are
+        // often the reason why those fail.
         console.complain(
           try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines)
         if let node = try SeparatedNode.first(after: chosen, among: changes, in: target.store) {
@@ -93,6 +95,7 @@ struct RestoreCommand: ChangingCommand {
   {
     let (old, new) = try change.documents(in: target)
     let undo = MergeChanges(from: new, to: old)
+    // This trial only finds conflicts with later changes, which get a clearer error.
     do {
       _ = try undo.apply(to: target.configuration().document)
     } catch EditError.conflicts(let conflicts) {

@@ -61,24 +61,28 @@ struct SetCommand: ChangingCommand {
       document = changed
     }
     let unread = MisnamedKey.added(to: Configuration(document), since: live)
+    if unread.isEmpty { return nil }
     var words = Invocation.current.arguments
+    // Each unread key must have exactly one correction, which replaces its path in the arguments.
     for key in unread {
       guard let operation = operations.first(where: { $0.path.names == key.names }),
         key.meant.count == 1, let meant = operation.path.replaced(by: key.meant[0], in: live)
       else { return nil }
-      let path = operation.path.description
-      guard let index = words.firstIndex(where: { $0 == path || $0.hasPrefix("\(path)=") }) else {
+      let typed = operation.path.description
+      guard let index = words.firstIndex(where: { $0 == typed || $0.hasPrefix("\(typed)=") }) else {
         return nil
       }
-      // Don't suggest a command that would set the same key twice.
-      if operations.contains(where: { $0.path.description == meant }) { return nil }
-      words[index] = meant + words[index].dropFirst(path.count)
+      let wouldSetKeyTwice = operations.contains { $0.path.description == meant }
+      if wouldSetKeyTwice { return nil }
+      let signAndValue = words[index].dropFirst(typed.count)
+      words[index] = meant + signAndValue
     }
-    return unread.isEmpty ? nil : "corosync-edit \(Secrets.hidden(inCommand: words))"
+    return "corosync-edit \(Secrets.hidden(inCommand: words))"
   }
 
   private static let hintToQuote = "if the value contains spaces, quote it"
 
+  /// Reads the arguments: `PATH VALUE` if the first has no equals sign, or else `PATH=VALUE` each.
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
       return [try assignment(toPath: first)]
@@ -137,7 +141,8 @@ extension String {
   var indicesOutsideSelectors: [Index] {
     var isInSelector = false
     return indices.filter { index in
-      if self[index] == "[" || self[index] == "]" { isInSelector = self[index] == "[" }
+      if self[index] == "[" { isInSelector = true }
+      if self[index] == "]" { isInSelector = false }
       return !isInSelector
     }
   }
@@ -151,6 +156,7 @@ extension ConfigurationPath {
   fileprivate func replaced(by meant: String, in configuration: Configuration) -> String? {
     if !meant.contains(".") { return (parent.map { "\($0)." } ?? "") + meant }
     guard let path = try? ConfigurationPath(parsing: meant) else { return nil }
+    // Any value will do for this trial, which fails if the path fits several sections.
     let canBeSet = (try? SetKey(path, to: "1").edits(in: configuration.index)) != nil
     return canBeSet ? meant : nil
   }

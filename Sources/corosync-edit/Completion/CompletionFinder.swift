@@ -23,9 +23,11 @@ struct CompletionFinder {
   let typed: String
 
   var answer: CompletionAnswer {
+    // With `--cluster` the command runs on another machine; `rest` is the line without that option.
     let relayed = CommandRelayToMember.taken(from: Array(words))
     var rest = relayed?.rest[...] ?? words
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
+    // Follow the words down to a command that has no subcommands.
     while !command.configuration.subcommands.isEmpty {
       let subcommands = command.configuration.subcommands
       guard let name = rest.popFirst() else { return .choices(Self.choices(of: subcommands)) }
@@ -58,6 +60,7 @@ struct CompletionFinder {
     guard isOption else {
       let positionals = arguments.filter { $0.kind == .positional }
       let next = positionals.dropFirst(given.positionals.count).first
+      // After the last positional argument, only a repeating one takes more words.
       guard let argument = next ?? positionals.last(where: \.isRepeating) else {
         return .choices([])
       }
@@ -72,6 +75,7 @@ struct CompletionFinder {
         choices.map { CompletionChoice(text: typed[...sign] + $0.text, summary: $0.summary) })
     }
 
+    // Only options and flags have names.
     let options = arguments.filter { $0.shouldDisplay && $0.names != nil }
     let stillPossible = options.filter { $0.isRepeating || given.options[$0.name] == nil }
     return .choices(
@@ -105,6 +109,7 @@ private struct GivenArguments {
   }
 
   private mutating func readOption(_ word: String, of arguments: [CommandArgument]) {
+    // The word is `--name`, `--name=value`, or the `--` that ends the options.
     let parts = word.split(separator: "=", maxSplits: 1)
     guard let option = arguments.option(parts[0]) else {
       if word == "--" { acceptsOptions = false }

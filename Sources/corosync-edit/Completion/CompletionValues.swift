@@ -36,10 +36,12 @@ struct CompletionValues {
     case "check": ForceOptions.ofChanges.sorted().map { CompletionChoice(text: $0) }
     case "nodes": listed(nodes, typed)
     case "rule": listed(rules, typed)
-    case "rule-key-or-message": rules + otherChecks + steps(configuration.possiblePaths, typed)
-    case "path", "paths", "key": steps(configuration.presentPaths, typed)
+    case "rule-key-or-message":
+      rules + otherChecks + pathsToNextDot(configuration.possiblePaths, typed)
+    case "path", "paths", "key": pathsToNextDot(configuration.presentPaths, typed)
     case "path=value": assignments(typed)
     case "key=value":
+      // The names of the quorum options until an equals sign is typed, and then their values.
       QuorumOption.allCases.map(\.rawValue).flatMap { option in
         if typed.contains("=") {
           values(of: "quorum.\(option)", "\(option)=")
@@ -115,35 +117,36 @@ extension CompletionValues {
   /// The completions for the command `set`: `PATH=VALUE` or `PATH VALUE`.
   private func assignments(_ typed: String) -> [CompletionChoice] {
     if let (path, _) = SetCommand.split(typed) { return values(of: path, "\(path)=") }
-    if before.count == 1, SetCommand.split(before[0]) == nil { return values(of: before[0]) }
-    return steps(configuration.possiblePaths, typed)
+    let followsLonePath = before.count == 1 && SetCommand.split(before[0]) == nil
+    if followsLonePath { return values(of: before[0]) }
+    return pathsToNextDot(configuration.possiblePaths, typed)
   }
 
-  /// The words that a key accepts.
+  /// The words that a key accepts, each with `start` in front.
   private func values(of path: String, _ start: String = "") -> [CompletionChoice] {
     let key = (try? ConfigurationPath(parsing: path)).flatMap(Catalogue.key(at:))
     return key?.meantValues(in: .newest).words.map { CompletionChoice(text: start + $0) } ?? []
   }
 
-  /// The paths that continue the typed text, up to the next section.
-  private func steps(_ paths: [String], _ typed: String) -> [CompletionChoice] {
+  /// The paths that continue the typed text, up to the next section: `to` gives `totem.`.
+  private func pathsToNextDot(_ paths: [String], _ typed: String) -> [CompletionChoice] {
     let continuing = paths.filter { $0.hasPrefix(typed) }
-    let steps = continuing.map { Self.step(of: $0, behind: typed.count) }
-    return steps.uniqued().map { step in
-      CompletionChoice(text: String(step), summary: Self.summary(of: step) ?? "")
+    let shortened = continuing.map { Self.prefix(of: $0, toFirstDotAfter: typed.count) }
+    return shortened.uniqued().map { path in
+      CompletionChoice(text: String(path), summary: Self.summary(of: path) ?? "")
     }
   }
 
   /// Returns the description of a key, or of a section if the path ends with a dot.
-  private static func summary(of step: Substring) -> String? {
-    let isSection = step.last == "."
-    let text = String(isSection ? step.dropLast() : step)
+  private static func summary(of keyOrSection: Substring) -> String? {
+    let isSection = keyOrSection.last == "."
+    let text = String(isSection ? keyOrSection.dropLast() : keyOrSection)
     guard let path = try? ConfigurationPath(parsing: text) else { return nil }
     return isSection ? Catalogue.section(path.names)?.summary : Catalogue.key(at: path)?.summary
   }
 
   /// The path up to its first separating dot with at least `count` characters before it.
-  private static func step(of path: String, behind count: Int) -> Substring {
+  private static func prefix(of path: String, toFirstDotAfter count: Int) -> Substring {
     let start = path.dropFirst(count).startIndex
     let dot = path.indicesOutsideSelectors.first { $0 >= start && path[$0] == "." }
     return dot.map { path[...$0] } ?? path[...]

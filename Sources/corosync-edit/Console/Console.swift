@@ -55,6 +55,7 @@ struct Console {
       return rowCount < size.rows
     }
     if fits(all) { return all }
+    // No list can show more elements than the terminal has rows; go down from there.
     var limit = size.rows
     while limit > Self.leastListed, !fits(lines(limit)) { limit -= 1 }
     return lines(limit)
@@ -144,6 +145,7 @@ struct Console {
     let rows = line.isVerbatim ? [text] : wrapped(text, for: file)
     return rows.flatMap { row -> [UInt8] in
       guard let shownColor else { return Array("\(row)\n".utf8) }
+      // The ANSI sequences that set the color and reset it.
       return Array("\u{1B}[\(shownColor.rawValue)m\(row)\u{1B}[0m\n".utf8)
     }
   }

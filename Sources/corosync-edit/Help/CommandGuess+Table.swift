@@ -2,6 +2,11 @@ import CorosyncConf
 import CorosyncSafeEdit
 
 /// Everyday words, and the verbs of `pvecm`, `pcs cluster` and `pcs quorum`.
+///
+/// The first argument of each guess lists what the user may type. Commas separate the spellings,
+/// and `a|b c` stands for `a c` and `b c`. The closure gets the other ``GuessedArguments``. It
+/// returns the command to run if the guess has a purpose (`to:`), and otherwise the whole hints.
+/// `onCluster(word)` is `[word]`, or empty if the command line is only about a file.
 extension CommandGuess {
   static let all = general + ofNodes + ofLinks + ofQuorum
 
@@ -50,6 +55,7 @@ extension CommandGuess {
     CommandGuess("qdevice add missing expected argument --algorithm") {
       let choice =
         "add --algorithm ffsplit for an even number of nodes, or --algorithm lms for an odd one"
+      // For a file alone, "setup" is no alternative.
       guard let setup = $0.onCluster("setup").first else { return [choice] }
       // "setup" makes its own restart and steps, and refuses the options for them.
       let arguments = $0.typed.filter {
@@ -170,7 +176,8 @@ extension CommandGuess {
     },
     CommandGuess(ofDevice(show), to: "show the quorum device") { _ in "qdevice show" },
     CommandGuess(ofDevice("add|setup|create"), to: "add a quorum device") {
-      "qdevice \($0.onCluster("setup").first ?? "add") \([$0.host] + $0.deviceOptions)"
+      let verb = $0.onCluster("setup").first ?? "add"
+      return "qdevice \(verb) \([$0.host] + $0.deviceOptions)"
     },
     CommandGuess(ofDevice(remove), to: "remove the quorum device") {
       "qdevice \(["remove"] + $0.onCluster("--with-service"))"

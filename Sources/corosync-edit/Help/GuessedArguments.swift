@@ -4,20 +4,32 @@ import CorosyncConf
 ///
 /// A value that is missing or ambiguous becomes a placeholder in capitals.
 struct GuessedArguments {
+  /// The words of other tools that are no values, as in `node add NAME addr ADDRESS`.
   private static let fillers = ["addr", "address", "ip", "link", "model", "net", "options", "to"]
+
+  /// The options and flags that a suggestion repeats: see ``keptOptions``.
   private static let keptOptionsWithValue = [
     "--file", "--cluster", "--output", "--ssh", "--confirm-within", "--state-dir",
   ]
   private static let keptFlags = ["--dry-run", "--here", "--no-reload"]
+
+  /// The long forms of short options.
   private static let longOptions = ["-f": "--file", "-o": "--output", "-n": "--dry-run"]
 
+  // The values by their form, each in the order of the command line.
   private var names: [String] = []
   private var numbers: [String] = []
+
+  /// The numbers that are marked as links, as in `--link 1`, `link 1` or `ring1_addr`.
   private var namedLinks: [String] = []
   private var addresses: [String] = []
   private var networks: [String] = []
+
+  /// The words of the form `NODE=ADDRESS`.
   private var nodeAddresses: [String] = []
   private var priorities: [String] = []
+
+  /// The words of the form `key=NUMBER`.
   private var assignments: [String] = []
 
   /// The options without which a suggestion would change something that the user did not mean.
@@ -44,8 +56,11 @@ struct GuessedArguments {
     return keptOptionsWithValue.contains(String(word.prefix { $0 != "=" }))
   }
 
+  /// Adds a word to the list for its form; `previous` is the word before it.
   private mutating func read(_ word: String, after previous: String) {
+    // Such as `--link1`, `ring0_addr` or `link1=10.0.0.1`.
     let linkAndAddress = /-*(?:ring|link)(?<link>[0-7])(?:_addr)?(?:=(?<address>.*))?/
+    // Such as `addr=10.0.0.1` or `--priority=20`.
     let nameAndValue = /-*(?<name>addr|host|network|[a-z_]*priority)=(?<value>.+)/
     if let match = word.wholeMatch(of: linkAndAddress) {
       namedLinks.append(String(match.link))
@@ -66,6 +81,7 @@ struct GuessedArguments {
     } else if previous == "link", UInt8(word) != nil {
       namedLinks.append(word)
     } else if previous == "--node" || !previous.hasPrefix("-") {
+      // The values of all other options are ignored.
       readPositional(word)
     }
   }
@@ -108,7 +124,8 @@ struct GuessedArguments {
   /// The options of `node add` for the addresses.
   var addressesOfNewNode: [String] {
     if addresses.isEmpty { return ["--addr", "ADDRESS"] }
-    guard namedLinks.count == addresses.count else { return addresses.flatMap { ["--addr", $0] } }
+    let hasLinkForEachAddress = namedLinks.count == addresses.count
+    guard hasLinkForEachAddress else { return addresses.flatMap { ["--addr", $0] } }
     return zip(namedLinks, addresses).flatMap { link, address in ["--addr", "\(link)=\(address)"] }
   }
 
@@ -137,7 +154,9 @@ struct GuessedArguments {
   /// Returns an option that starts or stops services, unless the command is only about a file.
   func onCluster(_ option: String) -> [String] {
     let fileOptions = ["--file", "--output", "--here", "--no-reload"]
-    let isAboutFile = keptOptions.contains { fileOptions.contains(where: $0.hasPrefix) }
+    let isAboutFile = keptOptions.contains { kept in
+      fileOptions.contains { fileOption in kept.hasPrefix(fileOption) }
+    }
     return isAboutFile ? [] : [option]
   }
 }

@@ -9,21 +9,21 @@ struct UsageError {
   /// What to run instead, one line each.
   private(set) var hints: [String]
 
-  private static let check = CommandGuess.waysToCheck
-
   /// Explains wrong arguments; `parserMessage` is used unless a better message is known.
   init(_ parserMessage: String, in arguments: [String]) {
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
+    // The words that name `command`, each followed by a space.
     var path = ""
     // A guess repeats arguments, so none is made if one of them is a secret.
     let mayGuess = !Self.hasSecret(arguments)
+    // Follow the first words down to the command that they name.
     for word in arguments.prefix(while: { !$0.hasPrefix("-") && $0 != "help" }) {
       let commands = command.configuration.subcommands
       if commands.isEmpty { break }
       guard let next = commands.first(where: { $0._commandName == word }) else {
         message = "unknown command \"\(path)\(redacted(word))\""
         let guessed = mayGuess ? CommandGuess.hints(for: arguments) : nil
-        hints = guessed ?? Self.hints(for: word, command, path)
+        hints = guessed ?? Self.hints(forUnknownCommand: word, command, path)
         return
       }
       command = next
@@ -32,15 +32,16 @@ struct UsageError {
     message = Self.clause(parserMessage)
     hints = ["for usage: corosync-edit \(path)--help"]
 
-    let own = arguments.prefix { $0 != "--" }
-    if let option = own.first(where: ["--json", "--check"].contains),
+    let beforeTerminator = arguments.prefix { $0 != "--" }
+    if let option = beforeTerminator.first(where: ["--json", "--check"].contains),
       let better = Self.hints(forOption: option, of: command)
     {
       message = "unknown option '\(option)'"
       hints = better
-    } else if let later = own.first(where: Self.names(in: command).contains) {
+    } else if let subcommand = beforeTerminator.first(where: Self.names(in: command).contains) {
+      // The search for the command has stopped at an option, and a subcommand follows it.
       message = "an option precedes the command"
-      hints = ["put options after the command: corosync-edit \(path)\(later) OPTIONS"]
+      hints = ["put options after the command: corosync-edit \(path)\(subcommand) OPTIONS"]
     } else if mayGuess {
       guessIntention(of: arguments, for: command, at: path)
     }
@@ -56,8 +57,8 @@ struct UsageError {
       hints = [hint]
       return
     }
-    let own = arguments.prefix { $0 != "--" }
-    guard let option = Self.unknownOption(among: own, of: command) else {
+    let beforeTerminator = arguments.prefix { $0 != "--" }
+    guard let option = Self.unknownOption(among: beforeTerminator, of: command) else {
       if let better = CommandGuess.hints(for: message, of: path, in: arguments) { hints = better }
       return
     }
@@ -92,6 +93,7 @@ struct UsageError {
       if isValueOfOption { continue }
       let name = String(word.prefix { $0 != "=" })
       let isOption = name.hasPrefix("-") && name.first { $0 != "-" }?.isLetter == true
+      // Such as `-qy` for `-q -y`.
       let joinsShortOptions = name.dropFirst().allSatisfy { kinds["-\($0)"] != nil }
       if isOption, kinds[name] == nil, !joinsShortOptions { return name }
     }
@@ -109,26 +111,29 @@ struct UsageError {
     return text
   }
 
+  /// Returns the hints for a misplaced `--json` or `--check`; nil if the mistake must be another
+  /// one.
   private static func hints(forOption option: String, of command: any ParsableCommand.Type)
     -> [String]?
   {
     guard command.configuration.subcommands.isEmpty else {
-      if option == "--check" { return check }
+      if option == "--check" { return CommandGuess.waysToCheck }
       return ["use --format json after a command: corosync-edit status --format json"]
     }
     if option == "--json" { return nil }
     let names = CommandArgument.all(of: command).filter(\.shouldDisplay).map(\.name)
     if names.contains("check") { return nil }
-    return names.contains("dry-run") ? ["to check without changing anything, use --dry-run"] : check
+    guard names.contains("dry-run") else { return CommandGuess.waysToCheck }
+    return ["to check without changing anything, use --dry-run"]
   }
 
   /// Names the commands that the user may have meant by an unknown name, the best one first.
   ///
   /// In a group such as `node`, these are all of its commands if none is similar. At the top level,
   /// a name such as `add` gives the commands with that name in the groups.
-  private static func hints(for word: String, _ group: any ParsableCommand.Type, _ path: String)
-    -> [String]
-  {
+  private static func hints(
+    forUnknownCommand word: String, _ group: any ParsableCommand.Type, _ path: String
+  ) -> [String] {
     let inGroups = group.configuration.subcommands.filter { names(in: $0).contains(word) }
     var meant = inGroups.map { "\($0._commandName) \(word)" }
     if meant.isEmpty { meant = Catalogue.nearest(to: word, in: names(in: group)) }

@@ -70,7 +70,8 @@ struct ChangeOptions: ParsableArguments {
   func validate() throws {
     try overridden.check()
     if restart { try refuseForJob("--restart") }
-    guard !oneStepAtATime || dryRun || Console().isInteractive else {
+    let asksAtEachStep = oneStepAtATime && !dryRun
+    if asksAtEachStep, !Console().isInteractive {
       throw ValidationError("--one-step-at-a-time requires a terminal")
     }
   }
@@ -154,7 +155,8 @@ struct HereOrSSHOptions: ParsableArguments {
 
   /// The way to reach the other nodes; nil if only this node's file is changed.
   func reach(for console: Console) -> NodeReach? {
-    here || NodeReach.isSwitchedOff ? nil : ssh.reach(for: console)
+    if here || NodeReach.isSwitchedOff { return nil }
+    return ssh.reach(for: console)
   }
 }
 
@@ -171,6 +173,7 @@ struct SSHOptions: ParsableArguments {
   /// The nodes that have a target, sorted.
   var names: [String] { (try? pairs().keys.sorted()) ?? [] }
 
+  /// Checks the targets, and makes the commands that are advised later repeat them.
   func validate() throws { ShellCommandPrefix.repeatInAdvice(try pairs()) }
 
   func reach(for console: Console) -> NodeReach {

@@ -71,6 +71,7 @@ extension NodeReplaceCommand: CommandWithSSH {
 // MARK: Commands whose arguments name more machines
 
 extension ApplyCommand {
+  /// The machines of both the live file and the candidate; nil if either can't be read beforehand.
   var knownMachines: KnownMachines? {
     KnownMachines(file: candidate).flatMap { KnownMachines(file: files.path)?.adding($0) }
   }
@@ -102,7 +103,7 @@ extension DeviceSetupCommand: CommandWithSSH {
 extension DoctorCommand: CommandWithSSH {
   var ssh: SSHOptions { nodes.ssh }
 
-  /// With `--from`, the nodes are those in the file of another machine.
+  /// Nil with `--from`, because the nodes are then those in the file of another machine.
   var knownMachines: KnownMachines? {
     from == nil ? KnownMachines(file: LocalDaemonProcess.file())?.adding([node]) : nil
   }
@@ -110,6 +111,7 @@ extension DoctorCommand: CommandWithSSH {
 
 extension CreateCommand: CommandWithSSH {
   var knownMachines: KnownMachines? {
+    // The new nodes can be named by their nodeids too, which count from 1.
     KnownMachines(nodes: nodes.compactMap { nameAndValue($0)?.name })?
       .adding(nodes.indices.map { "\($0 + 1)" })
   }

@@ -60,7 +60,8 @@ struct InputFileOptions: ParsableArguments {
   var filesForReading: TargetFileOptions {
     var files = files
     // Such a user has no journal, and a folder that does not exist is read as an empty one.
-    if (try? StateDirectory(ofThisUserAt: nil)) == nil, files.stateDir == nil {
+    let hasDefaultStateDirectory = (try? StateDirectory(ofThisUserAt: nil)) != nil
+    if !hasDefaultStateDirectory, files.stateDir == nil {
       files.stateDir = "/nonexistent"
     }
     return files

@@ -36,15 +36,17 @@ struct EditPlanner {
     }
     plan.daemons += edit.daemonsOfRejoin
     plan.effects += startOfDevice(after: edit) + rollback(of: edit)
-    if edit.state == nil {
+    let isForRunningCluster = edit.state != nil
+    let includesRestart = edit.restart != nil
+    if !isForRunningCluster {
       plan.afterwards = tasksToRestart(after: edit)
-    } else if edit.restart == nil {
+    } else if !includesRestart {
       plan.pendingRestarts = pendingRestarts(after: edit)
     }
     if offersConfirmation { plan.notes += UserSSHSession()?.advice(before: edit) ?? [] }
     plan = plan.adding(ManualPreparation(for: edit).plan).adding(additions)
     if let restart = edit.restart { plan = plan.adding(restart) }
-    return edit.state == nil ? plan : plan.withNoteOnWorkloads
+    return isForRunningCluster ? plan.withNoteOnWorkloads : plan
   }
 
   /// Returns the plan of a job, with that of its change of the file if it has one.
@@ -62,7 +64,8 @@ struct EditPlanner {
     var plan = ShownPlan()
     plan.heading = heading(of: edit)
     plan.changes = list.lines.isEmpty ? ["no setting changes"] : list.lines
-    if showsLines || list.isIncomplete || edit.state == nil {
+    let changesOnlyFile = edit.state == nil
+    if showsLines || list.isIncomplete || changesOnlyFile {
       plan.differences = [difference(of: edit)].compactMap(\.self)
     }
     plan.effects = list.effects
@@ -81,9 +84,12 @@ struct EditPlanner {
   }
 
   private func heading(of edit: PreparedEdit) -> String {
-    if !edit.nodes.isEmpty {
+    let isOfAllNodes = !edit.nodes.isEmpty
+    if isOfAllNodes {
+      // The nodes are listed by nodeid, unless the new file lacks one of them.
       let byNodeID = edit.candidate.labels(of: edit.candidate.nodeIDs).filter(edit.nodes.contains)
-      return ShownPlan.heading(on: byNodeID.count == edit.nodes.count ? byNodeID : edit.nodes)
+      let areAllInNewFile = byNodeID.count == edit.nodes.count
+      return ShownPlan.heading(on: areAllInNewFile ? byNodeID : edit.nodes)
     }
     let reachesAllMembers = onlyReloads || edit.delivery != .oneFile
     guard let state = edit.state, reachesAllMembers else { return "change of \(escaped(path))" }
@@ -93,7 +99,10 @@ struct EditPlanner {
   /// Returns the changed lines; a `config_version` that is not known beforehand is left out.
   private func difference(of edit: PreparedEdit) -> ShownPlan.Difference? {
     var new = edit.finalBytes
-    if edit.finalVersion == nil, edit.candidate.totem.configVersion != nil {
+    let hasProvisionalVersion =
+      edit.finalVersion == nil && edit.candidate.totem.configVersion != nil
+    if hasProvisionalVersion {
+      // With the old `config_version` put back, its line is no difference.
       let reset: any EditOperation =
         if let old = edit.live.document[.configVersion] {
           SetKey(.configVersion, to: old)
@@ -113,7 +122,8 @@ struct EditPlanner {
   }
 
   private func startOfDevice(after edit: PreparedEdit) -> [ShownPlan.Effect] {
-    guard edit.live.quorum.device == nil, !edit.plan.deviceRestart.isEmpty else { return [] }
+    let addsDevice = edit.live.quorum.device == nil && !edit.plan.deviceRestart.isEmpty
+    guard addsDevice else { return [] }
     let names = list(edit.plan.deviceRestart.map { escaped($0.label) })
     return [ShownPlan.Effect("device", "votes once corosync-qdevice is running on \(names)")]
   }
@@ -129,13 +139,15 @@ struct EditPlanner {
 
   // MARK: Restarts that the command does not make
 
+  /// Returns a clause for each daemon that needs a restart after the change, by its name.
   private func pendingRestarts(after edit: PreparedEdit) -> [String: String] {
     let pending = edit.pendingKeys ?? PendingKeys(of: edit)
     let changed = Set(edit.plan.steps.map(\.change.key.description))
     func clause(for keys: [String], needsAllStopped: Bool = false) -> String? {
       if keys.isEmpty { return nil }
       let option = offersRestart ? " (add --restart)" : ""
-      guard keys.contains(where: changed.contains) else {
+      let isDueToThisChange = keys.contains(where: changed.contains)
+      guard isDueToThisChange else {
         return "still needs a restart for \(list(keys.map { edit.live.secrets.redacted($0) }))"
       }
       let extent = needsAllStopped ? " of all nodes at once" : ""

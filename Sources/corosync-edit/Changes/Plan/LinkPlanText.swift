@@ -43,6 +43,7 @@ struct LinkPlanText {
     return sorted + rows.filter { !labels.contains($0.node) }
   }
 
+  /// Returns the heading and the rows of a link, with the measurements if the nodes have made any.
   private func table(_ verb: String, _ link: LinkNumber, _ rows: [Row]) -> [String] {
     let file = edit.candidate
     let protocolName = file.usesSCTP(on: link) ? "SCTP" : "UDP"
@@ -52,6 +53,7 @@ struct LinkPlanText {
       return [heading]
         + TextTable(rows: rows.map { ["", escaped($0.node), $0.address] }).unwrappedLines
     }
+    // The empty first column indents the table.
     let cells = rows.map { node, address in
       ["", escaped(node), address] + Self.facts(of: report.ends.first { $0.label == node })
     }
@@ -79,16 +81,19 @@ struct LinkPlanText {
     return [ShownPlan.Effect("traffic", traffic)] + ports
   }
 
+  /// The clause about the traffic during and after the change; nil if there is nothing to say.
   private var traffic: String? {
     let forecast = TrafficForecast(after: edit)
-    if plan.carriers.isEmpty { return forecast.map { "afterwards \(Self.carriers(in: $0))" } }
+    // `plan.carriers` are the links that carry the traffic while others are replaced.
+    if plan.carriers.isEmpty { return forecast.map { "afterwards \(Self.clause(for: $0))" } }
     let temporary = plan.temporaryLinks.map(\.number)
     let kind = plan.carriers.allSatisfy(temporary.contains) ? "temporary " : ""
-    let later = forecast.map(Self.carriers) ?? "on \(text(of: plan.replacedLinks))"
+    let later = forecast.map(Self.clause) ?? "on \(text(of: plan.replacedLinks))"
     return "on \(kind)\(text(of: plan.carriers)) meanwhile, then \(later)"
   }
 
-  private static func carriers(in forecast: TrafficForecast) -> String {
+  /// Returns the words for the links after the change, such as `on link 1, with link 0 on standby`.
+  private static func clause(for forecast: TrafficForecast) -> String {
     var clause = "on \(text(of: forecast.active))"
     if !forecast.standby.isEmpty { clause += ", with \(text(of: forecast.standby)) on standby" }
     if !forecast.down.isEmpty {

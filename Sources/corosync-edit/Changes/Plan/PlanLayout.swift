@@ -40,6 +40,7 @@ struct PlanLayout {
     var rows: [[String]] = []
     var previousSubject: String?
     for effect in plan.allEffects {
+      // A subject is named only in the first of its rows.
       rows.append([effect.subject == previousSubject ? "" : effect.subject, effect.text])
       previousSubject = effect.subject
     }
@@ -69,10 +70,11 @@ extension ShownPlan {
 
   private func text(forDaemon name: String) -> String {
     let actions = daemons.filter { $0.daemon == name }
-    // Where the daemon comes or goes on some nodes, it reloads only on the others.
-    let namesReloaders = actions.contains { $0.action == .start || $0.action == .stop }
+    // A plain "reloads" means on all nodes. If the daemon starts or stops on some, it reloads only
+    // on the others, and these are named.
+    let startsOrStops = actions.contains { $0.action == .start || $0.action == .stop }
     let clauses = actions.map { effect in
-      effect.action == .reload && !namesReloaders ? "reloads" : effect.clause
+      effect.action == .reload && !startsOrStops ? "reloads" : effect.clause
     }
     let text = clauses.joined(separator: "; ")
     if let pending = pendingRestarts[name] {

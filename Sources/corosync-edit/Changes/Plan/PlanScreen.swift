@@ -25,12 +25,12 @@ final class PlanScreen: Sendable {
   func show(_ plan: ShownPlan) {
     remember(plan)
     let layout = PlanLayout(plan: plan)
-    if console.format == .text, isDryRun || !console.isQuiet {
-      console.output(colored: spaced(layout.body))
-    }
+    let isText = console.format == .text
+    let showsBody = isDryRun || !console.isQuiet
+    if isText, showsBody { console.output(colored: spaced(layout.body)) }
     if console.isQuiet { return }
-    console.complain(
-      colored: console.format == .text ? spaced(layout.remarks) : layout.remarks.flatMap(\.self))
+    // The remarks go to the error output, so they are shown beside JSON too.
+    console.complain(colored: isText ? spaced(layout.remarks) : layout.remarks.flatMap(\.self))
   }
 
   /// Shows a plan, and returns true if the user agrees to it; without a `question` nobody is asked.
@@ -45,6 +45,7 @@ final class PlanScreen: Sendable {
     return console.isInteractive && console.agrees(to: question)
   }
 
+  /// Joins blocks, with an empty line after each.
   private func spaced(_ blocks: [[ColoredLine]]) -> [ColoredLine] {
     blocks.flatMap { $0 + [ColoredLine("")] }
   }

@@ -125,8 +125,9 @@ extension ChangingCommand {
     -> [String]
   {
     let isLive = change.reachesCluster(of: target)
+    let joinsRunningCluster = isNew && isLive
     let all = try DevicePreflight.objections(
-      to: settings, addedTo: isNew && isLive ? target.cluster : nil)
+      to: settings, addedTo: joinsRunningCluster ? target.cluster : nil)
     guard isLive else { return all.map(\.headline) }
     let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
     if objections.isEmpty { return [] }

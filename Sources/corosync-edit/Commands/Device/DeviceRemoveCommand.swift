@@ -40,9 +40,10 @@ struct DeviceRemoveCommand: ChangingCommand {
     if withService {
       try removeWithService(operation, from: target)
     } else if ifNeeded.isGiven, operation.isMade(in: try target.configuration().index) {
+      // The device is gone already; the runner reports that there is nothing to do.
       try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
     } else if try isOnlyRegistered(target) {
-      try unregister(target)
+      try clearLeftoverDevice(target)
     } else {
       try removeFromFile(operation, of: target)
     }
@@ -79,23 +80,27 @@ struct DeviceRemoveCommand: ChangingCommand {
     return try target.configuration().quorum.device == nil && target.editor().mayHaveLeftoverDevice
   }
 
-  private func unregister(_ target: TargetFile) throws {
+  /// Clears the registration of a device that the file no longer has.
+  private func clearLeftoverDevice(_ target: TargetFile) throws {
+    /// Runs a change without operations, which prints that the file stays as it is.
+    func reportUnchangedFile() throws { try ChangeRunner(target, change).run(.operations([])) }
+
     var plan = ShownPlan()
     plan.changes = ["unregister the device where corosync-qdevice has died"]
     target.screen.show(plan)
-    if change.dryRun { return try ChangeRunner(target, change).run(.operations([])) }
-    if try unregister(with: reachServices(target), after: []) {
-      // JSON has the result for the file, which stays as it is.
-      if console.format == .text {
-        return console.output("done: the leftover device is cleared; the file is unchanged")
-      }
-    } else {
+    if change.dryRun { return try reportUnchangedFile() }
+    let wasCleared = try unregister(with: reachServices(target), after: [])
+    if !wasCleared {
       console.complain([
         "warning: corosync-qdevice may still be running, although the file has no device",
         hintLine("to stop it: \(here: LeftoverDevice.removal)"),
       ])
     }
-    try ChangeRunner(target, change).run(.operations([]))
+    if wasCleared, console.format == .text {
+      console.output("done: the leftover device is cleared; the file is unchanged")
+    } else {
+      try reportUnchangedFile()
+    }
   }
 
   private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
@@ -118,9 +123,9 @@ struct DeviceRemoveCommand: ChangingCommand {
     try unregister(with: services, after: failures)
   }
 
-  /// Returns true if a device was unregistered.
+  /// Unregisters the device where it is left over; returns true if that was so on any node.
   ///
-  /// Throws an exit code if this step or an earlier one has failed on a node.
+  /// Throws an exit code if that has failed on a node, or if there are `earlier` failures.
   @discardableResult
   private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws
     -> Bool

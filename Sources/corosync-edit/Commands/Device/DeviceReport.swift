@@ -6,6 +6,8 @@ import CorosyncSafeEdit
 /// JSON.
 struct DeviceReport {
   private let file: String
+
+  /// The device in the file; nil if it has none.
   private let device: DeviceSettingsToShow?
 
   /// The quorum status of the daemon.
@@ -17,9 +19,9 @@ struct DeviceReport {
 
   /// The status of corosync-qdevice on this node.
   ///
-  /// Nil if it was not asked, or if it does not answer; `toolReason` then says why.
-  private var tool: DeviceStatus?
-  private var toolReason: String?
+  /// Nil if it was not asked, or if it does not answer; `reasonForNoQdeviceStatus` then says why.
+  private var qdeviceStatus: DeviceStatus?
+  private var reasonForNoQdeviceStatus: String?
 
   init(_ target: TargetFile) throws {
     file = target.path
@@ -29,9 +31,9 @@ struct DeviceReport {
     if running == nil { reason = target.reasonForNoCluster ?? "corosync counts no votes" }
     guard target.cluster != nil else { return }
     do {
-      tool = try QdeviceStatusReader.status()
+      qdeviceStatus = try QdeviceStatusReader.status()
     } catch {
-      toolReason = error.description
+      reasonForNoQdeviceStatus = error.description
     }
   }
 }
@@ -56,7 +58,7 @@ extension DeviceReport {
   var json: JSONObject {
     [
       "file": file, "device": device, "running": running.map(json), "reason": reason,
-      "qdevice": tool.map(json), "qdeviceReason": toolReason,
+      "qdevice": qdeviceStatus.map(json), "qdeviceReason": reasonForNoQdeviceStatus,
     ]
   }
 
@@ -93,7 +95,9 @@ extension DeviceReport {
 extension DeviceReport {
   var lines: [String] {
     let settings = ["file:       \(file)"] + (device?.lines ?? ["device:     none"])
-    if device == nil, tool == nil, let running, !running.flags.contains(.deviceRegistered) {
+    // If neither the file, corosync-qdevice nor corosync knows of a device, the report is short.
+    if device == nil, qdeviceStatus == nil, let running, !running.flags.contains(.deviceRegistered)
+    {
       return settings + [
         "quorum:     \(running.summary)", "to add a device: corosync-edit qdevice setup HOST",
       ]
@@ -107,8 +111,8 @@ extension DeviceReport {
   }
 
   private var linesAboutQdevice: [String] {
-    if let tool { return lines(tool) }
-    if let toolReason { return ["qnetd:      unknown: \(toolReason)"] }
+    if let qdeviceStatus { return lines(qdeviceStatus) }
+    if let reasonForNoQdeviceStatus { return ["qnetd:      unknown: \(reasonForNoQdeviceStatus)"] }
     return []
   }
 

@@ -53,7 +53,8 @@ struct EditCommand: ChangingCommand {
   ) throws {
     var start = Start.inEditor(line: nil)
     while let bytes = try edited(&copy, from: start, runner, editor) {
-      guard bytes != draft else {
+      let isDraftUnchanged = bytes == draft
+      if isDraftUnchanged {
         copy.remove()
         throw CommandError(.refused, "nothing was added, so nothing was written")
       }
@@ -89,13 +90,16 @@ struct EditCommand: ChangingCommand {
     do {
       try runner.editor.refuseDuringSeries()
     } catch SafeEditError.unfinishedSeries where !change.dryRun {
-      // How far the steps have got is known only when the nodes have ended the interrupted one.
+      // The error says how far the steps have got, which is certain only after the nodes have ended
+      // the interrupted step. So wait for that, and check again.
       try runner.editor.awaitOpenChange()
       try runner.editor.refuseDuringSeries()
     }
   }
 
-  /// The file can have the new addresses although the move of renumbered nodes is not finished.
+  /// Throws if the move of renumbered nodes is unfinished.
+  ///
+  /// The file may have the new addresses already, so the user finds nothing to change in it.
   private func refuseDuringMove(_ runner: ChangeRunner) throws {
     guard let command = runner.editor.unfinishedMove else { return }
     throw CommandError(
@@ -143,11 +147,12 @@ struct EditCommand: ChangingCommand {
     var start = start
     while true {
       runner.signals?.mayEnd(saying: finalLines(copy))
-      let stamp = copy.stamp
+      let stampBeforeEditing = copy.stamp
       if case .inEditor(let line) = start { try editor.open(copy.path, at: line) }
       let bytes = try copy.read()
+      let isChanged = bytes != copy.original
       let hasWork =
-        try bytes != copy.original || choosesUnloadedEdit(isWritten: copy.stamp != stamp, runner)
+        try isChanged || choosesUnloadedEdit(wasSaved: copy.stamp != stampBeforeEditing, runner)
       guard hasWork else {
         try refuseDuringMove(runner)
         console.output("nothing was changed")
@@ -159,13 +164,17 @@ struct EditCommand: ChangingCommand {
     }
   }
 
-  /// Returns true if the user has saved, without a change, a file that the cluster has not loaded.
-  private func choosesUnloadedEdit(isWritten: Bool, _ runner: ChangeRunner) throws -> Bool {
+  /// Returns true if an unchanged copy is to be applied all the same.
+  ///
+  /// That is so if this node's file has an edit that the cluster has not loaded, and the user has
+  /// saved the copy. If the user has left the editor without saving, this only warns of that edit.
+  private func choosesUnloadedEdit(wasSaved: Bool, _ runner: ChangeRunner) throws -> Bool {
     guard change.reachesCluster(of: runner.target),
-      let edit = try runner.editor.unloadedEdits(asksAll: isWritten).first(where: \.isOwn)
+      let edit = try runner.editor.unloadedEdits(asksAll: wasSaved).first(where: \.isOwn)
     else { return false }
-    if !isWritten { console.complain(["warning: \(edit.summary)"] + edit.adviceLines) }
-    return isWritten
+    if wasSaved { return true }
+    console.complain(["warning: \(edit.summary)"] + edit.adviceLines)
+    return false
   }
 
   /// Shows the objections to the copy; returns if the user wants to edit it again.
@@ -183,6 +192,7 @@ struct EditCommand: ChangingCommand {
       console.complain(error.details)
     }
     try askWhatToDo(with: copy, bytes)
+    // The user edits the copy again, so the refusal no longer applies to it.
     copy.note(nil)
   }
 
@@ -248,6 +258,7 @@ extension EditCommand {
   ) throws -> [UInt8]? {
     func document(_ bytes: [UInt8]) -> Document { Document(bytes, release: release) }
     var merge = MergeChanges(from: document(copy.original), to: document(try copy.read()))
+    // After conflicts, the merge is tried again with the user's choices.
     while true {
       do throws(EditError) {
         return try merge.apply(to: document(live)).bytes

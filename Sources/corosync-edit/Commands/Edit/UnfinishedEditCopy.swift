@@ -35,10 +35,11 @@ struct UnfinishedEditCopy: Encodable {
 
   /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
   func advice(after refusal: SafeEditError?) -> [String] {
+    let needsCorrections = refusal?.hasObjections ?? isRefused
     let way =
       if case .refused(let edit) = refusal, let method = edit.missingMethod {
         "to put it in place: \(apply.appending([method.option]))"
-      } else if refusal?.hasObjections ?? isRefused {
+      } else if needsCorrections {
         "when the errors are corrected: \(apply)"
       } else {
         "to put it in place: \(apply)"
@@ -76,6 +77,7 @@ extension UnfinishedEditCopy {
     }
   }
 
+  /// Returns the copies of the target file that are being edited or have typed text, oldest first.
   private static func withText(in target: TargetFile) -> [UnfinishedEditCopy] {
     let parent = folder(in: target)
     let names = (try? target.disk.names(in: parent)) ?? []
@@ -130,25 +132,31 @@ extension UnfinishedEditCopy {
   private func isApplied(in target: TargetFile) -> Bool {
     let mayGetMoreText = isOpen || !unsaved.isEmpty
     if mayGetMoreText { return false }
-    guard let bytes = try? InputReader.read(path),
-      let base = try? InputReader.read("\(path).base"), let live = try? target.store.read().bytes
+    guard let copyBytes = try? InputReader.read(path),
+      let baseBytes = try? InputReader.read("\(path).base"),
+      let liveBytes = try? target.store.read().bytes
     else { return false }
-    let file = Document(live, release: target.release)
-    let copy = file.withContent(bytes)
-    if copy.unversionedBytes == file.unversionedBytes { return true }
-    let original = file.withContent(base)
-    // A merge compares keys, so it would not miss a copy that only rearranges the lines.
-    let changesKeys = !Plan(from: Configuration(original), to: Configuration(copy)).items.isEmpty
-    let typedComments = Set(copy.comments).subtracting(original.comments)
-    guard changesKeys, typedComments.isSubset(of: file.comments) else { return false }
-    return (try? MergeChanges(from: original, to: copy).apply(to: file).bytes) == live
+    let live = Document(liveBytes, release: target.release)
+    let copy = live.withContent(copyBytes)
+    if copy.unversionedBytes == live.unversionedBytes { return true }
+
+    // The live file has other changes too. The copy is applied if merging it would change nothing.
+    // But a merge sees only keys, so it says nothing about comments or rearranged lines.
+    let base = live.withContent(baseBytes)
+    let changesKeys = !Plan(from: Configuration(base), to: Configuration(copy)).items.isEmpty
+    let typedComments = Set(copy.comments).subtracting(base.comments)
+    guard changesKeys, typedComments.isSubset(of: live.comments) else { return false }
+    let merged = try? MergeChanges(from: base, to: copy).apply(to: live)
+    return merged?.bytes == liveBytes
   }
 
-  /// True if the copy has typed text.
+  /// True if the copy differs from its base, the file from which it was made, or has unsaved text.
   func hasText(in target: TargetFile) -> Bool {
     guard unsaved.isEmpty else { return true }
-    return !target.disk.isMissing(FilePath(path))
-      && (try? InputReader.read(path)) != (try? InputReader.read("\(path).base"))
+    if target.disk.isMissing(FilePath(path)) { return false }
+    let content = try? InputReader.read(path)
+    let base = try? InputReader.read("\(path).base")
+    return content != base
   }
 
   /// Removes the folder of a copy, with everything that an editor left in it.
@@ -160,6 +168,7 @@ extension UnfinishedEditCopy {
     try? disk.removeDirectory(folder)
   }
 
+  /// True if a running `edit` holds the lock on the folder of its copy.
   private static func isLocked(_ folder: FilePath, on disk: any FileSystem) -> Bool {
     guard let directory = try? disk.open(folder, for: .directory) else { return false }
     defer { disk.close(directory) }

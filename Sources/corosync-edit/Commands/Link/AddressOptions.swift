@@ -64,9 +64,13 @@ struct AddressOptions: ParsableArguments {
     try printer.show(choice)
     runner.additions.notes += printer.notes(onLackIn: found)
     runner.causeOfObjections = printer.error(forLackIn: found, besides: wanted.given.keys)
-    let cause =
-      choice.unknownOffline.isEmpty
-      ? runner.causeOfObjections : printer.error(forOffline: choice.unknownOffline)
+    // An address can be missing because its node is offline, or has none in the network.
+    let cause: CommandError? =
+      if choice.unknownOffline.isEmpty {
+        runner.causeOfObjections
+      } else {
+        printer.error(forOffline: choice.unknownOffline)
+      }
     if let cause { try replaceError(of: choice.source, by: cause, in: &runner) }
     return choice.source
   }
@@ -76,6 +80,7 @@ struct AddressOptions: ParsableArguments {
     of source: LinkAddresses, by cause: CommandError, in runner: inout ChangeRunner
   ) throws {
     let live = try runner.target.configuration()
+    // This trial provokes the same error that the operation will throw later.
     do throws(EditError) {
       _ = try source.addresses(in: live)
     } catch {

@@ -64,7 +64,9 @@ struct LinkAddCommand: ChangingCommand {
     if addresses.isEmpty {
       throw ValidationError("give addresses, with --addr NODE=ADDRESS or with --network")
     }
-    if (settings.pingInterval == nil) != (settings.pingTimeout == nil) {
+    let hasPingInterval = settings.pingInterval != nil
+    let hasPingTimeout = settings.pingTimeout != nil
+    if hasPingInterval != hasPingTimeout {
       throw ValidationError(
         "--ping-interval and --ping-timeout must be given together: "
           + "corosync would compute the other from the token"

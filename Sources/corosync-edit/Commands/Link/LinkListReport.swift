@@ -52,7 +52,11 @@ struct LinkListReport {
 
   /// The links of the file and of corosync, sorted.
   private let links: [LinkNumber]
+
+  /// The links in the order of failover.
   private let order: [LinkNumber]
+
+  /// The links over which this node sends to each peer; a peer is missing if that is not known.
   private let active: [NodeID: Set<LinkNumber>]
 
   /// The running links to each other node.
@@ -127,7 +131,7 @@ struct LinkListReport {
   /// The report as text; `limit` shortens the list of each link: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?) -> [String] {
     let withoutAddress = view.linksWithoutAddress
-    var report = [head]
+    var report = [firstLine]
     for link in links {
       report += lines(of: link, hasAddress: !withoutAddress.contains(link), limit)
     }
@@ -147,17 +151,18 @@ struct LinkListReport {
         "\(counters.timesDown)",
       ]
     }
-    let list = ShortenedList(rows, limit: limit) { "of link \($0[1])" }
+    let linkColumn = 1
+    let list = ShortenedList(rows, limit: limit) { row in "of link \(row[linkColumn])" }
     let head = ["", "link", "to", "latency", "MTU", "pings lost", "times down"]
     return ["statistics since corosync started on this node:"]
       + TextTable(rows: [head] + list.shown).lines + list.rest.map { "  \($0)" }
   }
 
-  private var head: String {
+  /// The first line of the report: the transport or the link mode, and the order of the links.
+  private var firstLine: String {
     guard let mode else { return "transport \(redacted(transportName)): one link" }
-    guard view.selection.isKnown || links.count < 2 else {
-      return "link mode and failover order unknown"
-    }
+    let hasChoiceOfLinks = links.count > 1
+    if hasChoiceOfLinks, !view.selection.isKnown { return "link mode and failover order unknown" }
     let order = order.map { "\($0)" }.joined(separator: ", ")
     if mode == "passive" {
       return "link mode passive, one link at a time; failover order: \(order)"
@@ -169,7 +174,8 @@ struct LinkListReport {
     let rows = peers(on: link).map { peer in
       ["", redacted(peer.node.label), redacted(peer.address), Self.state(of: peer, hasAddress)]
     }
-    let list = ShortenedList(rows, limit: limit) { $0[3] }
+    let stateColumn = 3
+    let list = ShortenedList(rows, limit: limit) { row in row[stateColumn] }
     return [heading(of: link)] + TextTable(rows: list.shown).lines + list.rest.map { "  \($0)" }
   }
 

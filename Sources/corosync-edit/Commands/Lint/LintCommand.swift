@@ -95,6 +95,7 @@ struct LintCommand: CommandWithConsole {
     } catch let error as InputError where error.isWrongUsage {
       throw ValidationError(error.description)
     }
+    // A version that `--corosync` gives has had these warnings already.
     if selection.target.corosync == nil {
       result.releases.min()?.warnIfTooOld(console)
       // Warn only about a version that a settings file has asked for, not about the installed one.
@@ -113,7 +114,9 @@ struct LintCommand: CommandWithConsole {
     return .done
   }
 
-  /// A copy beside the live file is about to replace it, and a valid file can still be a harmful change.
+  /// Suggests a dry run if the file is a copy beside the live file.
+  ///
+  /// Such a copy is about to replace the live file, and a valid file can still be a harmful change.
   private func hintAtDryRun(ofCopy path: String) {
     guard LocalDaemonProcess.find()?.hasCopy(at: path) == true else { return }
     let command: ShellCommand = "corosync-edit apply \(path: path) --dry-run"
@@ -131,7 +134,8 @@ struct LintCommand: CommandWithConsole {
   /// True if a variable is set by which systems for CI make themselves known.
   private static var isInCI: Bool {
     ["CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"].contains { (name: String) in
-      !["", "0", "false"].contains(variable(name)?.lowercased() ?? "")
+      guard let value = variable(name)?.lowercased() else { return false }
+      return !["", "0", "false"].contains(value)
     }
   }
 
@@ -155,7 +159,8 @@ struct LintCommand: CommandWithConsole {
 
   func validate() throws {
     // A script whose list of files is empty must not repair or judge the live file instead.
-    if fix || discover || base != nil || baseline != nil { try input.requireFile() }
+    let needsNamedFiles = fix || discover || base != nil || baseline != nil
+    if needsNamedFiles { try input.requireFile() }
     if unsafe, !fix, !diff { throw ValidationError("--unsafe needs --fix or --diff") }
     if updateBaseline, baseline == nil {
       throw ValidationError("--update-baseline needs --baseline")

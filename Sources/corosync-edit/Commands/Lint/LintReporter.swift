@@ -25,14 +25,15 @@ struct LintReporter {
         console.output(bytes: difference.bytes(escaping: true))
       }
     } else if let repaired = result.repairs.first?.contents?.new {
-      // The standard output is for the repaired text alone.
+      // Without --diff, only a repair of the standard input has its contents. The standard output
+      // is then for the repaired text alone.
       console.output(bytes: repaired)
       let findings = result.files.flatMap { $0.first(LintResult.shownLimit).findings }
       console.complain(findings.flatMap(TextRenderer().lines))
     } else {
       try printFindings(result)
     }
-    // An error in a settings file or in the base is the failure of many files.
+    // An error in a settings file or in the base makes many files fail, but is printed once.
     let failures = (result.unsearched + result.files).compactMap(\.failure).uniqued()
     console.complain(failures.map { "error: \($0)" })
     for report in result.files {
@@ -51,18 +52,19 @@ struct LintReporter {
   private func printFindings(_ result: LintResult) throws {
     let all = result.files
     let unsearched = result.unsearched
-    let reports = all.map { $0.first(LintResult.shownLimit) }
-    let findings = reports.lazy.flatMap(\.findings)
+    let shortened = all.map { $0.first(LintResult.shownLimit) }
+    let findings = shortened.lazy.flatMap(\.findings)
     switch format {
     case .text: printText(findings)
     case .json: try console.output(json: result)
     case .sarif:
-      try console.output(json: SarifLog(reports + unsearched, version: CorosyncEditCommand.release))
+      try console.output(
+        json: SarifLog(shortened + unsearched, version: CorosyncEditCommand.release))
     case .gitlab: try console.output(json: findings.map { GitLabIssue($0) })
-    case .junit: console.output(bytes: Array(JUnitReport(reports + unsearched).text.utf8))
-    case .github: printGitHub(reports + unsearched)
+    case .junit: console.output(bytes: Array(JUnitReport(shortened + unsearched).text.utf8))
+    case .github: printGitHub(shortened + unsearched)
     }
-    for (report, shown) in zip(all, reports) where report.count > shown.findings.count {
+    for (report, shown) in zip(all, shortened) where report.count > shown.findings.count {
       let others = report.count - shown.findings.count
       console.complain(
         "\(escaped(report.file)): "

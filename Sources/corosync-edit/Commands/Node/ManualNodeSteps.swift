@@ -12,12 +12,13 @@ struct ManualNodeSteps {
 
   private let target: TargetFile
 
-  /// True also for a file that is kept away from its Proxmox VE cluster.
+  /// True if Proxmox VE manages the file, or if the file is edited elsewhere for such a cluster.
   private var isForProxmox: Bool { target.store.isOfProxmox || target.profile == .proxmox }
 
   private var isManagedByPcs: Bool { target.cluster != nil && Invocation.machine.runsPcsd }
 
-  /// Nil if the file is not that of this machine's cluster.
+  /// The tasks for other tools' lists of hosts; nil if the file is not that of this machine's
+  /// cluster.
   private var hostLists: HostListTasks? {
     target.cluster == nil ? nil : HostListTasks(for: configuration, at: target.path)
   }
@@ -124,9 +125,9 @@ struct ManualNodeSteps {
 
   /// True if the machine already had the key file of the cluster.
   private func hasKey(_ machine: MachineState?, at path: String) -> Bool {
-    let own = KeyFileReport(path)
-    return own.checksum != nil && machine?.keyFile?.path == own.path
-      && machine?.keyFile?.checksum == own.checksum
+    let ours = KeyFileReport(path)
+    guard let checksum = ours.checksum, let theirs = machine?.keyFile else { return false }
+    return theirs.path == ours.path && theirs.checksum == checksum
   }
 
   /// The ports of links by their protocol: `UDP 5405, 5406 and SCTP 5500`.
@@ -178,6 +179,7 @@ struct ManualNodeSteps {
 
   /// Returns the steps after a node was removed; `hasFiles` is false if its files were put aside.
   func afterRemoving(_ label: String, hasFiles: Bool) -> Tasks {
+    // A node without a name has the label "nodeid N", and the command takes the number alone.
     let removal = PacemakerCommand.forget(String(label.trimmingPrefix("nodeid ")))
     let steps: [String]
     if isForProxmox {
@@ -217,9 +219,9 @@ struct ManualNodeSteps {
   func afterRenaming(_ old: String, to name: String, hostName found: String?) -> [Tasks] {
     // The steps would tell the user to remove a name that the node still has.
     if old == name { return [] }
-    let isNamed = found.map { isName(name, of: $0) } ?? false
+    let hasNewHostName = found.map { isName(name, of: $0) } ?? false
     let naming =
-      isNamed
+      hasNewHostName
       ? nil : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
     if isForProxmox {
       let rename = ProxmoxRename(from: old, to: name, isOnCluster: target.store.isOfProxmox)
@@ -231,16 +233,15 @@ struct ManualNodeSteps {
     var steps = [naming].compactMap(\.self)
     let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
     let listTasks = hostLists?.afterRenaming(old, to: name) ?? []
-    let old = escaped(old)
-    let name = escaped(name)
     if PacemakerFacts.here() != nil {
       steps.append(
-        "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
+        "with Pacemaker: start it on all nodes, and update the references to \(escaped(old)) "
+          + "in the CIB")
     }
-    return [Tasks(steps + references + listTasks, " for \(name)")]
+    return [Tasks(steps + references + listTasks, " for \(escaped(name))")]
   }
 
-  /// False also if the members are unknown.
+  /// True if the others stay quorate while the node reboots; false if the members are unknown.
   private func isSafeToReboot(_ node: NodeID?) -> Bool {
     guard let node, let state = try? target.clusterState() else { return false }
     return ProxmoxRename.canReboot(node, of: configuration, in: state)
@@ -253,7 +254,7 @@ struct ManualNodeSteps {
     return [Tasks(tasks, ", if the old addresses go away")]
   }
 
-  /// Nil if the file is not that of this machine's cluster.
+  /// The finder of old names and addresses in other files; nil if no cluster here uses the file.
   private var referenceFinder: StaleReferenceFinder? {
     target.cluster == nil ? nil : StaleReferenceFinder()
   }

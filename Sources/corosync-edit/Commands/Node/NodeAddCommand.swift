@@ -60,8 +60,10 @@ struct NodeAddCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     let addition = try addition(to: target)
     if ifNeeded.isGiven, try isDone(addition, in: target) {
+      // The runner reports that there is nothing to do.
       return try ChangeRunner(target, change).run(.operations([EditIfNeeded(addition)]))
     }
+    // On Proxmox VE, nodes join with pvecm; only a copy for --output can get the node here.
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
       try target.requireWorkingPmxcfs(by: change.nodes.reach(for: console), change.overridden)
       throw proxmox.refusalToAdd(addition)
@@ -107,7 +109,8 @@ struct NodeAddCommand: ChangingCommand {
         "\(escaped(name)): install the file\(withKey ? " and the key" : "")"
       ]
     }
-    if report?.pacemaker != nil {
+    let hasOrHadPacemaker = report?.pacemaker != nil
+    if hasOrHadPacemaker {
       runner.additions.notes = [PacemakerFacts.announcement(for: name)]
     }
     runner.additions.afterwards = steps.afterAdding(
@@ -126,7 +129,8 @@ struct NodeAddCommand: ChangingCommand {
     if !wereSent { throw ExitStatus.refused.code }
   }
 
-  /// Returns nil if the new machine gets no files, because all nodes share one or it can't be reached.
+  /// Returns the sender of the new machine's files; nil if all nodes share one file, if the change
+  /// is not for a running cluster, or if the machine can't be reached.
   private func fileSender(for node: AddNode, _ runner: ChangeRunner) throws -> NewcomerFileSender? {
     guard let reach = change.reachOutside(runner.target) else { return nil }
     let sender = try runner.explainingErrors(

@@ -33,6 +33,7 @@ struct NodeRemoveCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     let steps = ManualNodeSteps(target)
     let live = try target.configuration()
+    // The same nodes in three forms: as the user has typed them, as in the file, and by label.
     let present = ifNeeded.isGiven ? node.filter { !live.lacksNode($0) } : node
     let removed = live.nodes(in: Set(present.compactMap(steps.id)))
     let labels = present.map { steps.label(of: $0) }
@@ -62,24 +63,28 @@ struct NodeRemoveCommand: ChangingCommand {
     var runner = ChangeRunner(target, change)
     runner.adviceWithoutQuorum = try advice(target, besides: labels)
     let removals = LazyEditOperation.removeNodes(node, ifNeeded: ifNeeded.isGiven)
-    if labels.isEmpty { return try runner.run(.operations(removals)) }
+    let areAllRemovedAlready = labels.isEmpty
+    if areAllRemovedAlready { return try runner.run(.operations(removals)) }
 
     let steps = ManualNodeSteps(target)
     let reach = change.ssh.reach(for: console)
+
+    /// Returns the manual steps; `withoutFiles` has the labels of the nodes whose files are put
+    /// aside.
     func tasks(withoutFiles: Set<String>) -> [ShownPlan.Tasks] {
       labels.map { steps.afterRemoving($0, hasFiles: !withoutFiles.contains($0)) }
         + steps.afterRemoving(removed, reachedBy: reach)
     }
     let archiver = try fileArchiver(target)
-    let archived = archiver.map { Set(labels).subtracting($0.unreachable.map(\.label)) } ?? []
-    runner.additions.changes = labels.filter(archived.contains).map {
+    let toArchive = archiver.map { Set(labels).subtracting($0.unreachable.map(\.label)) } ?? []
+    runner.additions.changes = labels.filter(toArchive.contains).map {
       "\(escaped($0)): rename the file and the key to *.removed"
     }
-    runner.additions.afterwards = tasks(withoutFiles: archived)
+    runner.additions.afterwards = tasks(withoutFiles: toArchive)
     try runner.run(.operations(removals))
     if change.dryRun { return }
-    let withoutFiles = archiver.map(putFilesAside) ?? []
-    runner.note(leftToDo: tasks(withoutFiles: withoutFiles))
+    let archived = archiver.map(putFilesAside) ?? []
+    runner.note(leftToDo: tasks(withoutFiles: archived))
   }
 
   /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.
@@ -128,6 +133,7 @@ struct NodeRemoveCommand: ChangingCommand {
     let away = try target.configuration().nodes(awayFrom: state)
     let others = away.map(\.label).filter { !labels.contains($0) }
     guard !others.isEmpty else { return nil }
+    // A node without a name has the label "nodeid N", and the command takes the number alone.
     let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
     return
       "if all offline nodes are permanently gone, remove them together: "

@@ -43,13 +43,16 @@ struct ProxmoxNodeAdvice {
     if configuration.nodes.contains(where: { $0.label == node.name }) {
       return CommandError(.refused, "node '\(escaped(node.name))' is already in the nodelist")
     }
+    // A QDevice has to be removed before a node joins, and is set up again afterwards.
     guard let setup = configuration.commandToSetUpDeviceAgain else { return refusal(joining: node) }
     var preparation = [
       "remove the QDevice; on this node run: \(here: "corosync-edit qdevice remove --with-service")"
     ]
-    if peers.count < configuration.nodes.count {
+    let hasOfflineNodes = peers.count < configuration.nodes.count
+    if hasOfflineNodes {
       preparation.insert("bring all nodes online, which the QDevice steps need", at: 0)
     }
+    // Proxmox VE recommends a QDevice only for an even number of nodes.
     let count = configuration.nodes.count + 1
     let condition =
       count.isMultiple(of: 2) ? "" : "only if you want a QDevice with \(count) nodes, "

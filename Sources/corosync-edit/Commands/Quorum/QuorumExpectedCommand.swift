@@ -97,7 +97,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
   private func confirm(_ change: ExpectedVotesSetter, on screen: PlanScreen, _ json: ResultJSON)
     throws
   {
-    let question = yes || dryRun ? nil : "Expect \(counted(change.votes, "vote"))?"
+    let needsNoAnswer = yes || dryRun
+    let question = needsNoAnswer ? nil : "Expect \(counted(change.votes, "vote"))?"
     if screen.confirm(change.check.plan, asking: question) { return }
     try screen.printIfJSON(json.object("declined"))
     if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
@@ -117,6 +118,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
         "corosync refused \(counted(change.votes, "expected vote"))",
         hints: ["to see the current votes: \(here: "corosync-edit quorum show")"])
     case .uncertain(let after):
+      // There is a status only if corosync uses the new number.
       let symptom = after == nil ? "still expects another one" : "has no quorum"
       let reason = "corosync accepted the number, but after 10 seconds this node \(symptom)"
       if console.format == .text { throw CommandError(.uncertain, reason) }

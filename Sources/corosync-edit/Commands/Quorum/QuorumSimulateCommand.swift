@@ -112,22 +112,24 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let effect = QuorumEffect(from: old.configuration, to: new.configuration)
     let before = QuorumSurvey(QuorumSettings(old.configuration))
     let after = QuorumSurvey(QuorumSettings(new.configuration))
-    let known = old.configuration.quorumWarnings
-    let found = new.configuration.quorumWarnings
-    let warnings = [effect.warning].compactMap(\.self) + found.filter { !known.contains($0) }
+    let oldWarnings = old.configuration.quorumWarnings
+    let newWarnings = new.configuration.quorumWarnings
+    let warnings =
+      [effect.warning].compactMap(\.self) + newWarnings.filter { !oldWarnings.contains($0) }
     let json: JSONObject = [
       "summary": effect.description, "quorateAfterReload": effect.isQuorateAfterReload,
-      "warnings": warnings, "before": JSONObject(before, known, file: old.path),
-      "after": JSONObject(after, found, file: new.path),
+      "warnings": warnings, "before": JSONObject(before, oldWarnings, file: old.path),
+      "after": JSONObject(after, newWarnings, file: new.path),
     ]
     try console.print(
       json, QuorumSimulationText.lines(effect, warnings: warnings, from: before, to: after))
   }
 
+  /// Simulates the one case of `--fail` or `--partition`; `written` are the settings in the file.
   private func answer(_ written: QuorumSettings, _ path: String) throws {
     let live = liveQuorum()
     var settings = live?.settings ?? written
-    // A node that only an unloaded edit has can be named too.
+    // The file may have nodes that corosync has not loaded yet; the options can name those too.
     let known = settings.ids
     settings.members += written.members.filter { !known.contains($0.id) }
     let verdicts = try simulate(settings, from: live)
@@ -156,6 +158,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let nodes = NodeListArgumentParser(members: QuorumMemberFinder(settings))
     return try QuorumCluster.after(
       fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
+      // Without --device all nodes see the device, which nil stands for.
       device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings,
       from: live
     ).verdicts

@@ -19,8 +19,10 @@ extension ClusterStatus {
     if let running { text += warnings(running, limit) }
     if let joinCheck { text += joinCheck.lines }
     text += keptCopies.map(\.summary)
-    // The task may be to add the encryption that only an unloaded edit lacks.
-    if otherEncryption == nil, let task = cluster.configuration.taskBeforeUpgrade {
+    // The task follows from the file. If corosync runs another encryption than the file has, the
+    // task might be to add one that only an unloaded edit lacks.
+    let runsEncryptionOfFile = otherEncryption == nil
+    if runsEncryptionOfFile, let task = cluster.configuration.taskBeforeUpgrade {
       text.append("warning: \(task)")
     }
     return lines + text.map { ColoredLine($0) }
@@ -90,6 +92,7 @@ extension ClusterStatus {
   }
 
   private var linesOnPendingRestarts: [String] {
+    // A node is listed for corosync-qdevice only if its corosync needs no restart.
     let ofDevice = pendingRestarts.filter { $0.keys.corosync.isEmpty }.map(\.node)
     let ofCorosync = restartNeeded.filter { !ofDevice.contains($0) }
     var lines: [String] = []
@@ -121,28 +124,31 @@ extension FileWithClusterState {
     guard let state else {
       return ColoredLine("\(name): state unknown: \(reason ?? "no cluster")", .yellow)
     }
-    let all = configuration.nodeIDs.union(state.joinedIDs).count
-    var facts = ["\(state.joined.count) of \(counted(all, "node")) online"]
+    let nodeCount = configuration.nodeIDs.union(state.joinedIDs).count
+    var facts = ["\(state.joined.count) of \(counted(nodeCount, "node")) online"]
     let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
     let downLinks = Set(down.map(\.number)).intersection(configuration.links).sorted()
     if !downLinks.isEmpty { facts.append("\(downLinks.phrase) degraded") }
     guard let quorum = state.quorum else {
       return ColoredLine("\(name): no quorum provider, \(facts.joined(separator: ", "))", .yellow)
     }
+    // Only a quorate cluster has a number of tolerated failures.
     guard let failures = toleratedFailures else {
       if quorum.isWaitingForAll { facts.append("waiting for all nodes (wait_for_all)") }
       return ColoredLine("\(name): NOT quorate, \(facts.joined(separator: ", "))", .red)
     }
     let lacksDevice = configuration.quorum.device != nil && quorum.device != .cast
     if lacksDevice { facts.append("no qdevice vote") }
-    let isComplete = state.joined.count == all
+    let isComplete = state.joined.count == nodeCount
     facts.append(tolerance(of: failures, areAllOnline: isComplete))
     let isHealthy = isComplete && downLinks.isEmpty && !lacksDevice
     return ColoredLine(
       "\(name): quorate, \(facts.joined(separator: ", "))", isHealthy ? .green : .yellow)
   }
 
-  /// The clause about the nodes that may fail; `failures` is the number for any choice of nodes.
+  /// The clause about the nodes that may fail.
+  ///
+  /// `failures` is how many may fail whichever they are. Even if that is 0, certain nodes may fail.
   private func tolerance(of failures: Int, areAllOnline: Bool) -> String {
     if failures > 0 { return "tolerates \(counted(failures, "node failure"))" }
     guard let nodes = liveQuorum?.dispensableNodes, !nodes.isEmpty else {

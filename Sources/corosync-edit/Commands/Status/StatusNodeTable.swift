@@ -13,7 +13,7 @@ struct StatusNodeTable {
     let report: String
     let color: ColoredLine.Color?
 
-    /// What rows that can stand in for each other have in common.
+    /// The state in words; if the table is too long, rows of the same kind are counted, not shown.
     let kind: String
   }
 
@@ -25,10 +25,18 @@ struct StatusNodeTable {
   }
 
   private let cluster: FileWithClusterState
+
+  /// What the nodes report about themselves, by their names.
   private let reports: [String: ClusterStatus.ClusterSeenByNode]
+
+  /// The names of members that the file no longer has.
   private let removedNames: [NodeID: String]
   private let members: [MemberJSON]
+
+  /// The links from this node, by the nodeids of their peers.
   private let links: [UInt32: [ClusterStatus.Link]]
+
+  /// The links over which this node sends to each peer; a peer is missing if that is not known.
   private let active: [NodeID: Set<LinkNumber>]
 
   init(
@@ -53,6 +61,7 @@ struct StatusNodeTable {
     if lines.contains(where: { displayWidth($0) > width }) {
       lines = text(of: list.shown, withAddresses: false)
     }
+    // The first line is the head, which has no color.
     let colors = [nil] + list.shown.map(\.color)
     return zip(lines, colors).map { ColoredLine($0, $1) }
       + list.rest.map { ColoredLine("  \($0)", nil) }
@@ -111,8 +120,8 @@ struct StatusNodeTable {
   private func cell(of node: Node?, on number: LinkNumber, isOnline: Bool) -> LinkCell {
     guard let id = node?.id?.value else { return LinkCell(address: "-", state: "") }
     let written = cluster.configuration(of: number).node(id)?.addresses[number]?.value ?? "-"
-    let running = cluster.state?.address(of: id, on: number, besides: written)
-    let address = running?.description ?? redacted(written)
+    let runningIfDifferent = cluster.state?.address(of: id, on: number, besides: written)
+    let address = runningIfDifferent?.description ?? redacted(written)
     // knet reports the links to a stopped node as up until their pings time out.
     guard isOnline, let link = links[id.rawValue]?.first(where: { $0.link == number.rawValue })
     else {

@@ -54,6 +54,7 @@ struct VerifyCommand: ReadOnlyCommand {
       let report = NagiosReport(result)
       console.output(report.line)
       if report.status != 0 { throw ExitCode(report.status) }
+    // The metrics show the problems, so the command succeeds in any case.
     case .prometheus: return console.output(VerifyPrometheusMetrics(result).lines)
     }
     if !result.isVerified { throw ExitStatus.refused.code }
@@ -66,8 +67,9 @@ struct VerifyCommand: ReadOnlyCommand {
     let editor = try? TargetFile(reading: input, console).dryRunEditor(reaching: nodes)
     let edits = (try? editor?.unloadedEdits()) ?? []
     if edits.isEmpty { return report.steps }
-    return edits.flatMap(\.causeLines)
-      + (report.running.away.isEmpty ? [] : report.steps)
+    // The advice about the edits replaces the usual steps, but offline nodes still need those.
+    let hasOfflineNodes = !report.running.away.isEmpty
+    return edits.flatMap(\.causeLines) + (hasOfflineNodes ? report.steps : [])
   }
 
   private func verify() throws -> VerifyReport {
@@ -111,6 +113,7 @@ extension VerifyReport {
         + uncheckedLinks
     }
     let hasOthers = running.state.joined.count > 1
+    // Without ssh, the user does not expect the links between other members to be checked.
     let isPartial = !isLocal && !linksNotChecked.isEmpty
     var line = "\(isPartial ? "partly verified" : "verified"): \(members)\(uncheckedLinks)"
     if isLocal, hasOthers { line += "; only the local file was checked" }

@@ -38,7 +38,7 @@ struct VerifyPrometheusMetrics {
         let labels = ["link": "\(link.link)", "node": link.name ?? "", "nodeid": "\(link.nodeid)"]
         return (labels, link.connected ? 1 : 0)
       })
-    add(result.linkCounters, of: result.running.configuration)
+    addLinkCounters(result.linkCounters, of: result.running.configuration)
   }
 
   private mutating func addNodes(of result: VerifyReport, _ running: ClusterStatus.RunningCluster) {
@@ -59,19 +59,21 @@ struct VerifyPrometheusMetrics {
     add("node_same_file", "Whether the node has the same file as this one.", sameFiles)
   }
 
-  private mutating func add(_ counters: [LinkCounters], of configuration: Configuration) {
+  private mutating func addLinkCounters(_ counters: [LinkCounters], of configuration: Configuration)
+  {
+    /// Returns a sample for each link that has the value.
     func samples(_ value: (LinkCounters) -> UInt64?) -> [Sample] {
-      counters.compactMap { counters in
-        let link = counters.link.number
-        let peer = counters.link.peer
+      counters.compactMap { ofLink in
+        let link = ofLink.link.number
+        let peer = ofLink.link.peer
         let name = configuration.node(peer)?.name?.value ?? ""
-        return value(counters).map { (["link": "\(link)", "node": name, "nodeid": "\(peer)"], $0) }
+        guard let number = value(ofLink) else { return nil }
+        return (["link": "\(link)", "node": name, "nodeid": "\(peer)"], number)
       }
     }
     add(
       "link_latency_seconds", "The average time until a ping over the link is answered.",
-      samples(\.latency)
-    ) { "\(Double($0) / 1e6)" }
+      samples(\.latency), text: { microseconds in "\(Double(microseconds) / 1e6)" })
     add("link_mtu_bytes", "The largest message that fits into one packet.", samples(\.mtu))
     add("link_pings_total", "The pings that were sent over the link.", samples { $0.pingsSent })
     add(
@@ -80,11 +82,12 @@ struct VerifyPrometheusMetrics {
     add("link_down_total", "How often the link went down.", samples { $0.timesDown })
   }
 
+  /// Adds a metric that has one value and no labels.
   private mutating func add(_ name: String, _ help: String, _ value: UInt64) {
     add(name, help, [([:], value)])
   }
 
-  /// Adds a metric with its samples; nothing if there are none.
+  /// Adds a metric with its samples, whose values `text` formats; nothing if there are none.
   private mutating func add(
     _ name: String, _ help: String, _ samples: [Sample],
     text: (UInt64) -> String = { "\($0)" }
