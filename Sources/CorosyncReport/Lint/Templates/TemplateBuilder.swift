@@ -7,9 +7,6 @@ struct TemplateBuilder {
     let tag: TemplateToken
     let kind: TemplateToken.BlockKind
 
-    /// The branch around the block, which continues after the end tag.
-    let outerBranch: Template.Branch
-
     /// The code of the tags that start the branches.
     var conditions: [TemplateCode]
     var finishedBranches: [Template.Branch] = []
@@ -23,6 +20,11 @@ struct TemplateBuilder {
 
   /// The blocks around `current`, the outermost first.
   private var openBlocks: [OpenBlock] = []
+
+  /// The branch around each open block, which continues after the end tag.
+  ///
+  /// These are no part of `OpenBlock`: a second reference would make each end tag copy the branch.
+  private var outerBranches: [Template.Branch] = []
   private var branchCount = 0
 
   /// The first byte of the current line that is no blank.
@@ -133,7 +135,8 @@ struct TemplateBuilder {
       throw error(
         at: tag, "more than \(Template.depthLimit) blocks are nested; lint the rendered file")
     }
-    openBlocks.append(OpenBlock(tag: tag, kind: kind, outerBranch: current, conditions: [tag.code]))
+    openBlocks.append(OpenBlock(tag: tag, kind: kind, conditions: [tag.code]))
+    outerBranches.append(current)
     startBranch()
     // A Ruby block that is no known loop still sets its parameters. It is not known which of the
     // names in the tag these are, so all count as assigned.
@@ -171,7 +174,7 @@ struct TemplateBuilder {
       )
     }
     let branches = branches(of: block, endingAt: tag.range)
-    current = block.outerBranch
+    current = outerBranches.removeLast()
     // After the block, the variables of all its branches count as assigned, not only those of the
     // branch that a variant takes: in a loop, each iteration may take another branch.
     addAssignment(to: Set(branches.flatMap(\.assignedVariables)))
