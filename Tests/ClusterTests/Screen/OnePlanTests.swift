@@ -142,6 +142,21 @@ import Testing
     #expect(!plan.contains("reloads") && !plan.contains("no setting changes"), "\(plan)")
   }
 
+  @Test(.needsLab) func aStepThatLeavesOutAFailedMachineIsNotOK() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require(
+      """
+      systemctl stop corosync && rm /etc/corosync/authkey && mkdir -p /var/lib/corosync-edit &&
+      mount -t tmpfs -o size=4k,mode=700 tmpfs /var/lib/corosync-edit &&
+      echo >/var/lib/corosync-edit/filler
+      """, on: "dos")
+    try lab.require(Self.awaitingMembers(2))
+    let printed = try lab.require("corosync-edit doctor --fix --yes", status: 5, prints: "ENOSPC")
+    #expect(printed.contains("copy the authkey\n  failed, "), "\(printed)")
+    #expect(!printed.contains("  ok, "), "\(printed)")
+  }
+
   @Test(.needsLab) func aValueThatNeedsARestartIsNoRestart() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

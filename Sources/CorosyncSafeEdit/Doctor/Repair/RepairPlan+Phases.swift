@@ -12,30 +12,37 @@ extension RepairPlan {
   var phases: [Phase] { Phase.allCases.filter(isNeeded) }
 
   private func isNeeded(_ phase: Phase) -> Bool {
-    switch phase {
-    case .closeChanges: machines.contains(where: \.closesChanges)
-    case .stop: machines.contains { $0.daemon == .restart }
-    case .copyKey: machines.contains(where: \.replacesKey)
-    case .writeFiles: machines.contains { $0.replacedFile != nil }
-    case .reload: machines.contains { $0.daemon == .reload }
-    case .start: machines.contains(where: \.startsCorosync)
-    case .writeSharedFile: sharedFile != nil || joinsPmxcfs
-    case .startServices: machines.contains { !$0.startedServices.isEmpty }
+    if phase == .writeSharedFile { return sharedFile != nil || joinsPmxcfs }
+    return !labels(in: phase).isEmpty
+  }
+
+  /// Returns the labels of the machines that have a step of their own in a phase.
+  func labels(in phase: Phase) -> [String] {
+    let concerned = machines.filter { machine in
+      switch phase {
+      case .closeChanges: machine.closesChanges
+      case .stop: machine.daemon == .restart
+      case .copyKey: machine.replacesKey
+      case .writeFiles: machine.replacedFile != nil
+      case .reload: machine.daemon == .reload
+      case .start: machine.startsCorosync
+      case .writeSharedFile: false
+      case .startServices: !machine.startedServices.isEmpty
+      }
     }
+    return concerned.map(\.label)
   }
 
   /// Returns the title of a phase, in the imperative.
   func title(of phase: Phase) -> String {
-    func names(where condition: (MachineSteps) -> Bool) -> String {
-      list(machines.filter(condition).map { escaped($0.label) })
-    }
+    let names = list(labels(in: phase).map { escaped($0) })
     return switch phase {
     case .closeChanges: "close unfinished changes"
-    case .stop: "stop corosync on \(names { $0.daemon == .restart })"
+    case .stop: "stop corosync on \(names)"
     case .copyKey: "copy the authkey"
     case .writeFiles: "write corosync.conf"
     case .reload: "reload corosync on the members"
-    case .start: "start corosync on \(names(where: \.startsCorosync))"
+    case .start: "start corosync on \(names)"
     case .writeSharedFile: "synchronize \(Pmxcfs().sharedFile)"
     case .startServices: "start the services that need corosync"
     }

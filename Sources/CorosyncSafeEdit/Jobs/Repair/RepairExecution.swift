@@ -72,8 +72,12 @@ final class RepairExecution {
     for (index, phase) in plan.phases.enumerated() {
       let step = SeriesStep(number: index + 1, of: titles)
       let earlierFailures = failures.count
+      let skipsFailedMachine = !failed.isDisjoint(with: plan.labels(in: phase))
       runner.observer.report(.step(step))
-      defer { runner.observer.ofPlans?.didEnd(step, succeeded: failures.count == earlierFailures) }
+      defer {
+        let succeeded = !skipsFailedMachine && failures.count == earlierFailures
+        runner.observer.ofPlans?.didEnd(step, succeeded: succeeded)
+      }
       do {
         try run(phase)
       } catch {
