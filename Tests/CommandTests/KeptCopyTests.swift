@@ -35,6 +35,18 @@ import Testing
     #expect(try linesInStatus().count == 1 && copies().count == 1)
   }
 
+  @Test func `a copy that is being edited stays when it is applied`() throws {
+    #expect(try edit("s/3000/5000/", "--dry-run").status == 0)
+    let folder = try "\(bench.state)/candidates/\(#require(copies().first))"
+    let copy = try #require(linesInStatus().first?.split(separator: " ").last)
+    // A running `edit` holds this lock.
+    let apply = try ["flock", folder, CommandProcess.path(ofProduct: "corosync-edit"), "apply"]
+    let options = ["--yes", "--file", bench.live, "--state-dir", bench.state]
+    let result = try CommandProcess.run(apply + [String(copy)] + options)
+    #expect(result.status == 0, "\(result)")
+    #expect(try CommandFile.text(String(copy)).contains("token: 5000"))
+  }
+
   @Test func `a refused copy is advised only after it was corrected`() throws {
     #expect(try edit("s/3000/many/", "--yes").status == 1)
     let line = try #require(try linesInStatus().first)

@@ -96,10 +96,10 @@ struct ApplyCommand: ChangingCommand {
     if !change.dryRun, change.output == nil { removeKeptCopy(target) }
   }
 
-  /// Removes the candidate if it is a copy that `edit` kept, with no unsaved text beside it.
+  /// Removes the candidate if it is a copy that `edit` kept, unless it may still get more text.
   private func removeKeptCopy(_ target: TargetFile) {
     for copy in UnfinishedEditCopy.all(in: target)
-    where copy.path == candidate && copy.unsaved.isEmpty {
+    where copy.path == candidate && !copy.mayGetMoreText {
       UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent(), in: target)
     }
   }

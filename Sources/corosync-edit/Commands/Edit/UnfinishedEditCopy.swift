@@ -19,6 +19,9 @@ struct UnfinishedEditCopy: Encodable {
   let apply: ShellCommand
   let remove: ShellCommand
 
+  /// True if an editor still has the copy open, or has left unsaved text for it.
+  var mayGetMoreText: Bool { isOpen || !unsaved.isEmpty }
+
   var lines: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
     return ["an earlier edit is saved in: \(escaped(path))"]
@@ -130,7 +133,6 @@ extension UnfinishedEditCopy {
 
   /// True if the live file has all that was typed in the copy, comments included.
   private func isApplied(in target: TargetFile) -> Bool {
-    let mayGetMoreText = isOpen || !unsaved.isEmpty
     if mayGetMoreText { return false }
     guard let copyBytes = try? InputReader.read(path),
       let baseBytes = try? InputReader.read("\(path).base"),
