@@ -68,6 +68,24 @@ import Testing
     if case .notDurable? = written.doubts.first { true } else { false }
   }
 
+  @Test func aRehearsedFileThatCannotBeRemovedIsNamed() throws {
+    let bench = StoreBench()
+    let store = try bench.store()
+    let lock = try store.lock()
+    let snapshot = try store.read()
+    let id = try #require(EntryID("20260101T000000Z-000001"))
+    let temporary = try id.temporaryName(for: StoreBench.live).string
+    bench.files.set(.rule { call, _ in call.name == "unlink" ? .ioError : nil })
+    do {
+      _ = try store.stage(
+        StoreBench.new, wayBack: StoreBench.old, over: snapshot, as: StoreBench.change, id: id,
+        under: lock)
+      Issue.record("the change was staged")
+    } catch {
+      #expect(error.description.contains(temporary), "\(error)")
+    }
+  }
+
   @Test(arguments: errors)
   func aTemporaryFileThatCannotBeRemovedIsNamed(errno: Errno) throws {
     let calls = try Self.calls(StoreBench())

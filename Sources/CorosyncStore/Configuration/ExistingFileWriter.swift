@@ -74,7 +74,11 @@ struct ExistingFileWriter {
     let replacement = replacement(of: file.realPath, by: temporary)
     let prepared = try ignoringStage(prepare(bytes, replacement))
     file.fileSystem.close(prepared.file)
-    guard replacement.discard() else { throw .unsettled(file.realPath, tries: 1) }
+    do {
+      try file.fileSystem.removeIfPresent(replacement.temporary)
+    } catch {
+      throw .call(error)
+    }
   }
 
   /// Saves the content that was read as the file `target`, by way of `temporary` beside it.
