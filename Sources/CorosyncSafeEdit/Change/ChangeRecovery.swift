@@ -10,8 +10,8 @@ struct ChangeRecovery: UsesEditContext {
 
   /// Completes or undoes all unfinished changes, newest first.
   ///
-  /// `isKeeping` is `recover --keep`, here and below: a change that can't be completed now is
-  /// closed, and the file stays as it is.
+  /// `isKeeping` is `recover --keep`, here and below: a change may then be closed without
+  /// verification, and the file stays as it is.
   func run(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
     var results: [Recovery] = []
     for entry in try rethrowing(store.openEntries()) {

@@ -8,7 +8,7 @@ public struct DoctorReport: Sendable, Encodable {
     public fileprivate(set) var node: String?
     var cause: Cause
 
-    /// The names of the nodes that a problem of the network hits; empty for other problems.
+    /// The names of the nodes that share the problem, as on a network; empty if it is one node's.
     var concerned: Set<String> = []
 
     /// The labels of all machines that have the problem, if it is listed once for several.

@@ -33,9 +33,9 @@ package struct LintRun: Sendable {
 
   /// Reads the baseline; throws if it can't be used.
   ///
-  /// The run writes the baseline file if that is missing, or if `updatesBaseline` is true. With
-  /// `needsBaseline`, as in CI, a missing file is an error instead: a new one would hide all
-  /// findings.
+  /// Unless it only shows repairs, a run writes the baseline if it is missing, or with
+  /// `updatesBaseline`. With `needsBaseline`, as in CI, only `updatesBaseline` creates it,
+  /// because a new baseline would hide all findings.
   package init(
     _ linter: Linter, base: String? = nil, baselineFile: String? = nil,
     updatesBaseline: Bool = false, needsBaseline: Bool = false

@@ -93,7 +93,7 @@ enum DeviceCheck: MachineCheck {
           + (logged.map { ": \(escaped($0.line))" } ?? ""),
         advice: logged?.advice
           ?? "for details, " + machine.place.advice(toRun: "corosync-edit qdevice show"))
-    // The host has not answered the probe.
+    // The host has not answered the probe, or none could be sent.
     default: return silence(of: host, at: device.net.effectivePort, machine)
     }
   }

@@ -2,8 +2,8 @@ import CorosyncConf
 
 /// Decides what becomes of the corosync of each repairable machine.
 ///
-/// A daemon is stopped or reloaded only if it is seen to run another configuration, or to use
-/// another key. It is not enough that its key file is newer than the daemon.
+/// A daemon is stopped or reloaded only for something that was observed, such as another running
+/// configuration or another key. It is not enough that its key file is newer than the daemon.
 struct DaemonPlanner {
   enum Decision {
     case keep, start

@@ -268,9 +268,8 @@ extension Diagnosis {
 extension DoctorReport.Finding {
   /// True for what links and Pacemaker show while they settle.
   fileprivate var isUsualAfterStart: Bool {
-    // Only a finding about the network has concerned nodes.
-    let isOfNetwork = !concerned.isEmpty
-    let isOfLinkQuality = isOfNetwork && !isBlocking
-    return isOfLinkQuality || cause.kind == .pacemakerUnsettled
+    // Mostly these are about the quality of links, which knet has only begun to measure.
+    let isMildAndShared = !concerned.isEmpty && !isBlocking
+    return isMildAndShared || cause.kind == .pacemakerUnsettled
   }
 }

@@ -179,9 +179,8 @@ extension DoctorReport.Finding {
 extension Objection {
   /// Describes a cause that `doctor` has found; that is no check, so the objection has no id.
   init(_ finding: DoctorReport.Finding) {
-    // A problem of the network has concerned nodes, which its message names already.
-    let isOfNetwork = !finding.concerned.isEmpty
-    let node = isOfNetwork ? nil : finding.node
+    // The message of a problem that several nodes share says itself whom it concerns.
+    let node = finding.concerned.isEmpty ? finding.node : nil
     self.init(node: node ?? "", message: finding.cause.message, advice: finding.remedy ?? "")
   }
 }
