@@ -52,10 +52,11 @@ public struct Linter: Sendable {
   public func lint(_ source: LintSource) -> FileReport {
     let checked = check(source)
     let document = checked.configuration.document
-    let secrets = checked.configuration.secrets
+    // The secrets are looked for when they are first used, so not in a file without findings.
     let findings = checked.findings.map {
       LintFinding(
-        $0.diagnostic, in: document, secrets, file: source.name, fingerprint: $0.fingerprint)
+        $0.diagnostic, in: document, checked.configuration.secrets, file: source.name,
+        fingerprint: $0.fingerprint)
     }
     return FileReport(source, checked, findings: findings, options: options)
   }

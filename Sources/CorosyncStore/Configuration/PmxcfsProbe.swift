@@ -29,7 +29,8 @@ package enum PmxcfsProbe {
     let expiry = ContinuousClock.now + .seconds(2)
   }
 
-  private static let root = Pmxcfs().root
+  /// The directory that is probed.
+  static let root = Pmxcfs().root
 
   /// The time after which a silent pmxcfs counts as hung.
   package static let limit = Duration.seconds(5)

@@ -22,7 +22,8 @@ public struct BoundedFileSystem: FileSystem {
   public init() { self.init(LocalFileSystem()) }
 
   init(
-    _ base: any FileSystem, root: FilePath = Pmxcfs().root, looking: Duration = PmxcfsProbe.limit,
+    _ base: any FileSystem, root: FilePath = PmxcfsProbe.root,
+    looking: Duration = PmxcfsProbe.limit,
     changing: Duration = .seconds(60)
   ) {
     self.base = base

@@ -8,9 +8,9 @@ extension FileReader {
   /// is over.
   package static func readInTime(_ path: String) throws -> [UInt8] {
     let file = FilePath(path)
-    guard file.absolute(ifBelow: Pmxcfs().root) != nil else { return try read(path) }
+    guard file.absolute(ifBelow: PmxcfsProbe.root) != nil else { return try read(path) }
     guard !PmxcfsProbe.hangs(at: file),
-      let result = TimeLimitedCall.read(below: Pmxcfs().root, { Result { try read(path) } })
+      let result = TimeLimitedCall.read(below: PmxcfsProbe.root, { Result { try read(path) } })
     else { throw FileSystemError(call: "read", path: file, errno: .timedOut) }
     return try result.get()
   }
