@@ -33,8 +33,8 @@ struct NextStepChooser {
   func choose() -> NextStep {
     if faults.isEmpty { return NextStep() }
     var obstacles: [Objection] = []
-    for verdict in order {
-      switch verdict() {
+    for candidate in order {
+      switch verdict(on: candidate) {
       case .noWork: continue
       case .heldBack(let objections): obstacles += objections
       case .accepted(let action, _) where mustWait(action): continue
@@ -58,15 +58,30 @@ struct NextStepChooser {
     NextStep(action: action).steps.map(\.work).contains(where: CureOrder(diagnosis).holdsBack)
   }
 
-  /// The functions that judge each kind of work, in the order in which the work is advised.
-  private var order: [() -> Verdict] {
+  /// A kind of work that can be the next step.
+  private enum Candidate {
+    case recovery, repair, move, repairWithoutAbsentNodes, otherWork
+  }
+
+  private func verdict(on candidate: Candidate) -> Verdict {
+    switch candidate {
+    case .recovery: recovery()
+    case .repair: repair()
+    case .move: move()
+    case .repairWithoutAbsentNodes: repairWithoutAbsentNodes()
+    case .otherWork: otherWork()
+    }
+  }
+
+  /// The kinds of work, in the order in which they are advised.
+  private var order: [Candidate] {
     let unfinished = causes { $0.kind == .changeUnfinished }
     // `recover` needs the daemons that a repair starts, and nothing else is accepted before it.
     if !unfinished.isEmpty {
-      return unfinished.contains(where: \.isRepairable) ? [repair] : [recovery]
+      return unfinished.contains(where: \.isRepairable) ? [.repair] : [.recovery]
     }
-    let first = movesBeforeRepair ? [move, repair] : [repair, move]
-    return first + [repairWithoutAbsentNodes, otherWork]
+    let first: [Candidate] = movesBeforeRepair ? [.move, .repair] : [.repair, .move]
+    return first + [.repairWithoutAbsentNodes, .otherWork]
   }
 
   private var movesBeforeRepair: Bool {
