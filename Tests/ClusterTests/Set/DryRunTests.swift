@@ -66,7 +66,7 @@ import Testing
     for options in [["--dry-run"], []] {
       let result = try lab.edit(["set", "totem.netmtu", "1400", "--restart"] + options)
       let printed = result.output + result.errors
-      #expect(printed.contains("restarts on dos, tres and uno, one at a time"), "\(result)")
+      #expect(printed.contains("restarts on dos and uno, one at a time"), "\(result)")
     }
   }
 }
