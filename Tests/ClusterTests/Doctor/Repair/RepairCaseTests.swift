@@ -59,11 +59,11 @@ import Testing
     let edited = try lab.checksums(on: "dos")
 
     let dryRun = try lab.require("corosync-edit sync --from uno --dry-run")
-    #expect(dryRun.contains(/- \d+: +token: 9000/), "\(dryRun)")
+    #expect(dryRun.contains(/\n- +token: 9000/), "\(dryRun)")
     #expect(try lab.files() == files)
 
     let output = try lab.require("corosync-edit sync --from uno --yes")
-    #expect(output.contains(/- \d+: +token: 9000/), "\(output)")
+    #expect(output.contains(/\n- +token: 9000/), "\(output)")
     #expect(unversioned(try lab.commonFile()) == unversioned(files[0]))
     #expect(Set(try lab.keptChecksums(on: "dos")).isSuperset(of: edited))
   }
