@@ -49,6 +49,10 @@ import Testing
     if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
+  @Test func aFullDiskComesBeforeTheRepairOfAMachineWithoutAFile() throws {
+    try follow(SickHosts(seed: 6_300_000_074), KnownResults(), job: "'\(SickHosts.name)'")
+  }
+
   private static let formerFailures: [UInt64] = [
     8_100_024,  // the removal of a node while another one is offline
     8_100_092,  // the shared file beside an edit of a local copy

@@ -33,6 +33,9 @@ struct AdvisedStep: Hashable, Sendable {
   /// True if the step goes on without nodes that don't answer; bringing them back comes first.
   private(set) var leavesNodesBehind = false
 
+  /// True for `doctor --fix --from`, which is `standalone` work but waits as any repair does.
+  var isRepairFromNode = false
+
   init(_ work: Work, _ command: ShellCommand, purpose: String? = nil) {
     self.work = work
     self.command = command

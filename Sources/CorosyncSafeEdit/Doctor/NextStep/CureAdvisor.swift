@@ -65,13 +65,17 @@ enum CureAdvisor {
   // MARK: Files
 
   private static var fetchingFile: AdvisedStep {
-    AdvisedStep(.standalone, "\(Cause.repair) --from NODE", purpose: "if it belongs to a cluster")
+    repairing(from: "NODE", purpose: "if it belongs to a cluster")
   }
 
   private static func keepingFile(of node: String) -> AdvisedStep {
-    AdvisedStep(
-      .standalone, "\(Cause.repair) --from \(node)", purpose: "to keep the file of \(escaped(node))"
-    )
+    repairing(from: node, purpose: "to keep the file of \(escaped(node))")
+  }
+
+  private static func repairing(from node: String, purpose: String) -> AdvisedStep {
+    var step = AdvisedStep(.standalone, "\(Cause.repair) --from \(node)", purpose: purpose)
+    step.isRepairFromNode = true
+    return step
   }
 
   private static func moving(_ node: String, on link: LinkNumber, orAllNodes: Bool) -> [AdvisedStep]

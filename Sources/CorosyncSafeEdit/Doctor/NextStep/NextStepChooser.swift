@@ -55,7 +55,10 @@ struct NextStepChooser {
 
   /// True if ``CureOrder`` holds back any step; offering only the others would choose for the user.
   private func mustWait(_ action: NextStep.Action) -> Bool {
-    NextStep(action: action).steps.map(\.work).contains(where: CureOrder(diagnosis).holdsBack)
+    let order = CureOrder(diagnosis)
+    return NextStep(action: action).steps.contains { step in
+      order.holdsBack(step.isRepairFromNode ? .repair : step.work)
+    }
   }
 
   /// A kind of work that can be the next step.
