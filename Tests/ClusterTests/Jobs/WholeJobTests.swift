@@ -88,7 +88,7 @@ extension JobTests {
       #expect(try lab.commonFile().contains("crypto_cipher: aes256"))
       #expect(try lab.edit(off + unasked).status == 0)
       let encrypted = try edit("key", "renew", "--yes", on: "dos")
-      #expect(encrypted.errors.contains("aes256 and sha256 will be enabled"), "\(encrypted)")
+      #expect(encrypted.output.contains("enable encryption with aes256 and sha256"), "\(encrypted)")
       let file = try lab.commonFile()
       #expect(file.contains("crypto_cipher: aes256") && !file.contains("miss_count_const"))
       #expect(!file.contains("token_retransmit") && !file.contains("interface"))

@@ -239,7 +239,7 @@ extension MovingClusterTests {
           "  options: two_node, wait_for_all",
         ])
       let more = try lab.edit("quorum", "expected", "3", "--yes")
-      #expect(more.output == "done: quorate, 2 of 3 votes, 1 needed\n", "\(more)")
+      #expect(more.lines.last == "done: quorate, 2 of 3 votes, 1 needed", "\(more)")
       let set = try lab.edit("quorum", "set", "two_node=0", "wait_for_all=0", "--yes")
       #expect(set.status == 0, "\(set)")
       // two_node ends at the reload; wait_for_all is read from the file only at the next start.

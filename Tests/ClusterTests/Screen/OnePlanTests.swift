@@ -44,7 +44,9 @@ import Testing
     Row("sync --from uno", after: ["dos": "sed -i 1d \(file)"]),
     Row("reload", after: ["uno": handEdit, "dos": handEdit, "tres": handEdit]).unasked,
     Row("set totem.join 80 --confirm-within 5m"), Row("rollback").unasked,
-    Row("quorum set wait_for_all=1"), Row("restart --if-needed"),
+    // The first change after a rollback waits for the guards, and says so above its plan.
+    Row("quorum set wait_for_all=1", after: ["uno": "corosync-edit set totem.join 90 --yes"]),
+    Row("restart --if-needed"),
     Row("unset quorum.wait_for_all --restart"), Row("restart --all"),
     Row("set totem.crypto_cipher none --restart"),
     Row("link add 1 --network 10.10.1.0/24"), Row("link set 1 --priority 5"),
@@ -115,7 +117,8 @@ import Testing
     let plan = try lab.planOfDryRun(row.command)
     #expect(plan.count > 1, "\(row.arguments)")
     if row.asks {
-      #expect(try lab.screenAboveQuestion(of: row.command) == plan, "\(row.arguments)")
+      let screen = try lab.screenAboveQuestion(of: row.command)
+      #expect(screen == plan, "\(row.arguments)")
     }
     let printed = try lab.requireKeepsToPlan("\(row.command) --yes", among: nodes)
     #expect(LabCluster.comparableLines(of: printed).starts(with: plan), "\(plan)\n\(printed)")
@@ -138,7 +141,7 @@ import Testing
     defer { lab.takeDown() }
     try lab.require("corosync-edit qdevice setup qnetd --yes; systemctl stop corosync-qdevice")
     let plan = try lab.planOfDryRun("corosync-edit qdevice setup qnetd").joined(separator: "\n")
-    #expect(plan.contains("corosync-qdevice starts"), "\(plan)")
+    #expect(plan.contains("corosync-qdevice  starts on uno"), "\(plan)")
     #expect(!plan.contains("reloads") && !plan.contains("no setting changes"), "\(plan)")
   }
 

@@ -42,8 +42,8 @@ extension PlainClusterTests {
 
     @Test func aNetworkThatNoMachineHasIsNamedWithOneThatAllHave() throws {
       let result = try change("link", "add", "5", "--network", "10.20.20.0/24", status: 1)
-      #expect(result.errors.contains("was found on dos, tres and uno"), "\(result)")
-      let advice = try #require(result.errors.firstMatch(of: /network: --network (\S+)/))
+      #expect(result.errors.contains("uno, dos and tres have no address in"), "\(result)")
+      let advice = try #require(result.errors.firstMatch(of: /or use --network (\S+)/))
       _ = try change("link", "add", "5", "--network", String(advice.1), "--dry-run")
     }
 

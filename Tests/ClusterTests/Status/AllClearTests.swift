@@ -68,9 +68,10 @@ extension MovingClusterTests {
       }
       let before = try losses()
       let changed = try lab.edit("quorum", "set", "auto_tie_breaker=1", "--yes")
-      #expect(changed.output.contains("uno and dos; quorum is kept"), "\(changed)")
+      #expect(changed.output.contains("restart pending: uno and dos"), "\(changed)")
       let restarted = try lab.edit("restart", "--if-needed", "--yes")
       #expect(restarted.output.contains("restarted on uno and dos"), "\(restarted)")
+      #expect(!restarted.errors.contains("no quorum"), "\(restarted)")
       #expect(try losses() == before)
       #expect(try lab.edit("verify").status == 0)
     }
