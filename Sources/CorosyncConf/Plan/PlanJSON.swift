@@ -1,7 +1,9 @@
 /// The effects of a change on a running cluster as JSON.
 extension JSONObject {
-  /// Describes a plan; `steps` are the titles of the steps that are needed if one reload can't make
-  /// the change. `needsRestart` is false if the daemons are known to run with the new values.
+  /// Describes a plan.
+  ///
+  /// `steps` are the titles of the steps that are needed if one reload can't make the change.
+  /// `needsRestart` is false if the daemons are known to run with the new values.
   package init(_ plan: Plan, steps: [String], needsRestart: Bool = true) {
     let quorum: JSONObject = [
       "before": JSONObject(plan.quorum.before, members: plan.memberVotes?.before),

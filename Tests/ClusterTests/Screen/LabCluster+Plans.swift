@@ -47,7 +47,9 @@ extension LabCluster {
   }
 
   /// Runs a command that succeeds, and checks that its plan names exactly the daemons whose
-  /// processes change. Returns all that the command has printed.
+  /// processes change.
+  ///
+  /// Returns all that the command has printed.
   @discardableResult
   func requireKeepsToPlan(
     _ command: String, among nodes: [String] = ClusterTests.nodes,
