@@ -180,6 +180,13 @@ extension RenewKeyJob {
       throw .impossible(
         "only knet encrypts traffic", instead: "convert to knet first: corosync-edit convert")
     }
+    // With a hash but no cipher, the reloads of a renewal split a cluster of corosync 3.1.7.
+    if live.totem.crypto.isOn, live.totem.crypto.effectiveCipher == "none" {
+      let command: ShellCommand = "corosync-edit set totem.crypto_cipher aes256 --restart"
+      throw .impossible(
+        "with a hash but no cipher, a new key would split the cluster",
+        instead: "enable encryption first: \(here: command)")
+    }
     try editor.refuseDuringSeries()
     try editor.refuseUnloadedEdit()
   }

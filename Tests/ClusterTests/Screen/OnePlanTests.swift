@@ -37,8 +37,8 @@ import Testing
     #"sed -i 's/config_version: .*/config_version: 100\njoin: 70/' \#(file)"#
   private static let wipe = "systemctl stop corosync; rm -rf /etc/corosync/*"
 
-  /// Each row starts from the cluster that the one before it has left.
-  private static let rows: [Row] = [
+  /// In each table, a row starts from the cluster that the one before it has left.
+  private static let changes: [Row] = [
     Row("set totem.token 4000"), Row("edit"), Row("restore last"), Row("unset totem.token"),
     Row("apply /run/new.conf", after: ["uno": "sed '1i # note' \(file) >/run/new.conf"]),
     Row("sync --from uno", after: ["dos": "sed -i 1d \(file)"]),
@@ -52,16 +52,19 @@ import Testing
     Row("link add 1 --network 10.10.1.0/24"), Row("link set 1 --priority 5"),
     Row("link move 1 --network 10.10.2.0/24"), Row("link remove 1"),
     Row("recover", after: ["uno": interrupting("link move 0 --network 10.10.1.0/24")]).unasked,
+  ]
+
+  private static let jobs: [Row] = [
     Row("key renew"), Row("recover --back", after: ["uno": interrupting("key renew")]).unasked,
     Row("node rename tres drei"), Row("node rename drei tres"),
-    Row("node add cuatro --addr 10.10.1.4 --start"),
+    Row("node add cuatro --addr 10.10.0.4 --start"),
     Row("qdevice setup qnetd"), Row("qdevice set --tie-breaker highest --restart"),
     Row("qdevice remove --with-service"), Row("qdevice add qnetd --algorithm ffsplit --tls off"),
     Row("qdevice remove"),
     Row("doctor --fix", after: ["cuatro": "systemctl stop corosync; rm \(file)"]),
     Row("node replace cuatro", after: ["cuatro": wipe, "uno": awaitingMembers(3)]),
     Row("node remove cuatro --stop --with-files"),
-    Row("node add cuatro --addr 10.10.1.4"), Row("node remove cuatro"),
+    Row("node add cuatro --addr 10.10.0.4"), Row("node remove cuatro"),
     Row(
       "quorum expected 1 --force other-partition",
       after: ["dos": wipe, "tres": wipe, "cuatro": wipe, "uno": awaitingMembers(1)]),
@@ -107,7 +110,7 @@ import Testing
     let names = try (decode(Dump.self, help).command.subcommands ?? []).flatMap(\.namesWithDryRun)
     #expect(names.contains("link add"))
     let missing = names.filter { name in
-      !Self.rows.contains { "\($0.arguments) ".hasPrefix("\(name) ") }
+      !(Self.changes + Self.jobs).contains { "\($0.arguments) ".hasPrefix("\(name) ") }
     }
     #expect(missing == [])
   }
@@ -125,14 +128,19 @@ import Testing
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
-  func allCommandsShowOnePlan() throws {
+  func allChangesShowOnePlan() throws { try checkInNewLab(Self.changes) }
+
+  @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func allJobsShowOnePlan() throws { try checkInNewLab(Self.jobs) }
+
+  private func checkInNewLab(_ rows: [Row]) throws {
     let options = ["--nodes", "4", "--networks", "3", "--qnetd", "--no-start"]
     let lab = try LabCluster.withSSH(options, file: LabCluster.configuration(["--nodes", "3"]))
     defer { lab.takeDown() }
     try lab.require("rm -rf /etc/corosync/*", on: "cuatro")
     for node in ClusterTests.nodes { try lab.startDaemon(node) }
     try lab.waitForMembership()
-    for row in Self.rows { try check(row, on: lab, among: Self.nodes) }
+    for row in rows { try check(row, on: lab, among: Self.nodes) }
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))

@@ -26,4 +26,14 @@ import Testing
       "corosync-edit link add --network 10.10.1.0/24 --ssh dos=10.10.1.2 --dry-run",
       prints: "corosync-edit link set 1 --priority 2 --ssh dos=10.10.1.2\n")
   }
+
+  @Test func aKeyIsRenewedOnlyWithACipher() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit set totem.crypto_cipher none --restart --yes")
+    let advice = "corosync-edit set totem.crypto_cipher aes256 --restart"
+    try lab.require("corosync-edit key renew --yes", status: 1, prints: advice)
+    try lab.require("\(advice) --yes")
+    try lab.require("corosync-edit key renew --yes")
+  }
 }
