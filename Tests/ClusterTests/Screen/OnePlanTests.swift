@@ -138,7 +138,7 @@ import Testing
     let lab = try LabCluster.withSSH(options, file: LabCluster.configuration(["--nodes", "3"]))
     defer { lab.takeDown() }
     try lab.require("rm -rf /etc/corosync/*", on: "cuatro")
-    for node in ClusterTests.nodes { try lab.startDaemon(node) }
+    for node in ClusterTests.nodes + ["qnetd"] { try lab.startDaemon(node) }
     try lab.waitForMembership()
     for row in rows { try check(row, on: lab, among: Self.nodes) }
   }
