@@ -14,11 +14,20 @@ extension MachineAgent {
     key: [UInt8], for configuration: Configuration, access: FileAccess? = nil,
     in files: any FileSystem = BoundedFileSystem()
   ) throws -> String? {
-    guard let path = configuration.pathForReceivedKey, try !holds(key, path, files) else {
-      return nil
-    }
+    guard let path = try pathToFill(with: key, for: configuration, in: files) else { return nil }
     try files.putKey(key, at: FilePath(path), access: access)
     return path
+  }
+
+  /// Returns the path of a configuration's key file if that is missing; throws if it holds another
+  /// key.
+  @discardableResult
+  package static func pathToFill(
+    with key: [UInt8], for configuration: Configuration,
+    in files: any FileSystem = BoundedFileSystem()
+  ) throws -> String? {
+    guard let path = configuration.pathForReceivedKey else { return nil }
+    return try holds(key, path, files) ? nil : path
   }
 
   /// Returns true if a file holds this key, and false if there is none; throws if it holds another.

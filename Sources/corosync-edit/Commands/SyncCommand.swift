@@ -36,19 +36,12 @@ struct SyncCommand: ChangingCommand {
     }
     let editor = target.editor()
     if !change.dryRun { try editor.refuseIfDaemonCannotBeAsked() }
-    let isForStart = target.cluster == nil && !change.dryRun
+    let isForStart = target.cluster == nil && !change.dryRun && change.output == nil
     let copy = withKey ? nil : try editor.nodeCopy(of: from, by: reach)
     let (bytes, key) =
       try copy.map { ($0, nil) }
       ?? editor.files(of: from, by: reach, withKey: withKey && isForStart)
-    if let key {
-      do {
-        let path = try MachineAgent.put(key: key, for: Configuration(Document(bytes)))
-        if let path { console.note("\(escaped(path)) made, mode 0400") }
-      } catch {
-        throw CommandError(.files, "\(error)")
-      }
-    }
+    if let key { try refuseIfOtherKeyExists(key, for: bytes) }
     if isForStart { try editor.leaveToOthers() }
     var runner = ChangeRunner(target, change)
     runner.unifiesFiles = true
@@ -64,7 +57,28 @@ struct SyncCommand: ChangingCommand {
     } else {
       try runner.run(.candidate(bytes, base: try target.store.read().bytes))
     }
-    guard isJoining, isForStart else { return }
+    if let key { try put(key, for: bytes) }
+    if isJoining, isForStart { try putPacemakerAside() }
+  }
+
+  private func refuseIfOtherKeyExists(_ key: [UInt8], for bytes: [UInt8]) throws(CommandError) {
+    do {
+      try MachineAgent.pathToFill(with: key, for: Configuration(Document(bytes)))
+    } catch {
+      throw CommandError(.files, "\(error)")
+    }
+  }
+
+  private func put(_ key: [UInt8], for bytes: [UInt8]) throws(CommandError) {
+    do {
+      let path = try MachineAgent.put(key: key, for: Configuration(Document(bytes)))
+      if let path { console.note("\(escaped(path)) made, mode 0400") }
+    } catch {
+      throw CommandError(.files, "the file is in place, but the authkey is not: \(error)")
+    }
+  }
+
+  private func putPacemakerAside() throws(CommandError) {
     do {
       try Invocation.machine.putPacemakerAside()
     } catch {

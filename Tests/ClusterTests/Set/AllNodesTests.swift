@@ -108,7 +108,12 @@ extension PlainClusterTests {
         added.errors.contains("copy /etc/corosync/authkey (mode 0400) from this node"), "\(added)")
       #expect(added.errors.contains("corosync-edit sync --from \(peer) --with-key"), "\(added)")
       // This is the printed command. With the option `--with-key` below it is not needed.
-      _ = try change("sync", "--from", String(peer), "--with-key", from: "tres")
+      let sync = ["sync", "--from", String(peer), "--with-key"]
+      for unconfirmed in [sync, sync + ["--yes", "--output", "-"]] {
+        let run = try lab.edit(unconfirmed, on: "tres")
+        #expect(try lab.run(["ls", "/etc/corosync/authkey"], on: "tres").status != 0, "\(run)")
+      }
+      _ = try change(sync, from: "tres")
       try expectJoin()
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
