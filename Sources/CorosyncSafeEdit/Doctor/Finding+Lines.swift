@@ -1,20 +1,38 @@
 import CorosyncConf
 
+/// A fault as it is printed, for all machines that have it.
+private struct Entry {
+  let severity: String
+  let message: String
+
+  /// What to do by hand; only a note has its steps here too.
+  let details: [String]
+}
+
 extension [DoctorReport.Finding] {
   /// The findings as text; the same fault on several machines is one entry.
   package var lines: [String] {
-    let groups = Dictionary(grouping: self, by: \.wording)
-    return map(\.wording).uniqued().flatMap { groups[$0]?.linesOfEntry ?? [] }
+    entries.flatMap { ["\($0.severity): \($0.message)"] + $0.details }
   }
 
-  /// The problem, and below it what to do by hand; only a note has its steps there too.
-  private var linesOfEntry: [String] {
-    guard let wording = first?.wording else { return [] }
+  /// The findings as the warnings of a plan, grouped as in ``lines``.
+  var warnings: [ShownPlan.Warning] {
+    entries.map { ShownPlan.Warning($0.message, details: $0.details) }
+  }
+
+  private var entries: [Entry] {
+    let groups = Dictionary(grouping: self, by: \.wording)
+    return map(\.wording).uniqued().compactMap { groups[$0]?.entry(for: $0) }
+  }
+
+  private func entry(for wording: DoctorReport.Finding.Wording) -> Entry {
     let names = flatMap(\.subjects).uniqued().map { escaped($0) }
     let subject = names.isEmpty ? "" : names.joined(separator: ", ") + ": "
     let hints = compactMap { $0.hint(on: count > 1 ? $0.subjects.first : $0.node) }.uniqued()
     let below = wording.details + hints + wording.offers
-    return ["\(wording.severity): \(subject)\(wording.message)"] + below.map { "  \($0)" }
+    return Entry(
+      severity: wording.severity, message: subject + wording.message,
+      details: below.map { "  \($0)" })
   }
 }
 

@@ -5,10 +5,16 @@ import SystemPackage
 /// The diagnostics about unfinished changes, which come from the journal.
 extension MachineDiagnostics {
   /// Returns nil if the journal can't be opened, or if a hung `/etc/pve` would block that.
+  ///
+  /// A missing corosync.conf is no failed read, because it has a check of its own.
   mutating func openStore() -> StoreAndDaemon? {
     if proxmox?.isDead == true { return nil }
     return read(for: UnfinishedChangeCheck.self) {
-      try StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+      do {
+        return try StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+      } catch StoreError.call(let failure) where failure.errno == .noSuchFileOrDirectory {
+        return nil
+      }
     }
   }
 

@@ -6,9 +6,8 @@ extension JobReporter {
   func repair(from node: String?) throws {
     let console = printer.console
     let repair = try refusing(runner.prepareRepair(from: node))
-    var plan = repair.plan.shown
+    let plan = repair.shown
     if repair.plan.hasWork {
-      plan.causes = repair.faults
       try confirm(plan, asking: "Repair the cluster?")
     } else if console.format == .text {
       // This is the choice that the user has to make, if there is one.
@@ -32,6 +31,8 @@ extension RepairOutcome {
   }
 
   fileprivate var lines: [String] {
+    // The plan has named the faults.
+    if result == .dryRun { return [summary] }
     var lines = losses.map { "error: \($0)" } + remaining.lines
     for (node, paths) in backups.sorted(by: { $0.key < $1.key }) {
       lines += paths.map { "backup on \(escaped(node)): \(escaped($0))" }

@@ -168,6 +168,18 @@ import Testing
     #expect(!printed.contains("  ok, "), "\(printed)")
   }
 
+  @Test(.needsLab) func aRepairWarnsOfTheFaultsThatItLeaves() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("systemctl disable corosync", on: "tres")
+    try lab.require("systemctl stop corosync; rm \(Self.file)", on: "dos")
+    try lab.require(Self.awaitingMembers(2))
+    let plan = try lab.planOfDryRun("corosync-edit doctor --fix")
+    let warning = "warning: tres: corosync is not enabled at boot, unlike on other nodes"
+    #expect(plan.filter { $0.hasPrefix("warning: ") } == ["\(warning)"])
+    try check(Row("doctor --fix"), on: lab, among: ClusterTests.nodes)
+  }
+
   @Test(.needsLab) func aValueThatNeedsARestartIsNoRestart() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

@@ -22,7 +22,10 @@ enum UnfinishedChangeCheck: MachineCheck {
     if let cause = job(machine) ?? series(machine) {
       return .found([advisingStartFirst(cause, machine)])
     }
-    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
+    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else {
+      // The journal is found through the file.
+      return machine.state.file == nil ? .skipped : .sound
+    }
     return .problem(
       .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
       cure: .recover(on: machine.place(of: open.node)))

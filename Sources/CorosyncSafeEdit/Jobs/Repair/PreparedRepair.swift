@@ -19,9 +19,18 @@ package struct PreparedRepair {
   package var plan: RepairPlan { diagnosis.plan }
   private var survey: Survey { diagnosis.survey }
 
-  /// The faults that the plan corrects, and those for which it leaves nodes out; one line each.
-  package var faults: [String] {
-    diagnosis.repairFindings.filter { $0.cause.isRepairable || $0.isFatal }.map(\.problem)
+  /// The plan as the user is shown it; if it has work, with the faults.
+  ///
+  /// Its causes are the faults that it corrects, and those for which it leaves nodes out. The
+  /// others will remain, and are its warnings.
+  package var shown: ShownPlan {
+    var shown = plan.shown
+    guard plan.hasWork else { return shown }
+    func isCause(_ fault: Diagnosis.Finding) -> Bool { fault.cause.isRepairable || fault.isFatal }
+    let findings = diagnosis.repairFindings
+    shown.causes = findings.filter(isCause).map(\.problem)
+    shown.warnings += findings.filter { !isCause($0) && !$0.cause.isNote }.warnings
+    return shown
   }
 
   var objectionToUndoingEdit: Objection? {
