@@ -145,7 +145,7 @@ extension DeviceTests {
       let words = commands.map { $0.split(separator: " ").map(String.init) }
       #expect(try lab.cluster.run(words[0], on: "uno").status == 0)
       let done = try lab.edit(words[1].dropFirst() + consent)
-      #expect(done.output == "done: quorate, 1 of 1 vote, 1 needed\n", "\(done)")
+      #expect(done.lines.last == "done: quorate, 1 of 1 vote, 1 needed", "\(done)")
       try lab.expect(Votes(1, of: 1, needed: 1), on: ["uno"])
 
       try lab.cluster.startDaemon("qnetd")

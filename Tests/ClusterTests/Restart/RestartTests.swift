@@ -83,6 +83,7 @@ extension MovingClusterTests {
       ]
       let terminal = try lab.terminal(LabCluster.program + words, on: "uno")
       try terminal.expect("and stop all nodes for it?")
+      #expect(!terminal.screen.contains("reloads"), "\(terminal.screen)")
       #expect(try lab.edit("set", "totem.join", "61", "--yes", on: "dos").status == 0)
       try terminal.type("y")
       try terminal.expect("its file was changed meanwhile")

@@ -124,6 +124,7 @@ struct RestartPlanner {
     }
     var edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
+    edit.delivery = .whileStopped
     let warnings = try refusing(checkOnMembers(&edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
