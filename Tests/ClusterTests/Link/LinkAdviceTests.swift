@@ -91,7 +91,7 @@ import Testing
     try lab.filter([])
 
     let halfway = try lab.commonFile()
-    try lab.require("corosync-edit recover --dry-run", prints: "made:\n  3. add link 0")
+    try lab.require("corosync-edit recover --dry-run", prints: "nodes:\n  3. add link 0")
     try lab.require("corosync-edit recover --back --dry-run", prints: "back:\n  2. remove link 0")
     #expect(try lab.commonFile() == halfway)
     try lab.require("corosync-edit recover --yes", prints: task)
