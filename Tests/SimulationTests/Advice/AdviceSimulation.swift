@@ -140,7 +140,7 @@ struct AdviceSimulation: AdvisedCluster {
   func fix(_ causes: [NamedCause], seenFrom desk: String) {
     let desk = machine(named: desk)
     world.state.withLock { $0.fix(causes, seenFrom: desk) }
-    pause(seconds: 15)
+    pause(seconds: causes.contains { $0.kind == .guardsAtWork } ? 300 : 15)
   }
 
   func runningPeers(outsidePartitionOf desk: String) -> [String] {

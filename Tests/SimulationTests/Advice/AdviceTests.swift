@@ -102,6 +102,7 @@ import Testing
     27_010_024,  // a removed node whose corosync still runs with its nodeid
     27_010_380,  // Pacemaker on a removed node, and a saved edit that would add it again
     27_010_558,  // an edit that can't be loaded while DNS is down
+    27_010_655,  // a wait for the guards of an interrupted `node add`
     27_010_708,  // a removed node without a route
     27_010_852,  // an edit while another member has the file of another cluster
     27_010_875,  // a node that leaves while the setup of a device is planned

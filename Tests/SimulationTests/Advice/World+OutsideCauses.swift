@@ -56,7 +56,8 @@ extension World.State {
       return machines.contains { !$0.hasRoute(to: address) }
     // Only a machine that was not asked has a key, and the hint says to copy that first.
     case .lastKey: return true
-    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .loss:
+    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .loss,
+      .guardsAtWork:
       return false
     }
   }
@@ -113,6 +114,7 @@ extension World.State {
       let lossy = site.machines.indices.filter { site.machines[$0].losesMessages }
       for node in lossy { site.machines[node].losesMessages = false }
       return !lossy.isEmpty
+    case .guardsAtWork: return living.contains { programs[$0].name.hasPrefix("guard") }
     case .lastKey:
       return nodes.allSatisfy { node in
         isDead(node.number) || allegiance(of: node.number) == .stranger

@@ -19,6 +19,12 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
 
     /// No machine has a key file any more.
     case lastKey
+
+    /// Guards are still ending a change, and the operator is told to wait for a few minutes.
+    case guardsAtWork
+
+    /// True if only a hint names it.
+    fileprivate var isNamedInHint: Bool { self == .lastKey || self == .guardsAtWork }
   }
 
   /// The things that a hint can tell the operator to check; the raw values are its words.
@@ -52,6 +58,7 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     (" is split, ", .path), ("no node can reach", .path), ("reaches some members", .path),
     ("no response from", .silence), ("ssh failed", .ssh), ("corosync-keygen", .lastKey),
     ("no space is left", .fullDisk), ("messages are being lost", .loss),
+    ("ask again in a few minutes", .guardsAtWork),
   ]
 
   /// Returns the causes in the errors and warnings of an output, and the nodes that were not checked.
@@ -72,7 +79,7 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     -> [NamedCause]
   {
     let sign = signs.first { message.contains($0.words) } ?? signs.last { hint.contains($0.words) }
-    guard let kind = sign?.kind, kind == .lastKey || message.contains(sign?.words ?? "") else {
+    guard let kind = sign?.kind, kind.isNamedInHint || message.contains(sign?.words ?? "") else {
       return []
     }
     let machine = /node\d|spare/
