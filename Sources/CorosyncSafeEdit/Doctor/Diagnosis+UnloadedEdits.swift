@@ -69,6 +69,9 @@ extension Diagnosis {
 
   /// Returns the finding that stands for the symptoms of the ``editOfAllMembers``; nil for none.
   func findingOfEdit(explaining findings: [Finding]) -> Finding? {
+    // Without a working partition only this machine would see the edit, and the faults must not
+    // depend on the machine.
+    if let target = plan.target, target.working == nil { return nil }
     guard let edit = editOfAllMembers, let observer else { return nil }
     let members = Set(survey.partition(of: observer).machines.map(\.label))
     let symptoms = findings.filter { $0.cause.isSymptomOfEdit && $0.machines.isSubset(of: members) }

@@ -12,20 +12,28 @@ import Testing
     guard SimulatedRuns.includes(Self.name) else { return }
     let results = KnownResults()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(100)) {
-      let cluster = BrokenCluster(seed: seed, .wide)
-      let world = World(
-        seed: seed, nodes: cluster.machineCount, content: [], tellsStory: false, results: results)
-      let differences = world.run("the simulation") { director in
-        defer { Simulation(world: world).end(director) }
-        return Self.differences(in: cluster, AdviceSimulation(world: world))
-      }
-      #expect(
-        differences.isEmpty,
-        """
-        to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
-        \(cluster)
-        """)
+      expectSameFaults(seed: seed, results)
     }
+  }
+
+  @Test func anEditOnTheOnlyRunningNodeIsTheSameFaultEverywhere() {
+    expectSameFaults(seed: 3_633_009_560, KnownResults())
+  }
+
+  private func expectSameFaults(seed: UInt64, _ results: KnownResults) {
+    let cluster = BrokenCluster(seed: seed, .wide)
+    let world = World(
+      seed: seed, nodes: cluster.machineCount, content: [], tellsStory: false, results: results)
+    let differences = world.run("the simulation") { director in
+      defer { Simulation(world: world).end(director) }
+      return Self.differences(in: cluster, AdviceSimulation(world: world))
+    }
+    #expect(
+      differences.isEmpty,
+      """
+      to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+      \(cluster)
+      """)
   }
 
   private static func differences(in cluster: BrokenCluster, _ simulation: AdviceSimulation)
