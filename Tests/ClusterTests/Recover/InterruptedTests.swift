@@ -64,7 +64,7 @@ extension ClusterTests {
       defer { lab.takeDown() }
       // The frozen member keeps the program waiting for its proof.
       try lab.freeze("tres")
-      let process = try change(lab)
+      let process = try change(lab, "--force", "links")
       try waitUntilAnotherMemberFollows(lab)
       try lab.killDaemon("uno")
       let result = try process.wait()
@@ -101,7 +101,7 @@ extension ClusterTests {
       defer { lab.takeDown() }
       // The rollback can't be proved without this member either.
       try lab.freeze("tres")
-      let process = try change(lab)
+      let process = try change(lab, "--force", "links")
       Glibc.kill(process.id, SIGTERM)
       try process.waitForMessage("waiting for every member to run version 3")
       Glibc.kill(process.id, SIGTERM)
