@@ -169,16 +169,15 @@ extension SimulatedProgram: MachineEnvironment {
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
     -> Int32?
   {
-    let isAnyStopped = world.state.withLock { state in
-      state.living.contains { state.programs[$0].isStopped && state.programs[$0].node == node }
-    }
-    guard isAnyStopped, let process = try? journal.entry(id).process.id else { return nil }
-    let program = Int(process) - 100
-    return world.state.withLock { state in
-      guard state.programs.indices.contains(program) else { return nil }
-      let facts = state.programs[program]
-      return facts.isStopped && !facts.isDead && facts.node == node && !facts.files.isEmpty
-        ? process : nil
+    world.state.withLock { state in
+      let stopped = state.living.filter { program in
+        let facts = state.programs[program]
+        return facts.isStopped && !facts.isDead && facts.node == node
+      }
+      if stopped.isEmpty { return nil }
+      let lock = state.nodes[node].files.exclusiveLock(of: journal.path(of: id))
+      let holder = stopped.first { lock.map(state.programs[$0].files.contains) ?? false }
+      return holder.map { Int32($0) + 100 }
     }
   }
 

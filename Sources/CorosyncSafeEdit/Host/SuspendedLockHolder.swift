@@ -12,12 +12,32 @@ struct SuspendedLockHolder {
   /// Finds the program; nil if none holds the change or if the program runs.
   init?(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool) {
     guard let entry = try? journal.entry(id) else { return nil }
-    let process = entry.process.id
+    let record = journal.path(of: id).string
+    // A guard that has only just locked the record is not named in it yet.
+    let process = Self.locker(of: record) ?? entry.process.id
     let halt = ProcessStatus(of: process)?.halt
-    guard process != getpid(), halt == .signal || halt == .debugger || isLeftBehind(entry),
-      Self.hasOpen(journal.path(of: id).string, process)
+    let isSuspended = halt == .signal || halt == .debugger
+    guard process != getpid(), isSuspended || (process == entry.process.id && isLeftBehind(entry)),
+      Self.hasOpen(record, process)
     else { return nil }
     self.process = process
+  }
+
+  /// Returns the process that has locked a file exclusively; nil if the kernel names none.
+  ///
+  /// Source: proc_locks(5); a line reads `1: FLOCK ADVISORY WRITE 4711 fd:01:1234 0 EOF`.
+  static func locker(of path: String) -> Int32? {
+    var facts = stat()
+    guard stat(path, &facts) == 0, let table = try? FileReader.read("/proc/locks") else {
+      return nil
+    }
+    let lockers = String(decoding: table, as: UTF8.self).split(separator: "\n").compactMap { line in
+      let fields = line.split(separator: " ")
+      let isExclusive = fields.count > 5 && fields[1] == "FLOCK" && fields[3] == "WRITE"
+      return isExclusive && fields[5].hasSuffix(":\(facts.st_ino)") ? Int32(fields[4]) : nil
+    }
+    // A file of another file system can have the same inode.
+    return lockers.first { hasOpen(path, $0) }
   }
 
   /// True if the process has the record open; the recorded process id may belong to another process

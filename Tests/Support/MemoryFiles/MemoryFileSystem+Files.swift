@@ -117,6 +117,14 @@ extension MemoryFileSystem {
       return isFree
     }
   }
+
+  /// Returns the number of the open file that locks a path exclusively, as /proc/locks would tell.
+  package func exclusiveLock(of path: FilePath) -> CInt? {
+    state.withLock { state in
+      let inode = try? state.disk.inode(of: path)
+      return state.disk.open.first { $0.value.inode == inode && $0.value.lock == .exclusive }?.key
+    }
+  }
 }
 
 extension MemoryDisk {
