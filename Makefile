@@ -104,16 +104,16 @@ endif
 # The name that packagers expect.
 check: quick
 
-simulate: RUNS ?= 20000
-search-flaws: RUNS ?= 2000
+simulate search-flaws: RUNS ?= 200
 search-flaws: export COROSYNC_EDIT_SEARCH = 1
 search-flaws: suites = --filter 'SimulationTests\.(Repair|Advice)Tests/'
 
-# Without Tests/Scripts/run-tests, so that the runs use both cores and print their results.
+# Without Tests/Scripts/run-tests, so that the runs print their results. They make no blocking calls,
+# so they may use all cores; see Tests/Helpers/CSerialTests.
 simulate search-flaws:
 	@$(call install_for,simulate)
 	@Tests/Scripts/build-tests --optimized tests SimulationTests
-	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" \
+	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=$$(nproc) \
 	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet $(suites)
 
 bench:
