@@ -89,7 +89,8 @@ extension LabCluster {
     let json = try decode(Answer.self, try run(["sh", "-c", "\(command) --dry-run --json"]))
     let warnings = lines.compactMap { $0.firstMatch(of: /(?:^|: )warning: (.*)/)?.1 }
     #expect(Set(warnings).isSubset(of: json.warnings.flatMap(Self.comparableLines)), "\(text)")
-    let steps = lines.filter { $0.starts(with: #/  \d+\. /#) }
+    // `convert` also numbers the work that it leaves to the operator, above its plan.
+    let steps = lines.drop { !$0.hasPrefix("steps") }.filter { $0.starts(with: #/  \d+\. /#) }
     #expect(steps == json.preview.steps.map { "  \($0.number). \($0.title)" }, "\(text)")
     return lines
   }
