@@ -104,7 +104,8 @@ endif
 # The name that packagers expect.
 check: quick
 
-simulate search-flaws: RUNS ?= 200
+simulate: RUNS ?= 200
+search-flaws: RUNS ?= 200
 search-flaws: export COROSYNC_EDIT_SEARCH = 1
 search-flaws: suites = --filter 'SimulationTests\.(Repair|Advice)Tests/'
 
