@@ -25,7 +25,7 @@ extension [DoctorReport.Finding] {
     return map(\.wording).uniqued().compactMap { groups[$0]?.entry(for: $0) }
   }
 
-  private func entry(for wording: DoctorReport.Finding.Wording) -> Entry {
+  fileprivate func entry(for wording: DoctorReport.Finding.Wording) -> Entry {
     let names = flatMap(\.subjects).uniqued().map { escaped($0) }
     let subject = names.isEmpty ? "" : names.joined(separator: ", ") + ": "
     let hints = compactMap { $0.hint(on: count > 1 ? $0.subjects.first : $0.node) }.uniqued()
@@ -54,4 +54,7 @@ extension DoctorReport.Finding {
 
   /// The finding alone, as text.
   package var lines: [String] { [self].lines }
+
+  /// The details of the finding and what to do by hand, indented.
+  var linesBelowProblem: [String] { [self].entry(for: wording).details }
 }

@@ -180,6 +180,16 @@ import Testing
     try check(Row("doctor --fix"), on: lab, among: ClusterTests.nodes)
   }
 
+  @Test(.needsLab) func aRepairSaysWhatToDoAboutANodeThatItLeavesOut() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("systemctl stop corosync; rm \(Self.file)", on: "dos")
+    try lab.require("systemctl stop corosync; ip address flush net0", on: "tres")
+    try lab.require(Self.awaitingMembers(1))
+    let plan = try lab.require("corosync-edit doctor --fix --dry-run", prints: "dry run: ")
+    #expect(plan.contains("is down or unreachable\n  hint: check its console"), "\(plan)")
+  }
+
   @Test(.needsLab) func aValueThatNeedsARestartIsNoRestart() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

@@ -21,14 +21,16 @@ package struct PreparedRepair {
 
   /// The plan as the user is shown it; if it has work, with the faults.
   ///
-  /// Its causes are the faults that it corrects, and those for which it leaves nodes out. The
-  /// others will remain, and are its warnings.
+  /// Its causes are the faults that it corrects, and those for which it leaves nodes out, each
+  /// with what to do by hand. The others will remain, and are its warnings.
   package var shown: ShownPlan {
     var shown = plan.shown
     guard plan.hasWork else { return shown }
     func isCause(_ fault: Diagnosis.Finding) -> Bool { fault.cause.isRepairable || fault.isFatal }
     let findings = diagnosis.repairFindings
-    shown.causes = findings.filter(isCause).map(\.problem)
+    shown.causes = findings.filter(isCause).flatMap { fault in
+      [fault.problem] + (fault.cause.isRepairable ? [] : fault.linesBelowProblem)
+    }
     shown.warnings += findings.filter { !isCause($0) && !$0.cause.isNote }.warnings
     return shown
   }
