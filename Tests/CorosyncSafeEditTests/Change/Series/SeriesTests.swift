@@ -84,6 +84,16 @@ struct SeriesTests {
     #expect(try CommandFile.text(bench.live).contains("n70"))
   }
 
+  @Test func anErrorInTheFileIsNamedInPlaceOfTheStepThatFailsForIt() throws {
+    let target = TwinBench.old.replacing("10.0.0.2", with: "10.0.0.1")
+    let request = EditRequest(
+      .candidate(Array(target.utf8), base: try CommandFile.read(bench.live)),
+      command: "apply --in-steps", user: geteuid())
+    let objections = try bench.refusal { try bench.editor().apply(request, allowing: .steps) }
+    #expect(objections?.findings.map(\.rule.rawValue) == ["duplicate-address"])
+    #expect(try bench.text() == TwinBench.old)
+  }
+
   @Test func allStepsAreLoadedAndProved() throws {
     let outcome = try move()
     guard case .completed = outcome.ending else {
