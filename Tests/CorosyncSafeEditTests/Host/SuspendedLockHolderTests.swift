@@ -1,3 +1,6 @@
+import CorosyncStore
+import Glibc
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -9,13 +12,31 @@ struct SuspendedLockHolderTests {
   func onlyAnExclusiveLockNamesItsProcess(option: String, isNamed: Bool) throws {
     let folder = try CommandFolder()
     #expect(SuspendedLockHolder.locker(of: folder.path) == nil)
-    let script = "echo locked; exec sleep 60"
-    let process = try CommandProcess([
-      "flock", option, "--no-fork", folder.path, "sh", "-c", script,
-    ])
+    try whileLocked(folder.path, option) { process in
+      #expect(SuspendedLockHolder.locker(of: folder.path) == (isNamed ? process : nil))
+    }
+  }
+
+  @Test func aStoppedHolderIsFoundAlthoughTheRecordNamesAnother() throws {
+    let bench = try TwinBench()
+    _ = try bench.setToken()
+    let journal = try bench.store().journal
+    let id = try #require(try journal.list().entries.first).id
+    func holder() -> Int32? { SuspendedLockHolder(of: id, in: journal) { _ in false }?.process }
+    try whileLocked(journal.path(of: id).string, "--exclusive") { process in
+      #expect(holder() == nil)
+      kill(process, SIGSTOP)
+      #expect(poll(within: .seconds(60), holder) == process)
+    }
+  }
+
+  /// Calls `body` with the id of a process that has locked a path with this option of `flock`.
+  private func whileLocked(_ path: String, _ option: String, _ body: (Int32) -> Void) throws {
+    let script = "echo locked; exec sleep 120"
+    let process = try CommandProcess(["flock", option, "--no-fork", path, "sh", "-c", script])
     defer { process.kill() }
     let isLocked = poll(within: .seconds(60)) { process.linesSoFar == ["locked"] ? true : nil }
     try #require(isLocked == true)
-    #expect(SuspendedLockHolder.locker(of: folder.path) == (isNamed ? process.id : nil))
+    body(process.id)
   }
 }
