@@ -26,9 +26,8 @@ struct RunnerTests {
     event("testStarted", test) + event("testEnded", test, at: seconds)
   }
 
-  private func run(
-    _ events: String, status: Int = 0, level: String = "all", filter: String = ""
-  ) throws -> CommandResult {
+  /// Writes a test program that has two tests, and runs a script in their place.
+  private func writeProgram(running script: String) throws {
     let list = try folder.write("list", "\(Self.one)\n\(Self.two)\n")
     try folder.makeFolder("release")
     try folder.write(
@@ -36,11 +35,20 @@ struct RunnerTests {
       """
       #!/bin/bash
       [[ $* != *--list-tests ]] || exec cat \(list)
-      cp \(try folder.write("events", events)) "${@: -1}"
-      seq 900
-      exit \(status)
+      \(script)
 
       """, mode: 0o755)
+  }
+
+  private func run(
+    _ events: String, status: Int = 0, level: String = "all", filter: String = ""
+  ) throws -> CommandResult {
+    try writeProgram(
+      running: """
+        cp \(try folder.write("events", events)) "${@: -1}"
+        seq 900
+        exit \(status)
+        """)
     return try CommandProcess.run(
       [Repository.path("Tests/Scripts/run-tests"), level, folder.path, "--filter", filter])
   }
@@ -86,6 +94,31 @@ struct RunnerTests {
     #expect(filtered.status == 1 && filtered.errors.contains("no test matches"), "\(filtered)")
     let sampled = try run("", level: "standard")
     #expect(sampled.status == 1 && sampled.errors.contains("there is no test"), "\(sampled)")
+  }
+
+  @Test func `a signal also ends a suite that is just starting`() throws {
+    try writeProgram(running: "exec sleep 60")
+    // Python runs this file first. The signal arrives before the runner knows of the process.
+    try folder.write(
+      "sitecustomize.py",
+      """
+      import signal, subprocess
+      class Popen(subprocess.Popen):
+          def __init__(self, *arguments, **options):
+              super().__init__(*arguments, **options)
+              if options.get("start_new_session"):
+                  print(f"/proc/{self.pid}")
+                  signal.raise_signal(signal.SIGTERM)
+      subprocess.Popen = Popen
+
+      """)
+    let runner = Repository.path("Tests/Scripts/run-tests")
+    let run = try CommandProcess.run([
+      "env", "PYTHONPATH=\(folder.path)", runner, "all", folder.path,
+    ])
+    let suite = try #require(run.lines.last { $0.hasPrefix("/proc/") }, "\(run)")
+    #expect(run.status == 143, "\(run)")
+    #expect(try CommandProcess.run(["test", "-e", suite]).status == 1)
   }
 
   @Test func `a failed build says why`() throws {

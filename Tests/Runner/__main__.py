@@ -54,8 +54,14 @@ def run(batches: list[Batch], program: Path, logs: Path, limit: int) -> list[Res
     waiting = list(batches)
     running: list[BatchProcess] = []
     results = []
+    # An exit from the handler would lose a batch that is just starting, and leave it running.
+    signals: list[int] = []
+    for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
+        signal.signal(number, lambda received, _: signals.append(received))
     try:
         while waiting or running:
+            if signals:
+                sys.exit(128 + signals[0])
             load = sum(weight(process.batch) for process in running)
             if waiting and load + weight(waiting[0]) <= limit:
                 running.append(BatchProcess(waiting.pop(0), program, logs))
@@ -75,8 +81,6 @@ def run(batches: list[Batch], program: Path, logs: Path, limit: int) -> list[Res
 def main() -> int:
     arguments = parse_arguments()
     os.environ["COROSYNC_TESTS"] = arguments.level
-    for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
-        signal.signal(number, lambda received, _: sys.exit(128 + received))
 
     program = arguments.build.resolve() / "release/corosync-editPackageTests.xctest"
     logs = arguments.build / "logs"
