@@ -144,12 +144,21 @@ extension World.State {
     return Set(kinds).count == 1 ? named == dispensable : named.isSubset(of: dispensable)
   }
 
+  /// True if the other members keep quorum without the vote of a node that is no member now.
+  ///
+  /// A node that reaches only some members may join once the others have stopped. `status` must not
+  /// count on that.
   private func survives(stopping stopped: Set<Int>, of members: Set<Int>) -> Bool {
     var state = self
-    for node in stopped { state.stopCorosync(node, "it fails") }
-    state.gather()
-    state.chooseDevicePartition()
     let rest = members.subtracting(stopped)
+    var leaving = stopped
+    repeat {
+      for node in leaving { state.stopCorosync(node, "it fails") }
+      state.gather()
+      leaving = Set(rest.flatMap { state.nodes[$0].corosync.members }).subtracting(members)
+        .filter { state.nodes[$0].corosync.isRunning }
+    } while !leaving.isEmpty
+    state.chooseDevicePartition()
     return !rest.isEmpty && rest.allSatisfy(state.hasQuorum)
   }
 }
