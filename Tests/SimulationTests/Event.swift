@@ -6,7 +6,8 @@ import TestSupport
 /// Something that happens at its time, whoever has the turn.
 enum Event {
   case gather
-  case load(Int, from: Int)
+  /// A daemon gets a reload; `reload` is its number for the ``LossJudge``.
+  case load(Int, from: Int, reload: Int? = nil)
   /// pmxcfs replaces the own copy of a node, or asks its corosync for a reload.
   case updateCopy(Int)
   case reload(Int)
@@ -161,7 +162,7 @@ extension World.State {
   mutating func happen(_ event: Event) {
     switch event {
     case .gather: gather()
-    case .load(let node, let source): load(node, from: source)
+    case .load(let node, let source, let reload): load(node, from: source, in: reload)
     case .updateCopy(let node): updateCopy(node)
     case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }
     case .linkStart: noticeLinks(after: Self.timeToJoin)
@@ -181,6 +182,7 @@ extension World.State {
   mutating func kill(_ program: Int) {
     guard !programs[program].hasEnded, !programs[program].isDead else { return }
     tell("\(programs[program].name) is killed")
+    observeKill(of: program)
     programs[program].isDead = true
     release(program)
   }

@@ -25,10 +25,7 @@ struct Networks {
 
   var outages: [Outage] = []
 
-  /// True if a network has failed while the cluster ran, so that a check may have come too early.
-  var hasFailedMeanwhile = false
-
-  /// The reloads that a daemon has refused, or that have cut it off.
+  /// The reloads whose links a daemon has refused, or could not apply.
   var badReloads: [String] = []
 
   static func address(of node: Int, in network: Int) -> String { "10.0.\(network).\(node + 1)" }
@@ -168,12 +165,7 @@ extension World.State {
       schedule(.linkStart, after: delay)
     }
     nodes[node].corosync.linkStarts = starts
-    if peers.allSatisfy({ shareLink(node, $0) }) { return }
-    noticeLinks(after: Self.timeToLoseMember)
-    if networks?.hasFailedMeanwhile == false {
-      networks?.badReloads.append(
-        "version \(new.version) removed the only working link of node \(node + 1)")
-    }
+    if !peers.allSatisfy({ shareLink(node, $0) }) { noticeLinks(after: Self.timeToLoseMember) }
   }
 }
 
@@ -186,7 +178,7 @@ extension World.State {
   mutating func begin(_ outage: Networks.Outage) {
     tell("network \(outage.network) fails")
     networks?.outages.append(outage)
-    networks?.hasFailedMeanwhile = true
+    losses.lastNetworkFailure = now
     noticeLinks(after: Self.timeToLoseMember)
   }
 

@@ -383,6 +383,7 @@ extension World.State {
     stopDependents(of: node)
     nodes[node].corosync.isRunning = false
     tell("corosync ends on \(node + 1): \(reason)")
+    observeLosses()
     schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(6))))
   }
 
@@ -406,6 +407,7 @@ extension World.State {
           nodes[member].corosync.joins[other, default: 0] += 1
           nodes[member].corosync.known[other] = start
         }
+        judgeMembers(of: member, becoming: group)
         nodes[member].corosync.members = group
         if group.count == nodes[member].corosync.loaded?.votes.count {
           nodes[member].corosync.hasSeenAll = true
@@ -428,15 +430,18 @@ extension World.State {
   }
 
   /// Makes the members of a node read their files.
-  mutating func reload(from node: Int) {
+  mutating func reload(from node: Int, _ origin: SentReload.Origin = .foreign) {
     guard site == nil else { return reloadAtOnce(from: node) }
+    let number = recordReload(from: node, origin)
     for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
       let delay = delay(500...20_000, orUpTo: .seconds(4))
-      schedule(.load(member, from: node), after: member == node ? random.number(500...5000) : delay)
+      schedule(
+        .load(member, from: node, reload: number),
+        after: member == node ? random.number(500...5000) : delay)
     }
   }
 
-  mutating func load(_ node: Int, from source: Int) {
+  mutating func load(_ node: Int, from source: Int, in reload: Int?) {
     guard nodes[node].corosync.isRunning, haveCable(node, source) else { return }
     nodes[node].corosync.reloads += 1
     let bytes = nodes[node].content
@@ -480,6 +485,10 @@ extension World.State {
     }
     checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
+    if let reload {
+      losses.reloads[reload].loaded[node] = input(of: node)
+      observeLosses(after: reload)
+    }
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }
     }

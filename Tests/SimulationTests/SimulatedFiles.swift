@@ -154,6 +154,8 @@ struct SimulatedFiles: FileSystem {
     try call("rename", destination, changes: true) { (disk) throws(FileSystemError) in
       try disk.rename(path, to: destination)
     }
+    guard destination == Node.file else { return }
+    program.world.state.withLock { $0.losses.lastWrite[program.node] = $0.now }
   }
 
   func place(_ path: FilePath, at destination: FilePath) throws(FileSystemError) {

@@ -378,6 +378,7 @@ extension SimulatedProgram: ClusterRuntime {
   /// Waits until the members agree on who they are, has all of them read their files, and returns the
   /// verdict of this one.
   func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
+    let start = world.now
     let deadline = uptime() + limit
     _ = try corosync(.cfgReload, within: limit)
     while !world.state.withLock({ $0.isWhole(node) }) {
@@ -388,7 +389,7 @@ extension SimulatedProgram: ClusterRuntime {
       _ = try corosync(.cfgReload, within: limit)
     }
     let count = world.state.withLock { state in
-      defer { state.reload(from: node) }
+      defer { state.reload(from: node, .program(since: start)) }
       return state.nodes[node].corosync.reloads
     }
     while true {

@@ -8,7 +8,7 @@ extension Simulation {
   /// Returns the violated conditions.
   func failures() -> [String] {
     let state = world.state.withLock { $0 }
-    var failures = untrueAnswers()
+    var failures = untrueAnswers() + state.losses.failures
     if state.hadTwoMajorities { failures.append("two parts had quorum at the same time") }
     if state.hadTwoOpenChanges { failures.append("a node had two open changes at the same time") }
     if let time = state.watchdog?.longest, time >= Watchdog.limit {

@@ -19,6 +19,9 @@ final class Simulation: Sendable {
     var faults: [Fault] = []
     var steps = 0
 
+    /// The excuses for the members and quorums that were lost.
+    var excuses: Set<Excuse> = []
+
     /// The duration of the run on the simulated clocks, in seconds.
     var seconds = 0
 
@@ -305,7 +308,9 @@ extension Simulation.Result {
   /// Adds what the world has counted during the run.
   mutating func addCourse(of world: World) {
     let state = world.state.withLock { $0 }
+    failures += state.losses.failures.filter { !failures.contains($0) }
     if state.isEndless { failures = ["a program loops without a pause"] }
+    excuses = state.losses.excuses
     steps = state.steps
     mark = state.mark
     timeWithoutQuorum = state.watchdog?.longest ?? 0
@@ -336,6 +341,7 @@ extension World.State {
   /// From now on all works, and somebody has started corosync where it had ended.
   mutating func endFaults() {
     tell("all faults end")
+    observeLosses()
     noteChange()
     faults = []
     isInterrupted = false

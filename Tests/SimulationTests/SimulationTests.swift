@@ -247,12 +247,14 @@ import Testing
     var failed = 0
     var timeWithoutQuorum = 0
     var faults: [Fault: Int] = [:]
+    var excuses: [Excuse: Int] = [:]
     let results = KnownResults()
     for seed in SimulatedRuns.seeds(from: start, of: count) where failed < Self.failureLimit {
       let result = run(seed, results)
       runs += 1
       timeWithoutQuorum = max(timeWithoutQuorum, result.timeWithoutQuorum / .seconds(1))
       for fault in result.faults { faults[fault, default: 0] += 1 }
+      for excuse in result.excuses { excuses[excuse, default: 0] += 1 }
       for line in result.story { print(line) }
       if SimulatedRuns.chosen != nil { print("\(result.steps) calls") }
       if result.failures.isEmpty { continue }
@@ -265,7 +267,10 @@ import Testing
         """)
     }
     guard SimulatedRuns.wanted != nil, SimulatedRuns.chosen == nil else { return }
-    let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
+    var rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
+    for excuse in Excuse.allCases {
+      if let count = excuses[excuse] { rows.append("  \(count) excused: \(excuse.rawValue)") }
+    }
     let heading =
       "\(name): \(runs) runs from seed \(start), \(failed) failed"
       + (timeWithoutQuorum > 0 ? ", at most \(timeWithoutQuorum) s without quorum" : "")

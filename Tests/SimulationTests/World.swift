@@ -59,6 +59,9 @@ final class World: Sendable {
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 
+    /// The members and quorums that were lost; it stays empty with a ``site``, which has other judges.
+    var losses = LossJudge()
+
     /// True if one of the faults is a machine that never returns.
     var losesMachine = false
 
@@ -251,6 +254,7 @@ extension World.State {
     while let fault = faults.first, fault.step <= steps {
       faults.removeFirst()
       begin(fault.fault, caller: program)
+      observeLosses()
       noteChange()
     }
     cutPowerIfDue(before: call)
@@ -262,7 +266,9 @@ extension World.State {
     while true {
       while let (time, event) = events.first, time <= now {
         events.removeFirst()
+        observeLosses()
         happen(event)
+        observeLosses()
         observeQuorum()
         noteChange()
       }

@@ -85,12 +85,7 @@ final class JobSimulation: Sendable {
       result.failures += failures(director, isSynchronized: count == 0)
       simulation.end(director)
     }
-    world.state.withLock { state in
-      if state.isEndless { result.failures = ["a program loops without a pause"] }
-      result.steps = state.steps
-      result.mark = state.mark
-      result.story = state.story?.lines.withLock { $0 } ?? []
-    }
+    result.addCourse(of: world)
     return result
   }
 

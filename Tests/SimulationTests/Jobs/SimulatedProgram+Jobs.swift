@@ -132,7 +132,9 @@ extension SimulatedProgram: JobMachineEnvironment {
       case (.corosync, .enable), (.corosync, .disable):
         state.nodes[node].isEnabled = action == .enable
         state.nodes[node].wasDisabled = action == .disable
-      case (.corosync, .stop): state.stopCorosync(node, "stopped")
+      case (.corosync, .stop):
+        state.judgeStop(of: node)
+        state.stopCorosync(node, "stopped")
       case (.corosync, _):
         state.startCorosync(node)
         guard state.nodes[node].corosync.isRunning else { throw NodeRefusal("it did not start") }

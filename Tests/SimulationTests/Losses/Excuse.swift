@@ -1,0 +1,15 @@
+/// A reason for which a change or its rollback may cost a member or quorum.
+///
+/// A killed command, lost ssh, Ctrl-C and a deadline are none.
+enum Excuse: String, CaseIterable {
+  /// It excuses the node's own absence and a quorum that needed its vote, but no split of the others.
+  case failedMachine = "a machine or daemon failed"
+  case refusedOrLate = "a daemon refused the file, or loaded it late"
+  case noLink = "none of the links that two nodes ran works"
+  case lateNetworkFailure = "a network failed after the last check"
+  case harmfulContent = "the new content itself disconnects nodes"
+  case announced = "the plan announced the loss"
+  case slowWriter = "a member could not write in time"
+  case foreignReload = "somebody else reloaded while the files differed"
+  case reloadInFlight = "a node rolled back while the forward reload was in flight"
+}
