@@ -9,8 +9,9 @@
 
 // The libraries of corosync 3; a change that breaks programs would give them another number.
 static void load(void) {
-  const char *const libraries[] = {"libcmap.so.4", "libcfg.so.7", "libvotequorum.so.8"};
-  for (int i = 0; i < 3; i++) dlopen(libraries[i], RTLD_LAZY | RTLD_GLOBAL);
+  const char *const libraries[] = {"libcmap.so.4", "libcfg.so.7", "libvotequorum.so.8",
+                                   "libcpg.so.4"};
+  for (int i = 0; i < 4; i++) dlopen(libraries[i], RTLD_LAZY | RTLD_GLOBAL);
 }
 
 // Looks where the dynamic linker would: what LD_PRELOAD names comes before the libraries.
@@ -62,4 +63,25 @@ CALL2(votequorum_fd_get, votequorum_handle_t, int *)
 CALL3(votequorum_getinfo, votequorum_handle_t, unsigned int, struct votequorum_info *)
 CALL2(votequorum_setexpected, votequorum_handle_t, unsigned int)
 CALL2(votequorum_qdevice_unregister, votequorum_handle_t, const char *)
+
+// The same for a function of libcpg, which has another name here; see CCorosync.h.
+#define CPG_CALL(name, parameters, arguments)                                        \
+  __attribute__((visibility("hidden"))) cs_error_t process_group_##name parameters { \
+    __typeof__(process_group_##name) *call = find("cpg_" #name);                     \
+    return call ? call arguments : CS_NO_LIBRARY;                                    \
+  }
+
+CPG_CALL(finalize, (uint64_t a), (a))
+CPG_CALL(fd_get, (uint64_t a, int *b), (a, b))
+CPG_CALL(dispatch, (uint64_t a, cs_dispatch_flags_t b), (a, b))
+CPG_CALL(join, (uint64_t a, const struct process_group_name *b), (a, b))
+CPG_CALL(membership_get,
+         (uint64_t a, struct process_group_name *b, struct process_group_member *c, int *d),
+         (a, b, c, d))
+
+// Without callbacks, because the group carries no messages.
+__attribute__((visibility("hidden"))) cs_error_t process_group_initialize(uint64_t *handle) {
+  cs_error_t (*call)(uint64_t *, void *) = find("cpg_initialize");
+  return call ? call(handle, NULL) : CS_NO_LIBRARY;
+}
 #endif

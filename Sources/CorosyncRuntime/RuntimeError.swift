@@ -136,6 +136,16 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
     return site
   }
 
+  /// Returns the site of a call of libcpg.
+  ///
+  /// `corosync_cfg_initialize` stands in for it, because a thread that waits in such a call must
+  /// not be replaced either: its process would leave the group.
+  static func processGroup(_ function: String) -> CallSite {
+    var site = CallSite(.cfgInitialize)
+    site.internalFunction = function
+    return site
+  }
+
   /// Creates a value for a call and its subject.
   public init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call

@@ -10,6 +10,10 @@
  * started again, somebody else reloads. Besides, the program may die at any step, and each deadline may
  * pass at any time.
  *
+ * The new content can't talk to the other two, as with another key. So two nodes are split if only one of
+ * them runs it, and that must never happen without an excuse.
+ *
+ * -DHASTY     no reload waits for the rollback files of the members; the search then finds a split
  * -DBLACKOUT  one of the faults may be that all nodes crash at once; nobody runs "recover"
  * -DCONFIRM   the user has to confirm (--confirm-within)
  * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
@@ -49,6 +53,8 @@ bool stop, done, fin;   /* the program is gone; it said "done" */
 bool refuses, undone;   /* a disk takes no new file; the program said "nothing was loaded" */
 bool taken;             /* a person was told that the change is rolled back */
 byte taker;             /* ... by this node, with which the decision is lost if it never returns */
+bool hit[3];            /* has crashed, restarted or been cut off, which excuses its own absence */
+bool pardon;            /* something has happened that excuses a split of any nodes */
 byte pc, faults = FAULTS;
 
 #define sees(i,j)   (up[i] && up[j] && ((i) == (j) || (!cut[i] && !cut[j])))
@@ -58,6 +64,18 @@ byte pc, faults = FAULTS;
 #define reach(i)    (!lost[i] && !cut[i] && !late[i])
 #define reload(i)   due[0] = due[0] || sees(i,0); due[1] = due[1] || sees(i,1); due[2] = due[2] || sees(i,2)
 #define lower(i)    (up[i] && !met[i] && ((ver[i] < 2 && runs(i,2)) || (ver[i] < 1 && runs(i,1))))
+
+/* A node that has written the rollback signals that to the members, for as long as its guard lives. */
+#define signals(i,j) (sees(i,j) && guard[j] && file[j] == 2)
+#define signaled(i)  (signals(i,0) || signals(i,1) || signals(i,2))
+
+/* The judge of the way: it looks after every load. */
+#define apart(i,j)  (!hit[i] && !hit[j] && !due[i] && !due[j] && (ver[i] == 1) != (ver[j] == 1))
+#define together    (pardon || !apart(0,1) && !apart(1,2) && !apart(0,2))
+#define mixed(i)    (sees(i,0) && file[0] != file[i] || sees(i,1) && file[1] != file[i] || sees(i,2) && file[2] != file[i])
+
+/* A file that is replaced while a reload is in flight may be read before or after that. */
+#define write(i,x)  pardon = pardon || due[i]; file[i] = x
 
 bool l0, l1, l2, m0, m1, m2;
 #define leave(i)    printf("corosync on %d has %d: sent away\n", i, ver[i]); heard[i] = runs(i,2); up[i] = false; sent[i] = true; due[i] = false; ver[i] = 0; met[i] = false
@@ -72,7 +90,7 @@ inline boot(i) { up[i] = true; sent[i] = false; heard[i] = false; ver[i] = file[
 
 inline crash(i) {
   printf("node %d crashes\n", i); up[i] = false; away[i] = true; sent[i] = false; heard[i] = false; ver[i] = 0;
-  due[i] = false; met[i] = false; guard[i] = false; lost[i] = !stop;
+  due[i] = false; met[i] = false; guard[i] = false; lost[i] = !stop; hit[i] = true;
   if :: i == 0 -> stop = true :: else fi
 }
 /* The guard is there again after a restart of the machine. */
@@ -99,9 +117,9 @@ inline program() {
   if
   :: pc < 3 -> if :: reach(pc) -> rec[pc] = STAGED; guard[pc] = true; pc++ :: else -> stop = true fi
   :: pc >= 3 && pc < 9 && pc % 2 == 1 -> if :: reach((pc-3)/2) -> rec[(pc-3)/2] = PLACED; pc++ :: else -> stop = true fi
-  :: pc >= 3 && pc < 9 && pc % 2 == 0 -> if :: reach((pc-4)/2) -> file[(pc-4)/2] = 1; pc++ :: refuses -> pc = 30 :: else -> stop = true fi
-  :: pc == 9 -> if :: up[0] && !late[0] -> reload(0); pc++ :: else -> stop = true fi
-  :: pc == 10 -> if :: all(0,1) -> pc++ :: else -> stop = true fi                      /* the proof */
+  :: pc >= 3 && pc < 9 && pc % 2 == 0 -> if :: reach((pc-4)/2) -> write((pc-4)/2, 1); pc++ :: refuses -> pc = 30 :: else -> stop = true fi
+  :: pc == 9 -> if :: up[0] && !late[0] && !signaled(0) -> reload(0); pc++ :: else -> stop = true fi
+  :: pc == 10 -> if :: all(0,1) -> pc++ :: else -> stop = true fi                      /* verify */
 #ifdef CONFIRM
   :: pc >= 11 && pc < 14 -> tell(pc-11, CONFIRMED)
 #else
@@ -113,31 +131,34 @@ inline program() {
   :: pc >= 18 && pc < 21 -> if :: reach(pc-18) -> guard[pc-18] = false; rec[pc-18] = NONE; pc++ :: else -> stop = true fi
   :: pc == 21 -> stop = true
   /* A disk did not take the new content, and no reload was asked for: all get the exact old one again. */
-  :: pc >= 30 && pc < 33 -> if :: reach(pc-30) -> file[pc-30] = 0; rec[pc-30] = STAGED; pc++ :: else -> stop = true fi
+  :: pc >= 30 && pc < 33 -> if :: reach(pc-30) -> write(pc-30, 0); rec[pc-30] = STAGED; pc++ :: else -> stop = true fi
   :: pc == 33 -> if :: all(0,0) && has(0) && has(1) && has(2) -> pc++ :: else -> stop = true fi
   :: pc >= 34 && pc < 37 -> if :: reach(pc-34) -> guard[pc-34] = false; rec[pc-34] = NONE; pc++ :: else -> stop = true fi
   :: pc == 37 -> undone = true; stop = true
   fi
 }
 
-/* The rule of each guard, by its own record and by the versions that its corosync shows of the members;
- * GuardRule in the code, and a test holds the two together. */
+/* The rule of each guard, by its own record and by the versions and signals that its corosync shows of the
+ * members; GuardRule in the code, and a test holds the two together. */
 #define LIVE(i)  (late[i] && guard[i] && up[i])
 #ifdef CONFIRM
 #define keeps(i) (rec[i] == COMMITTED || (rec[i] == CONFIRMED && file[i] == 1 && all(i,1)))
 #else
 #define keeps(i) (rec[i] == COMMITTED || (file[i] == 1 && all(i,1)))
 #endif
-#define BACK(i)  (LIVE(i) && file[i] != 2 && (runs(i,2) || (runs(i,1) && !keeps(i))))
+#define BACK(i)  (LIVE(i) && file[i] != 2 && (runs(i,2) || signaled(i) || (runs(i,1) && !keeps(i))))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))
 #define LOAD(i)  (LIVE(i) && file[i] == 2 && ver[i] != 2 && !due[i])
 #define OPEN(i)  (BACK(i) || RAISE(i) || LOAD(i))
-inline act(i) {
-  d_step { if
-  :: BACK(i) || RAISE(i) -> printf("guard %d: rollback, reload\n", i); file[i] = 2; reload(i)
-  :: else -> printf("guard %d: reload\n", i); reload(i)
-  fi }
-}
+
+/* A reload waits until all members have the rollback; RollbackBarrier in the code. Its time limit may pass at
+ * any moment, which stands for a member that could not write in time. */
+#define has_written(i,j) (!sees(i,j) || signals(i,j) || ver[j] == 2)
+#ifdef HASTY
+#define CLEAR(i) true
+#else
+#define CLEAR(i) (has_written(i,0) && has_written(i,1) && has_written(i,2))
+#endif
 /* corosync has exited over a version of the change. Its log, or ssh, must show that a member has rolled back
  * (MissedRollback). Then the guard writes the rollback and starts corosync, once (StoppedDaemonWatch). A guard
  * that can't do so ends, and the operator runs "recover" and starts corosync, which starts a guard again. */
@@ -185,11 +206,13 @@ inline act(i) {
 #define EACH(i) \
   :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
   :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
-  :: closing[i] -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
+  :: closing[i] && !LOAD(i) -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
   :: REJECT(i) -> d_step { printf("guard %d: told to roll back\n", i); rec[i] = PLACED; late[i] = true; taken = true; taker = i } \
-  :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet() } \
+  :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet(); assert(together) } \
   :: !late[i] -> late[i] = true \
-  :: OPEN(i) -> act(i) \
+  :: BACK(i) || RAISE(i) -> d_step { printf("guard %d: rollback\n", i); write(i, 2) } \
+  :: LOAD(i) && CLEAR(i) -> d_step { printf("guard %d: reload\n", i); reload(i) } \
+  :: LOAD(i) && !CLEAR(i) -> d_step { printf("guard %d: reload after the time limit\n", i); pardon = true; reload(i) } \
   :: RECALL(i) -> d_step { printf("guard %d: called back\n", i); guard[i] = true; rec[i] = PLACED } \
   :: AGAIN(i) && file[i] != 2 -> d_step { printf("guard %d: rollback without corosync\n", i); rec[i] = PLACED; file[i] = 2 } \
   :: AGAIN(i) && file[i] == 2 -> d_step { printf("guard %d: starts corosync\n", i); started[i] = true; boot(i) } \
@@ -200,10 +223,10 @@ inline act(i) {
   :: away[i] && !gone[i] -> start(i) \
   :: cut[i] -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \
   :: faults > 0 && !away[i] -> d_step { faults--; crash(i) } \
-  :: faults > 0 && !cut[i] -> d_step { printf("node %d cut off\n", i); faults--; cut[i] = true } \
-  :: faults > 0 && !cut[i] && due[i] -> d_step { printf("node %d cut off, misses the reload\n", i); faults--; cut[i] = true; due[i] = false } \
-  :: faults > 0 && up[i] -> d_step { printf("corosync alone restarts on %d\n", i); faults--; boot(i) } \
-  :: faults > 0 && up[i] -> d_step { printf("somebody reloads on %d\n", i); faults--; reload(i) }
+  :: faults > 0 && !cut[i] -> d_step { printf("node %d cut off\n", i); faults--; hit[i] = true; cut[i] = true } \
+  :: faults > 0 && !cut[i] && due[i] -> d_step { printf("node %d cut off, misses the reload\n", i); faults--; hit[i] = true; cut[i] = true; due[i] = false } \
+  :: faults > 0 && up[i] -> d_step { printf("corosync alone restarts on %d\n", i); faults--; hit[i] = true; boot(i) } \
+  :: faults > 0 && up[i] -> d_step { printf("somebody reloads on %d\n", i); faults--; pardon = pardon || mixed(i); reload(i) }
 
 /* The end is good if all nodes run one file, can be changed again, and what people were told stays true. */
 #define same(i,j)  (gone[i] || gone[j] || file[i] == file[j])

@@ -11,6 +11,8 @@ enum Event {
   /// pmxcfs replaces the own copy of a node, or asks its corosync for a reload.
   case updateCopy(Int)
   case reload(Int)
+  /// Totem delivers the request of a program to join a process group.
+  case joinGroup(member: Int)
   /// ssh notices that the other machine does not answer.
   case giveUp(pipe: Int)
   /// A new link has had enough answers to its pings.
@@ -165,6 +167,7 @@ extension World.State {
     case .load(let node, let source, let reload): load(node, from: source, in: reload)
     case .updateCopy(let node): updateCopy(node)
     case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }
+    case .joinGroup(let member): joinGroup(member)
     case .linkStart: noticeLinks(after: Self.timeToJoin)
     case .endOfOutage(let outage): end(outage)
     case .giveUp(let pipe): giveUp(pipe)

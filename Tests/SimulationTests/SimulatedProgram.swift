@@ -166,6 +166,10 @@ extension SimulatedProgram: MachineEnvironment {
     return SimulatedWatcher(program: self, id: id)
   }
 
+  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
+    SimulatedSignal(program: self, change: id)
+  }
+
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
     -> Int32?
   {
@@ -337,7 +341,7 @@ struct SimulatedStream: ByteStream {
 
 extension SimulatedProgram: ClusterRuntime {
   /// The daemon as it is now; throws if it does not answer in time.
-  private func corosync(
+  func corosync(
     _ call: DaemonCall, within limit: Duration, wasSent: Bool = false
   ) throws(RuntimeError) -> Corosync {
     guard world.step(number, call.rawValue) else { throw .callFailed(CallSite(call), .library) }

@@ -41,6 +41,7 @@ final class World: Sendable {
     var faults: [Fault.Planned] = []
     var watchers: [Watcher] = []
     var reservations: [Reservation] = []
+    var groupMembers: [GroupMember] = []
 
     let results: KnownResults
 

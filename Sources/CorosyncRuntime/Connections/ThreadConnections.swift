@@ -14,6 +14,7 @@ struct ThreadConnections: ~Copyable {
   private var votequorum: CfgOrVotequorumHandle?
   /// The connection with the trackers of a watch; it is never replaced.
   private var watching: CmapHandle?
+  private var group: ProcessGroupHandle?
 
   init() {}
 
@@ -41,6 +42,26 @@ struct ThreadConnections: ~Copyable {
     try Self.use(&votequorum, or: .votequorum(policy)) { (service) throws(RuntimeError) in
       try body(service.number)
     }
+  }
+
+  /// Runs `body` with the connection to a process group.
+  ///
+  /// The connection is kept after an error too, because the process leaves the group with it.
+  mutating func withGroup<Value>(
+    named name: String, _ policy: DaemonCallPolicy,
+    _ body: (inout ProcessGroupHandle) throws(RuntimeError) -> Value
+  ) throws(RuntimeError) -> Value {
+    var handle = try Self.usable(group.take()) { () throws(RuntimeError) in
+      try ProcessGroupHandle(name: name, policy)
+    }
+    let result: Result<Value, RuntimeError>
+    do {
+      result = .success(try body(&handle))
+    } catch {
+      result = .failure(error)
+    }
+    group = consume handle
+    return try result.get()
   }
 
   /// Runs `body` with the connection in `place`, or with a `new` one; keeps it only after a

@@ -39,7 +39,8 @@ extension NodeAgent {
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = editor.context.with(perChange).loader(cluster: cluster)
     staged = RecordedChange(
-      held: held, loader: loader, options: editor.options, watcher: watcher, old: old, new: new,
+      held: held, loader: loader, options: editor.options, watcher: watcher,
+      barrier: RollbackBarrier(for: held.entry, on: editor.localNode), old: old, new: new,
       rollback: rollback, before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
     guard watcher.isRunning(within: .seconds(5)) else {
@@ -112,7 +113,10 @@ extension NodeAgent {
       // A new request, or a broken connection, means that nobody waits for this answer any more.
       let isAbandoned = (try? self.channel.hasInput()) ?? true
       if isAbandoned { return "given up" }
+      self.noteQuorum(in: state)
+      self.followRollback(staged)
       if isRollback { return nil }
+      if self.rollbackCause != nil { return Self.rollbackHasBegun }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
         nextLook = clock.uptime() + .seconds(3)
@@ -126,7 +130,8 @@ extension NodeAgent {
     return ClusterLoadAnswer(
       failures: losses.isEmpty ? load.facts.failures : losses,
       warnings: load.facts.warnings + oldPings.map { LoadProblem($0) },
-      needsReload: !oldPings.isEmpty, isQuorate: load.state?.quorum?.isQuorate)
+      needsReload: !oldPings.isEmpty, isQuorate: load.state?.quorum?.isQuorate,
+      hasLackedQuorum: hasLackedQuorum ? true : nil)
   }
 
   /// Returns the reasons to undo the change at once, because waiting does not help.
@@ -193,6 +198,8 @@ extension NodeAgent {
     staged.watcher.dismiss()
     staged.held.release()
     self.staged = nil
+    rollbackCause = nil
+    hasLackedQuorum = false
     snapshot = nil
     return content == nil ? [staged.loader.configuration(file.bytes).noteOfReplacement] : []
   }
@@ -242,11 +249,10 @@ extension NodeAgent {
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }
     let rule = GuardRule(entry, file: content, state)
-    let doesMemberRunRollback = rule.isGivenUp
     // pmxcfs can bring the rollback content to a node without a reload. So besides the file,
     // `rule.own`, which is what this node's daemon runs, must be the rollback too.
     let isRolledBackHere = content == .wayBack && rule.own == .wayBack
-    guard doesMemberRunRollback, !isRolledBackHere else { return false }
+    guard rule.doesMemberRunRollback, !isRolledBackHere else { return false }
     let lock = try store.lock(waiting: .seconds(5))
     defer { lock.release() }
     // After a later change, the same `config_version` can mean another content.

@@ -21,6 +21,7 @@ package final class NodeAgent {
     let loader: ContentLoader
     let options: EditOptions
     let watcher: any GuardProcessHandle
+    let barrier: RollbackBarrier
     let old: Configuration
     let new: Configuration
     let rollback: Configuration
@@ -59,6 +60,12 @@ package final class NodeAgent {
   /// The change in progress; nil before it is recorded, and after it is closed.
   var staged: RecordedChange?
   var rehearsal: (any RunningRehearsal)?
+
+  /// Nil unless the change in progress is being rolled back.
+  var rollbackCause: RollbackCause?
+
+  /// True if this node was seen without quorum since the change was recorded.
+  var hasLackedQuorum = false
 
   /// True once the guard has to take over, to wait for the user's confirmation.
   private var isLeftToGuard = false
@@ -173,7 +180,10 @@ package final class NodeAgent {
       } catch {
         return nil
       }
-      guard let staged, let state = try? cluster.state(within: .seconds(2)) else { continue }
+      guard let staged else { continue }
+      followRollback(staged)
+      guard let state = try? cluster.state(within: .seconds(2)) else { continue }
+      noteQuorum(in: state)
       // A machine that loses power does not close its connections, and may be back before the time
       // limit is over. So check if the node that started the change has left or rejoined.
       guard state.joining(of: staged.starter) == staged.before.joining(of: staged.starter) else {
@@ -193,7 +203,12 @@ package final class NodeAgent {
     return nil
   }
 
+  func noteQuorum(in state: ClusterState) {
+    if state.quorum?.isQuorate == false { hasLackedQuorum = true }
+  }
+
   private func answer(to task: NodeTask) throws -> NodeAnswer {
+    try refuseAfterSignal(task)
     switch task {
     case .look(let isDryRun): return .view(try look(isDryRun: isDryRun == true))
     case .sendKey:
@@ -244,18 +259,10 @@ package final class NodeAgent {
       let warnings = try place(.new)
       try held.advance(to: .written)
       return .done(doubts: warnings)
-    case .reload:
-      let staged = try change()
-      try staged.held.advance(to: .reloaded)
-      guard try cluster.reload(within: staged.options.proofLimit) == .accepted else {
-        throw NodeRefusal("corosync on this node refused the reload; see its log for the reason")
-      }
+    case .reload(let written):
+      try reload(try change(), written: Set((written ?? []).map { NodeID(rawValue: $0) }))
     case .prove: return .proof(try verify(try change()))
-    case .goBack(isPlaced: true):
-      // A node may have loaded the new content, so the rollback has a higher `config_version`. It
-      // is written even if the journal can't record that.
-      try? change().held.advance(to: .prepared, note: "rolling back")
-      return .done(doubts: try place(.wayBack))
+    case .goBack(isPlaced: true): return .done(doubts: try rollBack(try change(), for: .request))
     case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))
     case .stand: try commit(try change())
     case .awaitWord(let seconds):

@@ -42,6 +42,10 @@ extension EditContext {
     FileToClusterComparison(localNode: localNode, copies: copies(), keys: keyFiles)
   }
 
+  var rollbackSettlingWait: RollbackSettlingWait {
+    RollbackSettlingWait(localNode: localNode, comparison: clusterComparison, members: members)
+  }
+
   var restartForecast: RestartForecast { RestartForecast(localNode: localNode, members: members) }
 
   var otherNodesPreflight: OtherNodesPreflight {
@@ -90,7 +94,8 @@ extension EditContext {
   func changeGuard(of held: HeldEntry, cluster: any ClusterRuntime) -> ChangeGuard {
     ChangeGuard(
       localNode: localNode, members: members, machine: localNode.setup.machine,
-      lockLimit: options.lockLimit, held: held, cluster: cluster)
+      lockLimit: options.lockLimit, held: held, cluster: cluster,
+      barrier: RollbackBarrier(for: held.entry, on: localNode))
   }
 
   func missedRollback(of entry: JournalEntry, on machine: any MachineEnvironment) -> MissedRollback

@@ -89,6 +89,14 @@ extension EditOutcome {
       nodes: nodes, state: state, warnings: warnings)
   }
 
+  /// True if the change was rolled back, or has an uncertain outcome.
+  var hasFailed: Bool {
+    switch result {
+    case .rolledBack, .uncertain: true
+    case .unchanged, .dryRun, .written, .verified, .unconfirmed: false
+    }
+  }
+
   /// Returns the same outcome with more warnings, each of them once.
   func adding(_ more: [String]) -> EditOutcome {
     var outcome = self

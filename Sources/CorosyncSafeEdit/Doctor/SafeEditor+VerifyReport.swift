@@ -1,5 +1,5 @@
 import CorosyncConf
-package import CorosyncStore
+import CorosyncStore
 import SystemPackage
 
 extension SafeEditor {
@@ -25,7 +25,8 @@ extension SafeEditor {
     return report
   }
 
-  private func verifyCorosync() throws -> VerifyReport {
+  /// Checks the file and corosync on all members, but nothing that runs on top of them.
+  func verifyCorosync() throws -> VerifyReport {
     typealias Problem = VerifyReport.Problem
     guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
     let copies = copyFaults(in: running)
@@ -68,25 +69,6 @@ extension SafeEditor {
     let messages = other.sight?.messages ?? ["it does not respond"]
     for text in messages where !known.contains(text) { add(.runningState, ": \(text)") }
     return problems
-  }
-
-  /// Waits until all members run the rollback file of a change, which the guards load.
-  ///
-  /// Returns nil if that takes more than 15 seconds. Also returns nil for the last step of a series,
-  /// because another program rolls the earlier steps back afterwards.
-  package func awaitRollback(of entry: JournalEntry) -> RunningProof? {
-    guard entry.change.seriesStep == nil else { return nil }
-    let version = entry.change.wayBackVersion.flatMap { UInt64($0) }
-    // A failed read is repeated, like a failed check.
-    return clock.poll(every: .milliseconds(500), within: .seconds(15)) { () -> RunningProof? in
-      // The local check comes first, because it needs no ssh.
-      guard let local = try? runningProof() else { return nil }
-      let isRolledBackHere = local.verification.version == version && local.messages.isEmpty
-      guard isRolledBackHere, let report = try? verifyCorosync(), report.isVerified else {
-        return nil
-      }
-      return report.running
-    }
   }
 
   /// Returns the problems of this machine's interfaces with the addresses of its node.

@@ -74,6 +74,9 @@ protocol MachineEnvironment: Sendable {
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
 
+  /// Returns the signal for the rollback of a change; nil if this program can't talk to corosync.
+  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)?
+
   /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
   /// process.
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)

@@ -77,6 +77,14 @@ struct RealMachineEnvironment: MachineEnvironment {
     GuardProcess(for: id, state: state)
   }
 
+  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
+    #if Runtime
+    ProcessGroupSignal(of: id)
+    #else
+    nil
+    #endif
+  }
+
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
     -> Int32?
   {

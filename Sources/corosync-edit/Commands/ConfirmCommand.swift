@@ -64,13 +64,17 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     }
     target.screen.show(editor.rollbackPlan(for: waiting))
     if dryRun { return try endDryRun(for: waiting, on: target.screen) }
+    // Without this state the rollback goes on, and only its cost can't be told.
+    let before = try? editor.cluster?.state(within: .seconds(2))
     let entry = try decide(.back, with: editor)
     guard console.format == .text else {
       let json: JSONObject = ["result": "rolling-back", "entry": "\(entry.id)"]
       return try target.screen.printIfJSON(json)
     }
     console.progress("rolling back")
-    if let running = editor.awaitRollback(of: entry) {
+    let rollback = editor.awaitRollback(of: entry, since: before)
+    target.screen.warn(rollback.warnings)
+    if let running = rollback.verified {
       let members = counted(running.state.joined.count, "member runs", "members run")
       return console.output(
         "done: rolled back, \(members) config_version \(running.verification.version)")

@@ -31,8 +31,10 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// The reports that have made the new content fail.
   private var failures: [ReportedProblem] = []
 
-  /// True once a node was seen to have lost its quorum.
-  private var hasLostQuorum = false
+  private var losses: LossWatch
+
+  /// The nodes that have reported that they have written the rollback content.
+  private var nodesWithRollbackFile: [UInt32]?
 
   /// The reason why the user has stopped the verification of the new content; nil if it was not
   /// stopped.
@@ -43,6 +45,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   private var rollbackVersion: UInt64 { version + 1 }
   private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
+  private var reloadRequest: NodeTask { .reload(written: nodesWithRollbackFile) }
   private var sharedFile: SharedFileWrite { SharedFileWrite(store: store, id: id) }
 
   /// Tells all nodes to write the new content of a change that they have recorded.
@@ -59,6 +62,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     self.localNode = localNode
     self.reach = reach
     self.observer = observer
+    losses = LossWatch(since: edit.state)
     writeFailures = refusals(of: .place)
   }
 
@@ -70,14 +74,14 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     guard failures.isEmpty else { return lines(for: failures, in: edit.candidate) }
     guard let failure = sharedFile.failure(ofWriting: .new) else { return [] }
     // If members were lost meanwhile, that is the real reason why the shared file was not written.
-    let losses = lossesSinceVerification()
-    return losses.isEmpty ? [failure.description] : losses
+    let reasons = lossesSinceVerification()
+    return reasons.isEmpty ? [failure.description] : reasons
   }
 
   mutating func keep() -> EditOutcome {
     sharedFile.unlock()
-    let losses = lossesSinceVerification()
-    guard losses.isEmpty else { return rollBack(for: losses) }
+    let reasons = lossesSinceVerification()
+    guard reasons.isEmpty else { return rollBack(for: reasons) }
     if let seconds = perChange.confirmWithin { return awaitConfirmation(within: seconds) }
     return commit()
   }
@@ -120,7 +124,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     } catch {
       return ["the members can't be checked: \(error)"]
     }
-    noteQuorum(state.quorum?.isQuorate)
+    losses.note(state)
     let lost = edit.candidate.nodes(in: Set(group.map(\.node)).subtracting(state.joinedIDs))
     let names = list(lost.map { escaped($0.label) })
     switch lost.count {
@@ -128,11 +132,6 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     case 1: return ["\(names) is no longer a member"]
     default: return ["\(names) are no longer members"]
     }
-  }
-
-  private mutating func noteQuorum(_ isQuorate: Bool?) {
-    let wasQuorate = edit.state?.quorum?.isQuorate == true
-    if wasQuorate, isQuorate == false { hasLostQuorum = true }
   }
 
   /// Closes the change on all nodes; the guard of a node that does not answer closes it there.
@@ -250,7 +249,7 @@ extension ChangeOfAllNodes {
     // that answers.
     var allReasons: [ReportedProblem] = []
     for connection in candidates {
-      let reasons = refusals(in: [connection].ask(.reload, within: loadLimit))
+      let reasons = refusals(in: [connection].ask(reloadRequest, within: loadLimit))
       if reasons.isEmpty { return [] }
       allReasons += reasons
     }
@@ -263,14 +262,16 @@ extension ChangeOfAllNodes {
     if isInterrupted(loading: content) { return Load() }
     var result = Load()
     for (node, answer) in answers {
-      guard case .proof(let proof) = answer else {
+      guard case .proof(let report) = answer else {
         result.reasons += refusals(in: [(node, answer)])
         continue
       }
-      result.reasons += proof.failures.map(node.reporting)
-      result.warnings += proof.warnings.map(node.reporting)
-      if proof.needsReload { result.needsReload = true }
-      noteQuorum(proof.isQuorate)
+      result.reasons += report.failures.map(node.reporting)
+      result.warnings += report.warnings.map(node.reporting)
+      if report.needsReload { result.needsReload = true }
+      if report.isQuorate == false || report.hasLackedQuorum == true {
+        losses.noteLackOfQuorum(on: node.node)
+      }
     }
     return result
   }
@@ -302,7 +303,7 @@ extension ChangeOfAllNodes {
   /// They can only rejoin with the rollback content, and a watchdog may reset them if that is late.
   private func reloadNodesThatAreCutOff() {
     guard let members = try? cluster?.state(within: .seconds(2)).joinedIDs else { return }
-    _ = group.filter { !members.contains($0.node) }.ask(.reload, within: Self.stepLimit)
+    _ = group.filter { !members.contains($0.node) }.ask(reloadRequest, within: Self.stepLimit)
   }
 }
 
@@ -318,6 +319,11 @@ extension ChangeOfAllNodes {
   mutating func rollBack(for reasons: [String]) -> EditOutcome {
     observer.report(.rollingBack(reasons))
     defer { sharedFile.unlock() }
+    let outcome = restoreOldContent(for: reasons)
+    return outcome.adding(losses.warnings(at: outcome.state, in: edit.live))
+  }
+
+  private mutating func restoreOldContent(for reasons: [String]) -> EditOutcome {
     warnings = []
     if !mayBeLoaded, tryRestoringExactContent() {
       close()
@@ -328,6 +334,7 @@ extension ChangeOfAllNodes {
     let writeRefusals = refusals(in: answers)
     let disconnected = group.filter(\.isBroken).map(\.node)
     let restored = answers.filter(\.answer.isDone).map(\.node)
+    nodesWithRollbackFile = restored.map(\.node.rawValue)
     let haveAllRefused = restored.isEmpty && disconnected.isEmpty
     if haveAllRefused {
       let files = files
@@ -351,7 +358,7 @@ extension ChangeOfAllNodes {
     guard !reasons.isEmpty, nodes.count > 1 else { return reasons }
     // The first node's reload reaches only members. So every other node is asked to reload too: a
     // node that was cut off joins again once it has loaded its own file.
-    for node in nodes.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
+    for node in nodes.dropFirst() { _ = [node].ask(reloadRequest, within: Self.stepLimit) }
     warnings = []
     return loadRollbackOnce()
   }
@@ -379,7 +386,7 @@ extension ChangeOfAllNodes {
     var outcome = closeRollback(for: reasons)
     outcome.lostNodes = lost.map(\.label)
     let isQuorate = outcome.state?.quorum?.isQuorate == true
-    if hasLostQuorum, isQuorate { outcome.quorumChange = .restored }
+    if losses.hasLostQuorum, isQuorate { outcome.quorumChange = .restored }
     return outcome
   }
 
@@ -391,7 +398,7 @@ extension ChangeOfAllNodes {
     let gone = Set(group.filter(\.isBroken).map(\.node))
     guard !gone.isEmpty, let cluster else { return [] }
     var running: Set<NodeID> = []
-    _ = try? cluster.wait(within: hasLostQuorum ? .seconds(5) : .zero) { state in
+    _ = try? cluster.wait(within: losses.hasLostQuorum ? .seconds(5) : .zero) { state in
       let rolledBack = state.joined.filter { $0.configVersion == rollbackVersion }
       running = gone.intersection(rolledBack.map(\.id))
       return running == gone

@@ -26,10 +26,12 @@ extension ChangeGuard {
     if journal.decision(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
   }
 
-  /// Waits for a second, or until the user decides.
+  /// Waits for a second, or until the user decides, or another node begins a rollback.
   func pause() {
-    _ = clock.poll(every: .milliseconds(200), within: .seconds(1)) {
-      journal.decision(for: entry.id)
+    _ = clock.poll(every: .milliseconds(200), within: .seconds(1)) { () -> Bool? in
+      if journal.decision(for: entry.id) != nil { return true }
+      let mustFollowRollback = !barrier.hasArrived && barrier.isSignaled
+      return mustFollowRollback ? true : nil
     }
   }
 

@@ -134,7 +134,7 @@ extension StoreAndDaemon {
     guard hasNewContent, let state = try? LocalCluster().state(within: .seconds(2)) else {
       return false
     }
-    return GuardRule(entry, file: .new, state).isGivenUp
+    return GuardRule(entry, file: .new, state).doesMemberRunRollback
     #else
     return false
     #endif

@@ -28,6 +28,7 @@ package struct ChangeGuard: ReadsLocalNode {
   let lockLimit: Duration
   let held: HeldEntry
   let cluster: any ClusterRuntime
+  let barrier: RollbackBarrier
 
   var journal: Journal { store.journal }
   var entry: JournalEntry { held.entry }
@@ -52,9 +53,10 @@ package struct ChangeGuard: ReadsLocalNode {
         return end(file)
       case .decided(let decision, let node): follow(decision, node)
       case .daemonStopped: return .waitingForOthers
-      case .daemonSilent, .awaitingConfirmation: pause()
-      case .mustRollBack: awaitMembers(afterSuccess: rollBack())
-      case .mustReload: awaitMembers(afterSuccess: reload())
+      case .daemonSilent: clock.sleep(for: .seconds(1))
+      case .awaitingConfirmation: pause()
+      case .mustRollBack: writeRollback()
+      case .mustReload(let cluster): reloadIfMembersHaveWritten(in: cluster)
       case .waitingForNodes(let rule, let cluster):
         if let result = waitForNodes(rule, in: cluster, &wait) { return result }
       case .settled(let rule):
@@ -80,7 +82,8 @@ extension ChangeGuard {
     case daemonSilent
     case awaitingConfirmation
     case mustRollBack
-    case mustReload
+    /// This node's file has the rollback content, which its daemon does not run yet.
+    case mustReload(ClusterState)
     /// This node has done its part, but another one is offline or runs another content.
     case waitingForNodes(GuardRule, ClusterState)
     /// All nodes run this node's file.
@@ -109,7 +112,7 @@ extension ChangeGuard {
       return .overtaken(reason: "someone else changed the file")
     }
     let decision = journal.decision(for: entry.id)
-    if decision == .told { return .finalOnAllNodes(file) }
+    if decision == .told { return stateOnDismissal(with: file) }
     if daemonUsesOtherFile { return .overtaken(reason: "corosync was started with another file") }
 
     let node = observe(file)
@@ -118,19 +121,36 @@ extension ChangeGuard {
     guard let rule = node.rule, let cluster = node.cluster else {
       return machine?.isCorosyncStopped == true ? .daemonStopped : .daemonSilent
     }
-    if isAwaitingConfirmation, !rule.isGivenUp { return .awaitingConfirmation }
+    if isAwaitingConfirmation, !rule.hasRollbackBegun { return .awaitingConfirmation }
     return switch rule.action {
     case .rollBack: .mustRollBack
-    case .reload: .mustReload
+    case .reload: .mustReload(cluster)
     case .wait: .waitingForNodes(rule, cluster)
     case .commit, .end: .settled(rule)
     }
   }
 
+  /// Returns the state of a guard that was told to end.
+  ///
+  /// It may have written the rollback content since the sender looked, and must load that first.
+  private func stateOnDismissal(with file: RecordedContent) -> State {
+    guard file == .wayBack else { return .finalOnAllNodes(file) }
+    let node = observe(file)
+    guard node.rule?.action == .reload, let cluster = node.cluster else {
+      return .finalOnAllNodes(file)
+    }
+    return .mustReload(cluster)
+  }
+
   private func observe(_ file: RecordedContent) -> Observation {
-    let state = try? cluster.state(within: .seconds(5))
+    guard let state = try? cluster.state(within: .seconds(5)) else {
+      return Observation(file: file, cluster: nil, rule: nil)
+    }
+    if file == .wayBack { barrier.arrive(as: state.localNode) }
+    let isSignaled = file != .wayBack && barrier.isSignaled
     return Observation(
-      file: file, cluster: state, rule: state.map { GuardRule(entry, file: file, $0) })
+      file: file, cluster: state,
+      rule: GuardRule(entry, file: file, state, isRollbackSignaled: isSignaled))
   }
 
   /// Returns which of the change's contents the file has.
@@ -162,18 +182,24 @@ extension ChangeGuard {
 // MARK: Rolling back
 
 extension ChangeGuard {
-  /// Writes the rollback content and reloads; returns false if that has to be repeated.
-  private func rollBack() -> Bool {
-    guard (try? store.writeRollback(of: held, waiting: lockLimit)) != nil else { return false }
-    return reload()
+  /// The pause before a failed write or reload is repeated.
+  private static let pauseAfterFailure = Duration.seconds(3)
+
+  /// Writes the rollback content; the next round tells the members.
+  private func writeRollback() {
+    do {
+      try store.writeRollback(of: held, waiting: lockLimit)
+    } catch {
+      cluster.rest(for: Self.pauseAfterFailure)
+    }
   }
 
-  /// Makes all members load their files; returns false if that has to be repeated.
-  private func reload() -> Bool { (try? cluster.reload(within: .seconds(10))) == .accepted }
-
-  /// Gives the other nodes a moment to load their files, and this node to see it.
-  private func awaitMembers(afterSuccess isSuccess: Bool) {
-    cluster.rest(for: isSuccess ? .seconds(1) : .seconds(3))
+  /// Makes all members load their files, unless some may still have the abandoned content.
+  private func reloadIfMembersHaveWritten(in state: ClusterState) {
+    guard barrier.isOpen(in: state) else { return cluster.rest(for: RollbackBarrier.interval) }
+    let isAccepted = (try? cluster.reload(within: .seconds(10))) == .accepted
+    // The other nodes need a moment to load their files, and this node to see it.
+    cluster.rest(for: isAccepted ? .seconds(1) : Self.pauseAfterFailure)
   }
 }
 
@@ -214,9 +240,10 @@ extension ChangeGuard {
     if wait.isRecallDue { recallMembers() }
     let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
     if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state) {
-      _ = rollBack()
+      writeRollback()
+    } else {
+      pause()
     }
-    pause()
     return nil
   }
 

@@ -3,8 +3,8 @@ package import CorosyncStore
 
 /// The rule by which a node completes a change of all nodes when the program that made it is gone.
 ///
-/// Each node decides alone, from its own record and from the `config_version` that each member
-/// reports. The rule brings all nodes to the same file, at whatever moment a program died. A model
+/// Each node decides alone, from its own record, from the `config_version` that each member
+/// reports, and from the ``RollbackSignal``. The rule brings all nodes to the same file, at whatever moment a program died. A model
 /// in `Tests/Protocol` checks this.
 package struct GuardRule: Sendable, Hashable {
   /// The last step of the change that the node has recorded.
@@ -20,9 +20,9 @@ package struct GuardRule: Sendable, Hashable {
   }
 
   package enum Action: Sendable, Hashable {
-    /// Write the rollback content and make all nodes load their files.
+    /// Write the rollback content.
     case rollBack
-    /// Make all nodes load their files.
+    /// Make all nodes load their files, once the ``RollbackBarrier`` is open.
     case reload
     /// Record the new content as final, because all nodes run it.
     ///
@@ -56,6 +56,9 @@ package struct GuardRule: Sendable, Hashable {
   /// True if the user has to confirm the change.
   package let needsConfirmation: Bool
 
+  /// True if a member signals that it has written the rollback content.
+  package let isRollbackSignaled: Bool
+
   /// The next thing for this node to do.
   package var action: Action {
     let hasWrittenRollback = file == .wayBack
@@ -67,8 +70,13 @@ package struct GuardRule: Sendable, Hashable {
     return isCommitDue ? .commit : .end
   }
 
-  /// True if a member runs the rollback content, so that all nodes undo the change.
-  package var isGivenUp: Bool { runs(.wayBack) }
+  /// True if a member has written or runs the rollback content, so that all nodes roll back.
+  package var hasRollbackBegun: Bool {
+    file == .wayBack || isRollbackSignaled || doesMemberRunRollback
+  }
+
+  /// True if a member runs the rollback content.
+  var doesMemberRunRollback: Bool { runs(.wayBack) }
 
   /// True if this node runs the rollback content, and a member still runs the old or the new one.
   var isAheadOfMembers: Bool { own == .wayBack && (runs(.old) || runs(.new)) }
@@ -81,7 +89,7 @@ package struct GuardRule: Sendable, Hashable {
 
   /// True if a node whose file does not have the rollback content has to write that content.
   private var mustRollBack: Bool {
-    if isGivenUp { return true }
+    if hasRollbackBegun { return true }
     if runs(.new) { return !keepsNewContent }
     // No member has loaded the new content, but any node may have it on disk.
     return record == .placed
@@ -109,7 +117,10 @@ package struct GuardRule: Sendable, Hashable {
 extension GuardRule {
   /// Creates the rule's input from the node's record of a change, its file and the state of the
   /// cluster.
-  init(_ entry: JournalEntry, file: RecordedContent, _ state: ClusterState) {
+  init(
+    _ entry: JournalEntry, file: RecordedContent, _ state: ClusterState,
+    isRollbackSignaled: Bool = false
+  ) {
     let joined = state.joined
     let expected = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     self.init(
@@ -117,7 +128,7 @@ extension GuardRule {
       own: state.loadedVersion.flatMap(entry.content(withVersion:)),
       members: joined.map { $0.configVersion.flatMap(entry.content(withVersion:)) },
       isWhole: expected.isSubset(of: joined.map(\.id)),
-      needsConfirmation: entry.deadline != nil)
+      needsConfirmation: entry.deadline != nil, isRollbackSignaled: isRollbackSignaled)
   }
 }
 

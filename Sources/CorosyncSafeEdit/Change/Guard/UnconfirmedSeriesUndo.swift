@@ -72,7 +72,7 @@ struct UnconfirmedSeriesUndo {
       }
       let isOwnTurn = editor.clock.uptime() - lastProgress >= Self.patience * turn(in: series)
       if isOwnTurn {
-        editor.context.clusterComparison.waitForRest()
+        editor.context.rollbackSettlingWait.run()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }
       editor.cluster?.rest(for: .seconds(5))

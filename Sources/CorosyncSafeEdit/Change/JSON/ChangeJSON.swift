@@ -116,7 +116,9 @@ extension SeriesOutcome: Encodable {
     try json.adding(checkedEdit.map(JSONObject.init(linksOf:)) ?? [:]).encode(to: encoder)
   }
 
-  package var warningsOfAllSteps: [String] { warnings + steps.flatMap(\.warnings) }
+  package var warningsOfAllSteps: [String] {
+    warnings + steps.flatMap(\.warnings) + (failedStep?.warnings ?? [])
+  }
 
   /// The reasons why a step failed or could not begin, one clause each.
   package var reasons: [String] {
@@ -128,9 +130,10 @@ extension SeriesOutcome: Encodable {
   }
 
   /// The step that was made, undone or tried last; nil if there is none.
-  package var lastStep: EditOutcome? {
-    if case .failed(let step) = ending { step } else { steps.last }
-  }
+  package var lastStep: EditOutcome? { failedStep ?? steps.last }
+
+  /// The step that was applied and did not succeed; nil if there is none.
+  var failedStep: EditOutcome? { if case .failed(let step) = ending { step } else { nil } }
 
   private var name: String {
     switch ending {

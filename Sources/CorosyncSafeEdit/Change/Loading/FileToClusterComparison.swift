@@ -20,23 +20,6 @@ struct FileToClusterComparison: ReadsLocalNode {
     return comparison
   }
 
-  /// Waits until the cluster runs the content that the guards restored, with all links that still
-  /// work.
-  func waitForRest() {
-    let start = clock.uptime()
-    while clock.uptime() - start < localNode.timeLimit {
-      if let comparison = try? compare() {
-        if comparison.messages.isEmpty { return }
-        // No wait ends a pending restart.
-        let failures = comparison.verification.failures.filter { !$0.waitsForRestart }
-        let isWhole = comparison.away.isEmpty && comparison.copyFault == nil
-        let hadTimeToConnect = clock.uptime() - start > comparison.configuration.timeToConnect
-        if isWhole, failures.allSatisfy(\.isDeadLink), hadTimeToConnect { return }
-      }
-      cluster?.rest(for: .milliseconds(500))
-    }
-  }
-
   /// True if a shared file was replaced so recently that nodes may still be loading it.
   private func isUnderWay() throws(SafeEditError) -> Bool {
     guard store.backend.distributes else { return false }

@@ -58,7 +58,8 @@ extension NodeSight {
     self.init(
       version: running.state.loadedVersion, isQuorate: running.state.quorum?.isQuorate,
       members: running.state.joined.map(\.id.rawValue), messages: running.messages,
-      needsRestart: running.needsRestart, hasTwoNode: running.state.quorum?.hasTwoNode)
+      needsRestart: running.needsRestart, hasTwoNode: running.state.quorum?.hasTwoNode,
+      hasDeadLinks: running.verification.failures.contains(where: \.isDeadLink) ? true : nil)
   }
 }
 

@@ -64,7 +64,10 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     defer { held.release() }
     var load = load
     load.reasons = reasons
-    return OneFileRollback(context: context)
+    let outcome = OneFileRollback(context: context)
       .run(held, edit, on: cluster, after: load, warnings)
+    var losses = LossWatch(since: edit.state)
+    if let stateAtFailure = load.state { losses.note(stateAtFailure) }
+    return outcome.adding(losses.warnings(at: outcome.state, in: edit.live))
   }
 }

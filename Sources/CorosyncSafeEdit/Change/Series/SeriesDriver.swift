@@ -119,6 +119,7 @@ struct SeriesDriver: UsesEditContext {
       .run(from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {
       return outcomeOfWholeChange(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
+        .adding(forward.failedStep?.warnings ?? [])
     }
     let progress = SafeEditError.unfinishedSeries(loop.held.series, back.position).seriesProgress
     let outcome = EditOutcome(

@@ -56,7 +56,7 @@ struct SeriesStepLoop: UsesEditContext {
           observer.report(.waitingForWord(seconds: seconds))
           switch decision(about: made.entry) {
           case .confirmed: outcomes.append(made)
-          case .rolledBack: return undoUnconfirmed(from: position)
+          case .rolledBack: return undoUnconfirmed(made, from: position)
           case .unknown: return outcome(.failed(made))
           }
         case .rolledBack(let reasons):
@@ -69,7 +69,7 @@ struct SeriesStepLoop: UsesEditContext {
         return outcome(.stopped(error))
       }
       position = next
-      if position != goal { cluster?.rest(for: restTime(after: plan.contents[next])) }
+      if position != goal { cluster?.rest(for: configuration(plan.contents[next]).pauseAfterStep) }
     }
     let warnings = records.close(held)
     // If quorum is lost by now, the last step counts as failed. On pmxcfs the record can't be
@@ -185,27 +185,20 @@ struct SeriesStepLoop: UsesEditContext {
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
   ///
   /// This can't be paused: as soon as the program ends, the guards undo the remaining steps.
-  private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
-    context.clusterComparison.waitForRest()
+  private func undoUnconfirmed(_ lastStep: EditOutcome, from position: Int) -> SeriesOutcome {
+    var losses = LossWatch(since: lastStep.state)
+    context.rollbackSettlingWait.run { losses.note($0) }
     let context = context.waiving(held.series.plan.checksWaivedIfUnconfirmed)
       .with(observer: ConfirmedObserver(base: observer, isInterruptible: false))
     var outcome = Self(context: context, held: held).run(from: position, .back)
     outcome.wasInterrupted = observer.interruption != nil && outcome.position == 0
+    outcome.warnings += losses.warnings(at: try? clusterState(), in: lastStep.edit.live)
     switch outcome.ending {
     case .completed: outcome.ending = .unconfirmed
     case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)
     default: break
     }
     return outcome
-  }
-
-  /// Returns the pause after a step, in which links between other nodes can become ready.
-  ///
-  /// This node can't see these links. The pause is two ping intervals, but at most 10 seconds.
-  private func restTime(after content: [UInt8]) -> Duration {
-    let pings = configuration(content).timers.pings.values
-    let interval = pings.map(\.interval.rawValue).max() ?? 0
-    return .milliseconds(min(2 * Int(interval), 10_000))
   }
 }
 

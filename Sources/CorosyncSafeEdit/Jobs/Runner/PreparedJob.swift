@@ -365,8 +365,9 @@ package struct PreparedJob: PreparedWork {
         name: machine.name, isReached: state != nil, configVersion: state?.cluster?.version)
     }
     let lastChange = context.changes.last
-    var ofChanges: [String] = []
-    if result == .done, let lastChange { ofChanges = lastChange.warnings }
+    // The warnings of a failed change say what its rollback has cost.
+    var ofChanges = context.changes.filter(\.hasFailed).flatMap(\.warnings)
+    if result == .done, let lastChange { ofChanges += lastChange.warnings }
     let firstReached = machines.first(where: \.isReached).map { context.place($0.name) }
     let isRefused = result == .rolledBack && !context.mayHaveChangedFile
     return JobOutcome(

@@ -52,4 +52,7 @@ struct ClusterLoadAnswer: Codable, Hashable, Sendable {
 
   /// Nil without a quorum provider.
   let isQuorate: Bool?
+
+  /// True if the node was seen without quorum at any time during the change; nil means false.
+  var hasLackedQuorum: Bool?
 }

@@ -19,6 +19,9 @@ public struct NodeSight: Codable, Hashable, Sendable {
   /// True if the node's corosync runs with `two_node`; nil if that is unknown.
   var hasTwoNode: Bool?
 
+  /// True if a link of the node to a member is not connected; nil means false.
+  var hasDeadLinks: Bool?
+
   /// The reason why the node's pmxcfs is not in the cluster, as one clause; nil if none is known.
   var pmxcfsFault: String?
 }

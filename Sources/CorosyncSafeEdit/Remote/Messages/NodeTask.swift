@@ -37,7 +37,10 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Write the new content, which every node has recorded.
   case place
   /// Make all nodes of the cluster load their files.
-  case reload
+  ///
+  /// In a rollback the node first waits until all members have the rollback content; `written` are
+  /// those that have reported it to the sender.
+  case reload(written: [UInt32]? = nil)
   /// Check that the cluster, as the node sees it, runs the current content of the file.
   case prove
   /// Write the old content back.

@@ -24,6 +24,14 @@ struct GuardRuleTests {
     #expect(result.lines.count { $0.hasSuffix("errors: 0") } == 2, "\(result)")
   }
 
+  @Test(.verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"))
+  func theModelFindsASplitIfNoReloadWaitsForTheMembers() throws {
+    let result = try CommandProcess.run(
+      [Repository.path("Tests/Protocol/check"), "-DHASTY", "-DFAULTS=0"], within: .seconds(600))
+    #expect(result.status == 1, "\(result)")
+    #expect(result.lines.contains { $0.contains("assertion violated (pardon") }, "\(result)")
+  }
+
   /// Each possible view of a node, with the action that the model's own expressions give for it.
   @Test(.enabled(if: hasCompiler, "no C compiler is installed"), arguments: [false, true])
   func theRuleIsThatOfTheModel(needsConfirmation: Bool) throws {
@@ -37,7 +45,7 @@ struct GuardRuleTests {
       [Self.compiler, "-w", "-o", program, source] + (needsConfirmation ? ["-DCONFIRM"] : []))
     #expect(built.status == 0, "\(built)")
     let lines = try CommandProcess.run([program]).lines
-    #expect(lines.count == 1296)
+    #expect(lines.count == 2592)
     for line in lines {
       let words = line.split(separator: " ").map { String($0) }
       let numbers = words.dropLast(2).compactMap { Int($0) }
@@ -46,19 +54,19 @@ struct GuardRuleTests {
     }
   }
 
-  /// The rule for seven numbers of the model.
+  /// The rule for eight numbers of the model.
   ///
-  /// They are the file, the record, 1 if the second and the third node are seen, and the contents
-  /// that the three nodes run.
+  /// They are the file, the record, 1 if the second and the third node are seen, the contents that
+  /// the three nodes run, and 1 if the second node has written the rollback.
   private static func rule(_ numbers: [Int], needsConfirmation: Bool) -> GuardRule? {
-    guard numbers.count == 7 else { return nil }
-    let versions = numbers[4...].map { RecordedContent.allCases[$0] }
+    guard numbers.count == 8 else { return nil }
+    let versions = numbers[4...6].map { RecordedContent.allCases[$0] }
     let seen = [true, numbers[2] == 1, numbers[3] == 1]
     return GuardRule(
       record: GuardRule.RecordedStage.allCases[numbers[1] - 1],
       file: RecordedContent.allCases[numbers[0]], own: versions[0],
       members: zip(versions, seen).filter(\.1).map(\.0), isWhole: !seen.contains(false),
-      needsConfirmation: needsConfirmation)
+      needsConfirmation: needsConfirmation, isRollbackSignaled: seen[1] && numbers[7] == 1)
   }
 
   private static let program = """
@@ -69,13 +77,15 @@ struct GuardRuleTests {
     int main(void) {
       for (int i = 0; i < 3; i++) up[i] = late[i] = guard[i] = 1;
       for (file[0] = 0; file[0] < 3; file[0]++) for (rec[0] = STAGED; rec[0] <= COMMITTED; rec[0]++)
-      for (int seen = 0; seen < 4; seen++) for (int runs = 0; runs < 27; runs++) {
+      for (int seen = 0; seen < 4; seen++) for (int runs = 0; runs < 27; runs++)
+      for (int written = 0; written < 2; written++) {
+        file[1] = written ? 2 : 1;
         cut[1] = !(seen & 1); cut[2] = !(seen & 2);
         ver[0] = runs % 3; ver[1] = runs / 3 % 3; ver[2] = runs / 9;
         const char *action = BACK(0) || RAISE(0) ? "rollBack" : LOAD(0) ? "reload"
           : !all(0, file[0]) ? "wait" : file[0] == 1 && rec[0] != COMMITTED ? "commit" : "end";
-        printf("%d %d %d %d %d %d %d %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
-          WAITS(0) ? "true" : "false", action);
+        printf("%d %d %d %d %d %d %d %d %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
+          written, WAITS(0) ? "true" : "false", action);
       }
     }
 
