@@ -171,10 +171,21 @@ struct Person: EditObserver {
 
   /// Declines a harmful change after the warning that it can't be rolled back.
   func confirm(_ edit: PreparedEdit) -> Bool {
-    edit.delivery.promisesRollback || world.state.withLock { $0.harm == nil }
+    readWarnings(of: edit)
+    return edit.delivery.promisesRollback || world.state.withLock { $0.harm == nil }
   }
 
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool {
+    readWarnings(of: migration.edit)
+    return true
+  }
+
+  private func readWarnings(of edit: PreparedEdit) {
+    guard edit.warningsOfChecks.contains(where: { $0.contains("lose quorum for an instant") })
+    else { return }
+    world.state.withLock { $0.losses.isQuorumDipAnnounced = true }
+  }
+
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {
     world.state.withLock { $0.tell("event: \(event)".prefix(200).description) }

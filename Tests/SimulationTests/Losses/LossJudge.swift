@@ -16,6 +16,9 @@ struct LossJudge {
   /// The nodes of which the plan of a job says that they stop, join or leave.
   var announced: Set<Int> = []
 
+  /// True if a plan has warned that quorum may be lost while the members exchange their new votes.
+  var isQuorumDipAnnounced = false
+
   /// The losses without an excuse.
   fileprivate(set) var failures: [String] = []
   fileprivate(set) var excuses: Set<Excuse> = []
@@ -143,13 +146,18 @@ extension World.State {
     let listed = Set(members.flatMap { nodes[$0].corosync.loaded?.votes.keys.sorted() ?? [] })
     // The absence of a node is judged by itself, and explains a quorum that needed its vote.
     guard listed.isSubset(of: members) else { return }
-    record(nil, "node \(node + 1) loses quorum with all members present")
+    let areVotesChanging = Set(members.map { nodes[$0].corosync.loaded?.votes }).count > 1
+    record(
+      areVotesChanging && losses.isQuorumDipAnnounced ? .announced : nil,
+      "node \(node + 1) loses quorum with all members present")
   }
 
   /// Returns the excuse for a split that a reload has begun; nil if there is none.
   private func excuse(for number: Int, _ pair: LossJudge.Pair) -> Excuse? {
     let reload = losses.reloads[number]
-    guard reload.files == .equal else { return excuseForContent(of: number, pair) }
+    guard reload.files == .equal, losses.announced.isDisjoint(with: pair) else {
+      return excuseForContent(of: number, pair)
+    }
     let loaded = pair.compactMap { reload.loaded[$0] }
     if loaded.count < pair.count { return .refusedOrLate }
     guard Set(loaded).count > 1 else { return excuseForContent(of: number, pair) }
@@ -159,13 +167,13 @@ extension World.State {
 
   /// Returns the excuse for the files of a reload, which disconnect two nodes; nil if there is none.
   private func excuseForContent(of number: Int, _ pair: LossJudge.Pair) -> Excuse? {
+    if !losses.announced.isDisjoint(with: pair) { return .announced }
     let reload = losses.reloads[number]
     switch reload.files {
     case .different(let excuse): return excuse
     case .differentWithoutExcuse: return nil
     case .equal: break
     }
-    if !losses.announced.isDisjoint(with: pair) { return .announced }
     let lines = reload.loaded.values.compactMap { load($0.file)?.lines }
     if let harm, lines.contains(where: { $0.contains(harm.line) }) { return .harmfulContent }
     guard let failure = losses.lastNetworkFailure, failure >= reload.lastCheck else { return nil }
