@@ -10,6 +10,13 @@ struct ExternalProgramTests {
     #expect(result.status == 124 && result.text == "in" && result.lastError == "two")
   }
 
+  /// The input is larger than a pipe, so its write fails; SIGPIPE would end the tests.
+  @Test func aProgramNeedNotReadItsInput() async throws {
+    let input = [UInt8](repeating: 0, count: 1 << 20)
+    let program = ExternalProgram("sh", ["-c", "exit 3"], input: .bytes(input), limit: 600)
+    #expect(try await program.outcome().get().status == 3)
+  }
+
   /// No machine could reserve that much.
   @Test func memoryGrowsWithTheOutputAndNotWithItsLimit() async throws {
     var program = ExternalProgram("head", ["-c", "3000000", "/dev/zero"], limit: 600)

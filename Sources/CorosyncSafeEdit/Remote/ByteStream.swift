@@ -1,3 +1,4 @@
+import CorosyncStore
 import Glibc
 import SystemPackage
 
@@ -40,7 +41,7 @@ struct FileDescriptorStream: ByteStream {
 
   func write(_ bytes: [UInt8]) throws(JSONLineChannel.ConnectionLost) {
     do {
-      try output.writeAll(bytes)
+      try output.writeAllToPipe(bytes)
     } catch {
       throw JSONLineChannel.ConnectionLost()
     }

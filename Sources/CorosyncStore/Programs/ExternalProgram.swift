@@ -89,7 +89,7 @@ package struct ExternalProgram: Sendable {
       let result =
         switch input {
         case .none: try await start(file, .none)
-        case .bytes(let bytes): try await start(file, .array(bytes))
+        case .bytes(let bytes): try await start(file, reading: bytes)
         case .file(let input):
           try await start(file, .fileDescriptor(input, closeAfterSpawningProcess: false))
         }
@@ -101,6 +101,13 @@ package struct ExternalProgram: Sendable {
     } catch {
       return .failure(.notRun(name, reason: "\(error)"))
     }
+  }
+
+  /// Subprocess could write the bytes itself, but would raise SIGPIPE if the program ended early.
+  private func start(_ file: String, reading bytes: [UInt8]) async throws -> Result {
+    let pipe = try FileDescriptor.pipe(delivering: bytes)
+    defer { try? pipe.close() }
+    return try await start(file, .fileDescriptor(pipe, closeAfterSpawningProcess: false))
   }
 
   private func start(_ file: String, _ input: some InputProtocol) async throws -> Result {
