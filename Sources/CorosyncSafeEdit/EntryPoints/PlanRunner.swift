@@ -107,12 +107,14 @@ extension PlanRunner: PlanSupervisor {
 
   /// True if the user has agreed to the same plan in an attempt that another change has overtaken.
   ///
-  /// That counts only for operations, which mean the same for any content of the file.
+  /// That counts only for operations. Even they can mean something else for the new content of the
+  /// file, as when the next free link has another number.
   private func isConfirmedAlready(_ plan: ChangePlan) -> Bool {
     guard let confirmed, case .operations = request.content else { return false }
     guard plan.edit.replacedEdits.isEmpty else { return false }
     return plan.nodes == confirmed.nodes && plan.edit.restart == confirmed.edit.restart
       && plan.edit.delivery == confirmed.edit.delivery
+      && plan.edit.hasSameChangesAndFindings(as: confirmed.edit)
   }
 
   private func userConfirms(_ plan: ChangePlan) -> Bool {
@@ -125,5 +127,16 @@ extension PlanRunner: PlanSupervisor {
       return observer.confirm(PreparedMigration(edit: edit, migration: migration))
     }
     return plan.nodes.isEmpty ? observer.confirm(edit) : observer.confirm(edit, on: plan.nodes)
+  }
+}
+
+extension PreparedEdit {
+  /// Findings are compared by their text, because their places move with other changes of the file.
+  fileprivate func hasSameChangesAndFindings(as other: PreparedEdit) -> Bool {
+    plan.steps == other.plan.steps
+      && steps.map(\.title) == other.steps.map(\.title)
+      && plan.hazards.map(\.message) == other.plan.hazards.map(\.message)
+      && newFindings.map(\.message) == other.newFindings.map(\.message)
+      && warningsOfChecks == other.warningsOfChecks
   }
 }

@@ -40,6 +40,20 @@ import Testing
         .replacing("config_version: 8", with: "config_version: 9"))
   }
 
+  @Test func anOperationThatNowChangesSomethingElseIsAskedAboutAgain() throws {
+    let bench = try TwinBench()
+    let live = bench.live
+    let theirs = Self.theirs.replacing("token: 3000", with: "token: 9000")
+    bench.witness.whenAsked { [witness = bench.witness] in
+      let isFirstQuestion = witness.events == ["confirm"]
+      if isFirstQuestion { Self.write(theirs, to: live) }
+      return isFirstQuestion
+    }
+    #expect(throws: SafeEditError.self) { try bench.setToken(withCluster: false) }
+    #expect(bench.witness.events == ["confirm", "starting over", "confirm"])
+    #expect(try bench.text() == theirs)
+  }
+
   @Test func aCandidateIsRefusedWhereOthersWroteMeanwhile() throws {
     let bench = try TwinBench()
     let live = bench.live
