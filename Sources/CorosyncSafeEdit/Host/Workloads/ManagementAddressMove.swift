@@ -9,7 +9,9 @@ enum ManagementAddressMove {
   /// existing certificate. Source: pve-cluster, `gen_pve_ssl_cert`; pve-manager, `pvebanner`.
   static func tasks(on nodes: String) -> [String] {
     let renewal = ShellCommand(inOrder: [
-      PvecmCommand.updatecerts.appending(["--force"]), "systemctl restart pvedaemon pveproxy",
+      PvecmCommand.updatecerts.appending(["--force"]),
+      // A restart could abort running tasks, such as backups.
+      "systemctl reload-or-restart pvedaemon pveproxy",
     ])
     return [
       "then restart pmxcfs on \(nodes): \(command: "systemctl restart pve-cluster")",
