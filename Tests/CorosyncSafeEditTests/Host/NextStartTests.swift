@@ -108,6 +108,16 @@ struct NextStartTests {
     #expect(access.here == FileAccess(user: 0, group: 0, permissions: 0o600))
   }
 
+  @Test func `a name that is also an address is not to be replaced in the hosts file`() throws {
+    let folder = try CommandFolder()
+    let finder = StaleReferenceFinder(in: try root(with: ["etc/hosts": "10.0.0.2 dos"], in: folder))
+    let file = Configuration(Document(TwinBench.old.replacing("10.0.0.2", with: "dos")))
+    let tasks = finder.tasks(afterRenaming: "dos", to: "zwei", in: file)
+    withExtendedLifetime(folder) {}
+    #expect(tasks.count == 1)
+    #expect(tasks.allSatisfy { $0.hasPrefix("add zwei ") && $0.contains("keep dos,") })
+  }
+
   @Test func `only files with the old name or address are named`() throws {
     let folder = try CommandFolder()
     let contents = [
@@ -121,7 +131,8 @@ struct NextStartTests {
     ]
     let finder = StaleReferenceFinder(in: try root(with: contents, in: folder))
     func ends(_ tasks: [String]) -> [Substring?] { tasks.map { $0.split(separator: ": ").last } }
-    let renamed = ends(finder.tasks(afterRenaming: "dos", to: "zwei"))
+    let file = Configuration(Document(TwinBench.old))
+    let renamed = ends(finder.tasks(afterRenaming: "dos", to: "zwei", in: file))
     let moved = ends(
       finder.tasks(
         afterMoving: .lowest, of: Configuration(Document(TwinBench.old)),

@@ -11,6 +11,9 @@ package struct ProxmoxRename {
   private let old: String
   private let name: String
 
+  /// Nil unless the old name is still the address of a link.
+  private let nameInAddresses: NameInAddresses?
+
   /// The files of the cluster; nil on a machine that is not one of its nodes.
   private let files: WorkloadFileReader?
 
@@ -36,11 +39,12 @@ package struct ProxmoxRename {
   }
 
   /// Creates the tasks; `isOnCluster` is true if this machine has the cluster's `/etc/pve`.
-  package init(from old: String, to name: String, isOnCluster: Bool) {
-    self.init(from: old, to: name, in: isOnCluster ? WorkloadFileReader() : nil)
+  package init(from old: String, to name: String, in file: Configuration, isOnCluster: Bool) {
+    self.init(from: old, to: name, in: file, files: isOnCluster ? WorkloadFileReader() : nil)
   }
 
-  init(from old: String, to name: String, in files: WorkloadFileReader?) {
+  init(from old: String, to name: String, in file: Configuration, files: WorkloadFileReader?) {
+    nameInAddresses = NameInAddresses(old, in: file)
     self.old = old
     self.name = name
     self.files = files
@@ -50,9 +54,6 @@ package struct ProxmoxRename {
   package func tasks(hostNameTask: String?, canReboot: Bool) -> [String] {
     let guests =
       "shut down all of its guests until this list is done, or they lose their firewall rules"
-    let hosts =
-      "replace \(escaped(old)) with \(escaped(name)) in its /etc/hosts, or pmxcfs won't start; "
-      + "other nodes may have that line too"
     // The moves read first, so that the references include the files that these could not read.
     let moves = moves
     let references = files.map {
@@ -60,6 +61,16 @@ package struct ProxmoxRename {
     }
     let ending = canReboot ? [reboot] : restarts
     return [guests, hosts, hostNameTask].compactMap(\.self) + (references ?? []) + moves + ending
+  }
+
+  private var hosts: String {
+    if let nameInAddresses {
+      return "add \(escaped(name)) to its /etc/hosts, or pmxcfs won't start; "
+        + nameInAddresses.reasonToKeep
+    }
+    return
+      "replace \(escaped(old)) with \(escaped(name)) in its /etc/hosts, or pmxcfs won't start; "
+      + "other nodes may have that line too"
   }
 
   private var moves: [String] {

@@ -22,9 +22,19 @@ package struct StaleReferenceFinder {
   init(in files: WorkloadFileReader) { self.files = files }
 
   /// Returns the tasks after a rename; ``ProxmoxRename`` has those that only Proxmox VE needs.
-  package func tasks(
-    afterRenaming old: String, to name: String, skippingHostsFile: Bool = false
-  ) -> [String] {
+  ///
+  /// `file` is the configuration, from before or after the rename.
+  package func tasks(afterRenaming old: String, to name: String, in file: Configuration) -> [String]
+  {
+    guard let address = NameInAddresses(old, in: file) else {
+      return tasks(afterRenaming: old, to: name, skippingHostsFile: false)
+    }
+    let hosts = "add \(escaped(name)) to \(Self.hostsFile) or DNS, but \(address.reasonToKeep)"
+    return [hosts] + tasks(afterRenaming: old, to: name, skippingHostsFile: true)
+  }
+
+  /// Returns a task for each file that has the old name of a node.
+  func tasks(afterRenaming old: String, to name: String, skippingHostsFile: Bool) -> [String] {
     let oldWithoutDomain = old.prefix { $0 != "." }
     func isOld(_ word: Substring) -> Bool {
       // The forms are `NAME`, `NAME:PRIORITY`, `NAME.DOMAIN`, and Ceph's `mon.NAME`.

@@ -224,14 +224,15 @@ struct ManualNodeSteps {
       hasNewHostName
       ? nil : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
     if isForProxmox {
-      let rename = ProxmoxRename(from: old, to: name, isOnCluster: target.store.isOfProxmox)
+      let rename = ProxmoxRename(
+        from: old, to: name, in: configuration, isOnCluster: target.store.isOfProxmox)
       // Before the change, the file still has the old name.
       let node = id(of: name) ?? id(of: old)
       let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(node))
       return [Tasks(tasks, " on \(escaped(name)), in this order")]
     }
     var steps = [naming].compactMap(\.self)
-    let references = referenceFinder?.tasks(afterRenaming: old, to: name) ?? []
+    let references = referenceFinder?.tasks(afterRenaming: old, to: name, in: configuration) ?? []
     let listTasks = hostLists?.afterRenaming(old, to: name) ?? []
     if PacemakerFacts.here() != nil {
       steps.append(

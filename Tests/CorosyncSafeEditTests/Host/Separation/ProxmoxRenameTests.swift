@@ -1,3 +1,4 @@
+import CorosyncConf
 import FoundationEssentials
 import TestSupport
 import Testing
@@ -5,7 +6,8 @@ import Testing
 @testable import CorosyncSafeEdit
 
 struct ProxmoxRenameTests {
-  private func tasks(with files: [String: String]) throws -> [String] {
+  private func tasks(with files: [String: String], address: String = "10.0.0.3") throws -> [String]
+  {
     let folder = try CommandFolder()
     defer { withExtendedLifetime(folder) {} }
     for (path, text) in files {
@@ -14,7 +16,9 @@ struct ProxmoxRenameTests {
         atPath: folder[parent], withIntermediateDirectories: true)
       try folder.write(path, text)
     }
-    return ProxmoxRename(from: "tres", to: "drei", in: WorkloadFileReader(root: folder.path))
+    let file = Configuration(Document("nodelist {\n node {\n ring0_addr: \(address)\n }\n}\n"))
+    let reader = WorkloadFileReader(root: folder.path)
+    return ProxmoxRename(from: "tres", to: "drei", in: file, files: reader)
       .tasks(hostNameTask: nil, canReboot: true)
   }
 
@@ -24,6 +28,16 @@ struct ProxmoxRenameTests {
     #expect(tasks.indices.filter { tasks[$0].contains("/etc/hosts") } == [1])
     #expect(tasks.last?.hasSuffix(" && reboot") == true)
     #expect(!tasks.contains { $0.contains("mv ") })
+  }
+
+  @Test(arguments: ["tres", "TRES.example.org"])
+  func `the old name stays in the hosts file while it is the address of a link`(address: String)
+    throws
+  {
+    let hosts = try tasks(with: ["etc/hosts": "10.0.0.3 tres"], address: address)
+      .filter { $0.contains("/etc/hosts") }
+    #expect(hosts.count == 1)
+    #expect(hosts.allSatisfy { $0.hasPrefix("add drei ") && $0.contains("keep \(address),") })
   }
 
   @Test(arguments: [
