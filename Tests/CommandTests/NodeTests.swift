@@ -29,6 +29,14 @@ import Testing
     #expect(result.errors.contains("open UDP 5405"), "\(result)")
   }
 
+  @Test(arguments: ["remove dos --with-files", "add tres --addr 10.0.0.3 --with-key"])
+  func whatNoRollbackUndoesCannotWaitForConfirmation(command: String) throws {
+    let words = "node \(command) --confirm-within 5m".split(separator: " ").map(String.init)
+    let result = try CommandBench().runBare(arguments: words)
+    #expect(result.status == 64, "\(result)")
+    #expect(result.errors.contains("a rollback would not undo it"), "\(result)")
+  }
+
   private static let one = CommandBench.content(
     """
 

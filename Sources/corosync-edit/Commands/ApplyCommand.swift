@@ -100,7 +100,8 @@ struct ApplyCommand: ChangingCommand {
   private func removeKeptCopy(_ target: TargetFile) {
     for copy in UnfinishedEditCopy.all(in: target)
     where copy.path == candidate && !copy.mayGetMoreText {
-      UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent(), in: target)
+      let folder = FilePath(candidate).removingLastComponent()
+      UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target)
     }
   }
 

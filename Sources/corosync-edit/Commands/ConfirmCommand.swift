@@ -29,7 +29,9 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
 
   func run() throws {
     let decision = more.map { UserDecision.wait(seconds: $0) } ?? .confirmed
-    let entry = try decide(decision, with: editor(of: TargetFile(files, console))).id
+    let target = try TargetFile(files, console)
+    let entry = try decide(decision, with: editor(of: target)).id
+    if more == nil { UnfinishedEditCopy.removeApplied(in: target) }
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]

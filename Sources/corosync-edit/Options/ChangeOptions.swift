@@ -85,6 +85,13 @@ extension ChangeOptions {
       here: nodes.here, by: job)
   }
 
+  /// Refuses `--confirm-within` beside an option whose effect no rollback undoes.
+  func refuseConfirmation(besides option: String) throws {
+    guard confirmWithin != nil else { return }
+    throw ValidationError(
+      "\(option) can't be combined with --confirm-within, because a rollback would not undo it")
+  }
+
   /// True if the change is for a running cluster, now or as a dry run.
   func reachesCluster(of target: TargetFile) -> Bool {
     target.cluster != nil && !noReload && output == nil

@@ -60,7 +60,7 @@ struct EditCommand: ChangingCommand {
       }
       do {
         try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
-        if change.dryRun { copy.keep() } else { copy.remove() }
+        if change.dryRun { copy.keep() } else { copy.removeIfChangeIsFinal() }
         return
       } catch SafeEditError.staleCandidate {
         // Somebody changed the file while the user was asked.

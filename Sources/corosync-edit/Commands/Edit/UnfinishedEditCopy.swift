@@ -76,8 +76,16 @@ extension UnfinishedEditCopy {
   /// Removes the copies whose changes are all in the live file.
   static func removeApplied(in target: TargetFile) {
     for copy in withText(in: target) where copy.isApplied(in: target) {
-      remove(FilePath(copy.path).removingLastComponent(), in: target)
+      removeIfChangeIsFinal(FilePath(copy.path).removingLastComponent(), in: target)
     }
+  }
+
+  /// Removes the folder of a copy that was applied, unless a change is waiting for confirmation.
+  ///
+  /// After a rollback, the copy is listed again.
+  static func removeIfChangeIsFinal(_ folder: FilePath, in target: TargetFile) {
+    let waiting = Result { try target.editor().unconfirmedEntry() }
+    if case .success(nil) = waiting { remove(folder, in: target) }
   }
 
   /// Returns the copies of the target file that are being edited or have typed text, oldest first.

@@ -56,8 +56,11 @@ struct WorkingCopy {
   /// Records why the content was refused, for the advice of ``keep()``; nil if it is edited again.
   mutating func note(_ refusal: SafeEditError?) { self.refusal = refusal }
 
-  /// Removes the copy, after its content was written to the live file or is no longer needed.
+  /// Removes the copy, because its content is no longer needed.
   func remove() { UnfinishedEditCopy.remove(folder, in: target) }
+
+  /// Removes the copy after its content was written to the live file, unless a rollback can follow.
+  func removeIfChangeIsFinal() { UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target) }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
   func close() {

@@ -52,6 +52,7 @@ struct NodeAddCommand: ChangingCommand {
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
     if start { try change.refuseForJob() }
+    if withKey { try change.refuseConfirmation(besides: "--with-key") }
     _ = try Self.pairs(addresses)
     try StrayFileArgumentCheck.refuseConfiguration(among: [name])
   }
@@ -102,15 +103,22 @@ struct NodeAddCommand: ChangingCommand {
     let steps = ManualNodeSteps(target)
     if target.cluster != nil { try refuseKnown(addition, in: target.configuration()) }
     var runner = ChangeRunner(target, change)
-    let sender = try fileSender(for: addition, runner)
+    var sender = try fileSender(for: addition, runner)
     let report = try sender?.report.get()
+    if sender != nil, change.confirmWithin != nil {
+      sender = nil
+      runner.additions.notes = [
+        "\(escaped(name)) gets no file, because a rollback would not remove it; copy the file "
+          + "after you confirm"
+      ]
+    }
     if sender != nil {
       runner.additions.changes = [
         "\(escaped(name)): install the file\(withKey ? " and the key" : "")"
       ]
     }
     let hasOrHadPacemaker = report?.pacemaker != nil
-    if hasOrHadPacemaker {
+    if hasOrHadPacemaker, sender != nil {
       runner.additions.notes = [PacemakerFacts.announcement(for: name)]
     }
     runner.additions.afterwards = steps.afterAdding(

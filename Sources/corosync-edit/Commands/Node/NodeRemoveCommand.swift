@@ -26,7 +26,10 @@ struct NodeRemoveCommand: ChangingCommand {
   @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: AllChangeOptions
 
-  func validate() throws { if stop { try change.refuseForJob() } }
+  func validate() throws {
+    if stop { try change.refuseForJob() }
+    if withFiles { try change.refuseConfirmation(besides: "--with-files") }
+  }
 
   func run() throws {
     if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }

@@ -1,0 +1,33 @@
+import TestSupport
+import Testing
+
+/// Nothing that a rollback can't undo happens while a change waits for confirmation.
+@Suite(.needsLab, .serialized) struct UnconfirmedChangeTests {
+  private static let unconfirmed = "--confirm-within 5m --yes"
+  private static let copies = "/var/lib/corosync-edit/candidates"
+
+  @Test func aSavedEditStaysUntilItsChangeIsConfirmed() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let editor = "VISUAL='sed -i \"/^totem/a join: 60\"'"
+    let apply = "corosync-edit apply --merge \(Self.copies)/*/corosync.conf"
+    for change in ["\(editor) corosync-edit edit", apply] {
+      try lab.require("\(change) \(Self.unconfirmed)")
+      try lab.require("corosync-edit rollback")
+      try lab.require("corosync-edit status", prints: "an earlier edit is saved")
+    }
+    try lab.require("\(apply) \(Self.unconfirmed)")
+    try lab.require("corosync-edit confirm")
+    #expect(try lab.require("ls \(Self.copies)").isEmpty)
+  }
+
+  @Test func aNewMachineGetsNoFile() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit node remove tres --stop --with-files --yes")
+    try lab.require(
+      "corosync-edit node add tres --addr 10.10.0.3 \(Self.unconfirmed)", prints: "gets no file")
+    try lab.require("test ! -e /etc/corosync/corosync.conf", on: "tres")
+    try lab.require("corosync-edit rollback")
+  }
+}
