@@ -84,6 +84,9 @@ public final class QuorumDevice: Sendable {
   /// The section `heuristics`: commands that check the health of a node.
   public let heuristics: Heuristics
 
+  /// ``timeout`` in milliseconds, or its default.
+  package var effectiveTimeout: UInt32 { timeout?.value.rawValue ?? 10_000 }
+
   /// ``syncTimeout`` in milliseconds, or its default.
   package var effectiveSyncTimeout: UInt32 { syncTimeout?.value.rawValue ?? 30_000 }
 

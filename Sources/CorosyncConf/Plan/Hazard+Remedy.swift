@@ -18,6 +18,9 @@ extension Hazard {
     /// A stop of all nodes, which then start with the new file.
     case fullStop
 
+    /// A restart of corosync-qdevice with the new timeout, before the reload.
+    case deviceRestart
+
     /// The usual change while no watchdog is armed.
     case noWatchdog
   }
@@ -32,13 +35,23 @@ extension Hazard.ID {
   /// They harm nobody if all members have the same encryption key and load the change at once.
   public static let harmlessTogether: Set<Hazard.ID> = [.cryptoChanged, .encryptionSwitchedOn]
 
+  /// The hazards of a reload that has a hash but no cipher on one of its sides.
+  package static let ofHashWithoutCipher: Set<Hazard.ID> = [
+    .cipherSwitchedAlone, .hashWithoutCipher,
+  ]
+
+  /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
+  package static let ofNewChangesOnly: Set<Hazard.ID> = [.deviceTimeoutLowered, .hashWithoutCipher]
+
   var remedy: Hazard.Remedy? {
     switch self {
     case .votesJump, .workingLinkRemoved: .automatic
     case .allLinksReplaced, .lastLinkRemoved, .lastLinkOfNodeRemoved: .steps
     case .linkAddressChanged, .linkPortChanged, .linkTransportChanged: .stepsOrFullStop
-    case .cipherSwitchedAlone, .fullStopNeeded, .refusedWithRunningValue, .transportChanged:
+    case .cipherSwitchedAlone, .fullStopNeeded, .hashWithoutCipher, .refusedWithRunningValue,
+      .transportChanged:
       .fullStop
+    case .deviceTimeoutLowered: .deviceRestart
     case .rollbackNeedsQuorum, .rollbackTooSlow, .splitResetsNodes: .noWatchdog
     default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil
     }

@@ -101,7 +101,8 @@ public struct HazardRuleSet: Sendable {
     DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self, RenamedWithHAHazard.self,
     PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
     RollbackTooSlowHazard.self, RollbackNeedsQuorumHazard.self, SplitResetsNodesHazard.self,
-    TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self,
+    TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self, HashWithoutCipherHazard.self,
+    DeviceTimeoutLoweredHazard.self,
   ])
 
   /// The rules whose hazards also concern daemons that start with the file.

@@ -3,15 +3,21 @@ extension HazardSubject {
   ///
   /// That is so if it takes a link away from them, or changes the encryption.
   var canSplitCluster: Bool {
-    let memberCount = cluster?.joined.count ?? old.nodes.count
-    guard memberCount > 1 else { return false }
+    guard hasSeveralMembers else { return false }
     let after = new.nodesByID
     let losesLink = old.nodesByID.contains { id, node in
       guard let kept = after[id] else { return false }
       return node.addresses.keys.contains { kept.addresses[$0] == nil }
     }
-    if losesLink || keptLinks.contains(where: replaces) { return true }
-    return !CryptoChangedHazard.hazards(of: self).isEmpty
+    return losesLink || keptLinks.contains(where: replaces) || changesCrypto
+  }
+
+  /// True if the cluster has more than one member; without a running cluster, all nodes count.
+  var hasSeveralMembers: Bool { (cluster?.joined.count ?? old.nodes.count) > 1 }
+
+  /// True if the cipher, the hash, the model or the key in effect changes.
+  var changesCrypto: Bool {
+    !CryptoChangedHazard.hazards(of: self).isEmpty
       || !EncryptionSwitchedHazard.hazards(of: self).isEmpty
   }
 

@@ -22,6 +22,9 @@ public struct HazardSubject: Sendable {
   /// No address suits all members, so a change in steps removes these nodes and adds them again.
   package var disputedNodes: Set<NodeID> = []
 
+  /// The timeout with which this machine's corosync-qdevice runs, in milliseconds; nil if unknown.
+  package var runningDeviceTimeout: UInt32?
+
   /// Creates a subject from a change and what is known of the cluster and this host.
   public init(
     from old: Configuration, to new: Configuration, cluster: ClusterState? = nil,

@@ -139,10 +139,13 @@ public final class Plan: Sendable {
       switch hazard.remedy {
       case .fullStop: true
       case .stepsOrFullStop: !hasWorkingMigration
-      case .steps, .automatic, .simultaneousReload, .noWatchdog, nil: false
+      case .steps, .automatic, .simultaneousReload, .deviceRestart, .noWatchdog, nil: false
       }
     }
   }
+
+  /// True if corosync-qdevice has to restart before the reload.
+  package var needsEarlyDeviceRestart: Bool { hazards.contains { $0.remedy == .deviceRestart } }
 
   private var hasWorkingMigration: Bool { if case .success? = migration { true } else { false } }
 

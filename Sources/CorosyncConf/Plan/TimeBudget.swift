@@ -70,7 +70,7 @@ package struct TimeBudget: Sendable, Hashable {
   /// Returns the `timeout` of the quorum device; zero without a device.
   private static func deviceTimeout(of configuration: Configuration) -> Duration {
     guard let device = configuration.quorum.device else { return .zero }
-    return .milliseconds(device.timeout?.value.rawValue ?? 10_000)
+    return .milliseconds(device.effectiveTimeout)
   }
 }
 

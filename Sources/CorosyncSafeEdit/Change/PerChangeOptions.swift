@@ -15,8 +15,8 @@ struct PerChangeOptions: Sendable {
   /// The checks that don't apply to this change.
   var waived: Set<CheckName> = []
 
-  /// The checks that don't refuse this change, for either reason.
-  var forced: Set<CheckName> { forcedByCaller.union(waived) }
+  /// The checks that don't refuse this change, for any reason.
+  var forced: Set<CheckName> { forcedByCaller.union(waived).union(role.waivedChecks) }
 
   /// The checks that have run for the work of which this change is a part.
   var alreadyChecked: AlreadyChecked = []

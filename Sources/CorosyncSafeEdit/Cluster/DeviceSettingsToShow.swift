@@ -33,7 +33,7 @@ package struct DeviceSettingsToShow: Encodable {
     tieBreaker = net.tieBreaker?.value ?? "lowest"
     tls = net.tls?.value ?? "on"
     votes = QuorumSettings(configuration).votesOfDevice
-    timeout = device.timeout?.value.rawValue ?? 10_000
+    timeout = device.effectiveTimeout
     syncTimeout = device.effectiveSyncTimeout
     heuristics = device.heuristics.mode?.value ?? "off"
     commands = device.heuristics.commands.mapValues(\.value)

@@ -14,13 +14,14 @@ public struct ChangeOutcome: Sendable {
 
   /// The result of changing the file.
   ///
-  /// Nil if the restart was refused before anything was written, or if it was to write the file
+  /// Nil if the restart was refused or has failed before anything was written, or if it was to write the file
   /// while all nodes are stopped.
   public internal(set) var file: FileOutcome?
 
   /// The restart; nil if none was allowed, or if changing the file has failed.
   ///
   /// It is nil too if nodes were renumbered first. They restart as a part of changing the ``file``.
+  /// So does a corosync-qdevice that needs a shorter timeout before the reload, unless that fails.
   public internal(set) var restart: Restart?
 
   /// True if all that was requested is done, or if a dry run has passed.

@@ -28,8 +28,8 @@ struct ChangeRestarter {
 
   /// Adds the effects of its restart to a plan; throws if the restart would be refused.
   ///
-  /// Returns the job if the plan is only a stop of all nodes. Other restarts can be prepared only
-  /// after the phases before them.
+  /// Returns the job that the plan begins with, if there is one: a stop of all nodes, or a restart of
+  /// corosync-qdevice. Other restarts can be prepared only after the phases before them.
   func check(_ plan: inout ChangePlan) throws(SafeEditError) -> PreparedJob? {
     if plan.phases == [.stopAll] {
       let job = try runner.prepare(.restart(with: plan.edit))
@@ -37,12 +37,32 @@ struct ChangeRestarter {
       plan.edit.restart = job.shownPlan
       return job
     }
+    let first = try deviceRestart(before: plan)
+    plan.edit.restartsDeviceFirst = first != nil
     let endsWithRestart = plan.phases.last == .restart || plan.phases.last == .stopAll
     if endsWithRestart, !plan.edit.isUnchanged {
       let job = try runner.prepare(.restart(after: plan.edit))
       if job.hasWork { plan.edit.restart = job.shownPlan }
     }
-    return nil
+    if let first { plan.edit.restart = (plan.edit.restart ?? ShownPlan()).adding(first.shownPlan) }
+    return first
+  }
+
+  /// Returns the restart of corosync-qdevice without which a reload would cost the device's vote.
+  private func deviceRestart(before plan: ChangePlan) throws(SafeEditError) -> PreparedJob? {
+    let changesTimeout = plan.edit.plan.steps.contains { $0.change.name == "quorum.device.timeout" }
+    guard changesTimeout, plan.changesFile, plan.phases.last == .restart else { return nil }
+    let job = try runner.prepare(.shortenDeviceTimeout(for: plan.edit))
+    return job.hasWork ? job : nil
+  }
+
+  /// Runs the restart of corosync-qdevice that comes before a plan; returns an outcome if it fails.
+  ///
+  /// `checkedJob` is the result of ``check(_:)``.
+  func run(before plan: ChangePlan, checkedJob: PreparedJob?) -> ChangeOutcome? {
+    guard plan.edit.restartsDeviceFirst, let checkedJob else { return nil }
+    let outcome = ChangeOutcome(restart: runPrepared(checkedJob))
+    return outcome.isSuccess ? nil : outcome
   }
 
   /// Runs the last phase of a plan if that is a restart, after its other phases have succeeded.

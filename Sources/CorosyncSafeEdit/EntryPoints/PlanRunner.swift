@@ -19,10 +19,18 @@ struct PlanRunner: UsesEditContext {
   init(_ request: EditRequest, allowing methods: ChangeMethods, _ context: EditContext)
     throws(SafeEditError)
   {
-    self.context = context
+    self.context = methods.contains(.restart) ? Self.restartingDevice(context) : context
     self.request = request
     self.methods = methods
     restarter = methods.contains(.restart) ? try ChangeRestarter(context, request) : nil
+  }
+
+  /// Returns a context in which no node objects to what a restart of corosync-qdevice avoids.
+  private static func restartingDevice(_ context: EditContext) -> EditContext {
+    // A change that is planned from the running file begins anew from the options.
+    var options = context.options
+    options.forcedChecks.insert(.deviceTimeoutLowered)
+    return context.with(options: options).waiving([.deviceTimeoutLowered])
   }
 
   /// Makes the change on the machines of a renumbering; if there is none, on the members.
@@ -98,6 +106,10 @@ extension PlanRunner: PlanSupervisor {
     }
     guard plan.phases.contains(.stopAll) else { throw .declined(plan.edit) }
     return ChangeOutcome(restart: .declined)
+  }
+
+  func begin(_ plan: ChangePlan) -> ChangeOutcome? {
+    restarter?.run(before: plan, checkedJob: checkedRestart)
   }
 
   func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {

@@ -40,6 +40,10 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case readVote
   /// Print the status of corosync-qdevice; nothing if it does not run.
   case readStatus
+  /// Print `quorum.device.timeout` of the running corosync; nothing if it is not set.
+  case readTimeout
+  /// Set `quorum.device.timeout` in the running corosync, and not in the file; nil removes the key.
+  case setTimeout(milliseconds: UInt32?)
 
   private static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
 
@@ -161,6 +165,14 @@ enum DeviceTask: Codable, Hashable, Sendable {
       tidy
       """
     case .readStatus: "corosync-qdevice-tool -s -v 2>/dev/null || :"
+    case .readTimeout: "corosync-cmapctl -g quorum.device.timeout 2>/dev/null | sed -n 's/.* = //p'"
+    case .setTimeout(let milliseconds?):
+      "quietly corosync-cmapctl -s quorum.device.timeout u32 \(milliseconds)"
+    case .setTimeout(nil):
+      """
+      corosync-cmapctl -g quorum.device.timeout 2>/dev/null | grep -q " = " || exit 0
+      quietly corosync-cmapctl -d quorum.device.timeout
+      """
     case .readVote:
       // "A" tells that the device of a node reports, and "V" that it votes.
       """

@@ -63,6 +63,13 @@ extension HostReader {
     return facts
   }
 
+  /// Returns the timeout with which corosync-qdevice runs; nil if it is unknown.
+  ///
+  /// Asking starts a program, so the result is also nil for a change to which it does not matter.
+  package func runningDeviceTimeout(for subject: HazardSubject) -> UInt32? {
+    subject.mayLowerDeviceTimeout ? deviceStatus()?.timeout : nil
+  }
+
   /// Returns the checksum of a configuration's key file; nil if it uses none or the file can't be
   /// read.
   ///

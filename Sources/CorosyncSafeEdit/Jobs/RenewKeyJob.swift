@@ -126,7 +126,7 @@ extension RenewKeyJob {
         ["replace the authkey, without downtime"]
       }
     if !live.totem.crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
-    if !isResumed { shown.warn(try checkWatchdog(for: job, live, state, context)) }
+    if !isResumed { shown.warn(try checkHazards(of: job, live, state, context)) }
     shown.warn(csync2Warnings(of: states, in: live))
     shown.notes = recipients.map(\.note)
     shown.warn(leftWithoutKey.map(\.note))
@@ -152,18 +152,33 @@ extension RenewKeyJob {
     return TemporaryKeyFilePath(for: place, number: random | highBit)
   }
 
-  /// Throws if a split could get nodes fenced and that can be avoided; otherwise returns warnings.
-  private static func checkWatchdog(
-    for job: RenewKeyJob, _ live: Configuration, _ state: ClusterState, _ context: JobContext
+  /// Throws if the new key could split the cluster, or if a split could get nodes fenced and that can
+  /// be avoided; otherwise returns warnings.
+  private static func checkHazards(
+    of job: RenewKeyJob, _ live: Configuration, _ state: ClusterState, _ context: JobContext
   ) throws(StepFailure) -> [String] {
     let editor = try context.editor()
     let withTemporaryKey = editor.configuration(Array(job.contents[1]))
     let subject = HazardSubject(
       from: live, to: withTemporaryKey, cluster: state,
       host: HostFacts(machine: editor.options.host?.machine()))
-    let hazards = editor.options.hazardRules.ofSplit.hazards(of: subject)
-    try context.refuse(hazards.filter { $0.kind != .notice }.map { Objection($0) })
-    return hazards.map { "\($0.message) [\($0.id)]" }
+    let rules = editor.options.hazardRules
+    let withoutCipher = rules.hazards(of: subject).filter { $0.id == .hashWithoutCipher }
+    let ofWatchdog = rules.ofSplit.hazards(of: subject)
+    try context.refuse(
+      withoutCipher.map { advisingCipher($0, isOfProxmox: editor.store.isOfProxmox) }
+        + ofWatchdog.filter { $0.kind != .notice }.map { Objection($0) })
+    return (withoutCipher + ofWatchdog).map { "\($0.message) [\($0.id)]" }
+  }
+
+  /// Returns the objection of a hazard that asks for a stop of all nodes, which a renewal can't make.
+  private static func advisingCipher(_ hazard: Hazard, isOfProxmox: Bool) -> Objection {
+    let command: ShellCommand = "corosync-edit set totem.crypto_cipher aes256 --restart"
+    let advice =
+      isOfProxmox
+      ? "first set totem.crypto_cipher, while corosync is stopped on all nodes"
+      : "enable encryption first: \(here: command)"
+    return Objection(forcedBy: hazard.id, hazard.message, advice: advice)
   }
 
   private static func check(
@@ -179,13 +194,6 @@ extension RenewKeyJob {
     guard live.totem.transport == .knet else {
       throw .impossible(
         "only knet encrypts traffic", instead: "convert to knet first: corosync-edit convert")
-    }
-    // With a hash but no cipher, the reloads of a renewal split a cluster of corosync 3.1.7.
-    if live.totem.crypto.isOn, live.totem.crypto.effectiveCipher == "none" {
-      let command: ShellCommand = "corosync-edit set totem.crypto_cipher aes256 --restart"
-      throw .impossible(
-        "with a hash but no cipher, a new key would split the cluster",
-        instead: "enable encryption first: \(here: command)")
     }
     try editor.refuseDuringSeries()
     try editor.refuseUnloadedEdit()

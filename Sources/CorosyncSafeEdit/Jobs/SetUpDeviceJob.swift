@@ -111,7 +111,10 @@ extension SetUpDeviceJob {
     // Objections to the new file are shown before any other machine is contacted.
     let change: EditOutcome
     do {
-      change = try context.dryRun(operations(host: host, settings, for: live))
+      // The job restarts corosync-qdevice right after the reload.
+      change = try context.dryRun(operations(host: host, settings, for: live)) { options in
+        options.hazardRules = options.hazardRules.without([.deviceTimeoutLowered])
+      }
     } catch {
       // If a node has left meanwhile, this call throws and reports that instead, because the
       // overrides that the objections offer would not help.

@@ -103,8 +103,7 @@ struct ChangeRunner {
     try printer.show(outcome)
     guard changesFile, let file = outcome.file else { return }
     console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: file))
-    // The copies that `edit` has saved stay while the change can still be rolled back.
-    if options.confirmWithin == nil { UnfinishedEditCopy.removeApplied(in: target) }
+    UnfinishedEditCopy.removeApplied(in: target)
   }
 
   private func allowedMethods(inSteps: Bool) -> ChangeMethods {
@@ -253,8 +252,10 @@ struct ChangeRunner {
       let steps = PlanText(edit.plan, from: edit.live, to: edit.candidate).steps
       return text.objectionsWithoutAdvice + SeriesText.offer(steps, option: "--in-steps")
     case .restart?:
+      let restartsOnlyDevice = edit.plan.needsEarlyDeviceRestart && !edit.plan.needsFullStop
+      let subject = restartsOnlyDevice ? "corosync-qdevice" : "the whole cluster"
       return text.objectionsWithoutAdvice + [
-        "hint: to make the change with a restart of the whole cluster, add --restart"
+        "hint: to make the change with a restart of \(subject), add --restart"
       ]
     default:
       let losesQuorum = edit.objections.hazards.contains { $0.id == .quorumLost }

@@ -28,9 +28,11 @@ struct DiffReport {
     guard let cluster = old.cluster ?? new.cluster else { return nil }
     let file = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
     let host = HostReader.system(beside: file) { cluster.localNode }
-    return HazardSubject(
+    var subject = HazardSubject(
       from: old.configuration, to: new.configuration, cluster: cluster,
       host: host.facts(for: new.configuration), options: RuleOptions(resolver: host.resolver))
+    subject.runningDeviceTimeout = host.runningDeviceTimeout(for: subject)
+    return subject
   }
 
   private var text: PlanText {

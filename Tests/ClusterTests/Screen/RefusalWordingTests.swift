@@ -27,12 +27,16 @@ import Testing
       prints: "corosync-edit link set 1 --priority 2 --ssh dos=10.10.1.2\n")
   }
 
-  @Test func aKeyIsRenewedOnlyWithACipher() throws {
+  @Test func withoutACipherTheKeyAndTheHashAreNotReloaded() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
     try lab.require("corosync-edit set totem.crypto_cipher none --restart --yes")
     let advice = "corosync-edit set totem.crypto_cipher aes256 --restart"
     try lab.require("corosync-edit key renew --yes", status: 1, prints: advice)
+    let newHash = "corosync-edit set totem.crypto_hash sha512 --yes"
+    try lab.require(newHash, status: 1, prints: "add --restart")
+    try lab.require("corosync-edit set totem.token 4000 --yes")
+    try lab.requireKeepsToPlan("\(newHash) --restart")
     try lab.require("\(advice) --yes")
     try lab.require("corosync-edit key renew --yes")
   }

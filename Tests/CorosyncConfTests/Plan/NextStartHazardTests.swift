@@ -71,12 +71,6 @@ struct NextStartHazardTests {
   ])
   func `a value that works is accepted`(line: String) { #expect(ids(to: totem(line)).isEmpty) }
 
-  @Test func `a cipher is switched together with the hash`() {
-    let signed = totem("crypto_hash: sha256")
-    #expect(ids(from: signed, to: totem("secauth: on")).contains("cipher-switched-alone"))
-    #expect(ids(from: signed, to: totem("secauth: on\ncrypto_hash: sha512")) == ["crypto-changed"])
-  }
-
   @Test(arguments: [
     ("knet_compression_model: lz4", true), ("secauth: on\ncrypto_model: openssl", true),
     ("secauth: on", false), ("crypto_model: openssl", false),

@@ -26,6 +26,8 @@ struct LintHazardDescriptionTests {
   }
 
   private static let inSteps = "corosync-edit apply corosync.conf --in-steps"
+  private static let withRestart = "corosync-edit apply corosync.conf --restart"
+  private static let hashOnly = goodFile.replacing("aes256", with: "none")
   private static let stopped = "stop corosync on all nodes, then on each: corosync-edit apply"
   private static let moved = goodFile.replacing("10.0.0.", with: "10.9.0.")
   private static let plain = ExampleBuilder.with { $0.removeCrypto() }
@@ -113,7 +115,14 @@ struct LintHazardDescriptionTests {
       "value-breaks-cluster", to: ExampleBuilder.totem("send_join: 20000"), at: "20000", "remove"),
     Change(
       "cipher-switched-alone", to: goodFile.replacing("aes256", with: "none"), at: "none",
-      "keep the cipher"),
+      withRestart),
+    Change(
+      "hash-without-cipher", from: hashOnly, to: hashOnly.replacing("sha256", with: "sha512"),
+      at: "sha512", withRestart),
+    Change(
+      "device-timeout-lowered", from: withDevice,
+      to: withDevice.replacing("model: net", with: "model: net\ntimeout: 6000"), at: "6000",
+      withRestart),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 
@@ -135,6 +144,11 @@ struct LintHazardDescriptionTests {
     let lines = change.new.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(lines[finding.span.start.line - 1].contains(change.line), "\(finding.span)")
     #expect(finding.message.contains(change.advice), "\(finding.message)")
+  }
+
+  @Test func `a change that needs a stop gets no advice to reload`() {
+    let all = findings(from: Self.hashOnly, to: Self.hashOnly.replacing("sha256", with: "sha512"))
+    #expect(all.map(\.rule) == ["hash-without-cipher"])
   }
 
   @Test(arguments: changes.filter { $0.rule != "change-not-judged" })

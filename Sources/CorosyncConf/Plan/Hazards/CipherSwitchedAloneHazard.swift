@@ -4,15 +4,16 @@
 /// when it is switched off, and they don't find each other again. When it is switched on, a node
 /// that still has no cipher finds the hash of an encrypted packet valid, and so does not try its
 /// new configuration. Source: libknet's `crypto_authenticate_and_decrypt`.
+///
+/// Changing the hash too is no way out: ``HashWithoutCipherHazard`` finds that.
 enum CipherSwitchedAloneHazard: HazardRule {
   static let ids: [Hazard.ID] = [.cipherSwitchedAlone]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let before = subject.old.totem.crypto
     let after = subject.new.totem.crypto
-    let members = subject.cluster?.joined.count ?? subject.old.nodes.count
     let isOff = after.effectiveCipher == "none"
-    guard members > 1, before.effectiveHash != "none", after.effectiveHash != "none",
+    guard subject.hasSeveralMembers, before.effectiveHash != "none", after.effectiveHash != "none",
       isOff != (before.effectiveCipher == "none")
     else { return [] }
     let keepsAuthentication =
@@ -23,9 +24,7 @@ enum CipherSwitchedAloneHazard: HazardRule {
       hazard(
         "the cipher is switched \(isOff ? "off" : "on") while a hash stays in use, which can split "
           + "the cluster during the reload",
-        advice: isOff
-          ? "keep the cipher, or make the change while corosync is stopped on all nodes"
-          : "change crypto_hash too; you can change it back afterwards",
+        advice: HashWithoutCipherHazard.advice,
         at: (after.cipher ?? after.hash ?? after.secauth)?.range)
     ]
   }

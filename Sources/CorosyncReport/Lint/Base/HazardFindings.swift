@@ -38,6 +38,10 @@ struct HazardFindings {
   /// The hazards of the standard rules, and those that only `lint` reports.
   private var allHazards: [Hazard] {
     var hazards = HazardRuleSet.standard.hazards(of: subject)
+    // One reload of all nodes would be the wrong advice beside these hazards.
+    if hazards.contains(where: { Hazard.ID.ofHashWithoutCipher.contains($0.id) }) {
+      hazards.removeAll { $0.remedy == .simultaneousReload }
+    }
     hazards += renamedAndRenumbered(besides: hazards)
     hazards += renamed(besides: hazards)
     hazards += needingFullStop(besides: hazards)

@@ -123,7 +123,17 @@ package struct LintHazardDescription: Sendable {
       id: .cipherSwitchedAlone, section: "totem",
       finds: "A cipher that is switched off while a hash stays on, or on with the same hash and "
         + "key. The cluster can split during the reload.",
-      fix: whileStopped),
+      fix: withStopOfAll),
+    LintHazardDescription(
+      id: .hashWithoutCipher, section: "totem",
+      finds: "A change of the crypto settings with a hash but no cipher before or after it. The "
+        + "reload or its rollback can split the cluster until corosync restarts.",
+      fix: withStopOfAll),
+    LintHazardDescription(
+      id: .deviceTimeoutLowered, section: "quorum.device",
+      finds: "A device timeout that is lowered to 60 % or less. The device loses its vote until "
+        + "corosync-qdevice restarts.",
+      fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
     LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
@@ -136,5 +146,8 @@ package struct LintHazardDescription: Sendable {
   private static let inSteps = "Make the change with \"corosync-edit apply FILE --in-steps\"."
   private static let atOnce = "Change all nodes at once, with \"corosync-edit apply FILE\"."
   private static let whileStopped = "Make the change while corosync is stopped on all nodes."
+  private static let withStopOfAll =
+    "Make the change while corosync is stopped on all nodes, as \"corosync-edit apply FILE "
+    + "--restart\" does."
   private static let namedSetting = "Correct the setting that the finding names."
 }

@@ -5,6 +5,9 @@ struct SafeChangeCommands {
   private let apply: ShellCommand
   private let areStepsPossible: Bool
 
+  /// True for Proxmox VE, where `--restart` can't write the file while all nodes are stopped.
+  private let isForProxmox: Bool
+
   /// The nodes of the new file, by the range of their nodeid.
   private let nodes: [Range<Int>: Node]
 
@@ -13,6 +16,7 @@ struct SafeChangeCommands {
 
   init(file: String, _ subject: HazardSubject, _ hazards: [Hazard]) {
     apply = "corosync-edit apply \(path: file)"
+    isForProxmox = subject.options.profile == .proxmox
     areStepsPossible =
       hazards.contains(where: \.isRemovedBySteps) && (try? Migration(subject)) != nil
     nodes = Dictionary(
@@ -27,8 +31,10 @@ struct SafeChangeCommands {
     case .steps, .stepsOrFullStop:
       areStepsPossible ? "to make the change safely: \(apply) --in-steps" : whileStopped
     case .simultaneousReload: "to change all nodes at once: \(apply)"
-    // The hazard's own advice on the cipher needs no stop.
-    case .fullStop: hazard.id == .cipherSwitchedAlone ? hazard.advice : whileStopped
+    case .fullStop where Hazard.ID.ofHashWithoutCipher.contains(hazard.id) && !isForProxmox:
+      "to stop all nodes for the change: \(apply) --restart"
+    case .fullStop: whileStopped
+    case .deviceRestart: "to restart corosync-qdevice first: \(apply) --restart"
     case .automatic, .noWatchdog, nil: adviceOnNodes(for: hazard)
     }
   }

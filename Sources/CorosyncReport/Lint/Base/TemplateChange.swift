@@ -158,7 +158,9 @@ struct TemplateChange {
   private static func inputs(of rule: RuleID) -> [String] {
     switch rule {
     case .linkPortChanged, .linkTransportChanged: linkPaths
-    case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone: cryptoPaths
+    case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone, .hashWithoutCipher:
+      cryptoPaths
+    case .deviceTimeoutLowered: ["quorum.device.timeout"]
     default: []
     }
   }

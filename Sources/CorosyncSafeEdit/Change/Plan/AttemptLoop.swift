@@ -43,6 +43,7 @@ struct AttemptLoop: UsesEditContext {
       if let reason = observer.interruption { throw .interrupted(reason) }
 
       // 5. Run, unless another program was faster.
+      if let failed = supervisor.begin(plan) { return failed }
       if let file = try nodes.run(plan) { return supervisor.finish(plan, after: file) }
       attempt.startOver(after: nodes.situation)
     }
@@ -65,6 +66,9 @@ protocol PlanSupervisor {
 
   /// Returns nil if the plan may run; otherwise returns an outcome, or throws.
   mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> Outcome?
+
+  /// Runs what has to come before the file is changed; returns an outcome if that fails.
+  func begin(_ plan: ChangePlan) -> Outcome?
 
   /// Runs the remaining phases, if there are any, and returns the outcome of the whole plan.
   func finish(_ plan: ChangePlan, after file: FileOutcome) -> Outcome

@@ -135,7 +135,10 @@ extension ChangePlan {
       case .write: try writing(situation, methods, options)
       }
     if let transition = situation.transition { plan.start(with: transition) }
-    if methods.contains(.restart), plan.phases.last != .stopAll { plan.phases.append(.restart) }
+    if methods.contains(.restart), plan.phases.last != .stopAll {
+      plan.phases.append(.restart)
+      plan.edit.objections.hazards.removeAll { $0.remedy == .deviceRestart }
+    }
     return plan
   }
 
@@ -175,9 +178,9 @@ extension ChangePlan {
     let hasRunningCluster = edit.state != nil
     guard hasRunningCluster, !options.perChange.role.isPreview else { return [] }
     // `/etc/pve` can't be written while all nodes are stopped.
-    if edit.live.document.isOfProxmox == true { return [.steps] }
-    let canStopAll = options.reachesOthers && options.perChange.confirmWithin == nil
-    return canStopAll ? [.steps, .restart] : [.steps]
+    if edit.live.document.isOfProxmox == true, edit.plan.needsFullStop { return [.steps] }
+    let canRestart = options.reachesOthers && options.perChange.confirmWithin == nil
+    return canRestart ? [.steps, .restart] : [.steps]
   }
 
   /// Returns the plan for a change that has to be written: with all nodes stopped, in steps, or at

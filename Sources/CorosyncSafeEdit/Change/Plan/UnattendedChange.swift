@@ -49,6 +49,7 @@ extension UnattendedChange: PlanSupervisor {
   func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
   func showWithoutAsking(_ plan: ChangePlan) {}
   func ask(about plan: ChangePlan) -> FileOutcome? { nil }
+  func begin(_ plan: ChangePlan) -> FileOutcome? { nil }
   func finish(_ plan: ChangePlan, after file: FileOutcome) -> FileOutcome { file }
 }
 

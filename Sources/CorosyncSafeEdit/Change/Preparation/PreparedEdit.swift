@@ -57,6 +57,9 @@ public struct PreparedEdit: Sendable {
   /// The plan of the restart that is a part of the change or follows it; nil if there is none.
   package internal(set) var restart: ShownPlan?
 
+  /// True if corosync-qdevice restarts with the new timeout before the change is written.
+  var restartsDeviceFirst = false
+
   /// The daemons that a repair stops and starts to bring renumbered nodes back.
   package internal(set) var daemonsOfRejoin: [DaemonEffect] = []
 

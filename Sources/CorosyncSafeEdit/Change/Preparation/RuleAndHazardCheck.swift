@@ -39,6 +39,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       cluster: state?.addingOfflineNodes(of: running ?? live, from: cluster), host: facts,
       options: ruleOptions)
     subject.disputedNodes = disputedNodes
+    subject.runningDeviceTimeout = hostOfDaemon?.runningDeviceTimeout(for: subject)
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes

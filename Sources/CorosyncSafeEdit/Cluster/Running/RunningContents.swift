@@ -188,7 +188,8 @@ extension RunningContents {
   func canAllLoad(_ file: Configuration) -> Bool {
     all.allSatisfy { content in
       if content.file.runsLike(file) { return true }
-      let plan = Plan(from: content.file, to: file)
+      let rules = HazardRuleSet.standard.without(Hazard.ID.ofNewChangesOnly)
+      let plan = Plan(from: content.file, to: file, rules: rules)
       return plan.refusals.isEmpty && plan.hazards.allSatisfy { $0.kind == .notice }
     }
   }

@@ -84,7 +84,8 @@ struct DaemonPlanner {
     let change = HazardSubject(
       from: pinningDroppedNames(in: loaded, on: machine), to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
-    let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: .standard.besidesSplit))
+    let rules = HazardRuleSet.standard.besidesSplit.without(Hazard.ID.ofNewChangesOnly)
+    let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: rules))
     let objections = verdict.objections.map { objection in
       guard objection.id == RuleID.quorumLost.rawValue else { return objection.on(machine.label) }
       // The usual advice, to start the other nodes first, could cause a split brain here.

@@ -60,6 +60,14 @@ extension CheckDescription {
       of corosync-qdevice. Remove the device, and add it again with the new algorithm.
       """),
     CheckDescription(
+      .deviceTimeoutLowered,
+      """
+      The quorum device's timeout is lowered to 60 % or less of the one that corosync-qdevice is \
+      running with. corosync uses the new timeout at once, but corosync-qdevice reports at half of \
+      its old one, so the vote expires between reports. --restart restarts corosync-qdevice with \
+      the new timeout before the reload.
+      """),
+    CheckDescription(
       .dlmNetworkChanged,
       """
       DLM has lockspaces, and the first link or rrp_mode changes, or a second link is added with \
@@ -76,6 +84,13 @@ extension CheckDescription {
       """
       corosync ignores the new key, which resembles a known one: it is misspelled or in the wrong \
       section.
+      """),
+    CheckDescription(
+      .hashWithoutCipher,
+      """
+      The crypto settings change, with a hash but no cipher before or after the change. The reload \
+      or its rollback can split the cluster until corosync restarts; --restart makes the change \
+      while all nodes are stopped. Before "key renew", set a cipher that way.
       """),
     CheckDescription(
       .knetPluginMissing,

@@ -87,7 +87,9 @@ extension RepairExecution {
       guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
       _ = try? ask(node, .repair(.saveEdit(targetBytes, name: "\(name).base", copies: copies)))
       let path = String(decoding: answer, as: UTF8.self)
-      let method = Plan(from: target.file, to: edit.file).needsFullStop ? "--restart" : "--in-steps"
+      let change = Plan(from: target.file, to: edit.file)
+      let needsRestart = change.needsFullStop || change.needsEarlyDeviceRestart
+      let method = needsRestart ? "--restart" : "--in-steps"
       let command = machine.state.line("corosync-edit apply \(path) \(method)")
       savedEdits.append(.init(node: node, path: path, command: command.description))
     }

@@ -27,26 +27,32 @@ struct RestartDeviceJob: Job {
 extension RestartDeviceJob {
   /// Plans the restarts that a file needs; nil if there are none.
   ///
-  /// `file` is nil for the one that the cluster runs. The members must have been reached.
-  static func plan(for file: Configuration? = nil, _ context: JobContext) throws(StepFailure)
+  /// The file is the result of `edit`, or without one the file that the cluster runs. The members
+  /// must have been reached.
+  static func plan(after edit: PreparedEdit?, _ context: JobContext) throws(StepFailure)
     -> JobPlan?
   {
-    let wanted = if let file { file } else { try context.cluster().live }
-    let outdated = try context.outdatedDevices(on: context.members, besides: wanted)
+    let wanted = if let edit { edit.candidate } else { try context.cluster().live }
+    var outdated = try context.outdatedDevices(on: context.members, besides: wanted)
+    if edit?.restartsDeviceFirst == true { outdated.removeAll { $0.keys == ["timeout"] } }
     if outdated.isEmpty { return nil }
     try check(wanted, context)
     let names = outdated.map(\.machine.name)
     let keys = outdated.flatMap(\.keys).uniqued()
-    // corosync-qnetd refuses a node whose algorithm or tie breaker differs from that of the others.
-    let stopsAll = keys.contains("algorithm") || keys.contains("tie_breaker")
     var shown = ShownPlan()
     shown.changes = ["the restart applies the device's \(list(keys))"]
-    return JobPlan(
-      job: RestartDeviceJob(groups: stopsAll ? [names] : names.map { [$0] }), shown: shown)
+    return JobPlan(job: RestartDeviceJob(groups: groups(of: names, applying: keys)), shown: shown)
+  }
+
+  /// Returns the nodes whose services stop together, for a restart that applies some keys.
+  static func groups(of names: [String], applying keys: [String]) -> [[String]] {
+    // corosync-qnetd refuses a node whose algorithm or tie breaker differs from that of the others.
+    let stopsAll = keys.contains("algorithm") || keys.contains("tie_breaker")
+    return stopsAll ? [names] : names.map { [$0] }
   }
 
   /// Throws if the nodes need the device's vote for quorum, or can't reach the host in the file.
-  private static func check(_ file: Configuration, _ context: JobContext) throws(StepFailure) {
+  static func check(_ file: Configuration, _ context: JobContext) throws(StepFailure) {
     let (live, state) = try context.cluster()
     var objections: [Objection] = []
     if needsDeviceVote(live, state) {
@@ -87,17 +93,24 @@ extension RestartDeviceJob {
 
 extension JobContext {
   /// Returns the machines whose corosync-qdevice runs with other values than a file, with those keys.
-  fileprivate func outdatedDevices(
+  func outdatedDevices(
     on machines: [Participant], besides file: Configuration
   ) throws(StepFailure) -> [(machine: Participant, keys: [String])] {
     guard let device = file.quorum.device else { return [] }
     let settings = DeviceSettingsToShow(device, in: file)
-    let outputs = try outputs(of: .device(.readStatus), on: machines)
-    return zip(machines, outputs).compactMap { machine, output in
-      let status = DeviceStatus(output: String(decoding: output, as: UTF8.self))
-      guard let status else { return nil }
+    return try deviceStatuses(on: machines).compactMap { machine, status in
       let keys = settings.differences(from: status).map(\.key)
       return keys.isEmpty ? nil : (machine, keys)
+    }
+  }
+
+  /// Returns the status of corosync-qdevice on those of the machines where it runs.
+  func deviceStatuses(
+    on machines: [Participant]
+  ) throws(StepFailure) -> [(machine: Participant, status: DeviceStatus)] {
+    let outputs = try outputs(of: .device(.readStatus), on: machines)
+    return zip(machines, outputs).compactMap { machine, output in
+      DeviceStatus(output: String(decoding: output, as: UTF8.self)).map { (machine, $0) }
     }
   }
 }

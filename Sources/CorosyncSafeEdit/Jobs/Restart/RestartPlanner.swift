@@ -20,7 +20,7 @@ struct RestartPlanner {
   /// a restart cause one, and all members stop together if those settings require it.
   func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
     let pending = try context.pendingRestarts()
-    if onlyIfNeeded, pending.isEmpty { return try planForDevices(with: nil) }
+    if onlyIfNeeded, pending.isEmpty { return try planForDevices(after: nil) }
     let needsAllStopped = pending.contains(where: \.restart.needsAllStopped)
     let mayStopAll = allAtOnce || onlyIfNeeded
     if needsAllStopped, !mayStopAll {
@@ -63,9 +63,9 @@ struct RestartPlanner {
     return try? SetConfigVersion(live.version).apply(to: Document(ofClusterNode: Array(bytes)))
   }
 
-  /// Plans what is left if no corosync needs a restart; `file` is nil for the running one.
-  private func planForDevices(with file: Configuration?) throws(StepFailure) -> JobPlan {
-    if let plan = try RestartDeviceJob.plan(for: file, context) { return plan }
+  /// Plans what is left if no corosync needs a restart; `edit` is nil for the running file.
+  private func planForDevices(after edit: PreparedEdit?) throws(StepFailure) -> JobPlan {
+    if let plan = try RestartDeviceJob.plan(after: edit, context) { return plan }
     let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
     return JobPlan(job: job, whyUnchanged: "no member needs a restart")
   }
@@ -162,7 +162,7 @@ struct RestartPlanner {
       let restart = current.first { $0.machine == member }?.restart
       return !PendingRestart.keys(after: edit, ofDaemonWith: restart).isEmpty
     }
-    if pending.isEmpty, !edit.plan.needsFullStop { return try planForDevices(with: edit.candidate) }
+    if pending.isEmpty, !edit.plan.needsFullStop { return try planForDevices(after: edit) }
     let stopsAll =
       edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
       || current.contains(where: \.restart.needsAllStopped)

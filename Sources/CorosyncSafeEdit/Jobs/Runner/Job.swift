@@ -87,6 +87,7 @@ extension JobRecord {
     [
       JoinClusterJob.self, LeaveClusterJob.self, RenewKeyJob.self, RestartClusterJob.self,
       RestartDeviceJob.self, SeparateNodeJob.self, SetUpDeviceJob.self,
+      ShortenDeviceTimeoutJob.self,
     ]
   }
 

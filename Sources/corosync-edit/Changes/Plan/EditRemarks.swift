@@ -62,6 +62,7 @@ struct EditRemarks {
     for hazard in edit.plan.hazards where !edit.objections.hazards.contains(hazard) {
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
+      if hazard.remedy == .deviceRestart, edit.restart != nil { continue }
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       let message = "\(hazard.message)\(remedy) [\(hazard.id)]"
       if hazard.kind == .notice, !hazard.isWarning {
