@@ -45,6 +45,8 @@ struct AdviceSimulation: AdvisedCluster {
     // A key that a reload has changed takes effect only after the token timeout.
     pause(seconds: 12)
     reply.endsJob = command.words.contains("recover") && hadJob
+    let desk = now.nodes[machine(named: command.node)]
+    reply.leavesRecord = desk.hasJobRecord || desk.hasSeriesRecord
     reply.losses = now.losses(since: before)
     if isRepair { reply.losses += now.needlessRestarts(since: before) }
     return reply

@@ -49,6 +49,22 @@ import Testing
     if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
+  @Test(arguments: SimulatedRuns.starts)
+  func theOperatorArrivesDuringAnOutage(from start: UInt64) throws {
+    guard SimulatedRuns.includes(CommandInOutage.name, isSearch: true) else { return }
+    let results = KnownResults()
+    var tally = AdviceTally()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(60, few: 2)) {
+      let flaw = try follow(
+        CommandInOutage(seed: seed), results, job: "'\(CommandInOutage.name)'",
+        isSearch: SimulatedRuns.isSearching)
+      tally.add(flaw, of: seed)
+    }
+    if SimulatedRuns.wanted != nil {
+      print("\(CommandInOutage.name) from seed \(start): \(tally)")
+    }
+  }
+
   @Test func aFullDiskComesBeforeTheRepairOfAMachineWithoutAFile() throws {
     try follow(SickHosts(seed: 6_300_000_074), KnownResults(), job: "'\(SickHosts.name)'")
   }

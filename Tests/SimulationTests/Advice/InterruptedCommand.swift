@@ -23,12 +23,12 @@ struct InterruptedCommand: Trouble {
   let work: Work
   let fault: Fault
   let isOnPmxcfs: Bool
-  private let desk: Int
+  let desk: Int
 
-  init(seed: UInt64) {
+  init(seed: UInt64, among works: [Work] = Work.allCases) {
     var random = SplitMix64(seed: seed)
     self.seed = seed
-    work = random.pick(Work.allCases)
+    work = random.pick(works)
     fault = random.pick(Self.faults)
     let changesNodes = [.addNode, .removeNode].contains(work)
     machineCount = random.pick(changesNodes ? [3, 3, 4] : [2, 3, 3, 4])
@@ -37,9 +37,10 @@ struct InterruptedCommand: Trouble {
     desk = random.number(0...machineCount - (changesNodes ? 2 : 1))
   }
 
-  var description: String {
-    "\(work) on \(machineCount) machines\(isOnPmxcfs ? " with pmxcfs" : ""); \(fault.rawValue)"
-  }
+  var description: String { "\(setting); \(fault.rawValue)" }
+
+  /// The work and its cluster in words.
+  var setting: String { "\(work) on \(machineCount) machines\(isOnPmxcfs ? " with pmxcfs" : "")" }
 
   /// The change that was begun counts too, if the machines already need it.
   var faultCount: Int { work == .moveRenumberedNode ? 2 : 1 }
@@ -65,7 +66,12 @@ struct InterruptedCommand: Trouble {
     }
   }
 
-  func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply? {
+  var typed: TypedCommand {
+    TypedCommand("corosync-edit \(command.arguments)", on: Site.name(of: desk))
+  }
+
+  /// Starts the cluster on which the command is typed.
+  func setUp(in simulation: AdviceSimulation) {
     let world = simulation.world
     world.state.withLock { startCluster(&$0) }
     simulation.pause(seconds: 10)
@@ -76,9 +82,13 @@ struct InterruptedCommand: Trouble {
       }
       simulation.pause(seconds: 15)
     }
+  }
+
+  func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply? {
+    let world = simulation.world
+    setUp(in: simulation)
     world.state.withLock { $0.plan(1, within: command.calls * machineCount, among: [fault]) }
-    var reply = simulation.runProgram(
-      TypedCommand("corosync-edit \(command.arguments)", on: Site.name(of: desk)))
+    var reply = simulation.runProgram(typed)
 
     // The user mends the cause, except for a dead daemon, and the guards finish their work.
     reply.isCauseFixed = fault != .deadDaemon

@@ -9,18 +9,23 @@ protocol Trouble: CustomStringConvertible {
   /// The number of things that have gone wrong.
   var faultCount: Int { get }
 
+  /// An operator who has not begun yet.
+  var follower: AdviceFollower { get }
+
   /// Causes the trouble; returns the first output that the user sees, or nil if there is no user.
   func begin(in simulation: AdviceSimulation) -> AdviceFollower.Reply?
 }
 
 extension Trouble {
+  var follower: AdviceFollower { AdviceFollower(faultCount: faultCount) }
+
   /// Follows every offered command; returns the transcripts, or throws ``AdviceFollower/Failure``.
   @discardableResult
   func followAdvice(
     results: KnownResults = KnownResults(), garbledBy garble: @escaping (String) -> String = { $0 },
     sabotage: @escaping (inout World.State) -> Void = { _ in }
   ) throws -> [[String]] {
-    var follower = AdviceFollower(faultCount: faultCount)
+    var follower = follower
     var transcripts: [[String]] = []
     while follower.needsSession {
       let world = World(

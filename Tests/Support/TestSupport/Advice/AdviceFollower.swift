@@ -19,6 +19,9 @@ public struct AdviceFollower {
     /// True if the command has finished or undone a job, which was announced when that began.
     public var endsJob = false
 
+    /// True if an unfinished job or series is on record on the machine afterwards.
+    public var leavesRecord = false
+
     /// True if something has failed or come back that the command could not know of.
     public var isOutdated = false
 
@@ -36,6 +39,8 @@ public struct AdviceFollower {
   public enum Flaw: String, Sendable {
     case refused = "an advised command is refused"
     case defeated = "an advised command fails on a fault that was named before"
+    case failedRecovery = "an advised recovery fails, and leaves the work unfinished"
+    case needlessForce = "an advised --force is not needed"
     case circle = "a state comes back after its advice was followed"
     case unexplained = "a fault remains without a command or a cause"
     case unannouncedLoss = "something is lost without a warning"
@@ -54,8 +59,16 @@ public struct AdviceFollower {
   }
 
   private struct Attempt: Hashable {
+    enum Origin {
+      case advice, ownIdea
+
+      /// The operator leaves out an advised `--force`, to see if it is needed.
+      case doubt
+    }
+
     let state: AnyHashable
     let offer: PrintedAdvice.Offer
+    var origin = Origin.advice
 
     /// The causes that are fixed before the commands.
     var causes: [NamedCause] = []
@@ -74,6 +87,12 @@ public struct AdviceFollower {
   /// The most commands and fixes by hand that a session may need.
   private let roundLimit: Int
 
+  /// The commands that the operator types without advice, each at the start of its own session.
+  private let ownIdeas: [TypedCommand]
+
+  /// True if an advised `recover` must end the work, and must need each of its `--force` options.
+  private let judgesRecovery: Bool
+
   /// The sessions to come, each as the positions of the offers with which it begins.
   private var pending: [[Int]] = [[]]
 
@@ -87,7 +106,11 @@ public struct AdviceFollower {
   public private(set) var transcript: [String] = []
 
   /// Creates an operator who expects to arrive after at most two more rounds than there are faults.
-  public init(faultCount: Int) { roundLimit = faultCount + 2 }
+  public init(faultCount: Int, ownIdeas: [TypedCommand] = [], judgesRecovery: Bool = false) {
+    roundLimit = faultCount + 2
+    self.ownIdeas = ownIdeas
+    self.judgesRecovery = judgesRecovery
+  }
 
   /// True if an offer has not been followed yet.
   public var needsSession: Bool { !pending.isEmpty }
@@ -108,7 +131,12 @@ public struct AdviceFollower {
     while choices.count < Self.patience {
       if last.isDiagnosis { try requireCause(in: last, on: cluster) }
       try refuseForcedQuorum(in: last, on: cluster)
-      let attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
+      var attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
+      if judgesRecovery, !last.isOutdated { attempts += attempts.flatMap(doubts) }
+      if choices.isEmpty, !ownIdeas.isEmpty {
+        let state = try cluster.state()
+        attempts += ownIdeas.map { Attempt(state: state, offer: [$0], origin: .ownIdea) }
+      }
       if attempts.isEmpty {
         try requireArrival(after: rounds, on: cluster)
         guard try reconnectUnpluggedNode(on: cluster) else { return }
@@ -125,9 +153,36 @@ public struct AdviceFollower {
       if !last.isOutdated { made.insert(attempts[choice]) }
       if !attempts[choice].isInquiry { rounds += 1 }
       fix(attempts[choice].causes, namedIn: last, on: cluster)
-      last = try follow(attempts[choice].offer, from: last, on: cluster)
+      let offer = attempts[choice].offer
+      switch attempts[choice].origin {
+      case .advice: last = try follow(offer, from: last, on: cluster)
+      case .ownIdea: last = try enter(offer[0], on: cluster)
+      case .doubt:
+        if try enter(offer[0], on: cluster).status == 0 { throw failure(.needlessForce) }
+        return
+      }
     }
     throw failure(.circle)
+  }
+
+  /// Returns an advised `recover` once without each of its `--force` options.
+  private func doubts(about attempt: Attempt) -> [Attempt] {
+    guard attempt.offer.count == 1, let command = attempt.offer.first, command.isRecovery else {
+      return []
+    }
+    return command.words.indices.filter { command.words[$0] == "--force" }.map { index in
+      var plain = command
+      plain.words.removeSubrange(index...index + 1)
+      return Attempt(state: attempt.state, offer: [plain], origin: .doubt)
+    }
+  }
+
+  private mutating func enter(_ command: TypedCommand, on cluster: some AdvisedCluster) throws
+    -> Reply
+  {
+    let reply = try cluster.run(command)
+    try read(reply)
+    return reply
   }
 
   /// Returns what can be tried now; nobody asks the same question twice in the same state.
@@ -195,11 +250,13 @@ public struct AdviceFollower {
     var reply = advice
     for command in offer {
       let before = try cluster.state()
-      reply = try cluster.run(command)
-      try read(reply)
+      reply = try enter(command, on: cluster)
       let isRefused = try reply.isRefusal && cluster.state() == before
       if reply.status == 64 || isRefused && !advice.isOutdated { throw failure(.refused) }
       if advice.namesFullDisk, reply.output.contains("ENOSPC") { throw failure(.defeated) }
+      if judgesRecovery, reply.isFailedRecovery, !advice.isOutdated {
+        throw failure(.failedRecovery)
+      }
       try requireWarnings(ofLossesIn: reply, after: advice)
       if reply.status != 0 { break }
     }
@@ -265,6 +322,8 @@ extension AdviceFollower.Reply {
     }
     return command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
   }
+
+  fileprivate var isFailedRecovery: Bool { command.isRecovery && status != 0 && leavesRecord }
 
   fileprivate var namesFullDisk: Bool { output.contains("no space is left") }
 

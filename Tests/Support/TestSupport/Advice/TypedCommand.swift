@@ -21,6 +21,8 @@ public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
 
   public var isOurs: Bool { words.first == "corosync-edit" }
 
+  var isRecovery: Bool { words.starts(with: ["corosync-edit", "recover"]) }
+
   /// True if the command only looks at the cluster.
   public var isInquiry: Bool {
     let inquiries: Set = ["doctor", "verify", "status", "history", "show", "lint", "explain"]

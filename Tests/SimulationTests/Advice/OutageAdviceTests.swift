@@ -1,0 +1,76 @@
+import TestSupport
+import Testing
+
+/// The advice after chosen outages in the middle of a move or a job, on three plain nodes.
+@Suite(.slowInDebugBuild) struct OutageAdviceTests {
+  private static let deadNewNetwork = CommandInOutage.Outage.network(Networks.new)
+
+  private func trouble(
+    _ work: InterruptedCommand.Work, _ outage: CommandInOutage.Outage, afterWrite writes: Int,
+    _ fate: CommandInOutage.Fate = .goesOn
+  ) throws -> CommandInOutage {
+    let candidates = (1...100).lazy.map { CommandInOutage(seed: $0, among: [work]) }
+    let plain = candidates.first { trouble in
+      trouble.machineCount == 3 && !trouble.command.isOnPmxcfs && trouble.command.desk == 0
+    }
+    var trouble = try #require(plain)
+    trouble.outage = outage
+    trouble.victim = 2
+    trouble.fate = fate
+    trouble.writes = writes
+    trouble.delay = 0
+    return trouble
+  }
+
+  /// Follows all advice; returns the lines of all sessions.
+  private func follow(_ trouble: CommandInOutage) throws -> [String] {
+    do {
+      let lines = Array(try trouble.followAdvice().joined())
+      #expect(!lines.isEmpty)
+      return lines
+    } catch let failure as AdviceFollower.Failure {
+      Issue.record("\(failure.flaw.rawValue)\n\(failure.transcript.joined(separator: "\n"))")
+      return failure.transcript
+    }
+  }
+
+  @Test func `a move to a dead network is rolled back without --force`() throws {
+    let lines = try follow(trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3))
+    #expect(lines.contains("to roll back: corosync-edit recover --back"))
+    #expect(lines.contains("  to roll back instead: corosync-edit recover --back"))
+    #expect(lines.allSatisfy { !$0.contains("--force") })
+  }
+
+  @Test func `no rollback to a dead network is advised`() throws {
+    let lines = try follow(trouble(.moveLink, .network(0), afterWrite: 3))
+    #expect(!lines.contains("node1# corosync-edit recover --back"))
+    #expect(lines.contains("to continue: corosync-edit recover --force links"))
+  }
+
+  @Test(arguments: [InterruptedCommand.Work.moveLink, .renewKey])
+  func `ssh is repaired first`(work: InterruptedCommand.Work) throws {
+    let lines = try follow(trouble(work, .ssh, afterWrite: 2))
+    #expect(lines.allSatisfy { !$0.contains("--force") })
+  }
+
+  @Test func `a job waits for the cable of a member`() throws {
+    _ = try follow(trouble(.renewKey, .cable(network: 0), afterWrite: 0, .killed))
+  }
+
+  @Test(
+    .verySlow,
+    arguments: [
+      ("recover --back", "recover --back --force links", .needlessForce),
+      ("recover --back", "recover --force links", .failedRecovery),
+      ("instead: corosync-edit recover --back", "instead: corosync-edit recover", .refused),
+    ] as [(String, String, AdviceFollower.Flaw)])
+  func `the judge notices wrong advice`(right: String, wrong: String, flaw: AdviceFollower.Flaw)
+    throws
+  {
+    let trouble = try trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3)
+    let failure = #expect(throws: AdviceFollower.Failure.self) {
+      try trouble.followAdvice { $0.replacing(right, with: wrong) }
+    }
+    #expect(failure?.flaw == flaw)
+  }
+}
