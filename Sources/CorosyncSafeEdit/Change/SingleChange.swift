@@ -90,6 +90,7 @@ struct SingleChange: UsesEditContext {
         edit = revised
       }
       warnings += try check(&edit, on: files)
+      if options.isDryRun { return EditOutcome(.dryRun, edit, state: edit.state) }
       if let reason = observer.interruption { throw .interrupted(reason) }
       if let outcome = try write(edit, to: files, request) {
         return finish(outcome.adding(warnings))

@@ -5,14 +5,18 @@ extension Diagnosis {
   /// Returns the report on the ``named`` machine, or on the whole cluster.
   ///
   /// `since` is the time from which on the user wants to know the history, and `edits` has the
-  /// advice for the ``edits``.
-  func report(since: LocalDateTime? = nil, advising edits: [UnloadedEdit] = []) -> DoctorReport {
+  /// advice for the ``edits``. `recovery` is what `recover` would do on this machine.
+  func report(
+    since: LocalDateTime? = nil, advising edits: [UnloadedEdit] = [],
+    recovery: RecoveryForecast? = nil
+  ) -> DoctorReport {
     let includesThisMachine = named == nil || named == here
     if includesThisMachine, let cause = renameOfStoppedNode {
       return report(only: cause, since: since)
     }
     let shown = named.map { [$0] } ?? labels
-    let chooser = NextStepChooser(diagnosis: self, desk: here, advisedEdits: edits)
+    let chooser = NextStepChooser(
+      diagnosis: self, desk: here, advisedEdits: edits, forecast: recovery)
     let faults = faults(on: named.map { [$0] })
     let next = faults.allSatisfy(\.cause.isNote) ? NextStep() : chooser.choose()
     var findings = faults.map { fault in

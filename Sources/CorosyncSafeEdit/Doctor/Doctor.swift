@@ -28,9 +28,9 @@ public struct Doctor: Sendable {
     }
   }
 
-  private let reach: NodeReach?
+  let reach: NodeReach?
 
-  private var local: any LocalFileEnvironment {
+  var local: any LocalFileEnvironment {
     reach?.machine as? any LocalFileEnvironment ?? RealMachineEnvironment()
   }
 
@@ -39,17 +39,12 @@ public struct Doctor: Sendable {
   /// - Parameter reach: The way to reach other machines; nil to ask them only if a node is named.
   public init(reach: NodeReach? = NodeReach()) { self.reach = reach }
 
-  /// Looks for the problems of a node, or of the whole cluster.
+  /// Looks for the problems, and for the incidents since a time.
   ///
-  /// - Parameter name: The node's name, nodeid or ssh target. Nil examines all nodes.
-  /// - Returns: The problems, and the machines that could not be asked.
-  /// - Throws: ``Failure`` if no machine can be examined.
-  public func examine(_ name: String? = nil) throws(Failure) -> DoctorReport {
-    try examine(name, since: nil)
-  }
-
-  /// Looks for the problems like ``examine(_:)``, and for the incidents since a time.
-  package func examine(_ name: String?, since: LocalDateTime?) throws(Failure) -> DoctorReport {
+  /// `forecast` asks what `recover` would do on this machine; it is called only if that is a cure.
+  func examine(_ name: String?, since: LocalDateTime?, forecast: () -> RecoveryForecast?)
+    throws(Failure) -> DoctorReport
+  {
     guard local.isRoot else { throw .notRoot }
     let path = LocalDaemonProcess.file()
     if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
@@ -65,7 +60,8 @@ public struct Doctor: Sendable {
       return diagnosis.report(only: note, since: since)
     }
     let edits = diagnosis.canApplyEdits ? diagnosis.runningFile.map(advisedEdits) : nil
-    return diagnosis.report(since: since, advising: edits ?? [])
+    let recovery = diagnosis.needsRecoveryForecast ? forecast() : nil
+    return diagnosis.report(since: since, advising: edits ?? [], recovery: recovery)
   }
 
   /// Returns the edits besides a running file, with the commands that this node would accept for them.

@@ -39,10 +39,11 @@ extension SafeEditError {
   var advice: [String] {
     switch self {
     case .unfinishedSeries: SeriesText.advice
+    // The series may still be running there, or ssh may fail from there too.
     case .seriesElsewhere(_, let node):
       [
-        "to finish or undo it, "
-          + CommandPlace(name: node, shell: nil).advice(toRun: "corosync-edit recover")
+        "to see how to finish or undo it, "
+          + CommandPlace(name: node, shell: nil).advice(toRun: "corosync-edit doctor")
       ]
     case .unfinished(_, let recovery): recovery.result.advice
     case .store(.otherHardLinks): ["  to override: --force hard-links"]

@@ -14,8 +14,10 @@ struct SeriesRunner {
 
   /// Shows the result of a series as text; `network` is the one to which a link was moved.
   func show(_ outcome: SeriesOutcome, network: IPNetwork? = nil) {
+    let forecast = outcome.leavesStepsToRecover ? editor.forecastRecovery() : nil
     let text = SeriesText(
-      outcome: outcome, path: target.path, forced: editor.options.forced, network: network)
+      outcome: outcome, path: target.path, forced: editor.options.forced, forecast: forecast,
+      network: network)
     console.complain(text.failureLines)
     if console.format == .text {
       console.output(text.result(withHealthyMembers: console.isVerbose))

@@ -19,8 +19,11 @@ struct SeriesText {
   let outcome: SeriesOutcome
   let path: String
 
-  /// The checks that the user overrides, and has to override again to continue.
+  /// The checks that the user has overridden.
   var forced: Set<String> = []
+
+  /// What `recover` would do now; nil if that is not known.
+  var forecast: RecoveryForecast?
 
   /// The network to which the user has moved a link; nil if none was given.
   var network: IPNetwork?
@@ -78,7 +81,9 @@ struct SeriesText {
   }
 
   /// The reasons for a failure, except those that were printed when a rollback began.
-  var failureLines: [String] {
+  var failureLines: [String] { recoveryAdvice.refusalWithoutOverrides ?? usualFailureLines }
+
+  private var usualFailureLines: [String] {
     switch outcome.ending {
     case .failed where outcome.wasInterrupted: []
     // The error would say that nothing was written, which is true only of the next step.
@@ -217,24 +222,9 @@ struct SeriesText {
 
   /// The commands to type next; empty if nothing is left to do.
   var advice: [String] {
-    if case .failed(let step) = outcome.ending {
-      // The series can go on or back only after an uncertain step or a lost member is dealt with.
-      let isUncertain = step.failureAccount != nil
-      let needsAttentionFirst = isUncertain || step.hasLostMembers
-      if outcome.wasDiscarded || needsAttentionFirst { return advice(startingWith: step) }
-    }
-    // A discarded series has left no record that `recover` could resume.
-    if outcome.wasDiscarded { return [] }
-    return switch outcome.ending {
-    case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
-    case .stopped(.interrupted): Self.advice(overriding: forced)
-    case .stopped(let error) where error.forcible.isEmpty:
-      linesAfterFix(Self.advice(overriding: forced))
-    case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
-    case .failed(let step) where step.hasDeadLinks:
-      Self.advice(overriding: forced, continuing: "to continue when all links are connected")
-    case .paused, .failed: Self.advice(overriding: forced)
-    }
+    if outcome.leavesStepsToRecover { return recoveryAdvice.lines }
+    guard case .failed(let step) = outcome.ending else { return [] }
+    return advice(startingWith: step)
   }
 
   /// Returns the advice about a failed step, and then how to continue if steps are left.
@@ -242,40 +232,30 @@ struct SeriesText {
     let first = OutcomeText(outcome: step, path: path).nextStep
     let hasStepsLeft = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
     guard hasStepsLeft else { return first }
-    let ways = Self.advice(
-      overriding: forced, continuing: "afterwards, to make the remaining steps")
-    let wayToContinue = ways.prefix(1)
-    return first + wayToContinue
+    return first + [recoveryAdvice.lineForLater]
+  }
+
+  private var recoveryAdvice: RecoveryAdvice {
+    RecoveryAdvice(after: outcome, forecast: forecast, forced: forced)
   }
 
   /// The commands to continue, to roll back and to keep the current state, in this order.
-  static let advice = advice(overriding: [])
+  static let advice = RecoveryAdvice().lines
+}
 
-  /// Returns the same three commands, with the checks that they have to override.
-  private static func advice(
-    overriding checks: Set<String>, continuing: String = "to continue"
-  ) -> [String] {
-    let force = checks.sorted().flatMap { ["--force", $0] }
-    let recover: ShellCommand = "corosync-edit recover"
-    return [
-      "\(continuing): \(here: recover.appending(force))",
-      "to roll back: \(here: recover.appending(["--back"] + force))",
-      "to keep the current state: \(here: recover.appending(["--keep"]))",
-    ]
+extension SeriesOutcome {
+  /// True if the series has stopped on record, and `recover` is the next thing to run.
+  var leavesStepsToRecover: Bool {
+    if wasDiscarded { return false }
+    return switch ending {
+    case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: false
+    case .paused, .stopped: true
+    case .failed(let step): !step.needsAttentionFirst
+    }
   }
 }
 
 extension EditOutcome {
-  fileprivate var hasDeadLinks: Bool { state?.links.contains { !$0.isConnected } ?? false }
-}
-
-extension SafeEditError {
-  /// The names of the failed cluster checks; empty unless `--force` can override all objections and
-  /// they all come from these checks.
-  fileprivate var forcible: [String] {
-    guard case .refused(let edit) = self, edit.objections.findings.isEmpty,
-      edit.objections.hazards.isEmpty, edit.objections.preflight.allSatisfy(\.isForcible)
-    else { return [] }
-    return edit.objections.preflight.map(\.check.rawValue)
-  }
+  /// True for an uncertain step or a lost member, beside which a series can't go on or back.
+  fileprivate var needsAttentionFirst: Bool { failureAccount != nil || hasLostMembers }
 }

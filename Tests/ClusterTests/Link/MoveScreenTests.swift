@@ -58,17 +58,25 @@ extension MovingClusterTests {
       try terminal.expect("waiting for link 0 to connect (UDP 5405)", within: .seconds(120))
       terminal.interrupt()
       #expect(try terminal.end() == 4, "\(terminal.screen)")
+      let state = [
+        "SIGINT: stopping at the last verified step; a second signal aborts immediately",
+        "stopped: 2 of 4 steps applied on all 3 nodes, config_version 5",
+        "the cluster is quorate; temporary links 1 and 2 remain",
+      ]
+      #expect(lines(of: terminal).contains(state), "\(terminal.screen)")
       #expect(
-        lines(of: terminal).suffix(6) == [
-          "SIGINT: stopping at the last verified step; a second signal aborts immediately",
-          "stopped: 2 of 4 steps applied on all 3 nodes, config_version 5",
-          "the cluster is quorate; temporary links 1 and 2 remain",
-          "to continue: corosync-edit recover --force links",
-          "to roll back: corosync-edit recover --back --force links",
+        lines(of: terminal).suffix(3) == [
+          "when the cause is fixed, to continue: corosync-edit recover",
+          "to roll back: corosync-edit recover --back",
           "to keep the current state: corosync-edit recover --keep",
         ], "\(terminal.screen)")
+      // No link runs on the closed port, so only a rehearsal shows it.
+      let blocked = try lab.edit("doctor")
+      #expect(blocked.output.contains("5405"), "\(blocked)")
+      #expect(blocked.nextStep.hasSuffix("corosync-edit recover --back"), "\(blocked)")
       try lab.filter([])
-      let recovered = try lab.edit("recover", "--force", "links")
+      #expect(try lab.edit("doctor").nextStep.hasSuffix("run: corosync-edit recover"))
+      let recovered = try lab.edit("recover")
       #expect(recovered.status == 0 && !recovered.errors.contains("remain"), "\(recovered)")
     }
 

@@ -40,7 +40,7 @@ struct SeriesStepLoop: UsesEditContext {
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
-        guard let made = try make(step, from: plan.contents[position], to: plan.contents[next])
+        guard let made = try SeriesStepMaker(context: context, series: held.series).make(step)
         else {
           return outcome(.overtaken, records.close(held))
         }
@@ -103,57 +103,6 @@ struct SeriesStepLoop: UsesEditContext {
   private func lossOfQuorum(after step: EditOutcome) -> EditOutcome? {
     if perChange.acceptsLossOfQuorum { return nil }
     return step.afterLossOfQuorum(in: try? cluster?.state(within: .seconds(5)))
-  }
-
-  /// Makes one step; returns nil if someone else has changed the file, so that it does not have the
-  /// `old` content.
-  private func make(_ step: SeriesStep, from old: [UInt8], to new: [UInt8]) throws(SafeEditError)
-    -> EditOutcome?
-  {
-    try context.openChangeWait.awaitSharedFile()
-    let live = try rethrowing(store.read()).bytes
-    guard ContentPosition(of: document(live), in: [old]) != nil else { return nil }
-    let plan = held.series.plan
-    let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
-    let origin = EditRequest(.operations([]), command: command, user: plan.user, login: plan.login)
-    var content = new
-    // The first step may have replaced host names with the addresses in use. Its undo keeps those
-    // addresses, because the daemons refuse names that resolve to other ones.
-    if step.isUndone, step.number == 1 {
-      let first = configuration(new)
-      content = first.pinning(try outdatedNames(in: first)).document.bytes
-    }
-    return try SeriesStepWriter(context: context.with(perChangeOptions(of: step)))
-      .write(content, over: live, by: origin)
-  }
-
-  /// Returns the options of the whole change, adapted to one of its steps.
-  private func perChangeOptions(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
-    let place = Change.Step(
-      purpose: held.series.plan.purpose, number: step.number, count: step.count,
-      isUndone: step.isUndone)
-    var perChange = perChange
-    perChange.role = .seriesStep(held.series, place, whole: role)
-    // The user confirms the series as a whole, and so only its last step.
-    if step.isUndone || step.number < step.count { perChange.confirmWithin = nil }
-    if step.isUndone {
-      perChange.waiveChecksForRollback()
-      // A link that no longer works must not prevent the others from being restored.
-      perChange.acceptsDeadLinks = true
-    }
-    if try lacksOnlyNodesThatComeOrGo() {
-      perChange.waived.insert(.members)
-    }
-    return perChange
-  }
-
-  /// True if the series adds or removes nodes, and all other nodes are members.
-  private func lacksOnlyNodesThatComeOrGo() throws(SafeEditError) -> Bool {
-    let plan = held.series.plan
-    let before = QuorumSettings(configuration(plan.contents[0])).ids
-    let after = QuorumSettings(configuration(plan.contents[plan.titles.count])).ids
-    guard before != after, let members = try clusterState()?.joinedIDs else { return false }
-    return members.isSuperset(of: before.intersection(after))
   }
 
   private enum Decision { case confirmed, rolledBack, unknown }

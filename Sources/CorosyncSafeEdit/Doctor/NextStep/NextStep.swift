@@ -8,6 +8,9 @@ package struct NextStep: Sendable {
     /// The user fixes the outside causes; the obstacles say why a command has to wait for that.
     case byHand(obstacles: [Objection])
 
+    /// The user fixes the outside causes, or else takes one of the steps, which run on this machine.
+    case byHandOr([AdvisedStep], obstacles: [Objection])
+
     /// The command's own planner accepts it now.
     case run(AdvisedStep)
 
@@ -30,17 +33,31 @@ package struct NextStep: Sendable {
     switch action {
     case .nothing, .byHand: []
     case .run(let step): [step]
-    case .choose(let steps, _): steps
+    case .choose(let steps, _), .byHandOr(let steps, _): steps
     }
   }
 
   /// The step that needs no choice, or the usual one of a choice.
   var usualStep: AdvisedStep? {
-    if case .choose(_, let usual) = action { usual } else { steps.first }
+    switch action {
+    case .nothing, .byHand, .byHandOr: nil
+    case .run(let step): step
+    case .choose(_, let usual): usual
+    }
   }
 
   /// The step as text; empty if there is nothing to do.
-  package var lines: [String] { linesOfAction + (lastResort?.lines ?? []) }
+  package var lines: [String] { linesOfObstacles + linesOfAction + (lastResort?.lines ?? []) }
+
+  private var linesOfObstacles: [String] {
+    switch action {
+    case .nothing, .run, .choose: []
+    case .byHand(let obstacles), .byHandOr(_, let obstacles):
+      obstacles.flatMap { obstacle in
+        ["note: \(obstacle)"] + (obstacle.advice.isEmpty ? [] : ["  hint: \(obstacle.advice)"])
+      }
+    }
+  }
 
   private var linesOfAction: [String] {
     let doctor = ShellCommandPrefix.here.line("corosync-edit doctor")
@@ -48,12 +65,8 @@ package struct NextStep: Sendable {
     var offers = steps.map(\.lines)
     switch action {
     case .nothing: return []
-    case .byHand(let obstacles):
-      let reasons = obstacles.flatMap { obstacle in
-        ["note: \(obstacle)"] + (obstacle.advice.isEmpty ? [] : ["  hint: \(obstacle.advice)"])
-      }
-      return reasons + ["next step:", "  \(byHand)"]
-    case .run, .choose: break
+    case .byHand: return ["next step:", "  \(byHand)"]
+    case .byHandOr, .run, .choose: break
     }
     var ending: [String] = []
     if prefersFixByHand {
@@ -67,6 +80,7 @@ package struct NextStep: Sendable {
 
   /// True if the steps are only alternatives to fixing the causes by hand.
   private var prefersFixByHand: Bool {
+    if case .byHandOr = action { return true }
     guard case .choose = action else { return false }
     return solved.allSatisfy(\.isOutside) || steps.contains(where: \.leavesNodesBehind)
   }
@@ -78,7 +92,7 @@ extension NextStep: Encodable {
     case .nothing: "nothing"
     case .byHand: "by-hand"
     case .run: "run"
-    case .choose: "choose"
+    case .choose, .byHandOr: "choose"
     }
   }
 

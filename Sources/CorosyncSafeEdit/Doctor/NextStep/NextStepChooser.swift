@@ -11,6 +11,9 @@ struct NextStepChooser {
     case noWork
     case accepted(NextStep.Action, solving: [Cause])
 
+    /// The usual step has to wait for a fix by hand, and these steps would be accepted in its place.
+    case replaceable([Objection], by: [AdvisedStep], solving: [Cause])
+
     /// The work has to wait; without objections, the listed faults are the reason.
     case heldBack([Objection] = [])
   }
@@ -22,6 +25,9 @@ struct NextStepChooser {
 
   /// The ``Diagnosis/edits`` with their advice; empty if this machine can't apply them.
   var advisedEdits: [UnloadedEdit] = []
+
+  /// What `recover` would do on this machine; nil if that is not known.
+  var forecast: RecoveryForecast?
 
   /// The work that has just been tried, which is not advised again without a new diagnosis.
   var failed: Set<AdvisedStep.Work> = []
@@ -37,6 +43,8 @@ struct NextStepChooser {
       switch verdict(on: candidate) {
       case .noWork: continue
       case .heldBack(let objections): obstacles += objections
+      case .replaceable(let objections, let steps, let solved):
+        return NextStep(action: .byHandOr(steps, obstacles: objections), solved: solved)
       case .accepted(let action, _) where mustWait(action): continue
       case .accepted(let action, let solved):
         let leavesFaults = faults.contains { !solved.contains($0.cause) }
@@ -110,20 +118,6 @@ struct NextStepChooser {
     faults.contains { fault in
       fault.machines.contains(label) && fault.cause.isOutside && fault.cause.has(.preventsStart)
     }
-  }
-
-  // MARK: Unfinished changes
-
-  private func recovery() -> Verdict {
-    let unfinished = causes { $0.kind == .changeUnfinished }
-    guard let steps = unfinished.map(\.steps).first(where: { !$0.isEmpty }) else {
-      return .heldBack()
-    }
-    // An unfinished move can only go forward, and would fail again on a broken network.
-    let isMove = unfinished.contains(where: \.isOfRecordedMove)
-    let isNetworkBroken = faults.contains { $0.cause.has(.ofNetwork) }
-    if isMove, isNetworkBroken { return .heldBack() }
-    return .accepted(.offering(steps), solving: unfinished)
   }
 
   // MARK: Moves
@@ -235,7 +229,7 @@ extension NextStep.Action {
 
   fileprivate func seen(from desk: String?) -> Self {
     switch self {
-    case .nothing, .byHand: self
+    case .nothing, .byHand, .byHandOr: self
     case .run(let step): .run(step.seen(from: desk))
     case .choose(let steps, let usual):
       .choose(steps.map { $0.seen(from: desk) }, usual: usual?.seen(from: desk))

@@ -212,6 +212,17 @@ package struct PreparedJob: PreparedWork {
     try leaveOutOrRequire(survey.lost)
   }
 
+  /// False if the job changes the file, and one of these machines is still in the cluster.
+  ///
+  /// Such a change needs ssh to all members, so it is of no use to offer `--force members`.
+  private func canChangeFile(without names: [String]) -> Bool {
+    let changesFile = (job.steps + job.finalSteps).contains { !$0.reloadedContents.isEmpty }
+    guard changesFile, let joined = try? context.cluster().state.joinedIDs else { return true }
+    return !context.members.contains { member in
+      names.contains(member.name) && joined.contains(NodeID(rawValue: member.id))
+    }
+  }
+
   /// Goes on without machines that don't answer if the user says so; throws if one is still needed.
   private func leaveOutOrRequire(
     _ lost: [(machine: Participant, reason: Objection)]
@@ -229,6 +240,9 @@ package struct PreparedJob: PreparedWork {
     let lacksOnlyOutsiders = needed.allSatisfy { !$0.machine.isMember }
     let hasPointOfNoReturn = !job.finalSteps.isEmpty
     if direction == .back, lacksOnlyOutsiders, !hasPointOfNoReturn { return }
+    guard canChangeFile(without: needed.map(\.machine.name)) else {
+      throw StepFailure(needed.map(\.reason))
+    }
     let alternative =
       if record.isPastReturn {
         "close the job: \(here: "corosync-edit recover --keep")"
@@ -285,7 +299,7 @@ package struct PreparedJob: PreparedWork {
     }
     if problems.isEmpty { return closing(.rolledBack, for: failure) }
     let unreachable = context.connect(context.machines)
-    if !unreachable.isEmpty {
+    if !unreachable.isEmpty, canChangeFile(without: unreachable.map(\.label)) {
       problems.append(
         Objection(
           id: Preflight.Check.members.rawValue, message: "the rollback did not reach all machines",
