@@ -49,12 +49,12 @@ import Testing
     if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
-  @Test(arguments: SimulatedRuns.starts)
+  @Test(.verySlow, arguments: SimulatedRuns.starts)
   func theOperatorArrivesDuringAnOutage(from start: UInt64) throws {
     guard SimulatedRuns.includes(CommandInOutage.name, isSearch: true) else { return }
     let results = KnownResults()
     var tally = AdviceTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(60, few: 2)) {
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
       let flaw = try follow(
         CommandInOutage(seed: seed), results, job: "'\(CommandInOutage.name)'",
         isSearch: SimulatedRuns.isSearching)

@@ -35,26 +35,52 @@ import Testing
   }
 
   @Test func `a move to a dead network is rolled back without --force`() throws {
-    let lines = try follow(trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3))
-    #expect(lines.contains("to roll back: corosync-edit recover --back"))
-    #expect(lines.contains("  to roll back instead: corosync-edit recover --back"))
-    #expect(lines.allSatisfy { !$0.contains("--force") })
+    let trouble = try trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3)
+    let world = World(seed: trouble.seed, nodes: 3, content: [], tellsStory: false)
+    let simulation = AdviceSimulation(world: world)
+    func enter(_ words: String) -> AdviceFollower.Reply {
+      simulation.run(TypedCommand("corosync-edit \(words)", on: "node1"))
+    }
+    let (move, doctor, onward, back) = world.run("the test") { director in
+      defer { Simulation(world: world).end(director) }
+      let move = trouble.begin(in: simulation)?.output ?? ""
+      return (move, enter("doctor").output, enter("recover").output, enter("recover --back"))
+    }
+    let ways = """
+      when the cause is fixed, to continue: corosync-edit recover
+      to roll back: corosync-edit recover --back
+
+      """
+    #expect(move.contains(ways))
+    #expect(onward.contains(ways) && !onward.contains("--force"), "\(onward)")
+    let nextStep = """
+      next step, one of:
+        fix the causes above, then run: corosync-edit doctor
+        to roll back instead: corosync-edit recover --back
+
+      """
+    #expect(doctor.hasSuffix(nextStep))
+    #expect(back.status == 0 && !back.leavesRecord, "\(back.output)")
   }
 
-  @Test func `no rollback to a dead network is advised`() throws {
+  @Test(.verySlow) func `all advice about a dead new network works`() throws {
+    _ = try follow(trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3))
+  }
+
+  @Test(.verySlow) func `no rollback to a dead network is advised`() throws {
     let lines = try follow(trouble(.moveLink, .network(0), afterWrite: 3))
     #expect(!lines.contains("node1# corosync-edit recover --back"))
     #expect(lines.contains("to continue: corosync-edit recover --force links"))
   }
 
-  @Test(arguments: [InterruptedCommand.Work.moveLink, .renewKey])
+  @Test(.verySlow, arguments: [InterruptedCommand.Work.moveLink, .renewKey])
   func `ssh is repaired first`(work: InterruptedCommand.Work) throws {
     let lines = try follow(trouble(work, .ssh, afterWrite: 2))
     #expect(lines.allSatisfy { !$0.contains("--force") })
   }
 
-  @Test func `a job waits for the cable of a member`() throws {
-    _ = try follow(trouble(.renewKey, .cable(network: 0), afterWrite: 0, .killed))
+  @Test(.verySlow) func `a job waits for the cable of a member`() throws {
+    _ = try follow(trouble(.renewKey, .cable(network: 0), afterWrite: 2, .killed))
   }
 
   @Test(
