@@ -31,9 +31,15 @@ struct RecoveryForecaster: UsesEditContext {
       if changes.isEmpty { return nil }
       return RecoveryForecast(onward: verdict(going: .onward, in: nil, after: changes))
     }
-    return RecoveryForecast(
-      onward: verdict(going: .onward, in: series, after: changes),
-      back: verdict(going: .back, in: series, after: changes))
+    let onward = verdict(going: .onward, in: series, after: changes)
+    // Each attempt to reach a node that does not answer takes seconds, and would end the same way.
+    let lacksSSH = onward.obstacles.contains { $0.id == Objection.unreachableID }
+    let isAnyStepApplied = (try? context.seriesRecords.position(in: series)) != 0
+    if lacksSSH, isAnyStepApplied, !store.backend.distributes {
+      let back = Verdict(obstacles: onward.obstacles, keptOverrides: keptOverrides(going: .back))
+      return RecoveryForecast(onward: onward, back: back)
+    }
+    return RecoveryForecast(onward: onward, back: verdict(going: .back, in: series, after: changes))
   }
 
   private func verdict(
@@ -43,21 +49,26 @@ struct RecoveryForecaster: UsesEditContext {
       let context = context.waiving(forced)
       let preview = try RecoveryPreview(going: direction, with: SafeEditor(context))
       guard let series, let steps = preview.series?.steps, let next = steps.first else { return }
-      try RemainingLinksCheck(context: context, series: series, steps: steps).run()
-      if changes.isEmpty {
-        // Only a refusal matters.
-        let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-        let stepContext = context.adjusting { $0.needsOwnCopies = needsOwnCopies }
-        _ = try SeriesStepMaker(context: stepContext, series: series).make(next)
-      } else {
-        // The next step depends on how the open change ends, but it needs ssh in any case.
+      // On Proxmox VE a step can do without ssh, unless it has to wait for an open change.
+      if !store.backend.distributes || !changes.isEmpty {
         try context.openChangeWait.runOnAllMembers()
       }
+      try RemainingLinksCheck(context: context, series: series, steps: steps).run()
+      // Which step is next depends on how an open change ends.
+      guard changes.isEmpty else { return }
+      let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
+      let stepContext = context.adjusting { $0.needsOwnCopies = needsOwnCopies }
+      // Only a refusal matters.
+      _ = try SeriesStepMaker(context: stepContext, series: series).make(next)
     }
     if mayUsePasswords { verdict.obstacles.removeAll { $0.refusedLogin != nil } }
-    let waived = direction == .back ? EditOptions.checksWaivedForRollback : []
-    verdict.keptOverrides = options.forcedChecks.subtracting(waived).rawValues
+    verdict.keptOverrides = keptOverrides(going: direction)
     return verdict
+  }
+
+  private func keptOverrides(going direction: SeriesDirection) -> Set<String> {
+    let waived = direction == .back ? EditOptions.checksWaivedForRollback : []
+    return options.forcedChecks.subtracting(waived).rawValues
   }
 }
 

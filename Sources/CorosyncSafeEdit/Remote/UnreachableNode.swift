@@ -150,10 +150,12 @@ extension [UnreachableNode] {
 }
 
 extension Objection {
+  static let unreachableID = "unreachable"
+
   /// Creates the finding that a machine can't be reached, although the change needs it.
   package init(unreachable machine: UnreachableNode) {
     self.init(
-      node: machine.label, id: "unreachable",
+      node: machine.label, id: Self.unreachableID,
       message: machine.failure, advice: machine.solution, isForcible: false)
     refusedLogin = machine.refusedLogin
   }

@@ -90,7 +90,8 @@ struct OutcomeText {
     let step = hasLostDaemon ? .doctor : account?.nextStep
     return switch step {
     case .doctor: ["to find the cause: \(here: "corosync-edit doctor")"]
-    case .recover, .continueMove: ["to try again: \(here: "corosync-edit recover")"]
+    case .recover, .continueMove:
+      ["when the cause is fixed, to try again: \(here: "corosync-edit recover")"]
     case .verify: ["to check the result: \(here: "corosync-edit verify")"]
     case nil: []
     }

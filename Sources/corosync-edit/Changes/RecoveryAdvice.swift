@@ -6,10 +6,10 @@ struct RecoveryAdvice {
   private typealias Verdict = RecoveryForecast.Verdict
 
   /// What `recover` would do now; nil if that is not known, so that all ways are offered.
-  private var forecast: RecoveryForecast?
+  private let forecast: RecoveryForecast?
 
   /// The checks that the user has overridden.
-  private var forced: Set<String> = []
+  private let forced: Set<String>
 
   /// The error with which the next step was refused; nil if the series has stopped otherwise.
   private var refusal: SafeEditError?
@@ -17,12 +17,14 @@ struct RecoveryAdvice {
   /// True if a step was made and has failed, for a reason that has been printed.
   private var hasFailedStep = false
 
-  /// Creates the advice for a series about which nothing is known.
-  init() {}
-
-  init(after outcome: SeriesOutcome, forecast: RecoveryForecast?, forced: Set<String>) {
+  /// Creates the advice for a series whose next step has not been tried.
+  init(forecast: RecoveryForecast? = nil, forced: Set<String> = []) {
     self.forecast = forecast
     self.forced = forced
+  }
+
+  init(after outcome: SeriesOutcome, forecast: RecoveryForecast?, forced: Set<String>) {
+    self.init(forecast: forecast, forced: forced)
     switch outcome.ending {
     case .stopped(.interrupted): break
     case .stopped(let error): refusal = error

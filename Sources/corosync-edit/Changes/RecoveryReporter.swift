@@ -186,7 +186,10 @@ struct RecoveryReporter: RecoveryCaller {
     }
     // Advice on a failed change has to be followed first, so the series then gets no advice yet.
     let hasAdviceOnChange = failures.contains { !$0.result.advice.isEmpty }
-    if outcome.skippedSeries != nil, !hasAdviceOnChange { console.complain(SeriesText.advice) }
+    if outcome.skippedSeries != nil, !hasAdviceOnChange {
+      let advice = RecoveryAdvice(forecast: editor.forecastRecovery(), forced: options.forced)
+      console.complain(advice.lines)
+    }
     if let worst = failures.map(\.result.exitStatus.rawValue).max() { throw ExitCode(worst) }
   }
 }
@@ -198,7 +201,7 @@ extension Recovery.Result {
     case .kept: ["\"\(here: "corosync-edit verify")\" shows what the cluster runs"]
     case .failed:
       [
-        "to try again: \(here: "corosync-edit recover")",
+        "when the cause is fixed, to try again: \(here: "corosync-edit recover")",
         "to leave the file as it is: \(here: "corosync-edit recover --keep")",
       ]
     case .waitingForOthers:
