@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable
 
-from hand_edits.cluster import LAB, LOCAL_FILE, SHARED_FILE, Fault, run
+from hand_edits.cluster import LAB, SHARED_FILE, Fault, run
 
 NAMES = ["uno", "dos", "tres"]
 # Far more than anything takes, because the machine may be busy.
@@ -106,7 +106,7 @@ class Cluster:
         return self.folder / "nodes" / node / name
 
     def file(self, node: str) -> str:
-        return self.path(node, f"etc/{Path(LOCAL_FILE).name}").read_text()
+        return self.path(node, "etc/corosync.conf").read_text()
 
     def shared_file(self, node: str) -> str:
         return self.on(node, "cat", SHARED_FILE, check=False)

@@ -15,8 +15,10 @@ Ending = Callable[[Operator], None]
 
 LONG_DEADLINE = 600
 SHORT_DEADLINE = 5
-# Exit statuses. A series that stops between two steps has the first one.
-STOPPED, ROLLED_BACK, UNCERTAIN = 1, 4, 5
+# After the loss of a member, the nodes wait only 2 s for each other's rollback files.
+DELAY_AFTER_LOSS = 0.5
+# Exit statuses.
+ROLLED_BACK, UNCERTAIN = 4, 5
 SSH_OF_DOS = ['iifname "dos-*" tcp sport 22 drop', 'oifname "dos-*" tcp dport 22 drop']
 
 
@@ -63,6 +65,7 @@ def network_written(operator: Operator) -> None:
 
 
 def stop_rollback(operator: Operator) -> None:
+    slow_down_dos(operator, operator.change.last_version, DELAY_AFTER_LOSS)
     operator.unconfirmed(LONG_DEADLINE)
     take_tres_down(operator, "stop")
     operator.run("rollback").await_exit(0, UNCERTAIN)
@@ -70,6 +73,7 @@ def stop_rollback(operator: Operator) -> None:
 
 def stop_waiting(operator: Operator) -> None:
     """On Proxmox VE, the guards roll back as soon as a member is lost."""
+    slow_down_dos(operator, operator.change.last_version, DELAY_AFTER_LOSS)
     operator.unconfirmed(LONG_DEADLINE)
     take_tres_down(operator, "stop")
 
@@ -115,9 +119,9 @@ def late_links(operator: Operator) -> None:
 # The parts that the endings share.
 
 
-def slow_down_dos(operator: Operator, version: int) -> None:
-    """Lets dos take a second to write the rollback file, so that an early reload never has luck."""
-    Hold(operator.cluster, ["dos"], "writing", version + 1, seconds=1)
+def slow_down_dos(operator: Operator, version: int, seconds: float = 1) -> None:
+    """Delays the rollback file of dos, so that a reload that does not wait for it is too early."""
+    Hold(operator.cluster, ["dos"], "writing", version + 1, seconds)
 
 
 def press_ctrl_c(operator: Operator, moment: ContextManager[Command]) -> None:
