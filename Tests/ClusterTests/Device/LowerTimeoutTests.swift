@@ -29,7 +29,8 @@ extension DeviceTests {
       let beforeWrite = try #require(printed.split(separator: "written; old content").first)
       #expect(beforeWrite.contains("step 2 of 2: restart corosync-qdevice on dos"), "\(printed)")
       for node in Self.nodes {
-        try lab.require("corosync-qdevice-tool -sv | grep '^HB interval:.2000ms'", on: node)
+        try lab.require(
+          "corosync-qdevice-tool -sv | grep '^HB interval:[[:space:]]*2000ms'", on: node)
         #expect(try lab.value("quorum.device.timeout", on: node) == "2000")
       }
       try lab.require("corosync-edit verify")
