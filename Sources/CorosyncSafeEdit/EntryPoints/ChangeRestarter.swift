@@ -4,6 +4,8 @@ import SystemPackage
 
 /// Checks and runs the phases of a plan that are restart jobs.
 struct ChangeRestarter {
+  private static let deviceTimeoutKey = "quorum.device.timeout"
+
   private var runner: JobRunner
 
   /// Throws if the options keep the change from being final on all nodes.
@@ -44,13 +46,16 @@ struct ChangeRestarter {
       let job = try runner.prepare(.restart(after: plan.edit))
       if job.hasWork { plan.edit.restart = job.shownPlan }
     }
-    if let first { plan.edit.restart = (plan.edit.restart ?? ShownPlan()).adding(first.shownPlan) }
+    if let first {
+      plan.edit.restart = (plan.edit.restart ?? ShownPlan()).adding(first.shownPlan)
+      plan.edit.pendingKeys?.device.removeAll { $0 == Self.deviceTimeoutKey }
+    }
     return first
   }
 
   /// Returns the restart of corosync-qdevice without which a reload would cost the device's vote.
   private func deviceRestart(before plan: ChangePlan) throws(SafeEditError) -> PreparedJob? {
-    let changesTimeout = plan.edit.plan.steps.contains { $0.change.name == "quorum.device.timeout" }
+    let changesTimeout = plan.edit.plan.steps.contains { $0.change.name == Self.deviceTimeoutKey }
     guard changesTimeout, plan.changesFile, plan.phases.last == .restart else { return nil }
     let job = try runner.prepare(.shortenDeviceTimeout(for: plan.edit))
     return job.hasWork ? job : nil

@@ -28,6 +28,7 @@ extension DeviceTests {
       let printed = try lab.requireKeepsToPlan("\(Self.set) 2000 --restart -v", among: Self.nodes)
       let beforeWrite = try #require(printed.split(separator: "written; old content").first)
       #expect(beforeWrite.contains("step 2 of 2: restart corosync-qdevice on dos"), "\(printed)")
+      #expect(!printed.contains("restart pending"), "\(printed)")
       for node in Self.nodes {
         try lab.require(
           "corosync-qdevice-tool -sv | grep '^HB interval:[[:space:]]*2000ms'", on: node)
