@@ -18,8 +18,8 @@ struct RootShellScript {
 
   /// Runs the script on this machine, and returns its output.
   ///
-  /// Throws ``NodeRefusal`` with the last line of the output if the exit status is not 0. Also
-  /// throws if the script does not end within the limit.
+  /// Throws ``NodeRefusal`` with the start and end of the output if the exit status is not 0.
+  /// Also throws if the script does not end within the limit.
   func run() throws -> [UInt8] {
     let script = ExternalProgram(
       "sh", ["-c", Self.start + text], input: .bytes(Array(input)), limit: limit)
@@ -34,6 +34,6 @@ struct RootShellScript {
 
   /// Returns the reason why a script failed, from its output.
   static func reason(_ output: String, _ status: Int32) -> String {
-    output.lastLine ?? "a command exited with status \(status)"
+    ProgramComplaint(output)?.description ?? "a command exited with status \(status)"
   }
 }

@@ -113,7 +113,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   }
 
   private func refusal(_ what: String, _ result: ExternalProgram.Result) -> NodeRefusal {
-    NodeRefusal("the service \(name) \(what)" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
+    NodeRefusal(result.explaining("the service \(name) \(what)"))
   }
 
   private static func run(_ program: String, _ arguments: String..., extraSeconds: Int = 0) throws

@@ -14,6 +14,9 @@ struct AgentlessScript: Sendable {
   /// True if the user is told the name of a machine that takes long.
   var tellsOfWait = true
 
+  /// True if the whole output of a failed script is its reason, and has no secret.
+  var explainsFailure = false
+
   typealias Outcome = Result<[UInt8], NodeConnection.Failure>
 
   /// Runs the script over the first route of a plan that works; returns what it printed.
@@ -55,10 +58,11 @@ struct AgentlessScript: Sendable {
     let start = result.output.firstRange(of: mark)?.upperBound
     let output = Array(result.output[(start ?? 0)...])
     if result.isSuccess { return .success(output) }
-    let lastLine = String(decoding: output, as: UTF8.self).lastLine
-    var failure = Failure(of: result, loginMessage: lastLine)
-    if start != nil, result.status != SSHCommand.ownFailure, let lastLine {
-      failure.reason = lastLine
+    let printed = String(decoding: output, as: UTF8.self)
+    var failure = Failure(of: result, loginMessage: printed.lastLine)
+    let reason = explainsFailure ? ProgramComplaint(printed)?.text : printed.lastLine
+    if start != nil, result.status != SSHCommand.ownFailure, let reason {
+      failure.reason = reason
     }
     // A script that has begun must not be tried again.
     if start != nil { failure.kind = .machine }

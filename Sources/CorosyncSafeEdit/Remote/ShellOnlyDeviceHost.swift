@@ -39,7 +39,8 @@ struct ShellOnlyDeviceHost: DeviceHost {
   func perform(_ task: DeviceTask) throws(Objection) -> [UInt8] {
     let script = task.script
     return try AgentlessScript(
-      text: RootShellScript.start + script.text, input: Array(script.input), limit: script.limit
+      text: RootShellScript.start + script.text, input: Array(script.input), limit: script.limit,
+      explainsFailure: true
     ).run(by: plan).mapError {
       Objection(node: plan.destination.label, message: escaped($0.reason))
     }.get()

@@ -51,8 +51,7 @@ struct PmxcfsGroups {
       throw Objection(error)
     }
     guard result.isSuccess else {
-      throw Objection(
-        message: "corosync-cpgtool failed: \(escaped(result.lastError ?? "no message"))")
+      throw Objection(message: result.explaining("corosync-cpgtool failed"))
     }
     return PmxcfsGroups(listing: result.text)
   }

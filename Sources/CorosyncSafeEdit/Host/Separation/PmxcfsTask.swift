@@ -34,9 +34,7 @@ enum PmxcfsTask: Hashable, Sendable {
 
   private static func run(_ program: String, _ arguments: [String]) throws {
     let result = try ExternalProgram(program, arguments, limit: limit).run()
-    guard result.isSuccess else {
-      throw NodeRefusal("\(program) failed: \(escaped(result.lastError ?? "no message"))")
-    }
+    guard result.isSuccess else { throw NodeRefusal(result.explaining("\(program) failed")) }
   }
 }
 

@@ -46,9 +46,15 @@ struct PacemakerTool {
     program.variables["CIB_file"] = copy?.path
     let result = try program.run()
     guard result.isSuccess || tolerated.contains(result.status) else {
-      throw NodeRefusal(
-        "\"\(command)\" failed" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
+      let complaint = Self.complaint(in: result.errors).map { ": \($0)" } ?? ""
+      throw NodeRefusal("\"\(command)\" failed\(complaint)")
     }
     return result.output
+  }
+
+  /// Leaves out the lines that quote the CIB, because they may have the password of a fence device.
+  static func complaint(in errors: String) -> ProgramComplaint? {
+    let lines = errors.split(whereSeparator: \.isNewline)
+    return ProgramComplaint(lines.filter { !$0.contains(/\w=["']/) }.joined(separator: "\n"))
   }
 }
