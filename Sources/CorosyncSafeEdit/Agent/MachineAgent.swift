@@ -34,7 +34,7 @@ package struct MachineAgent {
       do {
         answer = try self.answer(to: request.task) ?? .done(doubts: [])
       } catch {
-        answer = .refused("\(error)")
+        answer = .refused(SafeEditError.problem(of: error))
       }
       try channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))
     }

@@ -131,7 +131,7 @@ package final class NodeAgent {
             + "\(here: "corosync-edit recover")"
         )
       } catch {
-        answer = .refused("\(error)")
+        answer = .refused(SafeEditError.problem(of: error))
       }
       do {
         try channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))

@@ -217,7 +217,7 @@ extension ChangeRecovery {
       unverified = try ChangeToRecover(held, snapshot, in: self)
     } catch {
       // Without the record of the old content, the change can't be undone.
-      return .failed(reasons: [error.description])
+      return .failed(reasons: [error.problem])
     }
     guard let cluster else { return waitForStart(unverified, &warnings) }
     let before = try expectedState(held.entry)

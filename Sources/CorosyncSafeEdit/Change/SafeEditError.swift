@@ -55,7 +55,8 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The error as one clause, without a full stop.
   public var description: String {
     switch self {
-    case .store, .cluster, .edit, .seriesNeedsCluster, .declined: problem
+    case .store, .cluster, .edit, .seriesNeedsCluster: problem
+    case .declined: "nothing was written"
     case .unfinished: "\(problem); this change was not made"
     default: "\(problem); nothing was written"
     }
@@ -63,8 +64,9 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
 
   /// The error without an ending such as "nothing was written".
   ///
-  /// If the change is a part of a job, that ending may be untrue for the job as a whole.
-  private var problem: String {
+  /// Use this for a change that is a part of a job, a series or a plan with several phases: the
+  /// ending may be untrue for the whole.
+  package var problem: String {
     switch self {
     case .store(let error): error.description
     case .cluster(let error): error.description
@@ -90,7 +92,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason)"
     case .awaitsWord(let entry, let seconds):
       "change \(entry) is waiting for confirmation (\(seconds) s left)"
-    case .declined: "nothing was written"
+    case .declined: "the change was declined"
     case .interrupted(let reason): reason
     case .outrun(let tries):
       "the file was changed by others \(tries) times in a row"
@@ -132,6 +134,11 @@ extension SafeEditError {
     .staleCandidate(
       base: base, live: live,
       reason: "the file was changed by someone else while this change was made")
+  }
+
+  /// Describes any error for another node, which alone knows whether something was written.
+  static func problem(of error: any Error) -> String {
+    (error as? SafeEditError)?.problem ?? "\(error)"
   }
 
   /// The reasons of the error, without its result; never empty.

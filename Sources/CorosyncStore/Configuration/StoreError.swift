@@ -55,7 +55,7 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
       "\(quoted(path)) lost some of its attributes: "
         + lost.map(\.description).joined(separator: "; ")
     case .changedMeanwhile(let now):
-      "\(quoted(now.path)) was changed since it was read; nothing was written"
+      "\(quoted(now.path)) was changed since it was read, so it was not replaced"
     case .notRegularFile(let path, let kind):
       "\(quoted(path)) is a \(kind.rawValue), not a regular file"
     case .otherHardLinks(let path, let count):

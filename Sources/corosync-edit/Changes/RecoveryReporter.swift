@@ -100,10 +100,14 @@ struct RecoveryReporter: RecoveryCaller {
       guard case .objected(let objections) = error else { throw error }
       console.complain(objections.lines)
       throw error.exitStatus.code
-    case .move: try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
-    case .series: try console.printIfJSON(JSONObject(failed: path, [error.description]))
+    case .move:
+      try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
+      console.complain(error.lines(for: path) + error.advice)
+    case .series:
+      // The stage before may have finished or undone a step.
+      try console.printIfJSON(JSONObject(failed: path, [error.problem]))
+      console.complain(error.linesOfLaterStep(for: path) + error.advice)
     }
-    console.complain(error.lines(for: path) + error.advice)
     throw error.exitStatus.code
   }
 

@@ -9,16 +9,29 @@ extension SafeEditError {
   /// If a change was made before it, `state` takes the place of "nothing was written".
   func lines(for path: String, state: String? = nil) -> [String] {
     if let state { return reasons.lines + ["error: \(state)"] }
+    return refusedLogins?.lines ?? causeLines(for: path) + ["error: \(self)"]
+  }
+
+  /// The reason why a step could not begin, for a caller that says how far the work has got.
+  func linesOfLaterStep(for path: String) -> [String] {
+    if let login = refusedLogins { return ["error: \(login.problem)"] + login.hints }
+    return causeLines(for: path) + [
+      "error: \(hasObjections ? "the next step is refused" : problem)"
+    ]
+  }
+
+  /// The text for the refused ssh logins; nil if the error has any other reason.
+  private var refusedLogins: RefusedLoginText? {
     let nodes = reasons.compactMap(\.nodeRefusingLogin)
-    let areAllRefusedLogins = nodes.count == reasons.count
-    if areAllRefusedLogins, let login = RefusedLoginText(nodes) { return login.lines }
-    let details =
-      switch self {
-      case .refused(let edit): RefusalText(edit: edit, path: path).objections
-      case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
-      default: self.details
-      }
-    return details + ["error: \(self)"]
+    return nodes.count == reasons.count ? RefusedLoginText(nodes) : nil
+  }
+
+  private func causeLines(for path: String) -> [String] {
+    switch self {
+    case .refused(let edit): RefusalText(edit: edit, path: path).objections
+    case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
+    default: details
+    }
   }
 
   /// The lines above the error itself.

@@ -86,9 +86,8 @@ struct SeriesText {
   private var usualFailureLines: [String] {
     switch outcome.ending {
     case .failed where outcome.wasInterrupted: []
-    // The error would say that nothing was written, which is true only of the next step.
     case .stopped(.interrupted) where isAnyStepApplied: []
-    case .stopped(let error): error.lines(for: path)
+    case .stopped(let error): error.linesOfLaterStep(for: path)
     case .failed(let step) where step.result.exitStatus != .done:
       OutcomeText(outcome: step, path: path).failureLines
     default: outcome.reasons.map { "error: \($0)" }
@@ -174,7 +173,7 @@ struct SeriesText {
 
   private static func positionText(_ position: Int, of count: Int, _ path: String) -> String {
     switch position {
-    case 0: "no step is applied, and \(path) is unchanged"
+    case 0: "no step is applied, and \(path) has the previous settings"
     default: "\(position) of \(count) steps applied"
     }
   }

@@ -123,7 +123,7 @@ extension SeriesOutcome: Encodable {
   /// The reasons why a step failed or could not begin, one clause each.
   package var reasons: [String] {
     switch ending {
-    case .stopped(let error): error.objections + [error.description]
+    case .stopped(let error): error.objections + [error.problem]
     case .failed(let step): step.result.nameAndReasons.reasons
     case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
     }

@@ -135,7 +135,7 @@ struct SeriesDriver: UsesEditContext {
   /// Returns why a series has stopped between two steps, as one clause.
   private func reason(for ending: SeriesOutcome.Ending) -> String {
     switch ending {
-    case .stopped(let error): error.objections.first ?? error.description
+    case .stopped(let error): error.objections.first ?? error.problem
     case .overtaken: "the file was changed by someone else"
     default: observer.interruption ?? "the next step was not confirmed"
     }

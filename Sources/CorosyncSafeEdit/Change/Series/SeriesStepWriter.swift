@@ -64,7 +64,7 @@ struct SeriesStepWriter: UsesEditContext {
         nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
     } catch {
       return checkingMembers(of: first).adding([
-        "the short timers could not be removed: \(error)", timers.warning(about: live),
+        "the short timers could not be removed: \(error.problem)", timers.warning(about: live),
       ])
     }
   }
