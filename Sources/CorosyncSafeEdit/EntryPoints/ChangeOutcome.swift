@@ -24,6 +24,9 @@ public struct ChangeOutcome: Sendable {
   /// So does a corosync-qdevice that needs a shorter timeout before the reload, unless that fails.
   public internal(set) var restart: Restart?
 
+  /// True if unloaded edits were replaced with the running file, before a stop of all nodes.
+  package internal(set) var hasRestoredFiles = false
+
   /// True if all that was requested is done, or if a dry run has passed.
   public var isSuccess: Bool {
     switch restart {

@@ -84,7 +84,8 @@ struct ChangeRestarter {
       return ChangeOutcome(restart: run(.restart(with: plan.edit), asks: true))
     case .stopAll:
       if let checkedJob { return ChangeOutcome(restart: runPrepared(checkedJob)) }
-      return ChangeOutcome(restart: prepareAndRun(.restart(with: plan.edit)))
+      return ChangeOutcome(
+        restart: prepareAndRun(.restart(with: plan.edit)), hasRestoredFiles: hasEarlierPhases)
     case .restart where isDryRun:
       let restart = run(.restart(after: plan.edit), asks: !wasShownWithChange)
       return ChangeOutcome(file: file, restart: restart)
@@ -123,7 +124,7 @@ struct ChangeRestarter {
   private func runPrepared(_ prepared: any PreparedWork) -> ChangeOutcome.Restart {
     do {
       let outcome = try prepared.run()
-      if let refusal = outcome.refusal { return .refused(refusal) }
+      if let refusal = outcome.refusal, !outcome.hasMadeSteps { return .refused(refusal) }
       return .ran(outcome)
     } catch {
       return .refused(error)

@@ -230,8 +230,14 @@ private struct StopServicesOnNewcomers: JobStep {
     // A machine that still has the cluster's files must not start with them.
     let answers = context.look(at: context.outsiders)
     var restored: [Participant] = []
+    var leftStopped: [Objection] = []
     for case (let machine, .success(let state)) in zip(context.outsiders, answers) {
-      if !state.hasReplacedFiles { restored.append(machine) }
+      if !state.hasReplacedFiles {
+        restored.append(machine)
+      } else if job.former.wasRunning(.corosync, on: machine.name) {
+        let message = "its own corosync is not started again while it has the cluster's files"
+        leftStopped.append(Objection(node: machine.name, message: message))
+      }
     }
     let starts = SystemService.stack.reversed().flatMap { service in
       context.answers(
@@ -239,7 +245,7 @@ private struct StopServicesOnNewcomers: JobStep {
         to: .service(service, .start))
     }
     job.former.startDependents(on: restored, context)
-    let failures = answers.failures() + starts.failures()
+    let failures = answers.failures() + leftStopped + starts.failures()
     if !failures.isEmpty { throw StepFailure(failures) }
   }
 }
@@ -272,8 +278,6 @@ private struct SendFilesToNewcomers: JobStep {
 }
 
 /// The step that starts corosync on the new machines, and waits until they see all members.
-///
-/// It is undone with ``SendFilesToNewcomers``.
 private struct StartCorosync: JobStep {
   let title = "start corosync, and wait until all nodes have joined"
 
@@ -289,10 +293,17 @@ private struct StartCorosync: JobStep {
     try context.perform(.service(.corosync, .start), on: context.outsiders)
     try context.awaitMembership(of: context.outsiders)
   }
+
+  var sharesUndoWithPreviousStep: Bool { true }
+
+  /// A machine stops corosync before it restores its files.
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.restoreFiles, on: context.outsiders)
+  }
 }
 
 /// The step that gives new machines one key for Pacemaker, starts it, and waits until it is online.
-private struct StartPacemaker: JobStep {
+private struct StartPacemaker: JobStepWithoutUndo {
   let machines: (JobContext) -> [Participant]
   let title = "start Pacemaker with the cluster's key, and wait until it is online"
 

@@ -224,7 +224,7 @@ private struct StopAndDisableServices: JobStep {
 }
 
 /// The step that makes the Pacemakers of all members forget the machines that have left.
-private struct RemoveNodesFromPacemaker: JobStep {
+private struct RemoveNodesFromPacemaker: JobStepWithoutUndo {
   let title = "remove the node from Pacemaker"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }

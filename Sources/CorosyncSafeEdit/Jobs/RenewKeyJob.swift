@@ -282,7 +282,7 @@ private struct WriteTemporaryKey: JobStep {
 }
 
 /// The step that replaces the old key, which no daemon uses any more, with the new one.
-private struct ReplaceOldKey: JobStep {
+private struct ReplaceOldKey: JobStepWithoutUndo {
   let job: RenewKeyJob
   let title = "replace the old key"
 
@@ -306,7 +306,7 @@ private struct ReplaceOldKey: JobStep {
   }
 }
 
-private struct RemoveTemporaryKey: JobStep {
+private struct RemoveTemporaryKey: JobStepWithoutUndo {
   let job: RenewKeyJob
   let title = "remove the temporary key file"
 

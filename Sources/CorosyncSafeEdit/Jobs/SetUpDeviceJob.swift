@@ -394,7 +394,7 @@ private struct StartDevice: JobStep {
   }
 }
 
-private struct RemoveOldCertificates: JobStep {
+private struct RemoveOldCertificates: JobStepWithoutUndo {
   let title = "remove the old certificates"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

@@ -12,6 +12,9 @@ struct ChangeOutcomePrinter: Sendable {
       + "\(here: "corosync-edit restart --if-needed")"
   }
 
+  private static let stateAfterRestoredFiles =
+    "the files on disk were reset to the running configuration, but the change was not made"
+
   let target: TargetFile
   let options: ChangeOptions
   let editor: SafeEditor
@@ -35,7 +38,7 @@ struct ChangeOutcomePrinter: Sendable {
       if outcome.restart == nil { try screen.printIfJSON(file, warnings: file.warnings) }
       try file.exitStatus.throwUnlessDone()
     }
-    if let restart = outcome.restart { try show(restart, after: outcome.file) }
+    if let restart = outcome.restart { try show(restart, of: outcome) }
   }
 
   /// True if the outcome of the file still has to be printed as text.
@@ -62,10 +65,12 @@ struct ChangeOutcomePrinter: Sendable {
     }
   }
 
-  private func show(_ restart: ChangeOutcome.Restart, after file: FileOutcome?) throws {
+  private func show(_ restart: ChangeOutcome.Restart, of outcome: ChangeOutcome) throws {
+    let file = outcome.file
     var printer = JobPrinter(path: target.path, screen: screen)
     let isFileInPlace = file != nil && !options.dryRun
     if isFileInPlace { printer.stateIfRefused = Self.stateBeforeRestart }
+    if outcome.hasRestoredFiles { printer.stateIfRefused = Self.stateAfterRestoredFiles }
     switch restart {
     case .refused(let error):
       // corosync did not run when the command began. If a fresh look finds it still stopped, this

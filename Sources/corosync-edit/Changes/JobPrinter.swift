@@ -24,12 +24,23 @@ struct JobPrinter {
 
   /// Ends the command because the job is refused.
   func refuse(_ error: SafeEditError) throws -> Never {
+    try refuse(error, saying: error.lines(for: path, state: stateIfRefused))
+  }
+
+  /// Ends the command because a step of a job is refused, after which the job was rolled back.
+  func refuse(_ error: SafeEditError, after outcome: JobOutcome) throws -> Never {
+    guard outcome.hasMadeSteps else { try refuse(error) }
+    screen.warn(outcome.warnings)
+    try refuse(error, saying: error.linesOfLaterStep(for: path) + [outcome.summary])
+  }
+
+  private func refuse(_ error: SafeEditError, saying lines: [String]) throws -> Never {
     if case .refused(let edit) = error {
       try console.printIfJSON(JSONObject("refused", edit))
     } else {
       try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
     }
-    console.complain(error.lines(for: path, state: stateIfRefused))
+    console.complain(lines)
     // A job is more than its file, so copying that by hand does not help.
     if case .unreachable = error {} else { console.complain(error.advice) }
     throw error.exitStatus.code

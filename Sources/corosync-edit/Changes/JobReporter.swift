@@ -79,7 +79,7 @@ struct JobReporter {
   func run(_ job: some PreparedWork, refusesLate: Bool = true) throws -> JobOutcome {
     let outcome = try refusing(job.run())
     reporter.didEnd(outcome)
-    if refusesLate, let refusal = outcome.refusal { try printer.refuse(refusal) }
+    if refusesLate, let refusal = outcome.refusal { try printer.refuse(refusal, after: outcome) }
     guard outcome.exitStatus == .done else {
       try printer.show(outcome)
       throw outcome.exitStatus.code

@@ -67,8 +67,14 @@ final class StepProgress: Sendable {
 
   func end(_ step: SeriesStep, succeeded: Bool) {
     guard !step.isPartOfJob, let running = state.withLock({ $0.running.take() }) else { return }
-    let result = "\(succeeded ? "ok" : "failed"), \(elapsed(since: running.start))"
+    let result =
+      "\(succeeded ? Self.success(of: step) : "failed"), \(elapsed(since: running.start))"
     console.note(usesOnlyLiveLine ? StepHeading(step).line(with: result) : "  \(result)")
+  }
+
+  private static func success(of step: SeriesStep) -> String {
+    if step.machinesLeftOut.isEmpty { return "ok" }
+    return "ok except on \(list(step.machinesLeftOut.map { escaped($0) }))"
   }
 
   /// Shows the following stages as those of the rollback of the current step, if there is one.

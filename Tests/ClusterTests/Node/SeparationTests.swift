@@ -97,6 +97,24 @@ struct SeparationTests {
     try lab.require("\(hint.line) --dry-run", on: String(hint.node))
   }
 
+  @Test func aFileInTheMountPointIsMovedAsAdvised() throws {
+    let lab = try cluster(of: 3)
+    defer { lab.takeDown() }
+    // This stands for a program that writes to /etc/pve just after the service has stopped.
+    let wrapper = "\(try lab.labFolder)/bin/pmxcfs"
+    try lab.require(
+      """
+      printf '#!/bin/sh\\ntouch /etc/pve/probe; exec %s "$@"\\n' "$(command -v pmxcfs)" >/run/pmxcfs
+      install /run/pmxcfs \(wrapper)
+      """)
+    let said = try lab.require(
+      Self.separation(of: "tres"), status: 5, prints: "mountpoint is not empty")
+    let command = try #require(said.firstMatch(of: /on the console of tres: (.*)/), "\(said)").1
+    try lab.require("rm \(wrapper) && \(command)", on: "tres")
+    try lab.require("corosync-edit recover")
+    try expectAlone("tres", in: lab)
+  }
+
   /// Starts a cluster of one, whose host name then changes from uno to atlas.
   private func renamedNode() throws -> LabCluster {
     let file = try LabCluster.configuration(["--nodes", "1"]).replacing("10.10.0.1", with: "uno")

@@ -66,6 +66,17 @@ struct SeparationBench {
     command(on: desk, [], killedAt: 0) { try $0.resume(direction) }
   }
 
+  /// Separates a node from the first one, and returns the whole outcome.
+  func outcome(ofSeparating node: Int) -> JobOutcome? {
+    let outcome = Mutex<JobOutcome?>(nil)
+    _ = command(on: 0, [], killedAt: 0) { runner in
+      let result = try runner.run(.removeNodes(["node\(node + 1)"], puttingFilesAside: true))
+      outcome.withLock { $0 = result }
+      return result
+    }
+    return outcome.withLock { $0 }
+  }
+
   private func command(
     on desk: Int, _ forced: Set<String>, killedAt step: Int,
     _ body: @escaping @Sendable (JobRunner) throws -> JobOutcome?

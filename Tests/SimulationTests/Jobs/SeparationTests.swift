@@ -67,6 +67,17 @@ import Testing
     }
   }
 
+  @Test func aPmxcfsThatStaysStoppedIsLeftToTheConsole() {
+    SeparationBench.run(nodes: 3) { bench in
+      bench.world.state.withLock { $0.nodes[2].pmxcfs?.facts.strayFiles = ["probe"] }
+      let outcome = bench.outcome(ofSeparating: 2)
+      #expect(outcome?.steps.map(\.isDone) == [true, true, true, false, false])
+      let advice = outcome?.reasons.last?.advice ?? ""
+      #expect(advice.hasPrefix("run as root on the console of node3: "), "\(advice)")
+      #expect(advice.contains("mv /etc/pve/probe ") && advice.hasSuffix("start pve-cluster"))
+    }
+  }
+
   /// A step of the job in a cluster of some size.
   struct Place: Sendable {
     let nodes: Int

@@ -26,6 +26,7 @@ extension SimulatedProgram {
       case .copyDatabase(let path): state.nodes[node].files.put(path, Array("database".utf8))
       case .startLocal:
         guard mode == .stopped else { throw NodeRefusal("unable to acquire pmxcfs lock") }
+        try state.requireEmptyMountPoint(on: node)
         state.nodes[node].pmxcfs?.mode = .forcedLocal
       case .stopLocal: if mode == .forcedLocal { state.nodes[node].pmxcfs?.mode = .stopped }
       }
@@ -43,11 +44,18 @@ extension World.State {
     throw Errno.noSuchProcess
   }
 
+  fileprivate func requireEmptyMountPoint(on node: Int) throws {
+    let strayFiles = nodes[node].pmxcfs?.facts.strayFiles ?? []
+    guard strayFiles.isEmpty else { throw NodeRefusal("fuse: mountpoint is not empty") }
+  }
+
   /// Starts or stops the service pve-cluster, which knows nothing of a `pmxcfs -l`.
   mutating func performOnPveCluster(_ action: SystemService.Action, on node: Int) throws {
     switch (action, try beginOperationOfPmxcfs(on: node)) {
     case (.start, .forcedLocal): throw NodeRefusal("unable to acquire pmxcfs lock")
-    case (.start, .stopped): startPmxcfs(on: node)
+    case (.start, .stopped):
+      try requireEmptyMountPoint(on: node)
+      startPmxcfs(on: node)
     case (.stop, .clustered), (.stop, .standalone): nodes[node].pmxcfs?.mode = .stopped
     default: break
     }

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import SystemPackage
 
 /// What a node of Proxmox VE shares with its cluster, and would go on using if it stood alone.
 ///
@@ -20,6 +21,9 @@ struct SeparationFacts: Codable, Hashable, Sendable {
 
   /// The state of the cluster file system; nil if the machine has no Proxmox VE.
   var pmxcfs: PmxcfsState?
+
+  /// The names of the files that programs have written into `/etc/pve` while it is not mounted.
+  var strayFiles: [String]?
   var sharedStorages: [Storage] = []
 
   /// The guests of this node.
@@ -63,6 +67,9 @@ extension SeparationFacts {
     let name = String(hostName().prefix { $0 != "." })
     var facts = SeparationFacts(of: name, in: WorkloadFileReader())
     facts.pmxcfs = .here()
+    if facts.pmxcfs?.absence == .stopped {
+      facts.strayFiles = WorkloadFileReader().names(in: Pmxcfs().root.string)
+    }
     return facts
   }
 

@@ -343,13 +343,12 @@ private struct StopAndStartNodes: JobStep {
     try job.start(context)
   }
 
-  /// The first of these steps undoes all of them.
-  func undo(_ context: JobContext) throws(StepFailure) {
-    if names == job.groups.first { try job.undo(context) }
-  }
+  var sharesUndoWithPreviousStep: Bool { names != job.groups.first }
+
+  func undo(_ context: JobContext) throws(StepFailure) { try job.undo(context) }
 }
 
-private struct WaitForRestartedNodes: JobStep {
+private struct WaitForRestartedNodes: JobStepWithoutUndo {
   let job: RestartClusterJob
   let title = "wait until all nodes have rejoined"
 

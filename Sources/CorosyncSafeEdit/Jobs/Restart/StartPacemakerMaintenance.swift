@@ -20,7 +20,7 @@ struct StartPacemakerMaintenance: JobStep {
 }
 
 /// The step that ends the maintenance mode of Pacemaker.
-struct EndPacemakerMaintenance: JobStep {
+struct EndPacemakerMaintenance: JobStepWithoutUndo {
   let job: RestartClusterJob
   let title = "take Pacemaker out of maintenance mode"
 

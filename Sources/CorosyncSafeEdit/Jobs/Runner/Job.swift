@@ -25,6 +25,9 @@ protocol Job: Codable, Sendable {
   /// A failure rolls the job back. Checks that the steps make anyway need not be repeated here.
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure)
 
+  /// Returns a likely cause if a machine does not answer during the final steps; by default nil.
+  func causeOfSilence(of machine: Participant) -> Objection?
+
   /// Returns the state after the job was undone as one clause; nil if all machines are as before.
   func summaryOfUndoing(_ context: JobContext) -> String?
 
@@ -44,6 +47,7 @@ extension Job {
   var stopsMembers: Bool { false }
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {}
   func leftovers(_ context: JobContext) -> [Objection] { [] }
+  func causeOfSilence(of machine: Participant) -> Objection? { nil }
   func summaryOfUndoing(_ context: JobContext) -> String? { nil }
   func finish(_ context: JobContext) -> [Objection] { [] }
 }
@@ -71,13 +75,29 @@ protocol JobStep {
 
   /// Returns only when nothing of the step is left on any machine.
   func undo(_ context: JobContext) throws(StepFailure)
+
+  /// Returns false if the step leaves nothing to undo, so that a rollback skips it; by default true.
+  ///
+  /// Such a step can look done before it has run, so it is reported as done only after the earlier
+  /// steps.
+  func needsUndo(_ context: JobContext) -> Bool
+
+  /// True if ``undo(_:)`` is that of the step before, and is called once for both; by default false.
+  var sharesUndoWithPreviousStep: Bool { get }
 }
 
 extension JobStep {
   var reloadedContents: [Data] { [] }
   func daemons(_ context: JobContext) -> [DaemonEffect] { [] }
+  func needsUndo(_ context: JobContext) -> Bool { true }
+  var sharesUndoWithPreviousStep: Bool { false }
+}
 
-  /// Does nothing, for final steps and those that are undone with an earlier one.
+/// A step that is never undone: a final step, a wait, or one whose result may stay.
+protocol JobStepWithoutUndo: JobStep {}
+
+extension JobStepWithoutUndo {
+  func needsUndo(_ context: JobContext) -> Bool { false }
   func undo(_ context: JobContext) throws(StepFailure) {}
 }
 

@@ -26,6 +26,12 @@ final class JobContext {
   /// The changes of the file that this program has made or rolled back.
   var changes: [EditOutcome] = []
 
+  /// The indices of the steps that this program has begun to make.
+  var begunSteps: Set<Int> = []
+
+  /// True once this program has completed a step.
+  var hasMadeSteps = false
+
   /// True if an earlier program has worked on the job.
   var isResumed = false
 

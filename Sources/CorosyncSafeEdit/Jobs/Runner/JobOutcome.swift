@@ -74,6 +74,9 @@ public struct JobOutcome: Sendable {
   /// The error with which the job was refused after its checks, before any file was changed.
   package let refusal: SafeEditError?
 
+  /// True if this program has completed a step, even if that was rolled back afterwards.
+  package var hasMadeSteps = false
+
   /// True if a repair did the work, which `doctor --fix` continues.
   package var isRepair = false
 }

@@ -20,7 +20,7 @@ extension PreparedJob {
 
   private func indicesOfDoneSteps(among steps: [any JobStep]) -> Set<Int> {
     // A rollback undoes every step, because one that is not done may have begun.
-    if direction == .back { return Set(job.steps.indices) }
+    if direction == .back { return Set(job.steps.indices.filter { steps[$0].needsUndo(context) }) }
     guard context.isResumed else { return record.isPastReturn ? Set(job.steps.indices) : [] }
     let firstOpen = record.isPastReturn ? job.steps.count : 0
     // A later step can look done only because an earlier one has yet to disturb it.

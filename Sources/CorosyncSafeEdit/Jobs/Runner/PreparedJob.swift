@@ -260,7 +260,8 @@ package struct PreparedJob: PreparedWork {
           id: Preflight.Check.members.rawValue, message: "the job can't be finished without it",
           advice: "bring it back online, or \(alternative)")
       }
-    throw StepFailure(needed.map(\.reason) + [wayOut])
+    let causes = record.isPastReturn ? needed.compactMap { job.causeOfSilence(of: $0.machine) } : []
+    throw StepFailure(needed.map(\.reason) + causes + [wayOut])
   }
 
   /// Makes the steps that are not done, and checks that all are done in the end.
@@ -277,7 +278,9 @@ package struct PreparedJob: PreparedWork {
       if let reason = context.interruption { throw StepFailure(reason) }
       if try step.isDone(context) { continue }
       willRun(index + 1)
+      context.begunSteps.insert(offset + index)
       try announcing(offset + index, isUndone: false, after: unannounced.take(), step.run)
+      context.hasMadeSteps = true
     }
     for step in steps where try !step.isDone(context) {
       throw StepFailure("verification failed for this step: \(step.title)")
@@ -290,12 +293,13 @@ package struct PreparedJob: PreparedWork {
     context.isRollingBack = true
     context.forgetUnreachable()
     var problems: [Objection] = []
-    for (index, step) in job.steps.enumerated().prefix(count).reversed() {
-      do {
-        try announcing(index, isUndone: true, step.undo)
-      } catch {
-        problems += error.reasons
-      }
+    // The result of an undo that also belongs to the step that is undone next.
+    var shared: Result<Void, StepFailure>?
+    for (index, step) in job.steps.enumerated().prefix(count).reversed()
+    where step.needsUndo(context) {
+      let result = undo(step, at: index, unlessKnown: shared)
+      if case .failure(let error) = result { problems += error.reasons }
+      shared = step.sharesUndoWithPreviousStep ? result : nil
     }
     if problems.isEmpty { return closing(.rolledBack, for: failure) }
     let unreachable = context.connect(context.machines)
@@ -308,6 +312,17 @@ package struct PreparedJob: PreparedWork {
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
   }
 
+  /// Undoes a step, or only reports the result of an undo that it shares with a later step.
+  private func undo(
+    _ step: any JobStep, at index: Int, unlessKnown known: Result<Void, StepFailure>?
+  ) -> Result<Void, StepFailure> {
+    Result { () throws(StepFailure) in
+      try announcing(index, isUndone: true) { context throws(StepFailure) in
+        if let known { try known.get() } else { try step.undo(context) }
+      }
+    }
+  }
+
   /// Makes or undoes a step, and tells the observer of its beginning and its end.
   private func announcing(
     _ index: Int, isUndone: Bool, after failure: StepFailure? = nil,
@@ -315,6 +330,9 @@ package struct PreparedJob: PreparedWork {
   ) throws(StepFailure) {
     var step = SeriesStep(number: index + 1, of: titles, isUndone: isUndone)
     step.reasonsForRetry = failure?.reasons.uniqued() ?? []
+    if isUndone {
+      step.machinesLeftOut = record.machines.filter { !context.machines.contains($0) }.namesByNodeID
+    }
     let observer = context.runner.observer
     observer.report(.step(step))
     do {
@@ -370,9 +388,7 @@ package struct PreparedJob: PreparedWork {
   private func outcome(
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
-    let steps = (job.steps + job.finalSteps).enumerated().map { index, step in
-      JobOutcome.Step(title: step.title, isDone: isDone(step, at: index, after: result))
-    }
+    let steps = statesOfSteps(after: result)
     let machines = zip(record.machines, context.look(at: record.machines)).map { machine, answer in
       let state = try? answer.get()
       return JobOutcome.Machine(
@@ -392,21 +408,7 @@ package struct PreparedJob: PreparedWork {
       isPastReturn: record.isPastReturn,
       place: context.here == nil ? firstReached : nil,
       change: lastChange ?? plan.change,
-      refusal: isRefused ? failure?.refusal : nil)
-  }
-
-  /// Returns whether a step is done; nil if the machines can't tell.
-  private func isDone(_ step: any JobStep, at index: Int, after result: JobOutcome.Result) -> Bool?
-  {
-    switch result {
-    case .done: return true
-    case .rolledBack, .unchanged: return false
-    case .dryRun where !context.isResumed: return false
-    case .uncertain, .closed, .dryRun:
-      let isBeforePointOfNoReturn = index < job.steps.count
-      if record.isPastReturn, isBeforePointOfNoReturn { return true }
-      return try? step.isDone(context)
-    }
+      refusal: isRefused ? failure?.refusal : nil, hasMadeSteps: context.hasMadeSteps)
   }
 
   private func summary(of result: JobOutcome.Result, _ machines: [JobOutcome.Machine]) -> String {

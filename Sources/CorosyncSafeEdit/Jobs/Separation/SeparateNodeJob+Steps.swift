@@ -27,7 +27,7 @@ extension JobContext {
 }
 
 /// The step that copies the node's database and files; a rollback leaves the copies.
-struct BackUpNode: JobStep {
+struct BackUpNode: JobStepWithoutUndo {
   let job: SeparateNodeJob
   var title: String { "back up pmxcfs's database and the corosync files on \(escaped(job.name))" }
 
@@ -154,7 +154,7 @@ struct RemoveNodeFromFile: JobStep {
 }
 
 /// The step that gives the node a writable `/etc/pve` without `corosync.conf`.
-struct StandAlone: JobStep {
+struct StandAlone: JobStepWithoutUndo {
   let job: SeparateNodeJob
   var title: String { "restart pmxcfs on \(escaped(job.name)) without a cluster" }
 
@@ -175,12 +175,18 @@ struct StandAlone: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     // The services may be running again, if the node has rebooted since the earlier steps.
     try job.stop(SeparateNodeJob.services, context)
-    try context.perform(.separation(.standAlone(keyPath: job.keyPath)), on: context.outsiders)
+    do {
+      try context.perform(.separation(.standAlone(keyPath: job.keyPath)), on: context.outsiders)
+    } catch {
+      let facts = try? SeparationPreflight(context).facts()
+      guard let stopped = StoppedPmxcfs(of: job, facts) else { throw error }
+      throw StepFailure(error.reasons + [stopped.objection(isHere: !context.runsOnMember)])
+    }
   }
 }
 
 /// The step that starts the HA services that ran before the job.
-struct RestartHAServices: JobStep {
+struct RestartHAServices: JobStepWithoutUndo {
   let job: SeparateNodeJob
   var title: String { "start the HA services on \(escaped(job.name)), if they ran before" }
 

@@ -57,6 +57,10 @@ struct SeparateNodeJob: Job {
     if contents.isEmpty { try SeparationPreflight(context).checkFormerPeers() }
   }
 
+  func causeOfSilence(of machine: Participant) -> Objection? {
+    machine.isMember ? nil : StoppedPmxcfs(of: self, nil)?.objection(isHere: false)
+  }
+
   func summaryOfUndoing(_ context: JobContext) -> String? {
     former.stoppedDependents(on: context.outsiders, context).first
       .map { "the cluster is unchanged, but on \($0)" }

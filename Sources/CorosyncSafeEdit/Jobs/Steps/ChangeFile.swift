@@ -179,7 +179,7 @@ struct ChangeFile: JobStep {
 }
 
 /// The step that makes a guarded change final.
-struct ConfirmChangeStep: JobStep {
+struct ConfirmChangeStep: JobStepWithoutUndo {
   let title: String
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

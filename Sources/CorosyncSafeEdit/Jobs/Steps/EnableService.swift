@@ -15,8 +15,13 @@ struct EnableService: JobStep {
     try context.perform(.service(service, .enable), on: machines(context))
   }
 
+  func needsUndo(_ context: JobContext) -> Bool { !formerlyDisabled(context).isEmpty }
+
   func undo(_ context: JobContext) throws(StepFailure) {
-    let machines = former.machines(machines(context), where: service) { !$0.isEnabled }
-    try context.perform(.service(service, .disable), on: machines)
+    try context.perform(.service(service, .disable), on: formerlyDisabled(context))
+  }
+
+  private func formerlyDisabled(_ context: JobContext) -> [Participant] {
+    former.machines(machines(context), where: service) { !$0.isEnabled }
   }
 }
