@@ -58,9 +58,11 @@ struct SingleChange: UsesEditContext {
     let needsRollback =
       perChange.confirmWithin != nil || role.job != nil || perChange.needsOwnCopies
     if needsRollback {
+      // During a series, only `doctor` finds out if `recover` would be accepted.
+      let check: ShellCommand = role.series == nil ? "corosync-edit verify" : "corosync-edit doctor"
       throw .impossible(
         "the nodes could not roll this change back automatically: \(obstacle)",
-        instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
+        instead: "fix that first; to check all nodes: \(here: check)")
     }
     // The obstacle may be that another series is in the middle of a step, in which the copies
     // differ from the shared file.

@@ -38,6 +38,7 @@ struct AdviceSimulation: AdvisedCluster {
     world.state.withLock { $0.beginWatch() }
     let before = now
     let hadJob = before.nodes.contains(where: \.hasJobRecord)
+    let hadOpenChange = before.nodes[machine(named: command.node)].hasOpenChange
     var reply = reply(to: command)
     if command.isInquiry { return reply }
     let isRepair = command.words.contains(["doctor", "--fix"])
@@ -47,6 +48,7 @@ struct AdviceSimulation: AdvisedCluster {
     reply.endsJob = command.words.contains("recover") && hadJob
     let desk = now.nodes[machine(named: command.node)]
     reply.leavesRecord = desk.hasJobRecord || desk.hasSeriesRecord
+    reply.closesChange = hadOpenChange && !desk.hasOpenChange
     reply.losses = now.losses(since: before)
     if isRepair { reply.losses += now.needlessRestarts(since: before) }
     return reply

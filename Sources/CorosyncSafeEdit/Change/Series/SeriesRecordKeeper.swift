@@ -112,7 +112,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     return SeriesOutcome(
       held.series.plan, at: position, ending, of: localNode,
       warnings: unreached.map {
-        "\($0) may still have a record of the steps; if so, "
+        "\($0) may still have a record of the steps; when ssh reaches it again, "
           + CommandPlace(name: $0, shell: nil).advice(toRun: "corosync-edit recover --keep")
       })
   }

@@ -22,6 +22,9 @@ public struct AdviceFollower {
     /// True if an unfinished job or series is on record on the machine afterwards.
     public var leavesRecord = false
 
+    /// True if a change was open on the machine before, and none is afterwards.
+    public var closesChange = false
+
     /// True if something has failed or come back that the command could not know of.
     public var isOutdated = false
 
@@ -323,7 +326,12 @@ extension AdviceFollower.Reply {
     return command.words == ["corosync-edit", "doctor"] || output.contains("\nincomplete: ")
   }
 
-  fileprivate var isFailedRecovery: Bool { command.isRecovery && status != 0 && leavesRecord }
+  /// A recovery that has rolled back an open step stops there on purpose, and has not failed.
+  fileprivate var isFailedRecovery: Bool {
+    guard command.isRecovery, status != 0, leavesRecord else { return false }
+    let hasRolledBackOpenStep = status == 4 && closesChange
+    return !hasRolledBackOpenStep
+  }
 
   fileprivate var namesFullDisk: Bool { output.contains("no space is left") }
 
