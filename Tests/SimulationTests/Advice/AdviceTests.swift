@@ -49,8 +49,10 @@ import Testing
     if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
-  @Test(.verySlow, arguments: SimulatedRuns.starts)
+  /// A run takes seconds, so the tests have only the chosen ones of ``OutageAdviceTests``.
+  @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrivesDuringAnOutage(from start: UInt64) throws {
+    guard SimulatedRuns.wanted != nil else { return }
     guard SimulatedRuns.includes(CommandInOutage.name, isSearch: true) else { return }
     let results = KnownResults()
     var tally = AdviceTally()

@@ -79,6 +79,16 @@ import Testing
     #expect(lines.allSatisfy { !$0.contains("--force") })
   }
 
+  @Test(
+    .verySlow,
+    arguments: [
+      41003,  // a move on pmxcfs that has lost ssh before its first step
+      41015,  // a job, seen from the node that has lost ssh
+    ] as [UInt64])
+  func `advice that once failed`(seed: UInt64) throws {
+    _ = try follow(CommandInOutage(seed: seed))
+  }
+
   @Test(.verySlow) func `a job waits for the cable of a member`() throws {
     _ = try follow(trouble(.renewKey, .cable(network: 0), afterWrite: 2, .killed))
   }

@@ -50,7 +50,11 @@ struct JobRecordsOfMachines {
       guard let (machine, reason) = lost.first(where: { $0.machine.name == record.run.node }),
         mayBeMember(machine)
       else { continue }
-      throw StepFailure([UnfinishedJob(record, isRunning: false).objection, reason])
+      let unfinished = Objection(
+        id: UnfinishedJob.objectionID, message: "\(UnfinishedJob(record, isRunning: false))",
+        advice: "it may still be running; when ssh reaches \(escaped(machine.name)) again, "
+          + "finish it: \(here: "corosync-edit recover")")
+      throw StepFailure([unfinished, reason])
     }
   }
 
