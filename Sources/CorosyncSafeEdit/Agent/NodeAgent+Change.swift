@@ -116,7 +116,11 @@ extension NodeAgent {
       self.noteQuorum(in: state)
       self.followRollback(staged)
       if isRollback { return nil }
-      if self.rollbackCause != nil { return Self.rollbackHasBegun }
+      switch self.rollbackCause {
+      case .signal: return Self.rollbackHasBegun
+      case .request: return "it has not written the rollback file in time"
+      case nil: break
+      }
       if clock.uptime() > nextLook {
         if let fault = self.loggedFault(staged) { return fault }
         nextLook = clock.uptime() + .seconds(3)

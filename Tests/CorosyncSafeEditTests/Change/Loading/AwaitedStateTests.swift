@@ -26,8 +26,8 @@ struct AwaitedStateTests {
 
   @Test func `this node is never named as the cause`() {
     #expect(AwaitedState(checksOf: content, before: nil, on: nil) == nil)
-    #expect(NodeTask.reload.awaited(from: nil) == "corosync to reload")
-    #expect(NodeTask.reload.awaited(from: "dos") == "corosync to reload on dos")
+    #expect(NodeTask.reload().awaited(from: nil) == "corosync to reload")
+    #expect(NodeTask.reload().awaited(from: "dos") == "corosync to reload on dos")
     #expect(NodeTask.close.awaited(from: nil) == nil)
     #expect(NodeTask.close.awaited(from: "dos") == "dos")
   }
