@@ -33,6 +33,18 @@ import Testing
     }
   }
 
+  @Test func guardsFollowARollbackThatNoDaemonRunsYet() throws {
+    try world.run("the test") { _ in
+      Result {
+        for node in 0..<3 { try record(on: node, at: node == 0 ? .prepared : .staged) }
+        startNodes()
+        world.state.withLock { $0.nodes[0].corosync.refused = Self.content(9) }
+        pass(seconds: 20)
+        #expect(versions == [7, 9, 9])
+      }
+    }.get()
+  }
+
   @Test func aChangeThatWasReportedAsDoneIsNotOpenedAgain() throws {
     try world.run("the test") { _ in
       Result {
@@ -174,7 +186,7 @@ import Testing
 
   private func pass(seconds: Int) { world.wait(0, for: .time(world.now + .seconds(seconds))) }
 
-  /// Lets one node load the way back only after the others have closed the change.
+  /// Lets one node write its rollback file only after the others have closed the change.
   ///
   /// Expects that all nodes run the way back after `body`, and that all guards end.
   private func afterLateWayBack(_ body: (SimulatedProgram) throws -> Void) throws {
@@ -182,10 +194,10 @@ import Testing
       Result {
         for node in 0..<3 { try record(on: node, at: node == 0 ? .prepared : .staged) }
         startNodes()
-        world.state.withLock { $0.nodes[0].corosync.refused = Self.content(9) }
+        world.state.withLock { $0.nodes[0].diskFault = .noSpace }
         pass(seconds: 200)
         #expect(versions == [7, 7, 7])
-        world.state.withLock { $0.nodes[0].corosync.refused = nil }
+        world.state.withLock { $0.nodes[0].diskFault = nil }
         try body(SimulatedProgram(world: world, number: number, node: 0))
         #expect(versions == [9, 9, 9])
         pass(seconds: 100)

@@ -31,9 +31,9 @@ import Testing
     }
     let outcome = try bench.setToken(withCluster: withCluster)
     #expect(outcome.result == (withCluster ? .verified : .written))
-    #expect(
-      Array(bench.witness.events.prefix(3)) == ["confirm", "starting over", "written"],
-      "an operation is not asked about twice")
+    // The same plan is not asked about twice, but the reload would now apply their name too.
+    let next = withCluster ? "confirm" : "written"
+    #expect(Array(bench.witness.events.prefix(3)) == ["confirm", "starting over", next])
     #expect(
       try bench.text()
         == Self.theirs.replacing("token: 3000", with: "token: 5000")

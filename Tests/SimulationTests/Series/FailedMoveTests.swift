@@ -63,7 +63,13 @@ import Testing
       let step = result.series?.lastStep
       #expect(result.reasonsOfRollback?.count == 1, "\(result.series?.reasons ?? [])")
       #expect(step?.quorumChange == .restored)
-      #expect(step?.warnings.count == 1 && step?.lostNodes == [], "\(step?.warnings ?? [])")
+      let losses = [
+        "node2 and node3 left the cluster meanwhile, and have rejoined",
+        "node1, node2 and node3 lost quorum meanwhile",
+      ]
+      // The first warning is about the dead link.
+      #expect(step.map { Array($0.warnings.dropFirst()) } == losses)
+      #expect(step?.lostNodes == [])
       for node in cluster.nodes {
         #expect(node.corosync.version == 12 && node.corosync.members.count == 3)
         #expect((node.pmxcfs?.content ?? node.content) == node.content)
