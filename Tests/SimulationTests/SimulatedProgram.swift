@@ -384,7 +384,7 @@ extension SimulatedProgram: ClusterRuntime {
   func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
     let start = world.now
     let deadline = uptime() + limit
-    _ = try corosync(.cfgReload, within: limit)
+    let members = try corosync(.cfgReload, within: limit).members
     while !world.state.withLock({ $0.isWhole(node) }) {
       guard uptime() < deadline else {
         throw .deadlinePassed(site: CallSite(.cfgReload), wasSent: false)
@@ -393,7 +393,7 @@ extension SimulatedProgram: ClusterRuntime {
       _ = try corosync(.cfgReload, within: limit)
     }
     let count = world.state.withLock { state in
-      defer { state.reload(from: node, .program(since: start)) }
+      defer { state.reload(from: node, .program(since: start, members: members)) }
       return state.nodes[node].corosync.reloads
     }
     while true {

@@ -217,6 +217,13 @@ import Testing
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_234, onPmxcfs: true).failures == [])
   }
 
+  /// A node reboots and rolls back alone, but joins before its corosync has sent that reload.
+  @Test func aNodeThatJoinsDuringItsReloadSplitsNoOthers() {
+    let run = SeriesSimulation.run(.encryption, seed: 8_350_252_840, onPmxcfs: true)
+    #expect(run.failures == [])
+    #expect(run.excuses == [.failedMachine])
+  }
+
   /// The node on which the change is repeated has got the short timers with `sync`.
   @Test func aRepeatedChangeRemovesFetchedShortTimers() {
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_001_028, onPmxcfs: true).failures == [])

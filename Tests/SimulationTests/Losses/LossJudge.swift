@@ -171,7 +171,10 @@ extension World.State {
     let reload = losses.reloads[number]
     switch reload.files {
     case .different(let excuse): return excuse
-    case .differentWithoutExcuse: return nil
+    case .differentWithoutExcuse:
+      // The node has come back while the reload was waiting in the queue, so its absence goes on.
+      guard reload.wereApartAtCall(pair) else { return nil }
+      return pair.contains { nodes[$0].corosync.start > 1 } ? .failedMachine : .noLink
     case .equal: break
     }
     let lines = reload.loaded.values.compactMap { load($0.file)?.lines }

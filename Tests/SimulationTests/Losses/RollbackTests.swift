@@ -108,7 +108,7 @@ import Testing
         let old = state.nodes[0].contentsRun[0].bytes
         let text = String(decoding: old, as: UTF8.self).replacing("version: 7", with: "version: 9")
         state.nodes[0].files.put(Node.file, Array(text.utf8))
-        state.reload(from: 0, .program(since: state.now))
+        state.reload(from: 0, .program(since: state.now, members: [0, 1, 2]))
       }
       pass(seconds: 20, director)
     }

@@ -4,8 +4,8 @@ import MemoryFiles
 struct SentReload {
   /// The one who has asked for a reload.
   enum Origin {
-    /// A program of ours, whose call began at this time.
-    case program(since: Time)
+    /// A program of ours, whose call began at this time and with these members.
+    case program(since: Time, members: Set<Int>)
     /// A user, or pmxcfs.
     case foreign
   }
@@ -31,6 +31,12 @@ struct SentReload {
 
   /// What each member has loaded; one that has refused it, or is late, has no entry.
   var loaded: [Int: Input] = [:]
+
+  /// Returns true if just one of the nodes was a member when the program asked for the reload.
+  func wereApartAtCall(_ pair: Set<Int>) -> Bool {
+    guard case .program(_, let members) = origin else { return false }
+    return pair.intersection(members).count == 1
+  }
 }
 
 extension World.State {
@@ -60,7 +66,7 @@ extension World.State {
   {
     let members = nodes[sender].corosync.members.sorted()
     if Set(members.map(input)).count == 1 { return .equal }
-    guard case .program(let callStart) = origin else { return .different(.foreignReload) }
+    guard case .program(let callStart, _) = origin else { return .different(.foreignReload) }
     let versions = members.map { load(nodes[$0].content)?.version ?? 0 }
     let behind = zip(members, versions).filter { $1 != versions.max() }.map(\.0)
     let ahead = members.filter { !behind.contains($0) }
