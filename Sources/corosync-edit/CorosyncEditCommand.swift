@@ -26,7 +26,7 @@ struct CorosyncEditCommand: ParsableCommand {
   ///
   /// If the results can't be written, the code is at least 2, the one for file errors.
   static func main() {
-    StandardOutput.reserveNumbers()
+    StandardDescriptors.reserve()
     OwnExecutable.useThisProcess()
     CommonSignalSetup.begin()
     // Makes the library word its advice with the commands of this program.
@@ -73,11 +73,23 @@ struct CorosyncEditCommand: ParsableCommand {
         console.complain(error: error.message)
         return adaptedForNagios(
           ExitCode.validationFailure.rawValue, error.message, for: arguments, console)
+      } catch {
+        if let command = command as? any CommandWithRefusalAsJSON, let reasons = reasons(of: error)
+        {
+          command.printIfJSON(failedFor: reasons)
+        }
+        throw error
       }
       return ExitStatus.done.rawValue
     } catch {
       return report(error, for: arguments, on: console)
     }
+  }
+
+  /// Returns the reasons of a failure; nil for an exit code, whose command has printed its own.
+  private static func reasons(of error: any Error) -> [String]? {
+    if let error = error as? SafeEditError { return error.reasons.map(\.description) }
+    return CommandError(error).map { [$0.message] }
   }
 
   /// Makes long waits of a command appear on the progress line.

@@ -13,6 +13,7 @@ import SystemPackage
 final class SimulatedShell: CommandEnvironment {
   private struct State {
     var output: [UInt8] = []
+    var hasWrittenResult = false
     var status: Int32?
     var signalHandler: (any StopSignalHandler)?
   }
@@ -65,9 +66,14 @@ final class SimulatedShell: CommandEnvironment {
   var machine: LocalMachine { LocalMachine(program) }
 
   func isTerminal(_ file: Int32) -> Bool { false }
-  func write(message bytes: [UInt8]) { write(result: bytes) }
+  var hasWrittenResult: Bool { state.withLock { $0.hasWrittenResult } }
 
   func write(result bytes: [UInt8]) {
+    state.withLock { $0.hasWrittenResult = true }
+    write(message: bytes)
+  }
+
+  func write(message bytes: [UInt8]) {
     guard isAlive else { return }
     state.withLock { $0.output += bytes }
     let text = String(decoding: bytes, as: UTF8.self)

@@ -143,7 +143,9 @@ extension Configuration {
   }
 
   /// The priority of a link in effect: 1 if `knet_link_priority` is missing or 0.
-  package func priority(of link: LinkNumber) -> Int {
+  ///
+  /// With the default `link_mode`, the connected link with the highest priority carries the traffic.
+  public func priority(of link: LinkNumber) -> Int {
     max(1, Int(interfaces[link]?.priority?.value ?? 1))
   }
 

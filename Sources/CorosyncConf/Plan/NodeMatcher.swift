@@ -2,7 +2,7 @@ extension Configuration {
   /// The nodes by id, without nodes that share an id.
   ///
   /// Such nodes can't be told apart; a rule reports them.
-  var nodesByID: [NodeID: Node] {
+  package var nodesByID: [NodeID: Node] {
     var owners: [NodeID: [Node]] = [:]
     for node in nodes {
       if let id = node.id?.value { owners[id, default: []].append(node) }

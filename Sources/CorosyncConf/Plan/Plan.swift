@@ -60,6 +60,9 @@ public final class Plan: Sendable {
   /// cluster is unknown.
   public let memberVotes: MemberVotes?
 
+  /// True if the running cluster has a quorum device that is seen to give its votes.
+  let hasDeviceVote: Bool
+
   /// The votes of the present members.
   public struct MemberVotes: Sendable, Hashable {
     /// The votes that the old file gives them.
@@ -111,6 +114,7 @@ public final class Plan: Sendable {
       steps.contains(where: \.effect.isQdeviceRestart) && new.quorum.device != nil
     deviceRestart = restartsDevice ? new.nodes : []
     quorum = QuorumEffect(from: old, to: new, seen: subject.cluster)
+    hasDeviceVote = old.quorum.device != nil && subject.cluster?.hasDeviceVote == true
     memberVotes = subject.cluster.map { cluster in
       MemberVotes(
         before: QuorumSettings(old).votes(of: cluster.joinedIDs),

@@ -290,15 +290,29 @@ extension PlanText {
     var before = plan.quorum.before.description
     var after = plan.quorum.after.description
     if let votes = plan.memberVotes {
-      let added = new.nodeIDs.subtracting(old.nodeIDs).count
-      // The failures that the cluster survives depend on the new nodes, which are not running yet.
-      if added > 0, plan.quorum.after.isVoting, plan.quorum.after.survivesSomeNode {
-        after += " once the new \(added == 1 ? "node has" : "nodes have") joined"
+      if plan.quorum.after.isVoting, plan.quorum.after.survivesSomeNode {
+        after += conditionOfSurvival
       }
-      before += " (\(counted(votes.before, "vote")) online)"
-      after += " (\(counted(votes.after, "vote")) online)"
+      before += " (\(votesOnline(votes.before, withDeviceOf: old)))"
+      after += " (\(votesOnline(votes.after, withDeviceOf: new)))"
     }
     return (before, after)
+  }
+
+  /// The words for the new voters on which the surviving of failures depends; empty if there are none.
+  private var conditionOfSurvival: String {
+    var conditions: [String] = []
+    let added = new.nodeIDs.subtracting(old.nodeIDs).count
+    if added > 0 { conditions.append("the new \(added == 1 ? "node has" : "nodes have") joined") }
+    if old.quorum.device == nil, new.quorum.device != nil { conditions.append("the device votes") }
+    return conditions.isEmpty ? "" : " once \(list(conditions))"
+  }
+
+  /// Returns what corosync calls the total votes: those of the members, and of a voting device.
+  private func votesOnline(_ ofMembers: UInt32, withDeviceOf file: Configuration) -> String {
+    let countsDevice = plan.hasDeviceVote && file.quorum.device != nil
+    let ofDevice = countsDevice ? QuorumSettings(file).votesOfDevice ?? 0 : 0
+    return "\(counted(UInt64(ofMembers) + UInt64(ofDevice), "vote")) online"
   }
 }
 

@@ -59,4 +59,15 @@ package struct LiveQuorum: Sendable, Hashable {
 extension ClusterState {
   /// True if a quorum device, should the cluster have one, is seen to give no votes.
   var isDeviceDead: Bool { quorum?.device == .withheld || quorum?.device == .missing }
+
+  /// True if a quorum device is seen to give its votes.
+  package var hasDeviceVote: Bool { quorum?.device == .cast }
+
+  /// True if the other members stay quorate when one fails; `file` is the one that they run.
+  package func keepsQuorum(without node: NodeID, running file: Configuration) -> Bool {
+    let others = joinedIDs.subtracting([node])
+    return QuorumSettings(file)
+      .verdicts(of: [others], device: hasDeviceVote ? nil : [], after: .running)
+      .contains(where: \.isQuorate)
+  }
 }

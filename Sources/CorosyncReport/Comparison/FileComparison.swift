@@ -61,6 +61,14 @@ package struct FileComparison {
   }
 }
 
+extension FileComparison {
+  /// True if the files differ, and the new one lacks the higher `config_version` that this needs.
+  fileprivate var needsHigherVersion: Bool {
+    guard difference != .same, let oldVersion = plan.oldVersion else { return false }
+    return plan.newVersion.map { $0 <= oldVersion } ?? (oldVersion > 0)
+  }
+}
+
 extension FileComparison: Encodable {
   package func encode(to encoder: any Encoder) throws {
     // The findings that keep a running daemon from loading the new file, or corosync from starting
@@ -72,6 +80,7 @@ extension FileComparison: Encodable {
     let json: JSONObject = [
       "old": old.name, "new": new.name, "difference": difference.rawValue,
       "oldVersion": plan.oldVersion, "newVersion": plan.newVersion,
+      "needsHigherVersion": needsHigherVersion,
       "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: steps),
       "hazards": plan.hazards.map { JSONObject($0, isRefused: $0.kind == .refusedByReload) },
       "findings": findings,

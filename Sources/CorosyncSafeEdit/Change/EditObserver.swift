@@ -19,6 +19,11 @@ public protocol EditObserver: Sendable {
   /// otherwise agrees. A dry run calls it too.
   func confirmRestart(_ restart: PreparedRestart) -> Bool
 
+  /// Returns true to run a job or a repair that passes all checks; by default it agrees.
+  ///
+  /// A dry run does not call it, and neither does the resumption of an unfinished job.
+  func confirmJob(_ preview: ChangePreview) -> Bool
+
   /// Returns true to continue with the next step, after all previous ones were verified.
   func goOn(with step: SeriesStep) -> Bool
 
@@ -48,6 +53,8 @@ extension EditObserver {
   public func confirmRestart(_ restart: PreparedRestart) -> Bool {
     restart.edit.map(confirm) ?? true
   }
+
+  public func confirmJob(_ preview: ChangePreview) -> Bool { true }
 
   public func willWrite() {}
 

@@ -109,23 +109,24 @@ public struct EditOptions: Sendable {
 
   /// The names that ``forced`` accepts.
   ///
-  /// They are the names of the checks of the cluster and of what runs on it, the hazards and the
-  /// rules, without rules about files that the daemon can't read. There are also `base` for a
+  /// They are the names of the checks of the cluster, its quorum device and what runs on it, the
+  /// hazards and the rules, without rules about files that the daemon can't read. There are also `base` for a
   /// candidate that is older than the file, `hard-links` for a file with several hard links,
   /// `link-quality` for a new link that loses packets or is slow, `knet-mtu-too-high` for a
   /// `knet_mtu` above the path MTU, `knet-mtu-unmeasured` for one that can't be measured,
-  /// `slow-name-lookup` for host names that take too long to resolve, and `daemon-refuses` for
-  /// objections of a node's own corosync.
+  /// `slow-name-lookup` for host names that take too long to resolve, `node-separated` for a node
+  /// that has left a Proxmox VE cluster, and `daemon-refuses` for objections of a node's own corosync.
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     let others: Set<CheckName> = [
       .base, .hardLinks, .daemonRefuses, .linkQuality, .knetMTUTooHigh, .knetMTUUnmeasured,
-      .slowNameLookup,
+      .slowNameLookup, .nodeSeparated,
     ]
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.CheckID.allCases.map(\.rawValue))
       .union(SeparationCheck.allCases.map(\.rawValue))
+      .union(DevicePreflight.CheckID.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue))
       .union(others.rawValues)
   }

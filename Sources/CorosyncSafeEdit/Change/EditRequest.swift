@@ -33,6 +33,9 @@ public struct EditRequest: Sendable {
   /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
   package var versionRole = ConfigVersionTreatment.content
 
+  /// What the caller does itself around the change.
+  package var work = WorkOfCaller()
+
   /// The offline nodes for whose host names the members were seen to use different addresses.
   var disputedNodes: Set<NodeID> = []
 
@@ -40,6 +43,9 @@ public struct EditRequest: Sendable {
   package var move: MoveLink? {
     if case .operations(let operations) = content { MoveLink(operations) } else { nil }
   }
+
+  /// True if the user supplies or restores a file, and does not only name what to change in it.
+  var isOfWholeFile: Bool { if case .operations = content { false } else { true } }
 
   /// True if the user sets `config_version`.
   var setsVersion: Bool {
@@ -61,6 +67,15 @@ public struct EditRequest: Sendable {
     self.command = command
     self.user = user
     self.login = login
+  }
+
+  /// Creates a change to a file that is the source of truth, as `apply --owned` does.
+  ///
+  /// The file replaces the changes that others have made, and its `config_version` is ignored. So
+  /// repeating the request changes nothing.
+  public init(owned bytes: [UInt8], command: String, user: UInt32, login: String? = nil) {
+    self.init(.candidate(bytes, base: nil), command: command, user: user, login: login)
+    versionRole = .ignored
   }
 
   /// Returns a request for another content, by the same user with the same command.

@@ -52,8 +52,18 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// An unfinished change could be neither completed nor rolled back.
   case unfinished(JournalEntry, Recovery)
 
-  /// The error as one clause, without a full stop.
+  /// The error in one line, with the reasons for a refusal, and without a full stop.
   public var description: String {
+    switch self {
+    case .refused, .objected, .unreachable:
+      let clauses = reasons.map(\.headline).joined(separator: "; ")
+      return "\(problem): \(clauses); nothing was written"
+    default: return summary
+    }
+  }
+
+  /// The error without its ``reasons``, for a caller that prints these above it.
+  package var summary: String {
     switch self {
     case .store, .cluster, .edit, .seriesNeedsCluster: problem
     case .declined: "nothing was written"

@@ -133,7 +133,7 @@ extension SafeEditor {
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
     context.awaitOwnPmxcfs()
-    return try SeriesDriver(context: context).resume(series, direction)
+    return try ChangeInSteps(context: context).resume(series, direction)
   }
 
   /// Throws if a series of changes is unfinished.
@@ -269,7 +269,8 @@ extension SafeEditor {
   /// Makes the checks of ``reload()``, and returns the change from what the cluster runs.
   package func checkReload() throws(SafeEditError) -> PreparedEdit? {
     context.awaitOwnPmxcfs()
-    return try ReloadWithoutChange(context: context).check()
+    let reload = ReloadWithoutChange(context: context)
+    return try reload.check().map(reload.reviewed)
   }
 
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.

@@ -73,7 +73,7 @@ struct SingleChange: UsesEditContext {
 
   /// Makes a step of a series.
   ///
-  /// It makes the same checks as ``AttemptLoop``. But it makes no ``ChangePlan``, because that
+  /// It makes the same checks as ``ChangePipeline``. But it makes no ``ChangePlan``, because that
   /// could start another series.
   func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     var warnings: [String] = []

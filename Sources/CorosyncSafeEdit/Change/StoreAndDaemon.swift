@@ -37,6 +37,7 @@ package struct StoreAndDaemon: Sendable {
   ///   - command: The name of the program that makes the changes, for the journal.
   /// - Throws: `StoreError` if the file or the folder can't be used.
   package init(path: String?, state: FilePath? = nil, command: String) throws(StoreError) {
+    StandardDescriptors.reserve()
     let daemon = LocalDaemonProcess.find()
     let store = try ConfigurationStore(
       path: FilePath(path ?? LocalDaemonProcess.file(of: daemon)),

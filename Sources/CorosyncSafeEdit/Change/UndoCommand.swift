@@ -23,7 +23,7 @@ package enum UndoCommand: Equatable, Sendable {
     case .recover:
       "to complete or roll back the unfinished change: \(here: "corosync-edit recover")"
     case .restore: "to undo the last change: \(here: "corosync-edit restore last")"
-    case .rejoin(let node): ([node.problem] + node.advice).joined(separator: "; ")
+    case .rejoin(let node): node.objection(isForcible: false).headline
     }
   }
 }

@@ -57,6 +57,9 @@ extension ReadsLocalNode {
     if goal != position {
       plan = reloadPlan(from: series.contents[position], to: series.contents[goal])
     }
+    if direction == .onward, let first = series.contents.first, let last = series.contents.last {
+      plan.afterwards = tasks(afterChanging: configuration(first), to: configuration(last))
+    }
     plan.steps = ShownPlan.Steps(
       series.titles, .verified, doneIndices: Set(0..<position), going: direction)
     return plan

@@ -52,6 +52,9 @@ extension CheckName {
   /// The path MTU could not be measured.
   static let knetMTUUnmeasured: CheckName = "knet-mtu-unmeasured"
 
+  /// The new file lists a node of Proxmox VE that was separated.
+  static let nodeSeparated: CheckName = "node-separated"
+
   /// Host names take too long to resolve.
   static let slowNameLookup = CheckName(rawValue: ReloadPause.checkName)
 }

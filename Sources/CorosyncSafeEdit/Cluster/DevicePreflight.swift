@@ -1,5 +1,5 @@
-package import CorosyncConf
-package import CorosyncRuntime
+import CorosyncConf
+import CorosyncRuntime
 import Glibc
 
 /// Checks on this node before a quorum device is added to the running cluster, or its settings are
@@ -18,7 +18,7 @@ package enum DevicePreflight {
   ///
   /// `cluster` is the running cluster if it gets its first device, else nil. `getsCertificates` is
   /// true if the caller makes missing certificates.
-  package static func objections(
+  static func objections(
     to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil,
     getsCertificates: Bool = false
   ) throws(RuntimeError) -> [Objection] {

@@ -63,12 +63,13 @@ package struct DeviceSettingsToShow: Encodable {
     }
   }
 
-  /// Returns the paths of the keys in which the running corosync-qdevice differs from the file.
-  func pathsOfDifferences(from status: DeviceStatus) -> [String] {
-    differences(from: status).map { difference in
+  /// Returns the paths of the keys that the running corosync-qdevice will use only after a restart.
+  func pathsNeedingRestart(of status: DeviceStatus) -> [String] {
+    differences(from: status).compactMap { difference in
       switch difference.key {
       case "timeout", "sync_timeout": "quorum.device.\(difference.key)"
-      case "heuristics": "quorum.device.heuristics.mode"
+      // It reads the heuristics again at each reload.
+      case "heuristics": nil
       default: "quorum.device.net.\(difference.key)"
       }
     }.sorted()

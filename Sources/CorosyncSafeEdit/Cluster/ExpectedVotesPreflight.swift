@@ -168,7 +168,7 @@ package struct ExpectedVotesPreflight {
       ])
     }
     plan.notes = [
-      "this lasts until the next reload, even if nodes join, and does not change the file"
+      "the file does not change; the expected votes rise again as nodes join, and a reload resets them"
     ]
     return plan
   }

@@ -46,6 +46,7 @@ private final class CancellableObserver: EditObserver {
   func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool { base.confirm(edit, on: nodes) }
   func confirm(_ migration: PreparedMigration) -> Bool { base.confirm(migration) }
   func confirmRestart(_ restart: PreparedRestart) -> Bool { base.confirmRestart(restart) }
+  func confirmJob(_ preview: ChangePreview) -> Bool { base.confirmJob(preview) }
   func goOn(with step: SeriesStep) -> Bool { base.goOn(with: step) }
   func report(_ event: EditEvent) { base.report(event) }
   func willWrite() { base.willWrite() }

@@ -24,6 +24,16 @@ public struct ChangeOutcome: Sendable {
   /// So does a corosync-qdevice that needs a shorter timeout before the reload, unless that fails.
   public internal(set) var restart: Restart?
 
+  /// The plan of the change, also after a dry run; nil if the file needed no change, or if an
+  /// unfinished change was continued.
+  public var preview: ChangePreview? { plannedEdit?.preview }
+
+  /// The change as its plan has shown it.
+  var plannedEdit: PreparedEdit?
+
+  /// The work that a successful change leaves to the operator.
+  package internal(set) var tasksLeft: [ShownPlan.Tasks] = []
+
   /// True if unloaded edits were replaced with the running file, before a stop of all nodes.
   package internal(set) var hasRestoredFiles = false
 

@@ -104,8 +104,10 @@ struct ChangeRestarter {
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     prepareAndRun(job) { prepared in
       guard prepared.hasWork else { return true }
-      let restart = PreparedRestart(
-        edit: prepared.edit, plan: prepared.shownPlan, wasAnnounced: !asks)
+      var restart = PreparedRestart(
+        edit: prepared.edit, plan: prepared.shownPlan,
+        preview: ChangePreview(runner.plan(of: prepared)), wasAnnounced: !asks)
+      restart.isDryRun = runner.options.isDryRun
       return runner.observer.confirmRestart(restart)
     }
   }

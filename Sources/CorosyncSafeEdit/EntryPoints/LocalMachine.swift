@@ -19,20 +19,7 @@ package struct LocalMachine: Sendable {
   package func workloads() -> Workloads { environment.workloads() }
 
   /// True if pcs is known to manage this machine.
-  package var runsPcsd: Bool {
-    (try? environment.state(of: SystemService("pcsd")))?.isRunning == true
-  }
-
-  /// Returns the command that starts a new node, and enables there what this member has enabled.
-  package func commandToStartNewNode(withPacemaker: Bool) -> ShellCommand {
-    let enabled = try? ServicesAtBoot.candidates.filter { try environment.state(of: $0).isEnabled }
-    return ServicesAtBoot.commandToStart(withPacemaker: withPacemaker, enabledOnMembers: enabled)
-  }
-
-  /// True if this machine starts corosync at boot; nil if its services can't be read.
-  package var startsCorosyncAtBoot: Bool? {
-    try? ServicesAtBoot.startCorosync { try environment.state(of: $0) }
-  }
+  package var runsPcsd: Bool { environment.runsPcsd }
 
   /// Returns new ssh settings, without open connections.
   package func reach() -> NodeReach {

@@ -49,6 +49,14 @@ extension SafeEditor {
     try apply(request(for: operations), allowing: methods)
   }
 
+  /// Returns the tasks after a change, if the caller has done other work than it had planned.
+  package func tasksLeft(after outcome: ChangeOutcome, besides work: WorkOfCaller)
+    -> [ShownPlan.Tasks]
+  {
+    guard let edit = outcome.plannedEdit else { return [] }
+    return ChangeReview(of: ReviewedChange(edit, besides: work, context)).shown.afterwards
+  }
+
   /// Returns the request of this program and its user.
   func request(for operations: [any EditOperation]) -> EditRequest {
     EditRequest(.operations(operations), command: store.journal.process.command, user: geteuid())
@@ -65,7 +73,7 @@ extension SafeEditor {
     let loadsChanges = cluster != nil && !role.isPreview
     let canTakeSteps = loadsChanges || renumbering != nil
     let methods = canTakeSteps ? methods : methods.subtracting(.steps)
-    return try PlanRunner(request, allowing: methods, context).run(renumbering)
+    return try AttendedChange(request, allowing: methods, context).run(renumbering)
   }
 
   /// Returns an editor with this node's daemon, if another command was just restarting that.

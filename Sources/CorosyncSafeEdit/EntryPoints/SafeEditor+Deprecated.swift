@@ -18,7 +18,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError`` if the file was not replaced.
   @available(*, deprecated, message: "use apply(_:allowing:)")
   public func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    guard let file = try PlanRunner(request, allowing: [], context).run().file else {
+    guard let file = try AttendedChange(request, allowing: [], context).run().file else {
       preconditionFailure("only a restart can take the place of the change")
     }
     return file.withoutSteps
@@ -35,7 +35,7 @@ extension SafeEditor {
     let members = try ObservedMembers(
       for: request, allowing: .steps, ChangeAttempt(scope: .allMembers), context)
     guard try ChangePlan.linkSteps(of: members.situation.edit) != nil,
-      case .series(let outcome) = try PlanRunner(request, allowing: .steps, context).run().file
+      case .series(let outcome) = try AttendedChange(request, allowing: .steps, context).run().file
     else { return nil }
     return outcome
   }

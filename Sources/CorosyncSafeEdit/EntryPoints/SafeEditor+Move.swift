@@ -26,7 +26,7 @@ extension SafeEditor {
         "\"\(escaped(record.command))\" can't be finished, because the cluster runs another file",
         instead: "give it up: \(here: Cause.repair)")
     }
-    return try PlanRunner(request, allowing: methods, context).run(renumbering).file
+    return try AttendedChange(request, allowing: methods, context).run(renumbering).file
   }
 
   private var recordOfMove: (record: JobRecord, move: RepairRecord.Move)? {

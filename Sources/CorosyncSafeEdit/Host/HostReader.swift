@@ -44,6 +44,9 @@ public struct HostReader: Sendable {
 
   /// Returns true if a machine answers at one of some addresses or host names.
   var isAnyAnswering: @Sendable (_ hosts: [String]) -> Bool = { _ in false }
+
+  /// Returns a new reader of the files of other programs, such as Pacemaker; nil to read none.
+  var workloadFiles: @Sendable () -> WorkloadFileReader? = { nil }
 }
 
 extension HostReader {
@@ -106,7 +109,8 @@ extension HostReader {
       knetPlugins: { KnetPluginFinder.installed(for: LocalDaemonProcess.find()) },
       isVolatile: { VolatilePathCheck().isVolatile($0) },
       resourceManager: { Workloads.manager(in: WorkloadFileReader()) },
-      isAnyAnswering: { ReachabilityProbe.isAnyAnswering($0, within: .seconds(1)) })
+      isAnyAnswering: { ReachabilityProbe.isAnyAnswering($0, within: .seconds(1)) },
+      workloadFiles: { WorkloadFileReader() })
   }
 
   /// Reads the addresses of this machine, and what runs on top of its corosync.

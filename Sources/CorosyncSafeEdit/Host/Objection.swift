@@ -40,6 +40,9 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   /// The message, after the name of the node if there is one.
   public var description: String { node.isEmpty ? message : "\(escaped(node)): \(message)" }
 
+  /// The description, followed by the id in brackets.
+  package var headline: String { id.isEmpty ? description : "\(description) [\(id)]" }
+
   /// Returns this objection as that of a node.
   func on(_ node: String) -> Objection {
     var objection = self

@@ -1,4 +1,5 @@
 public import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import FoundationEssentials
 
@@ -162,6 +163,10 @@ extension JoinClusterJob {
     var plan = try checkedPlan(documents, newcomer: name, cluster: live, context)
     let isOnlyChange = operations.count == 1
     if isOnlyChange { plan.change = firstChange }
+    var work = WorkOfCaller()
+    work.startedNodes = [name]
+    plan.shown = plan.shown.adding(
+      try context.review(from: live, to: wanted, in: state, besides: work))
     return plan
   }
 
@@ -203,7 +208,9 @@ extension JoinClusterJob {
     let boot = isNewCluster ? nil : ServicesAtBoot(for: states, like: members)
     job.servicesAtBoot = boot?.services
     let names = list(context.outsiders.map { escaped($0.name) })
-    shown.changes.append("\(names): install the file and the key")
+    if isNewCluster { shown = cluster.planOfNewCluster.adding(shown) }
+    shown.changes.append(
+      "\(names): install the file\(cluster.keyPath == nil ? "" : " and the key")")
     // A new cluster has no members to copy from, and always enables corosync.
     let enablesCorosync = boot?.services.contains(.corosync) ?? true
     if enablesCorosync {
@@ -282,6 +289,28 @@ extension Node {
 }
 
 extension Configuration {
+  /// The part of the plan of a new cluster that says what its file has.
+  fileprivate var planOfNewCluster: ShownPlan {
+    var shown = ShownPlan()
+    let name = redacted(totem.clusterName?.value ?? "")
+    let cipher = totem.crypto.effectiveCipher
+    let encryption = cipher == "none" ? "without encryption" : "encrypted with \(escaped(cipher))"
+    let head = ["", "node", "nodeid"] + links.map { "link \($0)" }
+    let rows = nodes.map { node in
+      ["", escaped(node.label), node.id.map { "\($0.value)" } ?? "-"]
+        + links.map { redacted(node.addresses[$0]?.value ?? "-") }
+    }
+    shown.changes =
+      ["create the cluster \(name), \(encryption)"] + TextTable(rows: [head] + rows).unwrappedLines
+    shown.effects = [
+      ShownPlan.Effect("quorum", QuorumEffect(from: self, to: self).after.description)
+    ]
+    if QuorumSettings(self).twoNode {
+      shown.notes = ["two_node is set; \(Self.noteOnTwoNodeSplit)"]
+    }
+    return shown
+  }
+
   /// True if the file has a node with this name and exactly these addresses.
   fileprivate func hasNode(_ name: String, at addresses: [LinkNumber: String]) -> Bool {
     nodes.contains { $0.name?.value == name && $0.addresses.mapValues(\.value) == addresses }

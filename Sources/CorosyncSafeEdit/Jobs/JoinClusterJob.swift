@@ -253,7 +253,11 @@ private struct StopServicesOnNewcomers: JobStep {
 /// The step that gives the new machines the cluster's file and key.
 private struct SendFilesToNewcomers: JobStep {
   let job: JoinClusterJob
-  let title = "copy the file and the key"
+
+  var title: String {
+    let file = Configuration(Document(Array(job.contents.last ?? Data())))
+    return file.keyPath == nil ? "copy the file" : "copy the file and the key"
+  }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try job.newcomers(context).allSatisfy(\.needsNoFiles)

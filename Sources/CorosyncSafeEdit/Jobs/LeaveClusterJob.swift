@@ -115,12 +115,14 @@ extension LeaveClusterJob {
       former: ServiceStatesBeforeJob(stopping: states),
       putsFilesAside: puttingFilesAside,
       hasPacemaker: preflight.hasPacemaker)
-    return JobPlan(job: job, shown: job.shown, change: change)
+    var work = WorkOfCaller()
+    work.stopsRemovedNodes = true
+    let review = try context.review(from: live, to: Configuration(wanted), in: state, besides: work)
+    return JobPlan(job: job, shown: job.shown.adding(review), change: change)
   }
 
   private var shown: ShownPlan {
     var shown = ShownPlan()
-    if hasPacemaker { shown.effects = [ShownPlan.Effect("resources", "move off \(nodes)")] }
     shown.changes = ["\(nodes): disable the cluster services"]
     if putsFilesAside { shown.changes.append("\(nodes): rename the file and the key to *.removed") }
     return shown

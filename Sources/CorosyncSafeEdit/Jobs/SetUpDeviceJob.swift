@@ -122,8 +122,7 @@ extension SetUpDeviceJob {
       throw error
     }
     try context.reachMembers()
-    let net = change.edit.candidate.quorum.device?.net
-    let isUnencrypted = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
+    let isUnencrypted = change.edit.candidate.quorum.device?.net.usesTLS == false
     // The job's contents keep the live `config_version`; each change raises it when it is made.
     let withLiveVersion = live.configVersion.flatMap {
       try? SetConfigVersion($0).apply(to: change.edit.candidate.document)

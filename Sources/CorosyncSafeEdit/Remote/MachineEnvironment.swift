@@ -85,6 +85,11 @@ protocol MachineEnvironment: Sendable {
   /// Kills a stopped process, which frees its locks.
   func end(_ process: Int32)
 
+  func state(of service: SystemService) throws -> SystemService.State
+
+  /// Returns the programs that run on top of this machine's corosync.
+  func workloads() -> Workloads
+
   /// True if no corosync runs; false also for one that hangs.
   var isCorosyncStopped: Bool { get }
 

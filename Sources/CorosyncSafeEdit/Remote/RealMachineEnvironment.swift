@@ -93,6 +93,10 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func end(_ process: Int32) { kill(process, SIGKILL) }
 
+  func state(of service: SystemService) throws -> SystemService.State { try service.state() }
+
+  func workloads() -> Workloads { .here() }
+
   var isCorosyncStopped: Bool { LocalDaemonProcess.isStopped(LocalDaemonProcess.find()) }
 
   func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? {

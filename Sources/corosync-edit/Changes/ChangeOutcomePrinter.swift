@@ -19,7 +19,7 @@ struct ChangeOutcomePrinter: Sendable {
   let options: ChangeOptions
   let editor: SafeEditor
 
-  let planner: EditPlanner
+  let composer: PlanComposer
 
   /// The network to which a link is moved; nil if none was given.
   let network: IPNetwork?
@@ -60,7 +60,7 @@ struct ChangeOutcomePrinter: Sendable {
     case .single(let outcome):
       if console.format == .text { show(outcome) }
     case .series(let outcome):
-      SeriesRunner(target: target, editor: editor, advisesRestart: !options.restart)
+      SeriesOutcomePrinter(target: target, editor: editor, advisesRestart: !options.restart)
         .show(outcome, network: network)
     }
   }
@@ -98,16 +98,18 @@ struct ChangeOutcomePrinter: Sendable {
     try console.printIfJSON(outcome)
     guard console.format == .text else { return }
     // The file is not in place yet, so its warnings are shown now.
-    let planner = EditPlanner(path: path == "-" ? "<stdout>" : path, additions: planner.additions)
-    var plan = planner.plan(of: outcome.edit)
+    var composer = PlanComposer()
+    composer.outputPath = path == "-" ? "<stdout>" : path
+    composer.additions = self.composer.additions
+    var plan = composer.plan(of: outcome.edit)
     plan.afterwards = []
     console.note(PlanLayout(plan: plan).remarks.joined().map(\.text))
   }
 
   private func show(_ outcome: EditOutcome) {
     // An unchanged file has no plan, but the command's own effects on daemons must be shown.
-    if outcome.result == .unchanged, !planner.additions.daemons.isEmpty {
-      screen.show(planner.additions)
+    if outcome.result == .unchanged, !composer.additions.daemons.isEmpty {
+      screen.show(composer.additions)
     }
     let ending = OutcomeText(
       outcome: outcome, path: target.path,
@@ -131,9 +133,7 @@ struct ChangeOutcomePrinter: Sendable {
 
   /// Returns the lines about the findings of a file for which no plan was shown.
   private func remarksOnUnchangedFile(_ edit: PreparedEdit) -> [String] {
-    let text = FindingText(path: planner.source ?? target.path, document: edit.candidate.document)
-    let plan = EditRemarks(edit: edit, findingText: text).findings
-    return PlanLayout(plan: plan).remarks.joined().map(\.text)
+    PlanLayout(plan: composer.findings(in: edit)).remarks.joined().map(\.text)
   }
 }
 

@@ -5,7 +5,16 @@ import CorosyncStore
 /// Shows the user a change, and asks for a confirmation.
 struct ChangeReporter: WaitObserver, PlanObserver {
   private let screen: PlanScreen
-  var planner: EditPlanner
+  private let composer: PlanComposer
+
+  /// The path of the file that is changed.
+  private let path: String
+
+  /// The words for the question; nil to derive them from the change.
+  var action: String?
+
+  /// True if the command would accept `--confirm-within`, and does not have it.
+  var offersConfirmation = false
 
   /// True if the user confirmed the change beforehand with `--yes`, or if it is a dry run.
   let isConfirmed: Bool
@@ -28,8 +37,12 @@ struct ChangeReporter: WaitObserver, PlanObserver {
   private var console: Console { screen.console }
   private var progress: StepProgress { screen.progress }
 
-  init(_ planner: EditPlanner, on screen: PlanScreen, isConfirmed: Bool, signals: StopSignals?) {
-    self.planner = planner
+  init(
+    _ composer: PlanComposer, of path: String, on screen: PlanScreen, isConfirmed: Bool,
+    signals: StopSignals?
+  ) {
+    self.composer = composer
+    self.path = path
     self.screen = screen
     self.isConfirmed = isConfirmed
     self.signals = signals
@@ -57,11 +70,17 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func show(_ plan: ShownPlan) { screen.show(plan) }
 
-  func show(_ edit: PreparedEdit) { if showsPlans { screen.show(planner.plan(of: edit)) } }
+  func show(_ edit: PreparedEdit) { if showsPlans { screen.show(plan(of: edit)) } }
 
   func confirm(_ edit: PreparedEdit) -> Bool {
     screen.startOver()
-    return screen.confirm(planner.plan(of: edit), asking: isConfirmed ? nil : edit.question)
+    return screen.confirm(plan(of: edit), asking: isConfirmed ? nil : edit.question(about: action))
+  }
+
+  private func plan(of edit: PreparedEdit) -> ShownPlan {
+    var plan = composer.plan(of: edit)
+    if offersConfirmation { plan.notes += UserSSHSession()?.advice(before: edit) ?? [] }
+    return plan
   }
 
   func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
@@ -72,7 +91,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     if needsNoAnswer, screen.hasAnnounced(restart.plan.daemons) { return true }
     // If the restart belongs to a change of the file, the plan of that change shows both.
     if let edit = restart.edit, edit.restart != nil { return confirm(edit) }
-    let plan = EditPlanner(path: planner.path).plan(ofJob: restart.plan, changing: restart.edit)
+    let plan = restart.preview.plan
     return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
   }
 
@@ -90,7 +109,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
   }
 
   private func finalLines(before step: SeriesStep) -> [String] {
-    SeriesText.finalLines(before: step, planner.path, isQuorate: cluster?.isQuorateNow)
+    SeriesText.finalLines(before: step, path, isQuorate: cluster?.isQuorateNow)
   }
 
   // MARK: Progress
@@ -166,7 +185,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func willAwaitConfirmation(of step: EditOutcome) {
     guard case .unconfirmed(let seconds) = step.result else { return }
-    let text = OutcomeText(outcome: step, path: planner.path)
+    let text = OutcomeText(outcome: step, path: path)
     signals?.willAwaitConfirmation()
     console.note([
       "all steps are rolled back in \(seconds) s unless \(text.wayToConfirm)",

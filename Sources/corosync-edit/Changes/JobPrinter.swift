@@ -36,7 +36,7 @@ struct JobPrinter {
 
   private func refuse(_ error: SafeEditError, saying lines: [String]) throws -> Never {
     if case .refused(let edit) = error {
-      try console.printIfJSON(JSONObject("refused", edit))
+      try console.printIfJSON(JSONObject(refused: edit))
     } else {
       try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
     }

@@ -11,9 +11,6 @@ struct JobReporter {
   let asks: Bool
   let printer: JobPrinter
 
-  /// The parts of the plan that only the command knows.
-  var additions = ShownPlan()
-
   init(
     _ options: EditOptions, _ files: TargetFileOptions?, _ console: Console, isConfirmed: Bool
   ) throws {
@@ -27,7 +24,7 @@ struct JobReporter {
     let signals = StopSignals(ofJob: console)
     // The user is asked once about the whole job, and not about each of its changes.
     reporter = ChangeReporter(
-      EditPlanner(path: path), on: screen, isConfirmed: true, signals: signals)
+      PlanComposer(), of: path, on: screen, isConfirmed: true, signals: signals)
     // The steps of the job make their own changes, so the request has no operations.
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
@@ -46,11 +43,15 @@ struct JobReporter {
       EditOptions(job, target.console), target.files, target.console, isConfirmed: job.yes)
   }
 
-  /// Prepares a job, runs it and prints its result; the default `question` is that of a restart.
+  /// Prepares a job, runs it, and prints its result and what is left to do.
+  ///
+  /// The default `question` is that of a restart.
   func perform(_ job: ClusterJob, asking question: String? = nil) throws {
     let work = try refusing(runner.prepareWork(for: job))
-    try confirm(work, asking: question)
-    try printer.show(run(work))
+    let plan = try confirm(work, asking: question)
+    let outcome = try run(work)
+    try printer.show(outcome)
+    if outcome.result == .done { printer.console.note(leftToDo: plan.afterwards) }
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.
@@ -61,12 +62,12 @@ struct JobReporter {
   }
 
   /// Shows the plan of a job; if ``asks`` is true, ends the command unless the user agrees.
-  func confirm(_ work: some PreparedWork, asking question: String? = nil) throws {
-    guard work.hasWork else { return }
-    let planner = EditPlanner(
-      path: printer.path, showsLines: printer.console.isVerbose, additions: additions)
-    let plan = planner.plan(ofJob: work.shownPlan, changing: work.edit)
+  @discardableResult
+  func confirm(_ work: some PreparedWork, asking question: String? = nil) throws -> ShownPlan {
+    guard work.hasWork else { return ShownPlan() }
+    let plan = runner.plan(of: work, by: PlanComposer(for: printer.console))
     try confirm(plan, asking: question ?? plan.questionOfRestart)
+    return plan
   }
 
   func confirm(_ plan: ShownPlan, asking question: String) throws {

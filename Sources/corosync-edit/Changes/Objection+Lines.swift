@@ -1,9 +1,7 @@
+import CorosyncConf
 import CorosyncSafeEdit
 
 extension Objection {
-  /// The description, followed by the id in brackets.
-  var headline: String { id.isEmpty ? description : "\(description) [\(id)]" }
-
   /// The lines that show the objection as an error, with the advice and the way to override it.
   var lines: [String] { lines(at: nil) }
 
@@ -37,12 +35,13 @@ extension [Objection] {
 extension Console {
   /// Calls a function; if it throws objections, prints them and throws the exit code.
   func showingObjections<Value>(
-    of body: @autoclosure () throws(SafeEditError) -> Value
+    of body: @autoclosure () throws(SafeEditError) -> Value, toChanging path: String
   ) throws -> Value {
     do throws(SafeEditError) {
       return try body()
     } catch {
       guard case .objected(let objections) = error else { throw error }
+      try printIfJSON(JSONObject(failed: path, error.objections))
       complain(objections.lines)
       throw ExitStatus.refused.code
     }

@@ -122,7 +122,7 @@ struct RecoveryReporter: RecoveryCaller {
       try showChanges(outcome, target, editor)
     }
     if !options.isDryRun, let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
-      console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: finished))
+      console.note(leftToDo: editor.tasksLeft(afterFinishing: finished))
     }
   }
 
@@ -185,7 +185,7 @@ struct RecoveryReporter: RecoveryCaller {
       console.complain("hint: \(undo.advice)")
     }
     if let series = outcome.series {
-      SeriesRunner(target: target, editor: editor).show(series)
+      SeriesOutcomePrinter(target: target, editor: editor).show(series)
       try series.exitStatus.throwUnlessDone()
     }
     // Advice on a failed change has to be followed first, so the series then gets no advice yet.

@@ -11,7 +11,7 @@ extension JobReporter {
       try confirm(plan, asking: "Repair the cluster?")
     } else if console.format == .text {
       // This is the choice that the user has to make, if there is one.
-      console.output(colored: PlanLayout(plan: plan).body.flatMap(\.self))
+      console.output(colored: PlanLayout(plan: plan).body.colored)
     }
     let outcome = try refusing(repair.run())
     try printer.screen.printIfJSON(outcome)

@@ -9,7 +9,7 @@ extension SafeEditError {
   /// If a change was made before it, `state` takes the place of "nothing was written".
   func lines(for path: String, state: String? = nil) -> [String] {
     if let state { return reasons.lines + ["error: \(state)"] }
-    return refusedLogins?.lines ?? causeLines(for: path) + ["error: \(self)"]
+    return refusedLogins?.lines ?? causeLines(for: path) + ["error: \(summary)"]
   }
 
   /// The reason why a step could not begin, for a caller that says how far the work has got.

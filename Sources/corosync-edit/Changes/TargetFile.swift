@@ -154,9 +154,10 @@ final class TargetFile: Sendable {
   func editor(
     _ options: EditOptions = EditOptions(), signals: StopSignals? = nil, onlyReloads: Bool = false
   ) -> SafeEditor {
-    let planner = EditPlanner(path: path, showsLines: console.isVerbose, onlyReloads: onlyReloads)
-    return editor(
-      options, observer: ChangeReporter(planner, on: screen, isConfirmed: false, signals: signals))
+    let composer = PlanComposer(for: console, onlyReloads: onlyReloads)
+    let reporter = ChangeReporter(
+      composer, of: path, on: screen, isConfirmed: false, signals: signals)
+    return editor(options, observer: reporter)
   }
 }
 

@@ -68,11 +68,11 @@ struct ApplyCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(target, change)
-    runner.throwsStaleCandidates = true
-    runner.offersMethods = true
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.throwsStaleCandidates = true
+    frontEnd.offersMethods = true
     // Without --owned, the candidate's config_version shows if it is older than the live file.
-    runner.versionRole = owned ? .ignored : .age
+    frontEnd.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
     let baseContent = owned ? nil : try baseBytes(target)
     let source = candidate == "-" ? "standard input" : candidate
@@ -81,13 +81,13 @@ struct ApplyCommand: ChangingCommand {
         // The merged content has the line numbers of the candidate only if nobody else has changed
         // the live file.
         let isFresh = baseContent == (try? target.store.read().bytes)
-        try runner.run(
+        try frontEnd.run(
           .operations([try merging(bytes, baseContent, target)]), from: isFresh ? source : nil)
       } else {
-        try runner.run(.candidate(bytes, base: baseContent), from: source)
+        try frontEnd.run(.candidate(bytes, base: baseContent), from: source)
       }
     } catch let error as SafeEditError {
-      try runner.show(error, source)
+      try frontEnd.show(error, source)
       if !owned, case .staleCandidate(let madeFrom, _, _) = error {
         console.complain(advice(bytes, hasBase: baseContent != nil, madeFrom: madeFrom, target))
       }

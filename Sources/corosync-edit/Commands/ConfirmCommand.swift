@@ -2,6 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
+import SystemPackage
 
 struct ConfirmCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
@@ -61,9 +62,9 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
   func run() throws {
     let target = try TargetFile(files, console, isDryRun: dryRun)
     let editor = try editor(of: target)
-    guard let waiting = try console.showingObjections(of: editor.changeAwaitingDecision()) else {
-      throw try refusal(of: .back, by: editor)
-    }
+    let waiting = try console.showingObjections(
+      of: editor.changeAwaitingDecision(), toChanging: target.path)
+    guard let waiting else { throw try refusal(of: .back, by: editor) }
     target.screen.show(editor.rollbackPlan(for: waiting))
     if dryRun { return try endDryRun(for: waiting, on: target.screen) }
     // Without this state the rollback goes on, and only its cost can't be told.
@@ -111,7 +112,9 @@ extension ConfirmOrRollbackCommand {
   fileprivate func decide(_ decision: UserDecision, with editor: SafeEditor) throws -> JournalEntry
   {
     do {
-      if let entry = try console.showingObjections(of: editor.decide(decision)) { return entry }
+      let entry = try console.showingObjections(
+        of: editor.decide(decision), toChanging: editor.store.file.path.string)
+      if let entry { return entry }
     } catch SafeEditError.nodeRefused(let node, let reason) {
       throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
     }

@@ -76,7 +76,10 @@ struct ConvertCommand: CommandWithOutputOptions {
       // The cluster has to stop for a new transport, and with --restart this command does that.
       let leavesStepsToUser = !namesKnet && !change.restart
       console.note(leavesStepsToUser ? report.lines : report.changeLines)
-      return try ChangeRunner(target, change).run(.candidate(new.bytes, base: bytes), from: path)
+      var frontEnd = ChangeFrontEnd(target, change)
+      frontEnd.action = "Convert the file"
+      try frontEnd.run(.candidate(new.bytes, base: bytes), from: path)
+      return
     }
     let findings = RuleSet.standard.check(
       Configuration(new), options: RuleOptions(profile: document.profile))
@@ -132,7 +135,7 @@ struct ConvertCommand: CommandWithOutputOptions {
 
   /// Throws if the command would reload a running corosync, which can't change its transport.
   private func refuseReload(_ target: TargetFile?) throws {
-    let wouldReload = !change.noReload && !change.dryRun && !change.restart
+    let wouldReload = !change.noReload && !change.restart
     guard target?.cluster != nil, wouldReload else { return }
     throw CommandError(
       .refused,

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
+import CorosyncSafeEdit
 
 struct GetCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(

@@ -64,8 +64,7 @@ struct ReloadCommand: CommandWithOutputOptions {
   }
 
   private func showPreview(_ edit: PreparedEdit, _ target: TargetFile) throws {
-    let planner = EditPlanner(path: target.path, showsLines: console.isVerbose, onlyReloads: true)
-    target.screen.show(planner.plan(of: edit))
+    target.screen.show(PlanComposer(for: console, onlyReloads: true).plan(of: edit))
     try target.screen.printIfJSON(JSONObject("dry-run", edit))
     if console.format == .text { console.output("dry run: nothing was loaded") }
   }
@@ -103,7 +102,7 @@ struct ReloadCommand: CommandWithOutputOptions {
   {
     switch error {
     case .refused(let edit):
-      try console.printIfJSON(JSONObject("refused", edit))
+      try console.printIfJSON(JSONObject(refused: edit))
       console.complain(objections(to: edit, editor, target))
       throw CommandError(.refused, "nothing was loaded")
     case .differentFiles:
@@ -117,8 +116,9 @@ struct ReloadCommand: CommandWithOutputOptions {
       console.complain(error.details + edits)
       throw error
     default:
-      console.complain(error.details)
-      throw error
+      try console.printIfJSON(JSONObject(failed: target.path, error.reasons.map(\.description)))
+      console.complain(error.details + ["error: \(error.summary)"] + error.advice)
+      throw error.exitStatus.code
     }
   }
 

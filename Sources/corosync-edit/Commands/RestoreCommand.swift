@@ -35,7 +35,12 @@ struct RestoreCommand: ChangingCommand {
     let id = chosen.first.id
     let entries = try target.store.journal.list().entries.filter { target.store.isAbout($0) }
     let numbers = ChangeNumbers(entries)
-    try refuseImpossible(chosen, named: numbers[id], target)
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = "Undo change \(numbers[id])"
+    // The editor would refuse it too, but only after the notes below.
+    let toRestore = ChangeToRestore(chosen, named: numbers[id], in: target.store)
+    try frontEnd.explainingErrors(
+      of: toRestore.refuseIfImpossible(keepingLaterChanges: onlyThis), target.path)
     // The change is named, unless the user has typed the full id of a single change.
     let isExactlyAsTyped = choice == .named(.id(id)) && !chosen.isInSteps
     if !isExactlyAsTyped {
@@ -51,40 +56,13 @@ struct RestoreCommand: ChangingCommand {
         // often the reason why those fail.
         console.complain(
           try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines)
-        if let node = try SeparatedNode.first(after: chosen, among: changes, in: target.store) {
-          throw CommandError(.refused, node.problem, hints: node.advice)
-        }
         content = .restore(id)
       }
-      try ChangeRunner(target, change).run(content, inSteps: chosen.isInSteps)
+      try frontEnd.run(content, inSteps: chosen.isInSteps)
     } catch {
       let old = target.store.journal.directory.path.appending("entries/\(id)/old.conf")
       console.note("note: the configuration from before change \(numbers[id]) is in \(old)")
       throw error
-    }
-  }
-
-  private func refuseImpossible(
-    _ change: ChangesOfOneCommand, named name: String, _ target: TargetFile
-  ) throws {
-    let id = change.first.id
-    let file = change.first.file
-    guard target.store.isAbout(change.first) else {
-      throw CommandError(.refused, "change \(id) belongs to \"\(file)\", not to this file")
-    }
-    if change.lacksFirstStep {
-      throw CommandError(
-        .refused,
-        "the first step of \"\(escaped(change.command))\" is not in the history of this node",
-        hints: ["restore it on the node where it was started"])
-    }
-    if let node = try SeparatedNode(by: change, in: target.store) {
-      throw CommandError(.refused, node.problem, hints: node.advice)
-    }
-    if change.renewsKey(in: target.store.journal) {
-      throw CommandError(
-        .refused,
-        "change \(name) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
     }
   }
 

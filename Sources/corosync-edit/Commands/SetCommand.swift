@@ -36,17 +36,16 @@ struct SetCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     try refuseTokenInSeconds(among: typed, target)
     let operations = typed.map { $0.translatingDuration() }
-    var runner = ChangeRunner(target, change)
-    runner.corrections[.keyNotRead] = correctedCommand(for: operations, target).map {
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.corrections[.keyNotRead] = correctedCommand(for: operations, target).map {
       "you probably meant: \(command: $0)"
     }
-    try runner.run(.operations(operations))
+    try frontEnd.run(.operations(operations))
   }
 
   private func refuseTokenInSeconds(among operations: [SetKey], _ target: TargetFile) throws {
     guard let number = operations.lazy.compactMap(\.tokenMeantAsSeconds).first else { return }
     let reason = "totem.token is in milliseconds; did you mean \(number)s?"
-    try console.printIfJSON(JSONObject(failed: target.path, [reason]))
     throw CommandError(
       .refused, reason, hints: ["give the unit: \(number)s, or \(number)ms if you mean that"])
   }

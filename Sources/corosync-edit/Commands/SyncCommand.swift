@@ -43,19 +43,20 @@ struct SyncCommand: ChangingCommand {
       ?? editor.files(of: from, by: reach, withKey: withKey && isForStart)
     if let key { try refuseIfOtherKeyExists(key, for: bytes) }
     if isForStart { try editor.leaveToOthers() }
-    var runner = ChangeRunner(target, change)
-    runner.unifiesFiles = true
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.unifiesFiles = true
+    frontEnd.action = "Copy the file of \(redacted(from))"
     if withKey, target.cluster == nil {
-      runner.additions.changes = [
+      frontEnd.additions.changes = [
         "copy the authkey from \(escaped(from)), if this machine lacks it"
       ]
     }
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
-    if isJoining { runner.additions.notes = [PacemakerFacts.announcement(for: "this machine")] }
+    if isJoining { frontEnd.additions.notes = [PacemakerFacts.announcement(for: "this machine")] }
     if target.cluster == nil {
-      try runner.run(.copy(bytes))
+      try frontEnd.run(.copy(bytes))
     } else {
-      try runner.run(.candidate(bytes, base: try target.store.read().bytes))
+      try frontEnd.run(.candidate(bytes, base: try target.store.read().bytes))
     }
     if let key { try put(key, for: bytes) }
     if isJoining, isForStart { try putPacemakerAside() }

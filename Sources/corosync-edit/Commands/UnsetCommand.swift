@@ -25,7 +25,7 @@ struct UnsetCommand: ChangingCommand {
       console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
     let removals = paths.map(LazyEditOperation.removeIfPresent)
-    try ChangeRunner(target, change).run(.operations(removals))
+    try ChangeFrontEnd(target, change).run(.operations(removals))
   }
 
   /// Throws if a path that the file does not have was probably meant as a file.

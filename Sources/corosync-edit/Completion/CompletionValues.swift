@@ -33,7 +33,7 @@ struct CompletionValues {
     case "node": nodes
     case "link": configuration.links.map { CompletionChoice(text: "\($0)") }
     case "id": changes
-    case "check": ForceOptions.ofChanges.sorted().map { CompletionChoice(text: $0) }
+    case "check": EditOptions.forcibleNames.sorted().map { CompletionChoice(text: $0) }
     case "nodes": listed(nodes, typed)
     case "rule": listed(rules, typed)
     case "rule-key-or-message":

@@ -14,6 +14,9 @@ protocol CommandEnvironment: Sendable {
   /// Writes to the standard output.
   func write(result bytes: [UInt8])
 
+  /// True once something was written to the standard output.
+  var hasWrittenResult: Bool { get }
+
   /// Writes to the standard error.
   func write(message bytes: [UInt8])
 

@@ -13,6 +13,8 @@ struct ProcessEnvironment: CommandEnvironment {
 
   func write(result bytes: [UInt8]) { StandardOutput.write(bytes) }
 
+  var hasWrittenResult: Bool { StandardOutput.hasOutput }
+
   func write(message bytes: [UInt8]) {
     ProgressLine.end()
     // If the reader is gone or the disk is full, there is no other place for a message.

@@ -6,10 +6,16 @@ import SystemPackage
 enum StandardOutput {
   private static let failure = Mutex<Errno?>(nil)
 
+  private static let isUsed = Atomic(false)
+
+  /// True once the program has tried to write anything.
+  static var hasOutput: Bool { isUsed.load(ordering: .relaxed) }
+
   /// Writes bytes; an error is kept for ``finish()``, so that a change in progress can be
   /// completed.
   static func write(_ bytes: [UInt8]) {
     ProgressLine.end()
+    isUsed.store(true, ordering: .relaxed)
     failure.withLock { failure in
       // Nothing is written after an error, because output with a gap could be mistaken for
       // complete.
@@ -44,18 +50,6 @@ enum StandardOutput {
     return failure.withLock { failure in
       if close(STDOUT_FILENO) != 0, failure == nil { failure = Errno(rawValue: errno) }
       return failure
-    }
-  }
-
-  /// Opens `/dev/null` for each standard descriptor that the caller has closed, so that no later
-  /// file gets its number.
-  ///
-  /// Otherwise a result could end up in the journal. Using these descriptors still fails, because
-  /// the input is opened only for writing, and the outputs only for reading.
-  static func reserveNumbers() {
-    for number in [STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO]
-    where fcntl(number, F_GETFD) == -1 {
-      _ = open("/dev/null", number == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }
   }
 }

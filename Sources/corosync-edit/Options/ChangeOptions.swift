@@ -10,7 +10,7 @@ struct AllChangeOptions: ParsableArguments {
   @OptionGroup var output: OutputOptions
 }
 
-protocol ChangingCommand: CommandWithOutputOptions, CommandWithSSH {
+protocol ChangingCommand: CommandWithOutputOptions, CommandWithSSH, CommandWithRefusalAsJSON {
   var options: AllChangeOptions { get }
 }
 
@@ -124,15 +124,11 @@ struct ForceOptions: ParsableArguments {
   var force: [String] = []
 
   /// Refuses names that are not in `known`.
-  func check(against known: Set<String> = Self.ofChanges) throws {
+  func check(against known: Set<String> = EditOptions.forcibleNames) throws {
     guard let unknown = force.first(where: { !known.contains($0) }) else { return }
     throw ValidationError(
       "--force \(unknown): no such check can be overridden; run the command without --force, and "
         + "the refusal names the check")
-  }
-
-  static var ofChanges: Set<String> {
-    EditOptions.forcibleNames.union(DevicePreflight.CheckID.allCases.map(\.rawValue))
   }
 }
 

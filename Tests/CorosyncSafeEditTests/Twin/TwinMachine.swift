@@ -17,6 +17,12 @@ struct TwinMachine: MachineEnvironment {
     return reach
   }
 
+  func state(of service: SystemService) -> SystemService.State {
+    SystemService.State(isInstalled: false, isRunning: false, isEnabled: false)
+  }
+
+  func workloads() -> Workloads { Workloads() }
+
   // MARK: The network
 
   var addresses: [IPAddress] { [] }

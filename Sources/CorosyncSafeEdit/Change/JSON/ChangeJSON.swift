@@ -8,6 +8,11 @@ extension JSONObject {
     self.init(result, outcome.edit, reasons: reasons, outcome)
   }
 
+  /// Describes a change that is refused for its objections.
+  package init(refused edit: PreparedEdit) {
+    self.init("refused", edit, reasons: SafeEditError.refused(edit).objections)
+  }
+
   /// Describes a change that was `refused` or `declined`, or that has an outcome.
   package init(
     _ result: String, _ edit: PreparedEdit, reasons: [String] = [],

@@ -68,9 +68,9 @@ extension ReadsLocalNode {
 }
 
 extension Configuration {
-  /// Returns the keys of the device in which a running corosync-qdevice differs from this file.
+  /// Returns the keys of this file that a running corosync-qdevice will use only after a restart.
   func keysDiffering(from status: DeviceStatus) -> [String] {
-    quorum.device.map { DeviceSettingsToShow($0, in: self).pathsOfDifferences(from: status) } ?? []
+    quorum.device.map { DeviceSettingsToShow($0, in: self).pathsNeedingRestart(of: status) } ?? []
   }
 }
 

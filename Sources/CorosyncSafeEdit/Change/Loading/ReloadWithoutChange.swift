@@ -10,7 +10,7 @@ struct ReloadWithoutChange: UsesEditContext {
   /// With `showingPlan`, the observer gets the change before the reload.
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
-    if showingPlan { observer.ofPlans?.show(edit) }
+    if showingPlan { observer.ofPlans?.show(reviewed(edit)) }
     let needsRestart = edit.plan.restart != nil
     let warningsOfRecord = needsRestart ? try recordSettingsInUse(in: edit.state) : []
     // Rehearsals stay off the ports of new links until this function returns.
@@ -22,6 +22,15 @@ struct ReloadWithoutChange: UsesEditContext {
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
       warnings: edit.warningsOfChecks + warningsOfRecord,
       pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
+  }
+
+  /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.
+  func reviewed(_ edit: PreparedEdit) -> PreparedEdit {
+    var edit = edit
+    let change = ReviewedChange(edit, besides: WorkOfCaller(), context)
+    edit.review = ChangeReview(of: change).withoutRefusal
+    edit.workloads = localNode.setup.machine?.workloads()
+    return edit
   }
 
   /// Lets all members note the values that only a restart will replace; returns warnings.

@@ -38,9 +38,12 @@ struct MemberHostCheck {
     machine.hostName = state?.hostName ?? node.label
     var host = HostFacts(machine: machine)
     host.knetPlugins = state?.knetPlugins
-    let ids: Set<Hazard.ID> = [.nodeIdentityChanged, .knetPluginMissing]
+    let ids: Set<Hazard.ID> = [.nodeIdentityChanged, .nodeUnrecognisable, .knetPluginMissing]
     let rules = HazardRuleSet(hazardRules.rules.filter { !ids.isDisjoint(with: $0.ids) })
-    let hazards = rules.hazards(of: HazardSubject(from: edit.live, to: edit.candidate, host: host))
-    return hazards.map { Objection($0).on(node.label) }.filter { !forced.overrides($0) }
+    let subject = HazardSubject(
+      from: edit.live, to: edit.candidate, cluster: edit.state, host: host)
+    return rules.hazards(of: subject).map { Objection($0).on(node.label) }.filter {
+      !forced.overrides($0)
+    }
   }
 }

@@ -13,7 +13,7 @@ struct ChangePlan {
     /// One write and one reload, by ``SingleChange``.
     case write
 
-    /// Several writes and reloads, by ``SeriesDriver``.
+    /// Several writes and reloads, by ``ChangeInSteps``.
     case series(SeriesKind)
 
     /// corosync stops on nodes outside of the quorate partition, so that they can't disturb its steps.

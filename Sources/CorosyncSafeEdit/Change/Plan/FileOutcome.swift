@@ -1,4 +1,4 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
 
 /// The result of changing the file, with one reload or in steps.
@@ -28,7 +28,7 @@ public indirect enum FileOutcome: Sendable {
 
 extension FileOutcome {
   /// The configurations before and after a change that is made, or whose dry run has passed.
-  package var finishedChange: (old: Configuration, new: Configuration)? {
+  var finishedChange: (old: Configuration, new: Configuration)? {
     guard isSuccess else { return nil }
     switch self {
     case .single(let outcome): return (outcome.edit.live, outcome.edit.candidate)
@@ -38,6 +38,14 @@ extension FileOutcome {
       guard let first = outcome.series.contents.first, let last = outcome.series.contents.last
       else { return nil }
       return (Configuration(Document(first)), Configuration(Document(last)))
+    }
+  }
+
+  /// The change as a whole; nil for a series that was continued.
+  package var edit: PreparedEdit? {
+    switch self {
+    case .single(let outcome): outcome.edit
+    case .series(let outcome): outcome.checkedEdit
     }
   }
 

@@ -130,7 +130,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     // This also leaves the connections to the nodes for the first step.
     try files.waitForOtherChange()
     do {
-      let outcome = try SeriesDriver(context: context)
+      let outcome = try ChangeInSteps(context: context)
         .run(plan.edit, kind, situation.request)
       switch outcome.adding(plan.warnings) {
       case .single(let whole): return .single(change.finish(whole))

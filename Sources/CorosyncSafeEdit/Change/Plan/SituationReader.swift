@@ -29,8 +29,11 @@ struct SituationReader: UsesEditContext {
 
   /// Throws if the new content can't be made, or if an edit by hand is in its way.
   func read(_ scope: ChangeAttempt.Scope) throws(SafeEditError) -> Reading {
-    if scope != .file, let running = try finder.find(asksAll: scope == .allMembers) {
-      return try read(from: running)
+    var unreachable: [UnreachableNode] = []
+    if scope != .file {
+      let found = try finder.search(asksAll: scope == .allMembers)
+      if let running = found.running { return try read(from: running) }
+      unreachable = found.unreachable
     }
     let obstacle = try SingleChange.obstacle(in: context)
     // On Proxmox VE, a local copy that differs may be an edit by hand, which all members are asked
@@ -40,9 +43,15 @@ struct SituationReader: UsesEditContext {
     let change = try SingleChange(context: context, obstacle: obstacle)
     // An error is held back, because even a refusal can be a sign that the members run another
     // file.
-    let situation = Result { () throws(SafeEditError) in try readFile(for: change) }
-    if scope == .thisNode, suggestsOtherFile(situation) { return try read(.allMembers) }
-    return (try situation.get(), change)
+    let result = Result { () throws(SafeEditError) in try readFile(for: change) }
+    if scope == .thisNode, suggestsOtherFile(result) { return try read(.allMembers) }
+    var situation = try result.get()
+    if situation.work == .nothing {
+      situation.warnings += unreachable.map { node in
+        "the file of \(escaped(node.label)) was not compared: \(node.failure)"
+      }
+    }
+    return (situation, change)
   }
 
   /// True if the other members may run another file than this node, and have to be asked.
@@ -54,7 +63,9 @@ struct SituationReader: UsesEditContext {
     case .success(let situation) where situation.work == .nothing:
       let hasFileOnEachNode =
         !store.backend.distributes && context.members.changesAllNodes(situation.edit.state)
-      return hasFileOnEachNode && !finder.isVerifiedOnAllNodes(situation.edit.live)
+      // Whoever brings a whole file wants it on all nodes, which may have been edited since.
+      return hasFileOnEachNode
+        && (request.isOfWholeFile || !finder.isVerifiedOnAllNodes(situation.edit.live))
     case .success(let situation):
       guard situation.edit.objections.concernCluster else { return false }
     case .failure(let error):

@@ -31,20 +31,22 @@ struct UnattendedChange: UsesEditContext {
     guard try records.series(series, leadsToResultOf: request) else {
       throw try records.refusal(for: series)
     }
-    return try SeriesDriver(context: context).resumeOrPreview(series)
+    return try ChangeInSteps(context: context).resumeOrPreview(series)
   }
 
   /// Plans, checks and makes a change, whatever else is unfinished.
   func write(_ request: EditRequest, scope: ChangeAttempt.Scope = .thisNode) throws(SafeEditError)
     -> FileOutcome
   {
-    try AttemptLoop(context: context, request: request, methods: methods)
+    try ChangePipeline(context: context, request: request, methods: methods)
       .run(from: ChangeAttempt(scope: scope), under: self)
   }
 }
 
-/// Nobody is asked, and nothing follows the change of the file.
+/// The work as a whole was reviewed, nobody is asked, and nothing follows the change of the file.
 extension UnattendedChange: PlanSupervisor {
+  func review(_ plan: ChangePlan) -> ShownPlan? { nil }
+  func complete(_ plan: inout ChangePlan, with review: ShownPlan?) {}
   func checkMembers(for plan: ChangePlan) -> [String] { [] }
   func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
   func showWithoutAsking(_ plan: ChangePlan) {}

@@ -87,6 +87,15 @@ public struct PreparedEdit: Sendable {
   /// The links that the change sets up, as the nodes see them; empty before they were asked.
   package internal(set) var newLinks: [LinkReport] = []
 
+  /// The warnings, notes and tasks of the ``ChangeReview``; nil if the change was not reviewed.
+  var review: ShownPlan?
+
+  /// The programs that run on top of corosync; nil if no plan is shown for a running cluster.
+  var workloads: Workloads?
+
+  /// True if the user has supplied or restores a file, and not only named what to change in it.
+  var isOfWholeFile = false
+
   /// The method with which a refused change would be accepted; nil if none helps.
   package internal(set) var missingMethod: ChangeMethods?
 
@@ -182,7 +191,11 @@ public struct PreparedRestart: Sendable {
   /// The change that is written while all nodes are stopped; nil if the file stays as it is.
   public let edit: PreparedEdit?
 
+  /// The part of the plan that is about the restart.
   package let plan: ShownPlan
+
+  /// The plan of the restart, with that of the ``edit``.
+  public let preview: ChangePreview
 
   /// The effects of the restart, one clause each.
   public let notes: [String]
@@ -190,9 +203,13 @@ public struct PreparedRestart: Sendable {
   /// True if the user has agreed to a restart along with the change, and need not be asked again.
   public let wasAnnounced: Bool
 
-  init(edit: PreparedEdit?, plan: ShownPlan, wasAnnounced: Bool) {
+  /// True if nothing will be restarted, whatever the answer.
+  var isDryRun = false
+
+  init(edit: PreparedEdit?, plan: ShownPlan, preview: ChangePreview, wasAnnounced: Bool) {
     self.edit = edit
     self.plan = plan
+    self.preview = preview
     self.wasAnnounced = wasAnnounced
     notes = plan.restartNotes
   }

@@ -1,12 +1,12 @@
 import CorosyncConf
-package import CorosyncStore
+import CorosyncStore
 
 /// A node of Proxmox VE that a recorded change has made stand alone, and that has not joined again.
 ///
 /// Restoring the file would only list the node: its vote would be missing, and `pvecm add` would
 /// refuse it as an existing node.
 package struct SeparatedNode: Equatable, Sendable {
-  private let name: String
+  let name: String
   private let addresses: [LinkNumber: String]
   private let votes: UInt32?
 
@@ -14,7 +14,7 @@ package struct SeparatedNode: Equatable, Sendable {
   private let links: [LinkNumber]
 
   /// Returns nil if the change is no separation, or if the node is in the file again.
-  package init?(by change: ChangesOfOneCommand, in store: ConfigurationStore) throws(StoreError) {
+  init?(by change: ChangesOfOneCommand, in store: ConfigurationStore) throws(StoreError) {
     // On Proxmox VE, no other job removes a node.
     guard store.isOfProxmox, change.first.change.job != nil, !change.first.isRepair,
       let last = change.last
@@ -34,34 +34,41 @@ package struct SeparatedNode: Equatable, Sendable {
     links = live.links
   }
 
+  /// Returns the nodes that the recorded changes have separated, the oldest first.
+  static func all(in store: ConfigurationStore) throws(StoreError) -> [SeparatedNode] {
+    try separated(by: ChangesOfOneCommand.all(in: store), in: store)
+  }
+
   /// Returns the node that a later change has separated, and that the content from before `change`
   /// would list again; nil if there is none.
-  package static func first(
-    after change: ChangesOfOneCommand, among all: [ChangesOfOneCommand],
-    in store: ConfigurationStore
-  ) throws(StoreError) -> SeparatedNode? {
-    for later in all where later.first.id > change.first.id {
-      guard let node = try SeparatedNode(by: later, in: store) else { continue }
-      let restored = Configuration(Document(try store.journal.oldBytes(of: change.first.id)))
-      if restored.nodes.contains(where: { $0.label == node.name }) { return node }
-    }
-    return nil
+  static func first(after change: ChangesOfOneCommand, in store: ConfigurationStore)
+    throws(StoreError) -> SeparatedNode?
+  {
+    let later = try ChangesOfOneCommand.all(in: store).filter { $0.first.id > change.first.id }
+    let nodes = try separated(by: later, in: store)
+    if nodes.isEmpty { return nil }
+    let restored = Configuration(Document(try store.journal.oldBytes(of: change.first.id)))
+    return nodes.first { node in restored.nodes.contains { $0.label == node.name } }
   }
 
-  /// The reason why the file is not restored, as one clause.
-  package var problem: String {
-    "the separation of \(escaped(name)) can't be undone from here: it has an /etc/pve of its own now"
+  private static func separated(by changes: [ChangesOfOneCommand], in store: ConfigurationStore)
+    throws(StoreError) -> [SeparatedNode]
+  {
+    try changes.map { change throws(StoreError) in try SeparatedNode(by: change, in: store) }
+      .compactMap(\.self)
   }
 
-  /// The way to bring the node back, one clause each.
-  package var advice: [String] {
+  /// Returns the objection to listing the node again, with the way to bring it back.
+  func objection(isForcible: Bool) -> Objection {
     let member = ProxmoxMembers.here()?.address(of: String(hostName().prefix { $0 != "." }))
     let join = PvecmCommand.add(through: member, links: links, addresses: addresses, votes: votes)
     let node = escaped(name)
-    return [
-      "to bring it back, run on \(node): \(command: join)",
-      "with guests, that needs --force, and replaces their files with the cluster's: first save "
-        + "/etc/pve/nodes/\(node) on \(node)",
-    ]
+    return Objection(
+      id: isForcible ? CheckName.nodeSeparated.rawValue : "",
+      message:
+        "the separation of \(node) can't be undone from here: it has an /etc/pve of its own now",
+      advice: "with guests, joining needs --force, and replaces their files with the cluster's, so "
+        + "first save /etc/pve/nodes/\(node) on \(node); to bring it back, run on \(node): \(join)",
+      isForcible: isForcible)
   }
 }

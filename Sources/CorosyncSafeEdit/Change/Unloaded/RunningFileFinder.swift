@@ -38,9 +38,14 @@ struct RunningFileFinder: UsesEditContext {
   /// Unless `asksAll` is true, the other members are asked only if this node has a sign of an edit.
   /// Throws if the running file can't be established.
   func find(asksAll: Bool) throws(SafeEditError) -> RunningFile? {
-    guard let first = try lookHere(), asksAll || first.hasSignOfEdit else {
-      return nil
-    }
+    try search(asksAll: asksAll).running
+  }
+
+  /// Returns the result of ``find(asksAll:)``, with the members that could not be asked.
+  func search(asksAll: Bool) throws(SafeEditError)
+    -> (running: RunningFile?, unreachable: [UnreachableNode])
+  {
+    guard let first = try lookHere(), asksAll || first.hasSignOfEdit else { return (nil, []) }
     // The change of another program looks like an edit until it is finished.
     if !options.isDryRun { try ChangeRecovery(context: context).finishOpenChanges() }
     waitForSharedFile(after: first)
@@ -49,14 +54,16 @@ struct RunningFileFinder: UsesEditContext {
     // The file that most members ran in the previous reading; its nodelist says how to reach them.
     var running: Configuration?
     for _ in 1...SingleChange.tries {
-      guard let here = try lookHere() else { return nil }
+      guard let here = try lookHere() else { return (nil, []) }
       let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
-      guard let files = try read(besides: here, membersIn: nodelist) else { return nil }
+      guard let files = try read(besides: here, membersIn: nodelist) else { return (nil, []) }
       // If the members can't all be asked, there is no second reading to wait for.
-      guard let members = files.members else { return try runningFile(in: files, here) }
+      guard let members = files.members else {
+        return (try runningFile(in: files, here), files.unreachable)
+      }
       // The nodes can't be read at one moment, but two equal readings show that nothing has moved.
       if let previous, previous.files.isSame(as: files), previous.members == here.state.joined {
-        return try runningFile(in: files, here)
+        return (try runningFile(in: files, here), [])
       }
       previous = (files, here.state.joined)
       running = contents(of: members, files.candidates).winner(among: members.count)?.content.file

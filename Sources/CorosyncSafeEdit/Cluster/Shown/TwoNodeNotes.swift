@@ -1,8 +1,8 @@
-package import CorosyncConf
+import CorosyncConf
 
 extension Configuration {
   /// Returns what the user must know if a change leaves two votes; empty for other changes.
-  package func notesOnTwoNodes(afterChangeTo new: Configuration) -> [String] {
+  func notesOnTwoNodes(afterChangeTo new: Configuration) -> [String] {
     let before = QuorumSettings(self)
     let after = QuorumSettings(new)
     let losesDevice = quorum.device != nil && new.quorum.device == nil
@@ -23,11 +23,15 @@ extension Configuration {
         "two_node is enabled with the second node, so that the first one keeps its quorum", meaning,
       ]
     }
-    return ["if the two nodes lose contact, both stay quorate: only fencing prevents a split brain"]
+    return [Self.noteOnTwoNodeSplit]
   }
 
+  /// The risk of `two_node`.
+  static let noteOnTwoNodeSplit =
+    "if the two nodes lose contact, both stay quorate: only fencing prevents a split brain"
+
   /// True if a change to another configuration enables `two_node`.
-  package func enablesTwoNode(in new: Configuration) -> Bool {
+  func enablesTwoNode(in new: Configuration) -> Bool {
     QuorumSettings(new).twoNode && !QuorumSettings(self).twoNode
   }
 }

@@ -1,8 +1,15 @@
 import CorosyncConf
 
 extension CheckDescription {
-  /// The checks before a node of Proxmox VE stands alone.
+  /// The checks about a node of Proxmox VE that stands alone, or is about to.
   static let separation: [CheckDescription] = [
+    CheckDescription(
+      "node-separated",
+      """
+      The new file lists a Proxmox VE node that was separated from the cluster, and has an /etc/pve \
+      of its own. Its vote would be missing, and pvecm would refuse to add it. Join it with \
+      "pvecm add" instead.
+      """),
     CheckDescription(
       "guest-volumes",
       """

@@ -1,20 +1,16 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
 
 /// Finds what has to change in the host lists of csync2 and crmsh when the nodelist changes.
 ///
 /// The results are tasks for the user, one clause each. Only the files of this machine are read.
-package struct HostListTasks {
+struct HostListTasks {
   private let groups: [Csync2Group]
   private let crmsh: CrmshHosts?
   private let members: Set<ComparableHost>
   private let unreadableFiles: [String]
 
   /// Reads the lists for the cluster whose configuration is at `path`.
-  package init(for file: Configuration, at path: String) {
-    self.init(for: file, at: path, in: WorkloadFileReader())
-  }
-
   init(for file: Configuration, at path: String, in files: WorkloadFileReader) {
     groups = Csync2Group.all(copying: path, file, on: hostName(), in: files)
     crmsh = CrmshHosts(in: files)
@@ -23,7 +19,7 @@ package struct HostListTasks {
   }
 
   /// Returns the tasks for a new machine, which may take the place of a listed one.
-  package func afterAdding(_ name: String) -> [String] {
+  func afterAdding(_ name: String) -> [String] {
     let host = ComparableHost(name)
     let ofCsync2 = groups.flatMap { group in
       let isListed = group.hosts.map(ComparableHost.init).contains(host)
@@ -42,7 +38,7 @@ package struct HostListTasks {
   }
 
   /// Returns the tasks for nodes that have left the cluster.
-  package func afterRemoving(_ nodes: [Node]) -> [String] {
+  func afterRemoving(_ nodes: [Node]) -> [String] {
     let removed = Set(nodes.flatMap(\.possibleHostNames).map(ComparableHost.init))
     func isRemoved(_ host: String) -> Bool { removed.contains(ComparableHost(host)) }
     let unnamed = nodes.filter(\.possibleHostNames.isEmpty).map(\.mention)
@@ -58,7 +54,7 @@ package struct HostListTasks {
   }
 
   /// Returns the tasks for a machine that has got another host name.
-  package func afterRenaming(_ old: String, to name: String) -> [String] {
+  func afterRenaming(_ old: String, to name: String) -> [String] {
     func isOld(_ host: String) -> Bool {
       host != name && ComparableHost(host) == ComparableHost(old)
     }

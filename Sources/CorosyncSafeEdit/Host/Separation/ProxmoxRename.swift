@@ -1,4 +1,4 @@
-package import CorosyncConf
+import CorosyncConf
 
 /// The tasks on a node of Proxmox VE after it got another name in `corosync.conf`.
 ///
@@ -7,7 +7,7 @@ package import CorosyncConf
 ///
 /// The order matters. pmxcfs does not start unless the host name resolves, and ssh logins end with
 /// it. After its restart `/etc/pve` is read-only for a while, which only `pvecm` waits for.
-package struct ProxmoxRename {
+struct ProxmoxRename {
   private let old: String
   private let name: String
 
@@ -26,21 +26,10 @@ package struct ProxmoxRename {
   ]
 
   /// True if the reboot of a node costs no other member its quorum; `file` is the one that runs.
-  package static func canReboot(_ node: NodeID, of file: Configuration, in state: ClusterState)
+  static func canReboot(_ node: NodeID, of file: Configuration, in state: ClusterState)
     -> Bool
   {
-    let others = state.joinedIDs.subtracting([node])
-    if others.isEmpty { return true }
-    let hasDevice = state.quorum?.device == .cast
-    return QuorumSettings(file).verdicts(
-      of: [others], device: hasDevice ? nil : [], after: .running
-    )
-    .contains(where: \.isQuorate)
-  }
-
-  /// Creates the tasks; `isOnCluster` is true if this machine has the cluster's `/etc/pve`.
-  package init(from old: String, to name: String, in file: Configuration, isOnCluster: Bool) {
-    self.init(from: old, to: name, in: file, files: isOnCluster ? WorkloadFileReader() : nil)
+    state.joinedIDs.isSubset(of: [node]) || state.keepsQuorum(without: node, running: file)
   }
 
   init(from old: String, to name: String, in file: Configuration, files: WorkloadFileReader?) {
@@ -51,7 +40,7 @@ package struct ProxmoxRename {
   }
 
   /// Returns the tasks, one clause each; `hostNameTask` is nil if the machine has its new name.
-  package func tasks(hostNameTask: String?, canReboot: Bool) -> [String] {
+  func tasks(hostNameTask: String?, canReboot: Bool) -> [String] {
     let guests =
       "shut down all of its guests until this list is done, or they lose their firewall rules"
     // The moves read first, so that the references include the files that these could not read.

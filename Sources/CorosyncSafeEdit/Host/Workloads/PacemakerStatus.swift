@@ -18,6 +18,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The name of the node that makes the decisions, the DC; nil while there is none.
   private(set) var controller: String?
 
+  /// True if the DC says that its partition has no quorum; otherwise nil.
+  private var lacksQuorum: Bool?
+
   /// True if Pacemaker leaves all resources as they are.
   private(set) var isInMaintenance = false
   private(set) var nodes: [Node] = []
@@ -59,7 +62,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
       // Only a node element inside a resource has `cached`; it names the node on which that runs.
       case "node" where element["cached"] != nil:
         if let resource { add(resource, on: element["name"] ?? "", isInClone: isInClone) }
-      case "current_dc": controller = element["name"]
+      case "current_dc":
+        controller = element["name"]
+        if element["with_quorum"] == "false" { lacksQuorum = true }
       case "cluster_options": isInMaintenance = element["maintenance-mode"] == "true"
       case "node" where element["type"] == "member":
         nodes.append(
@@ -117,6 +122,8 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   var description: String {
     var facts = [controller.map { "DC: \(escaped($0))" } ?? "no DC"]
     facts += nodes.filter(\.isUnclean).map { "unclean: \(escaped($0.name))" }
+    // Such a partition elects a DC of its own, and takes the nodes of the quorate one for unclean.
+    if lacksQuorum == true { facts = ["no quorum on this node"] }
     if isInMaintenance { facts.append("maintenance mode") }
     return "Pacemaker (\(facts.joined(separator: ", ")))"
   }

@@ -1,10 +1,10 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
 
 /// Finds what else has the old name or address of a node, in the files of this machine.
 ///
 /// The results are tasks for the user, one clause each. Nothing is changed.
-package struct StaleReferenceFinder {
+struct StaleReferenceFinder {
   /// A file in which another program may refer to nodes.
   private struct Place {
     let subject: String
@@ -18,14 +18,12 @@ package struct StaleReferenceFinder {
 
   private let files: WorkloadFileReader
 
-  package init() { self.init(in: WorkloadFileReader()) }
   init(in files: WorkloadFileReader) { self.files = files }
 
   /// Returns the tasks after a rename; ``ProxmoxRename`` has those that only Proxmox VE needs.
   ///
   /// `file` is the configuration, from before or after the rename.
-  package func tasks(afterRenaming old: String, to name: String, in file: Configuration) -> [String]
-  {
+  func tasks(afterRenaming old: String, to name: String, in file: Configuration) -> [String] {
     guard let address = NameInAddresses(old, in: file) else {
       return tasks(afterRenaming: old, to: name, skippingHostsFile: false)
     }
@@ -62,7 +60,7 @@ package struct StaleReferenceFinder {
   }
 
   /// Returns the tasks for the addresses from which a change has moved links away.
-  package func tasks(afterChanging old: Configuration, to new: Configuration) -> [String] {
+  func tasks(afterChanging old: Configuration, to new: Configuration) -> [String] {
     let stillUsed = Set(new.nodes.flatMap(\.addresses.texts))
     return old.links(movedIn: new).flatMap { link -> [String] in
       let abandoned = old.addresses(on: link).filter { _, address in !stillUsed.contains(address) }

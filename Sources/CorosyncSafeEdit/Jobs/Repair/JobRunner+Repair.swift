@@ -10,7 +10,9 @@ extension JobRunner {
   /// - Returns: The result, with the faults that remain.
   /// - Throws: ``SafeEditError`` if the repair is refused, and nothing was changed.
   public func repair(from node: String? = nil) throws(SafeEditError) -> RepairOutcome {
-    try prepareRepair(from: node).run()
+    let repair = try prepareRepair(from: node)
+    if repair.plan.hasWork { try requireConfirmation(of: ChangePreview(repair.shown)) }
+    return try repair.run()
   }
 
   /// Surveys the cluster and plans its repair, without changing anything.

@@ -34,13 +34,11 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
 
   func randomBytes(_ count: Int) -> [UInt8]
 
-  func state(of service: SystemService) throws -> SystemService.State
   func perform(_ action: SystemService.Action, _ service: SystemService) throws
 
   /// Carries out a request about the quorum device; returns its output.
   func perform(_ task: DeviceTask) throws -> [UInt8]
 
-  func workloads() -> Workloads
   func perform(_ task: PacemakerTask) throws -> [UInt8]
 
   func separationFacts() -> SeparationFacts
@@ -77,15 +75,12 @@ extension RealMachineEnvironment: JobMachineEnvironment {
 
   func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
 
-  func state(of service: SystemService) throws -> SystemService.State { try service.state() }
-
   func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     try service.perform(action)
   }
 
   func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
 
-  func workloads() -> Workloads { .here() }
   func perform(_ task: PacemakerTask) throws -> [UInt8] { try task.perform() }
 
   func separationFacts() -> SeparationFacts { .here() }

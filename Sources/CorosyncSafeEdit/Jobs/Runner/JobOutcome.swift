@@ -59,6 +59,9 @@ public struct JobOutcome: Sendable {
   /// The problems that did not change the result.
   public let warnings: [Objection]
 
+  /// The plan of the job; nil if it had nothing to do, or was resumed, or is a part of a change.
+  public internal(set) var preview: ChangePreview? = nil
+
   /// The path of the configuration file.
   package let file: String
 

@@ -30,7 +30,8 @@ public struct JobRunner: Sendable {
   ///   - command: The name of the program that runs the jobs, for the journal and for messages.
   ///   - options: The options of all jobs. Other machines are reached with ssh, as
   ///     ``EditOptions/reach`` says if you set it.
-  ///   - observer: The receiver of events; it can interrupt a job, and is asked no questions.
+  ///   - observer: The receiver of events; it can interrupt a job. Its only question is
+  ///     ``EditObserver/confirmJob(_:)``.
   /// - Throws: `StoreError` if this user has no state directory.
   public init(
     command: String, options: EditOptions = EditOptions(),
@@ -44,6 +45,7 @@ public struct JobRunner: Sendable {
     for origin: EditRequest, path: String?, state: FilePath?, options: EditOptions,
     observer: any EditObserver
   ) throws(StoreError) {
+    StandardDescriptors.reserve()
     let options = options.allowingForTimers(inFileAt: LocalDaemonProcess.find()?.configurationFile)
     let machine = options.reach?.machine as? any JobMachineEnvironment ?? RealMachineEnvironment()
     try self.init(on: machine, for: origin, path: path, state: state, options, observer)
@@ -76,9 +78,29 @@ public struct JobRunner: Sendable {
 
   /// Runs a job; if the same job was interrupted, it is continued.
   ///
-  /// - Throws: ``SafeEditError`` if the job is refused, and nothing was changed.
+  /// - Throws: ``SafeEditError`` if the job is refused or declined, and nothing was changed.
   public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome {
-    try prepareWork(for: job).run()
+    let work = try prepareWork(for: job)
+    guard work.hasWork else { return try work.run() }
+    let preview = ChangePreview(plan(of: work))
+    try requireConfirmation(of: preview)
+    var outcome = try work.run()
+    outcome.preview = preview
+    return outcome
+  }
+
+  /// Returns the whole plan of a job, with that of its change of the file.
+  package func plan(of work: some PreparedWork, by composer: PlanComposer = PlanComposer())
+    -> ShownPlan
+  {
+    composer.plan(ofJob: work.shownPlan, changing: work.edit, beside: machine.workloads())
+  }
+
+  /// Throws unless the observer agrees to a plan; a dry run does not ask.
+  func requireConfirmation(of preview: ChangePreview) throws(SafeEditError) {
+    guard options.isDryRun || observer.confirmJob(preview) else {
+      throw .interrupted("the job was declined")
+    }
   }
 
   /// Prepares a job, or the repair that takes its place if the cluster is too broken for it.

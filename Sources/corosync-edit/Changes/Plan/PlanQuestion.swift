@@ -2,8 +2,12 @@ import CorosyncConf
 import CorosyncSafeEdit
 
 extension PreparedEdit {
-  /// The question before the change, which names its object: `Move link 0?`.
-  var question: String {
+  /// Returns the question before the change, which names its object: `Move link 0?`.
+  ///
+  /// `typedAction` has what the user has typed, such as `Rename dos to zwei`; without it, the action
+  /// follows from the two files.
+  func question(about typedAction: String?) -> String {
+    let action = typedAction ?? action
     guard let daemons = restart?.restartedDaemons else { return "\(action)?" }
     let consequence = delivery.stopsAllNodes ? "stop all nodes for it" : "restart \(daemons)"
     return "\(action), and \(consequence)?"

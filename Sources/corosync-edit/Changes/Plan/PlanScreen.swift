@@ -30,7 +30,7 @@ final class PlanScreen: Sendable {
     if isText, showsBody { console.output(colored: spaced(layout.body)) }
     if console.isQuiet { return }
     // The remarks go to the error output, so they are shown beside JSON too.
-    console.complain(colored: isText ? spaced(layout.remarks) : layout.remarks.flatMap(\.self))
+    console.complain(colored: isText ? spaced(layout.remarks) : layout.remarks.colored)
   }
 
   /// Shows a plan, and returns true if the user agrees to it; without a `question` nobody is asked.
@@ -40,14 +40,15 @@ final class PlanScreen: Sendable {
       return true
     }
     remember(plan)
-    let layout = PlanLayout(plan: plan)
+    // The summary has to be on the screen at the question.
+    let layout = PlanLayout(plan: plan, foldingTasks: console.isInteractive)
     console.complain(colored: spaced(layout.body + layout.remarks))
     return console.isInteractive && console.agrees(to: question)
   }
 
   /// Joins blocks, with an empty line after each.
-  private func spaced(_ blocks: [[ColoredLine]]) -> [ColoredLine] {
-    blocks.flatMap { $0 + [ColoredLine("")] }
+  private func spaced(_ blocks: [[PlanLayout.Line]]) -> [ColoredLine] {
+    blocks.flatMap { [$0].colored + [ColoredLine("")] }
   }
 
   private func remember(_ plan: ShownPlan) {
@@ -83,25 +84,9 @@ final class PlanScreen: Sendable {
   func printIfJSON(_ result: some Encodable, warnings: [String] = []) throws {
     guard let plan = shown.withLock({ $0 }) else { return try console.printIfJSON(result) }
     let additions: JSONObject = [
-      "preview": JSONObject(plan), "warnings": (shownWarnings + warnings).uniqued(),
+      "preview": ChangePreview(plan), "warnings": (shownWarnings + warnings).uniqued(),
     ]
     try console.printIfJSON(CombinedJSONObject(parts: [result, additions]))
-  }
-}
-
-extension JSONObject {
-  fileprivate init(_ plan: ShownPlan) {
-    let daemons = plan.daemons.map { effect -> JSONObject in
-      ["name": effect.daemon, "action": effect.action.rawValue, "nodes": effect.nodes]
-    }
-    let steps = plan.steps.list.map { step -> JSONObject in
-      ["number": step.number, "title": step.title]
-    }
-    self = [
-      "changes": plan.changes, "daemons": daemons, "steps": steps, "notes": plan.notes,
-      "effects": plan.allEffects.map { "\($0.subject): \($0.text)" },
-      "configVersion": plan.configVersion,
-    ]
   }
 }
 

@@ -54,12 +54,10 @@ struct DeviceAddCommand: ChangingCommand {
     var settings = device.settings
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
-    let warnings = try check(settings, isNew: true, target)
-    var runner = ChangeRunner(target, change)
-    runner.additions.warn(warnings)
-    runner.additions.afterwards = ManualDeviceSteps(target).afterAdding
-    try runner.run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
-    runner.note(leftToDo: runner.additions.afterwards)
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = "Add the device at \(redacted(host))"
+    frontEnd.work.requiresWorkingDevice = true
+    try frontEnd.run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
   }
 }
 
@@ -103,37 +101,10 @@ struct DeviceSetCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
-    let warnings = try check(settings, isNew: false, target)
-    var runner = ChangeRunner(target, change)
-    runner.additions.warn(warnings)
-    let canRestart = change.reachesCluster(of: target) && runner.reach != nil
-    if !canRestart {
-      runner.additions.afterwards = ManualDeviceSteps(target).afterChanging(settings)
-    }
-    try runner.run(.operations([SetDevice(settings)]))
-    runner.note(leftToDo: runner.additions.afterwards)
-  }
-}
-
-extension ChangingCommand {
-  /// Checks the settings of a device; prints the objections and throws, unless `--force` overrides
-  /// them all.
-  ///
-  /// A file that no daemon here uses may be meant for other machines. The objections are then only
-  /// returned, as warnings. `isNew` is true if the cluster has no device yet.
-  fileprivate func check(_ settings: DeviceSettings, isNew: Bool, _ target: TargetFile) throws
-    -> [String]
-  {
-    let isLive = change.reachesCluster(of: target)
-    let joinsRunningCluster = isNew && isLive
-    let all = try DevicePreflight.objections(
-      to: settings, addedTo: joinsRunningCluster ? target.cluster : nil)
-    guard isLive else { return all.map(\.headline) }
-    let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
-    if objections.isEmpty { return [] }
-    try console.printIfJSON(JSONObject(failed: target.path, objections.map(\.message)))
-    console.complain(objections.lines)
-    throw CommandError(.refused, "the change is refused; nothing was written")
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = "Change the device"
+    frontEnd.work.requiresWorkingDevice = true
+    try frontEnd.run(.operations([SetDevice(settings)]))
   }
 }
 

@@ -40,8 +40,8 @@ struct DeviceRemoveCommand: ChangingCommand {
     if withService {
       try removeWithService(operation, from: target)
     } else if ifNeeded.isGiven, operation.isMade(in: try target.configuration().index) {
-      // The device is gone already; the runner reports that there is nothing to do.
-      try ChangeRunner(target, change).run(.operations([EditIfNeeded(operation)]))
+      // The device is gone already; this reports that there is nothing to do.
+      try ChangeFrontEnd(target, change).run(.operations([EditIfNeeded(operation)]))
     } else if try isOnlyRegistered(target) {
       try clearLeftoverDevice(target)
     } else {
@@ -52,10 +52,14 @@ struct DeviceRemoveCommand: ChangingCommand {
   private func removeFromFile(_ operation: RemoveDevice, of target: TargetFile) throws {
     // A file that can't be read is reported before any plan is made.
     _ = try target.configuration()
-    var runner = ChangeRunner(target, change)
-    runner.additions.afterwards = ManualDeviceSteps(target).afterRemoving(by: operation)
-    try runner.run(.operations([operation]))
-    runner.note(leftToDo: runner.additions.afterwards)
+    try frontEnd(for: target).run(.operations([operation]))
+  }
+
+  private func frontEnd(for target: TargetFile) -> ChangeFrontEnd {
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = "Remove the device"
+    frontEnd.work.stopsDevice = withService
+    return frontEnd
   }
 
   private func removeWithService(_ operation: RemoveDevice, from target: TargetFile) throws {
@@ -63,12 +67,11 @@ struct DeviceRemoveCommand: ChangingCommand {
     let services = change.dryRun ? nil : try reachServices(target)
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let removal = live.quorum.device == nil ? [] : [operation]
-    var runner = ChangeRunner(target, change)
-    runner.additions.changes = ["disable corosync-qdevice, and delete its certificates"]
-    runner.additions.daemons = SystemService.device.effects(
+    var frontEnd = frontEnd(for: target)
+    frontEnd.additions.changes = ["disable corosync-qdevice, and delete its certificates"]
+    frontEnd.additions.daemons = SystemService.device.effects(
       .stop, on: live.labels(of: live.nodeIDs))
-    try runner.run(.operations(removal))
-    runner.note(leftToDo: runner.additions.afterwards)
+    try frontEnd.run(.operations(removal))
     if let services { try stop(services) }
   }
 
@@ -83,7 +86,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   /// Clears the registration of a device that the file no longer has.
   private func clearLeftoverDevice(_ target: TargetFile) throws {
     /// Runs a change without operations, which prints that the file stays as it is.
-    func reportUnchangedFile() throws { try ChangeRunner(target, change).run(.operations([])) }
+    func reportUnchangedFile() throws { try ChangeFrontEnd(target, change).run(.operations([])) }
 
     var plan = ShownPlan()
     plan.changes = ["unregister the device where corosync-qdevice has died"]

@@ -27,18 +27,18 @@ struct EditCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(target, change)
-    runner.throwsStaleCandidates = true
-    runner.throwsObjections = true
-    runner.offersMethods = true
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.throwsStaleCandidates = true
+    frontEnd.throwsObjections = true
+    frontEnd.offersMethods = true
     let editor = try Invocation.current.textEditor()
-    try refuseDuringSeries(runner)
+    try refuseDuringSeries(frontEnd)
     try mentionKeptCopies(UnfinishedEditCopy.all(in: target))
-    let draft = try fileToComplete(runner)
+    let draft = try fileToComplete(frontEnd)
     var copy = try WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
-    runner.signals = StopSignals(target, finalLines: finalLines(copy))
+    frontEnd.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
-      try editUntilApplied(&copy, draft: draft, runner, editor)
+      try editUntilApplied(&copy, draft: draft, frontEnd, editor)
     } catch {
       copy.close()
       throw error
@@ -49,24 +49,24 @@ struct EditCommand: ChangingCommand {
   ///
   /// `draft` is the incomplete content that the user has to add to, if there is one.
   private func editUntilApplied(
-    _ copy: inout WorkingCopy, draft: [UInt8]?, _ runner: ChangeRunner, _ editor: any TextEditor
+    _ copy: inout WorkingCopy, draft: [UInt8]?, _ frontEnd: ChangeFrontEnd, _ editor: any TextEditor
   ) throws {
     var start = Start.inEditor(line: nil)
-    while let bytes = try edited(&copy, from: start, runner, editor) {
+    while let bytes = try edited(&copy, from: start, frontEnd, editor) {
       let isDraftUnchanged = bytes == draft
       if isDraftUnchanged {
         copy.remove()
         throw CommandError(.refused, "nothing was added, so nothing was written")
       }
       do {
-        try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
+        try frontEnd.run(.candidate(bytes, base: copy.original), from: copy.path.string)
         if change.dryRun { copy.keep() } else { copy.removeIfChangeIsFinal() }
         return
       } catch SafeEditError.staleCandidate {
         // Somebody changed the file while the user was asked.
         start = .saved
       } catch let error as SafeEditError {
-        try show(error, of: bytes, in: &copy, runner)
+        try show(error, of: bytes, in: &copy, frontEnd)
         start = .inEditor(line: firstLine(with: error, in: copy))
       }
     }
@@ -86,22 +86,22 @@ struct EditCommand: ChangingCommand {
   }
 
   /// Refuses to edit during an unfinished change in steps, before the user types anything.
-  private func refuseDuringSeries(_ runner: ChangeRunner) throws {
+  private func refuseDuringSeries(_ frontEnd: ChangeFrontEnd) throws {
     do {
-      try runner.editor.refuseDuringSeries()
+      try frontEnd.editor.refuseDuringSeries()
     } catch SafeEditError.unfinishedSeries where !change.dryRun {
       // The error says how far the steps have got, which is certain only after the nodes have ended
       // the interrupted step. So wait for that, and check again.
-      try runner.editor.awaitOpenChange()
-      try runner.editor.refuseDuringSeries()
+      try frontEnd.editor.awaitOpenChange()
+      try frontEnd.editor.refuseDuringSeries()
     }
   }
 
   /// Throws if the move of renumbered nodes is unfinished.
   ///
   /// The file may have the new addresses already, so the user finds nothing to change in it.
-  private func refuseDuringMove(_ runner: ChangeRunner) throws {
-    guard let command = runner.editor.unfinishedMove else { return }
+  private func refuseDuringMove(_ frontEnd: ChangeFrontEnd) throws {
+    guard let command = frontEnd.editor.unfinishedMove else { return }
     throw CommandError(
       .refused, "nothing was changed, and \"\(escaped(command))\" is not finished",
       hints: ["to finish it: \(here: "corosync-edit recover")"])
@@ -124,9 +124,9 @@ struct EditCommand: ChangingCommand {
   }
 
   /// Returns the rebuilt running file if the user has to complete it; nil to edit the file on disk.
-  private func fileToComplete(_ runner: ChangeRunner) throws -> [UInt8]? {
-    guard change.reachesCluster(of: runner.target),
-      let (bytes, reason) = try runner.editor.fileToComplete()
+  private func fileToComplete(_ frontEnd: ChangeFrontEnd) throws -> [UInt8]? {
+    guard change.reachesCluster(of: frontEnd.target),
+      let (bytes, reason) = try frontEnd.editor.fileToComplete()
     else { return nil }
     console.complain([
       "warning: \(reason)",
@@ -142,25 +142,26 @@ struct EditCommand: ChangingCommand {
   /// The user edits again until the content is based on the current file, unless `--force base` is
   /// given.
   private func edited(
-    _ copy: inout WorkingCopy, from start: Start, _ runner: ChangeRunner, _ editor: any TextEditor
+    _ copy: inout WorkingCopy, from start: Start, _ frontEnd: ChangeFrontEnd,
+    _ editor: any TextEditor
   ) throws -> [UInt8]? {
     var start = start
     while true {
-      runner.signals?.mayEnd(saying: finalLines(copy))
+      frontEnd.signals?.mayEnd(saying: finalLines(copy))
       let stampBeforeEditing = copy.stamp
       if case .inEditor(let line) = start { try editor.open(copy.path, at: line) }
       let bytes = try copy.read()
       let isChanged = bytes != copy.original
       let hasWork =
-        try isChanged || choosesUnloadedEdit(wasSaved: copy.stamp != stampBeforeEditing, runner)
+        try isChanged || choosesUnloadedEdit(wasSaved: copy.stamp != stampBeforeEditing, frontEnd)
       guard hasWork else {
-        try refuseDuringMove(runner)
+        try refuseDuringMove(frontEnd)
         console.output("nothing was changed")
         return nil
       }
-      let live = try runner.target.store.read().bytes
+      let live = try frontEnd.target.store.read().bytes
       if live == copy.original || change.overridden.force.contains("base") { return bytes }
-      start = try rebase(&copy, onto: live, runner.target)
+      start = try rebase(&copy, onto: live, frontEnd.target)
     }
   }
 
@@ -168,9 +169,9 @@ struct EditCommand: ChangingCommand {
   ///
   /// That is so if this node's file has an edit that the cluster has not loaded, and the user has
   /// saved the copy. If the user has left the editor without saving, this only warns of that edit.
-  private func choosesUnloadedEdit(wasSaved: Bool, _ runner: ChangeRunner) throws -> Bool {
-    guard change.reachesCluster(of: runner.target),
-      let edit = try runner.editor.unloadedEdits(asksAll: wasSaved).first(where: \.isOwn)
+  private func choosesUnloadedEdit(wasSaved: Bool, _ frontEnd: ChangeFrontEnd) throws -> Bool {
+    guard change.reachesCluster(of: frontEnd.target),
+      let edit = try frontEnd.editor.unloadedEdits(asksAll: wasSaved).first(where: \.isOwn)
     else { return false }
     if wasSaved { return true }
     console.complain(["warning: \(edit.summary)"] + edit.adviceLines)
@@ -179,15 +180,16 @@ struct EditCommand: ChangingCommand {
 
   /// Shows the objections to the copy; returns if the user wants to edit it again.
   private func show(
-    _ error: SafeEditError, of bytes: [UInt8], in copy: inout WorkingCopy, _ runner: ChangeRunner
+    _ error: SafeEditError, of bytes: [UInt8], in copy: inout WorkingCopy,
+    _ frontEnd: ChangeFrontEnd
   ) throws {
     copy.note(error)
     guard console.isInteractive else {
-      try runner.show(error, copy.path.string)
+      try frontEnd.show(error, copy.path.string)
       throw error.exitStatus.code
     }
     if case .refused(let edit) = error {
-      console.complain(runner.objections(to: edit, copy.path.string))
+      console.complain(frontEnd.objections(to: edit, copy.path.string))
     } else {
       console.complain(error.details)
     }

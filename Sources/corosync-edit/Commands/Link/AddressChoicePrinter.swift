@@ -88,7 +88,6 @@ struct AddressChoicePrinter {
   }
 
   private func refuse(because reason: String, hints: [String]) throws -> Never {
-    try console.printIfJSON(JSONObject(failed: target.path, [reason]))
     throw CommandError(.refused, reason, hints: hints)
   }
 

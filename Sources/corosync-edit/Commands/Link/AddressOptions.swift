@@ -40,20 +40,20 @@ struct AddressOptions: ParsableArguments {
     _ = try pairs()
   }
 
-  /// Returns the addresses, and gives the runner what the user must be told about them.
+  /// Returns the addresses, and gives the frontEnd what the user must be told about them.
   ///
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
-  func source(for runner: inout ChangeRunner) throws -> LinkAddresses {
-    let target = runner.target
+  func source(for frontEnd: inout ChangeFrontEnd) throws -> LinkAddresses {
+    let target = frontEnd.target
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
       given[node] = keepNames ? address : try HostNameLookup.address(of: address)
     }
     let wanted = LinkAddresses(given: given, network: network, hostPartLink: hostPartOf)
     guard let network else { return wanted }
-    guard let reach = runner.reach, target.cluster != nil else {
-      runner.additions.notes.append(
+    guard let reach = frontEnd.reach, target.cluster != nil else {
+      frontEnd.additions.notes.append(
         "the other nodes were not asked for their addresses in \(network); if one has another, "
           + "give it with --addr NODE=ADDRESS")
       return wanted
@@ -62,29 +62,29 @@ struct AddressOptions: ParsableArguments {
     let choice = AddressChoice(completing: wanted, with: found)
     let printer = AddressChoicePrinter(network: network, target: target)
     try printer.show(choice)
-    runner.additions.notes += printer.notes(onLackIn: found)
-    runner.causeOfObjections = printer.error(forLackIn: found, besides: wanted.given.keys)
+    frontEnd.additions.notes += printer.notes(onLackIn: found)
+    frontEnd.causeOfObjections = printer.error(forLackIn: found, besides: wanted.given.keys)
     // An address can be missing because its node is offline, or has none in the network.
     let cause: CommandError? =
       if choice.unknownOffline.isEmpty {
-        runner.causeOfObjections
+        frontEnd.causeOfObjections
       } else {
         printer.error(forOffline: choice.unknownOffline)
       }
-    if let cause { try replaceError(of: choice.source, by: cause, in: &runner) }
+    if let cause { try replaceError(of: choice.source, by: cause, in: &frontEnd) }
     return choice.source
   }
 
-  /// If the addresses will turn out to be incomplete, makes the runner show the real cause.
+  /// If the addresses will turn out to be incomplete, makes the frontEnd show the real cause.
   private func replaceError(
-    of source: LinkAddresses, by cause: CommandError, in runner: inout ChangeRunner
+    of source: LinkAddresses, by cause: CommandError, in frontEnd: inout ChangeFrontEnd
   ) throws {
-    let live = try runner.target.configuration()
+    let live = try frontEnd.target.configuration()
     // This trial provokes the same error that the operation will throw later.
     do throws(EditError) {
       _ = try source.addresses(in: live)
     } catch {
-      runner.clearerErrors[error] = cause
+      frontEnd.clearerErrors[error] = cause
     }
   }
 

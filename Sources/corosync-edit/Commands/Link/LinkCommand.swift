@@ -76,15 +76,15 @@ struct LinkAddCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(target, change)
-    let source = try addresses.source(for: &runner)
+    var frontEnd = ChangeFrontEnd(target, change)
+    let source = try addresses.source(for: &frontEnd)
     let file = files.file
     let isRunning = target.cluster != nil
     let addition = LazyEditOperation.addLink(
       link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven,
       advice: { $0.advice(for: file, isRunning: isRunning) })
-    try runner.run(.operations([addition]))
+    try frontEnd.run(.operations([addition]))
   }
 }
 
@@ -99,7 +99,7 @@ struct LinkRemoveCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    try ChangeRunner(TargetFile(files, console, for: change), change)
+    try ChangeFrontEnd(TargetFile(files, console, for: change), change)
       .run(.operations([RemoveLink(link).repeatable(if: ifNeeded.isGiven)]))
   }
 }
@@ -129,7 +129,7 @@ struct LinkSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    try ChangeRunner(TargetFile(files, console, for: change), change)
+    try ChangeFrontEnd(TargetFile(files, console, for: change), change)
       .run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
   }
 }
@@ -201,14 +201,16 @@ struct LinkMoveCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    var runner = ChangeRunner(target, change)
+    var frontEnd = ChangeFrontEnd(target, change)
     if let swap {
-      return try runner.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
+      frontEnd.action = "Swap links \(link) and \(swap)"
+      try frontEnd.run(.operations([LazyEditOperation.swapLinks(link, swap)]), inSteps: true)
+      return
     }
-    let source = try addresses.source(for: &runner)
+    let source = try addresses.source(for: &frontEnd)
     let move = MoveLink(
       link, to: source, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks)
-    try runner.run(.operations([move]), inSteps: true)
+    try frontEnd.run(.operations([move]), inSteps: true)
   }
 }

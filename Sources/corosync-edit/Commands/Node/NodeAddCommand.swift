@@ -61,8 +61,9 @@ struct NodeAddCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     let addition = try addition(to: target)
     if ifNeeded.isGiven, try isDone(addition, in: target) {
-      // The runner reports that there is nothing to do.
-      return try ChangeRunner(target, change).run(.operations([EditIfNeeded(addition)]))
+      // This reports that there is nothing to do.
+      try ChangeFrontEnd(target, change).run(.operations([EditIfNeeded(addition)]))
+      return
     }
     // On Proxmox VE, nodes join with pvecm; only a copy for --output can get the node here.
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
@@ -70,7 +71,7 @@ struct NodeAddCommand: ChangingCommand {
       throw proxmox.refusalToAdd(addition)
     }
     if start {
-      try addAndStart(addition, in: target)
+      try JobReporter(change, target).perform(.addNode(addition), asking: "\(action)?")
     } else {
       try addWithoutStarting(addition, in: target)
     }
@@ -90,60 +91,54 @@ struct NodeAddCommand: ChangingCommand {
     ).knowing(NetworkInterface.networks())
   }
 
-  private func addAndStart(_ addition: AddNode, in target: TargetFile) throws {
-    let steps = ManualNodeSteps(target)
-    var reporter = try JobReporter(change, target)
-    reporter.additions.afterwards = steps.afterJoining(name)
-    try reporter.perform(.addNode(addition), asking: "Add \(redacted(name))?")
-    if !change.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
-  }
+  private var action: String { "Add \(redacted(name))" }
 
   /// Changes the file, and sends it to the new machine if that can be reached.
   private func addWithoutStarting(_ addition: AddNode, in target: TargetFile) throws {
-    let steps = ManualNodeSteps(target)
-    if target.cluster != nil { try refuseKnown(addition, in: target.configuration()) }
-    var runner = ChangeRunner(target, change)
-    var sender = try fileSender(for: addition, runner)
-    let report = try sender?.report.get()
-    if sender != nil, change.confirmWithin != nil {
-      sender = nil
-      runner.additions.notes = [
+    let live = try target.configuration()
+    if target.cluster != nil { try refuseKnown(addition, in: live) }
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = action
+    guard let sender = try fileSender(for: addition, frontEnd) else {
+      try frontEnd.run(.operations([addition]))
+      return
+    }
+    let report = try sender.report.get()
+    guard change.confirmWithin == nil else {
+      frontEnd.work.newcomer = WorkOfCaller.Newcomer(report, getsFile: false, getsKey: false)
+      frontEnd.additions.notes = [
         "\(escaped(name)) gets no file, because a rollback would not remove it; copy the file "
           + "after you confirm"
       ]
-    }
-    if sender != nil {
-      runner.additions.changes = [
-        "\(escaped(name)): install the file\(withKey ? " and the key" : "")"
-      ]
-    }
-    let hasOrHadPacemaker = report?.pacemaker != nil
-    if hasOrHadPacemaker, sender != nil {
-      runner.additions.notes = [PacemakerFacts.announcement(for: name)]
-    }
-    runner.additions.afterwards = steps.afterAdding(
-      addition, report, hasFile: sender != nil, getsKey: withKey)
-    try runner.run(.operations([addition]))
-    if change.dryRun { return }
-
-    guard let sender else {
-      runner.note(leftToDo: steps.afterAdding(addition, report, hasFile: false, getsKey: withKey))
+      try frontEnd.run(.operations([addition]))
       return
     }
-    let wereSent = sendFiles(with: sender)
-    runner.note(
-      leftToDo: steps.afterAdding(addition, report, hasFile: wereSent, getsKey: withKey && wereSent)
-    )
-    if !wereSent { throw ExitStatus.refused.code }
+    let sendsKey = withKey && live.keyPath != nil
+    frontEnd.work.newcomer = WorkOfCaller.Newcomer(report, getsFile: true, getsKey: withKey)
+    frontEnd.additions.changes = [
+      "\(escaped(name)): install the file\(sendsKey ? " and the key" : "")"
+    ]
+    let hasOrHadPacemaker = report.pacemaker != nil
+    if hasOrHadPacemaker { frontEnd.additions.notes = [PacemakerFacts.announcement(for: name)] }
+    frontEnd.printsTasks = false
+    let outcome = try frontEnd.run(.operations([addition]))
+    if change.dryRun { return }
+    if sendFiles(with: sender) { return frontEnd.note(leftToDo: outcome.tasksLeft) }
+
+    frontEnd.work.newcomer = WorkOfCaller.Newcomer(report, getsFile: false, getsKey: false)
+    frontEnd.note(leftToDo: frontEnd.editor.tasksLeft(after: outcome, besides: frontEnd.work))
+    throw ExitStatus.refused.code
   }
 
   /// Returns the sender of the new machine's files; nil if all nodes share one file, if the change
   /// is not for a running cluster, or if the machine can't be reached.
-  private func fileSender(for node: AddNode, _ runner: ChangeRunner) throws -> NewcomerFileSender? {
-    guard let reach = change.reachOutside(runner.target) else { return nil }
-    let sender = try runner.explainingErrors(
-      of: NewcomerFileSender(node, withKey: withKey, runner.editor, by: reach),
-      runner.target.path)
+  private func fileSender(for node: AddNode, _ frontEnd: ChangeFrontEnd) throws
+    -> NewcomerFileSender?
+  {
+    guard let reach = change.reachOutside(frontEnd.target) else { return nil }
+    let sender = try frontEnd.explainingErrors(
+      of: NewcomerFileSender(node, withKey: withKey, frontEnd.editor, by: reach),
+      frontEnd.target.path)
     guard case .failure(let failure) = sender.report else { return sender }
     console.note(
       "note: \(escaped(node.name)) \(failure.problem), so it gets no file: \(escaped(failure.reason))"

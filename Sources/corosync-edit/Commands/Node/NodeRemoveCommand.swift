@@ -34,60 +34,36 @@ struct NodeRemoveCommand: ChangingCommand {
   func run() throws {
     if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
     let target = try TargetFile(files, console, for: change)
-    let steps = ManualNodeSteps(target)
     let live = try target.configuration()
-    // The same nodes in three forms: as the user has typed them, as in the file, and by label.
     let present = ifNeeded.isGiven ? node.filter { !live.lacksNode($0) } : node
-    let removed = live.nodes(in: Set(present.compactMap(steps.id)))
-    let labels = present.map { steps.label(of: $0) }
-    if stop, !present.isEmpty {
-      try stopAndRemove(present, removed, labels: labels, from: target)
-    } else {
-      try removeFromFile(removed, labels: labels, from: target)
-    }
-  }
-
-  /// Runs the job of `--stop`; `arguments` name the nodes as the user has typed them.
-  private func stopAndRemove(
-    _ arguments: [String], _ removed: [Node], labels: [String], from target: TargetFile
-  ) throws {
-    let steps = ManualNodeSteps(target)
-    var reporter = try JobReporter(change, target)
-    let reach = reporter.runner.reach
-    reporter.additions.afterwards = steps.afterRemoving(removed, reachedBy: reach)
-    try reporter.perform(
-      .removeNodes(arguments, puttingFilesAside: withFiles),
+    let labels = present.map(live.label(of:))
+    guard stop, !present.isEmpty else { return try removeFromFile(labels, from: target) }
+    try JobReporter(change, target).perform(
+      .removeNodes(present, puttingFilesAside: withFiles),
       asking: "Stop and remove \(list(labels.map { redacted($0) }))?")
-    if !change.dryRun { console.note(leftToDo: steps.afterRemoving(removed, reachedBy: reach)) }
   }
 
   /// Changes the file, and with `--with-files` puts the files of the removed machines aside.
-  private func removeFromFile(_ removed: [Node], labels: [String], from target: TargetFile) throws {
-    var runner = ChangeRunner(target, change)
-    runner.adviceWithoutQuorum = try advice(target, besides: labels)
+  private func removeFromFile(_ labels: [String], from target: TargetFile) throws {
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action = "Remove \(list(labels.map { redacted($0) }))"
+    frontEnd.adviceWithoutQuorum = try advice(target, besides: labels)
     let removals = LazyEditOperation.removeNodes(node, ifNeeded: ifNeeded.isGiven)
     let areAllRemovedAlready = labels.isEmpty
-    if areAllRemovedAlready { return try runner.run(.operations(removals)) }
-
-    let steps = ManualNodeSteps(target)
-    let reach = change.ssh.reach(for: console)
-
-    /// Returns the manual steps; `withoutFiles` has the labels of the nodes whose files are put
-    /// aside.
-    func tasks(withoutFiles: Set<String>) -> [ShownPlan.Tasks] {
-      labels.map { steps.afterRemoving($0, hasFiles: !withoutFiles.contains($0)) }
-        + steps.afterRemoving(removed, reachedBy: reach)
+    guard !areAllRemovedAlready, let archiver = try fileArchiver(target) else {
+      try frontEnd.run(.operations(removals))
+      return
     }
-    let archiver = try fileArchiver(target)
-    let toArchive = archiver.map { Set(labels).subtracting($0.unreachable.map(\.label)) } ?? []
-    runner.additions.changes = labels.filter(toArchive.contains).map {
+    let toArchive = Set(labels).subtracting(archiver.unreachable.map(\.label))
+    frontEnd.work.nodesWithoutFiles = toArchive
+    frontEnd.additions.changes = labels.filter(toArchive.contains).map {
       "\(escaped($0)): rename the file and the key to *.removed"
     }
-    runner.additions.afterwards = tasks(withoutFiles: toArchive)
-    try runner.run(.operations(removals))
+    frontEnd.printsTasks = false
+    let outcome = try frontEnd.run(.operations(removals))
     if change.dryRun { return }
-    let archived = archiver.map(putFilesAside) ?? []
-    runner.note(leftToDo: tasks(withoutFiles: archived))
+    frontEnd.work.nodesWithoutFiles = putFilesAside(with: archiver)
+    frontEnd.note(leftToDo: frontEnd.editor.tasksLeft(after: outcome, besides: frontEnd.work))
   }
 
   /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.

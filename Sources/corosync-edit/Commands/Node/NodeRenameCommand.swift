@@ -25,25 +25,14 @@ struct NodeRenameCommand: ChangingCommand {
   func run() throws {
     try StrayFileArgumentCheck.refuseConfiguration(among: [name])
     let target = try TargetFile(files, console, for: change)
-    let machine = try LocalNodeIdentity(target)
     let node = node
     let name = name
     let renaming = LazyEditOperation { index throws(EditError) in
-      let configuration = Configuration(index.document)
-      let id = try configuration.nodeID(of: node)
-      try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
-      return try RenameNode(id, to: name).edits(in: index)
+      try RenameNode(Configuration(index.document).nodeID(of: node), to: name).edits(in: index)
     }
-    let steps = ManualNodeSteps(target)
-    let id = steps.id(of: node)
-    let old = steps.label(of: node)
-    var hostName = machine?.hostName
-    if id != machine?.node {
-      hostName = change.output == nil ? steps.hostName(of: id, by: change.nodes) : nil
-    }
-    var runner = ChangeRunner(target, change)
-    runner.additions.afterwards = steps.afterRenaming(old, to: name, hostName: hostName)
-    try runner.run(.operations([renaming]))
-    runner.note(leftToDo: steps.afterRenaming(old, to: name, hostName: hostName))
+    var frontEnd = ChangeFrontEnd(target, change)
+    frontEnd.action =
+      "Rename \(redacted(try target.configuration().label(of: node))) to \(redacted(name))"
+    try frontEnd.run(.operations([renaming]))
   }
 }

@@ -34,20 +34,17 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
 
   func run() throws {
     let target = try TargetFile(files, console)
-    let steps = ManualNodeSteps(target)
-    let name = steps.label(of: node)
+    let live = try target.configuration()
+    let name = live.label(of: node)
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
-    try refuseToReaddressMember(steps.configuration.node(steps.id(of: node)), to: places, target)
+    try refuseToReaddressMember(live.node(typedAs: node), to: places, target)
     if let proxmox = ProxmoxNodeAdvice(target) {
       try target.requireWorkingPmxcfs(by: job.ssh.reach(for: console), job.overridden)
       throw proxmox.refusalToReplace(name, addresses: places)
     }
-    var reporter = try JobReporter(job, target)
-    reporter.additions.afterwards = steps.afterJoining(name)
-    try reporter.perform(
+    try JobReporter(job, target).perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
-    if !job.dryRun { console.note(leftToDo: steps.afterJoining(name)) }
   }
 
   /// Whoever gives a running node another address most likely wants to keep its machine.
@@ -63,7 +60,6 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     }
     if moves.isEmpty { return }
     let reason = "\(escaped(member.label)) is a member, and need not be replaced for a new address"
-    try console.printIfJSON(JSONObject(failed: target.path, [reason]))
     throw CommandError(
       .refused, reason,
       hints: moves.map { "to change its address: \(here: $0)" }.sorted()

@@ -108,6 +108,6 @@ extension TargetFile {
   /// Ends the command if pvecm, which it is about to advise, would hang in `/etc/pve`.
   func requireWorkingPmxcfs(by reach: NodeReach?, _ overridden: ForceOptions) throws {
     let editor = editor(EditOptions(reach: reach, forced: overridden.force, isDryRun: true))
-    try console.showingObjections(of: editor.requireWorkingPmxcfs())
+    try console.showingObjections(of: editor.requireWorkingPmxcfs(), toChanging: path)
   }
 }

@@ -36,6 +36,6 @@ struct QuorumSetCommand: ChangingCommand {
     let target = try TargetFile(files, console, for: change)
     let parser = QuorumSetArgumentParser(try target.configuration())
     let operation = try SetQuorum(parser.assignments(arguments), votes: parser.votes(votes))
-    try ChangeRunner(target, change).run(.operations([operation]))
+    try ChangeFrontEnd(target, change).run(.operations([operation]))
   }
 }

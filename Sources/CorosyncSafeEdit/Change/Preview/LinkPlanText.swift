@@ -1,5 +1,5 @@
 import CorosyncConf
-import CorosyncSafeEdit
+import CorosyncReport
 
 /// The part of a plan that is about the links that a change adds, moves or replaces.
 struct LinkPlanText {
@@ -78,7 +78,16 @@ struct LinkPlanText {
       return ShownPlan.Effect("ports", "UDP \(link.port) for temporary link \(link.number)\(place)")
     }
     guard let traffic else { return ports }
-    return [ShownPlan.Effect("traffic", traffic)] + ports
+    return [ShownPlan.Effect("traffic", traffic)] + lossOfRedundancy + ports
+  }
+
+  /// An effect if the change removes links, and leaves only one.
+  private var lossOfRedundancy: [ShownPlan.Effect] {
+    let links = edit.candidate.links
+    guard links.count == 1, edit.live.links.count > 1 else { return [] }
+    return [
+      ShownPlan.Effect("redundancy", "ends; if \(text(of: links)) fails, no other takes over")
+    ]
   }
 
   /// The clause about the traffic during and after the change; nil if there is nothing to say.

@@ -1,9 +1,9 @@
-package import CorosyncConf
+import CorosyncConf
 
 /// The services to enable on a new node, so that it starts at boot if the members do.
 ///
 /// pcs enables nothing by default, and crmsh only Pacemaker, whose unit starts corosync.
-package struct ServicesAtBoot {
+struct ServicesAtBoot {
   /// The services that decide whether a machine joins its cluster at boot.
   static let candidates: [SystemService] = [.corosync, .pacemaker]
 
@@ -15,18 +15,10 @@ package struct ServicesAtBoot {
     services = hasPacemaker || enabled.isEmpty ? enabled : [.corosync]
   }
 
-  /// Takes the states of the ``candidates`` on all machines.
-  init(for newcomers: [ParticipantState], like members: [ParticipantState]) {
-    self.init(
-      enabledOnMembers: Self.candidates.filter { service in
-        members.contains { $0.state[service].isEnabled }
-      }, hasPacemaker: newcomers.allSatisfy { $0.state[.pacemaker].isInstalled })
-  }
-
   /// Returns the command that starts a new node, and enables its services.
   ///
   /// If the members' services are not known, it enables all that it starts.
-  package static func commandToStart(
+  static func commandToStart(
     withPacemaker: Bool, enabledOnMembers enabled: [SystemService]? = nil
   ) -> ShellCommand {
     let started = withPacemaker ? candidates : [.corosync]
@@ -35,17 +27,6 @@ package struct ServicesAtBoot {
     if names == started.map(\.name) { return "systemctl enable --now \(names)" }
     let start: ShellCommand = "systemctl start \(started.map(\.name))"
     return names.isEmpty ? start : ShellCommand(inOrder: ["systemctl enable \(names)", start])
-  }
-
-  /// Returns the line of the plan about the next boot; nil if only corosync is enabled.
-  func note(for newcomer: ParticipantState) -> String? {
-    let name = escaped(newcomer.machine.name)
-    if services.contains(.pacemaker) { return "Pacemaker will be enabled at boot on \(name)" }
-    guard services.isEmpty else { return nil }
-    let own = Self.candidates.filter { newcomer.state[$0].isEnabled }.map(\.name)
-    if own.isEmpty { return "no member starts corosync at boot, so \(name) won't either" }
-    return "no member starts corosync at boot, but \(name) will; to prevent that, run there: "
-      + "\(newcomer.state.line("systemctl disable \(own)"))"
   }
 }
 

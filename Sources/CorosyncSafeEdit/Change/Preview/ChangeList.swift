@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncSafeEdit
 
 /// The keys, nodes and links that a change of the file alters, and its effects on votes and traffic.
 struct ChangeList {

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncSafeEdit
 
 /// The notes and warnings about a change of the file that passes all checks.
 struct EditRemarks {

@@ -3,8 +3,8 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// Runs a command that changes a file, and shows the result.
-struct ChangeRunner {
+/// Turns the options of a command into a call of the editor, and shows the plan and the result.
+struct ChangeFrontEnd {
   let target: TargetFile
   let options: ChangeOptions
 
@@ -13,7 +13,16 @@ struct ChangeRunner {
   let reach: NodeReach?
 
   /// The parts of the plan that only the command knows.
-  var additions: ShownPlan
+  var additions = ShownPlan()
+
+  /// What the command does itself around the change.
+  var work = WorkOfCaller()
+
+  /// The words for the question, as the user has typed them; nil to derive them from the change.
+  var action: String?
+
+  /// False if the command has more to do first, and prints the tasks that are left itself.
+  var printsTasks = true
 
   /// Advice that replaces that of the hazards with these ids.
   var corrections: [Hazard.ID: String] = [:]
@@ -50,10 +59,9 @@ struct ChangeRunner {
 
   private var console: Console { target.console }
 
-  init(_ target: TargetFile, _ options: ChangeOptions, adding additions: ShownPlan = ShownPlan()) {
+  init(_ target: TargetFile, _ options: ChangeOptions) {
     self.target = target
     self.options = options
-    self.additions = additions
     reach = options.nodes.reach(for: target.console)
   }
 
@@ -81,29 +89,31 @@ struct ChangeRunner {
   /// Findings name the lines of the file at `source`, or of the live file if `source` is nil. If a
   /// single reload can't make a change of the running cluster, it is made in steps, but only with
   /// `inSteps`, the option `--in-steps` or ``offersMethods``.
+  @discardableResult
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
-  ) throws {
+  ) throws -> ChangeOutcome {
     Invocation.current.outliveTerminal()
     try refuseImpossibleOptions()
     var request = EditRequest(content)
     request.versionRole = versionRole
+    request.work = work
     let methods = allowedMethods(inSteps: inSteps)
 
     let signals = signals ?? stopSignals(forContentIn: source)
-    let planner = planner(for: content, from: source)
+    let composer = composer(from: source)
     let printer = ChangeOutcomePrinter(
-      target: target, options: options, editor: editor, planner: planner,
+      target: target, options: options, editor: editor, composer: composer,
       network: request.move?.addresses.network)
-    let reporter = reporter(planner, printer, signals)
+    let reporter = reporter(composer, printer, signals)
     let editor = previewingForOutput(target.editor(editOptions, observer: reporter))
     let outcome = try explainingErrors(
       of: apply(request, methods, with: editor), source ?? target.path)
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
-    guard changesFile, let file = outcome.file else { return }
-    console.note(leftToDo: ManualNodeSteps(target).afterMoves(of: file))
-    UnfinishedEditCopy.removeApplied(in: target)
+    if printsTasks { note(leftToDo: outcome.tasksLeft) }
+    if changesFile, outcome.file != nil { UnfinishedEditCopy.removeApplied(in: target) }
+    return outcome
   }
 
   private func allowedMethods(inSteps: Bool) -> ChangeMethods {
@@ -121,10 +131,13 @@ struct ChangeRunner {
   }
 
   private func reporter(
-    _ planner: EditPlanner, _ printer: ChangeOutcomePrinter, _ signals: StopSignals
+    _ composer: PlanComposer, _ printer: ChangeOutcomePrinter, _ signals: StopSignals
   ) -> ChangeReporter {
     var reporter = ChangeReporter(
-      planner, on: target.screen, isConfirmed: options.yes || options.dryRun, signals: signals)
+      composer, of: target.path, on: target.screen, isConfirmed: options.yes || options.dryRun,
+      signals: signals)
+    reporter.action = action
+    reporter.offersConfirmation = mayAddOptions
     reporter.asksAtEachStep = options.oneStepAtATime
     reporter.showsPlans = options.output == nil
     reporter.showFileOutcome = printer.showBeforeRestart
@@ -139,16 +152,19 @@ struct ChangeRunner {
     if changesFile { console.note(leftToDo: tasks()) }
   }
 
-  private func planner(for content: EditRequest.Content, from source: String?) -> EditPlanner {
-    // Operations with a source are the merge of a file that the user has written.
-    let isWholeFile = if case .operations = content { source != nil } else { true }
-    // The plan may suggest `--restart` or `--confirm-within`. Both need ssh, and neither fits a
-    // command that has `--confirm-within` already.
-    let mayAddOptions = reach != nil && options.confirmWithin == nil
-    return EditPlanner(
-      path: target.path, source: source == target.path ? nil : source,
-      showsLines: isWholeFile || console.isVerbose, offersRestart: mayAddOptions,
-      offersConfirmation: mayAddOptions, additions: additions)
+  /// True if the plan may suggest `--restart` or `--confirm-within`.
+  ///
+  /// Both need ssh, and neither fits a command that has `--confirm-within` already.
+  private var mayAddOptions: Bool { reach != nil && options.confirmWithin == nil }
+
+  private func composer(from source: String?) -> PlanComposer {
+    var composer = PlanComposer(for: console)
+    composer.source = source == target.path ? nil : source
+    // Even operations with a source are a file that the user has written, after a merge.
+    if source != nil { composer.showsLines = true }
+    composer.offersRestart = mayAddOptions && !options.restart
+    composer.additions = additions
+    return composer
   }
 
   private func apply(_ request: EditRequest, _ methods: ChangeMethods, with editor: SafeEditor)
@@ -240,7 +256,7 @@ struct ChangeRunner {
       advice = ["to see what can be repaired: \(command: "corosync-edit lint \(target.path)")"]
     default: console.complain(error.details)
     }
-    console.complain("error: \(error)")
+    console.complain("error: \(error.summary)")
     console.complain(advice)
   }
 
@@ -266,11 +282,11 @@ struct ChangeRunner {
 
   private func json(of error: SafeEditError) -> JSONObject {
     switch error {
-    case .refused(let edit): return JSONObject("refused", edit)
+    case .refused(let edit): return JSONObject(refused: edit)
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : CommandError.notConfirmed.description
       return JSONObject("declined", edit, reasons: [reason])
-    default: return JSONObject(failed: target.path, error.objections + [error.description])
+    default: return JSONObject(failed: target.path, error.objections + [error.summary])
     }
   }
 }

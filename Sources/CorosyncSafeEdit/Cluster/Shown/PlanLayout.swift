@@ -1,42 +1,67 @@
 import CorosyncConf
-import CorosyncSafeEdit
+import CorosyncReport
 
 /// A plan as blocks of lines.
 ///
 /// Empty parts are left out, and warnings come last, where they are read.
-struct PlanLayout {
-  let plan: ShownPlan
+package struct PlanLayout {
+  package struct Line {
+    package let text: String
+
+    /// True for a line of a unified diff.
+    package var isOfDiff = false
+  }
+
+  private let plan: ShownPlan
+
+  /// True to put a long list of tasks for afterwards into one line.
+  private let foldsTasks: Bool
+
+  /// The most tasks for afterwards that are never folded.
+  private static let shortListLength = 4
+
+  package init(plan: ShownPlan, foldingTasks: Bool = false) {
+    self.plan = plan
+    foldsTasks = foldingTasks
+  }
 
   /// What will happen; this is the result of a dry run.
-  var body: [[ColoredLine]] {
+  package var body: [[Line]] {
     let blocks = [plain(plan.causes), changes] + differences + [effects, steps]
     return blocks.filter { !$0.isEmpty }
   }
 
   /// What the operator has to know or do.
-  var remarks: [[ColoredLine]] {
-    let tasks =
-      plan.prerequisites.flatMap { $0.lines(headed: "to do first") }
-      + plan.afterwards.flatMap { $0.lines(headed: "to do after the change") }
+  package var remarks: [[Line]] {
+    let tasks = plan.prerequisites.flatMap { $0.lines(headed: "to do first") } + tasksAfterwards
     let messages = plan.notes.map { "note: \($0)" } + plan.warnings.flatMap(\.lines)
     return [plain(tasks), plain(messages)].filter { !$0.isEmpty }
   }
 
-  private func plain(_ lines: [String]) -> [ColoredLine] { lines.map { ColoredLine($0) } }
+  private var tasksAfterwards: [String] {
+    let heading = "to do after the change"
+    let count = plan.afterwards.flatMap(\.items).count
+    if foldsTasks, count > Self.shortListLength {
+      return ["\(heading): \(count) tasks, listed at the end and by --dry-run"]
+    }
+    return plan.afterwards.flatMap { $0.lines(headed: heading) }
+  }
 
-  private func section(_ heading: String, _ lines: [String]) -> [ColoredLine] {
+  private func plain(_ lines: [String]) -> [Line] { lines.map { Line(text: $0) } }
+
+  private func section(_ heading: String, _ lines: [String]) -> [Line] {
     lines.isEmpty ? [] : plain(["\(heading):"] + lines.map { "  \($0)" })
   }
 
-  private var changes: [ColoredLine] { section(plan.heading ?? "change", plan.changes) }
+  private var changes: [Line] { section(plan.heading ?? "change", plan.changes) }
 
-  private var differences: [[ColoredLine]] {
+  private var differences: [[Line]] {
     plan.differences.map { difference in
-      [ColoredLine("\(difference.heading):")] + difference.lines.map(ColoredLine.init(ofDiff:))
+      plain(["\(difference.heading):"]) + difference.lines.map { Line(text: $0, isOfDiff: true) }
     }
   }
 
-  private var effects: [ColoredLine] {
+  private var effects: [Line] {
     var rows: [[String]] = []
     var previousSubject: String?
     for effect in plan.allEffects {
@@ -47,7 +72,7 @@ struct PlanLayout {
     return section("effect", TextTable(rows: rows).unwrappedLines)
   }
 
-  private var steps: [ColoredLine] {
+  private var steps: [Line] {
     let heading =
       switch plan.steps.fate {
       case .made: "steps"
@@ -100,7 +125,7 @@ extension DaemonEffect {
 
 extension ShownPlan.Tasks {
   /// Returns the tasks below a heading; nothing if there are none.
-  func lines(headed heading: String) -> [String] {
+  package func lines(headed heading: String) -> [String] {
     items.isEmpty ? [] : ["\(heading)\(place):"] + items.map { "  \($0)" }
   }
 }
@@ -108,12 +133,5 @@ extension ShownPlan.Tasks {
 extension ShownPlan.Warning {
   fileprivate var lines: [String] {
     ["\(position.map { "\($0): " } ?? "")warning: \(message)"] + details
-  }
-}
-
-extension Console {
-  /// Prints the work that is left to the operator after a change.
-  func note(leftToDo tasks: [ShownPlan.Tasks]) {
-    note(tasks.flatMap { $0.lines(headed: "left to do") })
   }
 }

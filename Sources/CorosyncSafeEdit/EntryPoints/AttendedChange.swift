@@ -1,8 +1,9 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Runs the change of a command: the ``AttemptLoop``, with the question to the user and a restart.
-struct PlanRunner: UsesEditContext {
+/// The change of a command or a program: the ``ChangePipeline``, with a review, the question to the
+/// user, and a restart.
+struct AttendedChange: UsesEditContext {
   let context: EditContext
   private let request: EditRequest
   private let methods: ChangeMethods
@@ -12,6 +13,9 @@ struct PlanRunner: UsesEditContext {
 
   /// The job of the current plan, if the check of its restart has prepared that already.
   private var checkedRestart: PreparedJob?
+
+  /// True if the machines were renumbered first, so that the change must not be refused for its meaning.
+  private var isOfRenumbering = false
 
   /// The plan to which the user has agreed in an earlier attempt.
   private var confirmed: ChangePlan?
@@ -36,9 +40,14 @@ struct PlanRunner: UsesEditContext {
   /// Makes the change on the machines of a renumbering; if there is none, on the members.
   func run(_ renumbering: ObservedRenumbering? = nil) throws(SafeEditError) -> ChangeOutcome {
     if renumbering == nil, let outcome = try continueUnfinishedWork() { return outcome }
-    let loop = AttemptLoop(
+    if case .restore(let id) = request.content {
+      try rethrowing(ChangeToRestore(id, in: store))?.refuseIfImpossible(keepingLaterChanges: false)
+    }
+    var supervisor = self
+    supervisor.isOfRenumbering = renumbering != nil
+    let pipeline = ChangePipeline(
       context: context, request: request, methods: methods, renumbering: renumbering)
-    return try loop.run(from: ChangeAttempt(announcesNodes: true), under: self)
+    return try pipeline.run(from: ChangeAttempt(announcesNodes: true), under: supervisor)
   }
 
   /// Continues the series or the job of an earlier run of the same request; nil if there is none.
@@ -54,8 +63,12 @@ struct PlanRunner: UsesEditContext {
     let change = UnattendedChange(context: context, methods: methods)
     guard let series = try change.continueSeries(of: request) else { return nil }
     let file = FileOutcome.series(series)
-    guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
-    return restarter.restartIfNeeded(after: file, asks: true)
+    var outcome = ChangeOutcome(file: file)
+    if file.isSuccess, let restarter {
+      outcome = restarter.restartIfNeeded(after: file, asks: true)
+    }
+    outcome.tasksLeft = SafeEditor(context).tasksLeft(afterFinishing: file)
+    return outcome
   }
 
   /// Returns the job on record if that stops all nodes to give them the requested file.
@@ -68,7 +81,31 @@ struct PlanRunner: UsesEditContext {
   }
 }
 
-extension PlanRunner: PlanSupervisor {
+extension AttendedChange: PlanSupervisor {
+  func review(_ plan: ChangePlan) throws(SafeEditError) -> ShownPlan? {
+    // The copy of another node's file only catches up with changes that the cluster has made.
+    if case .copy = request.content { return nil }
+    guard plan.changesFile else { return nil }
+    var change = ReviewedChange(plan.edit, besides: request.work, context)
+    change.restartsCorosync = methods.contains(.restart)
+    let review = ChangeReview(of: change)
+    let bringsNodesTogether = isOfRenumbering || options.unifiesFiles
+    let onlyLoadsFile = plan.phases.contains(.reload)
+    if change.isLoaded, !bringsNodesTogether, !onlyLoadsFile {
+      try review.refuseObjections(except: perChange.forced)
+    }
+    return review.withoutRefusal
+  }
+
+  func complete(_ plan: inout ChangePlan, with review: ShownPlan?) {
+    guard plan.changesFile else { return }
+    plan.edit.review = review
+    plan.edit.isOfWholeFile = request.isOfWholeFile
+    if cluster != nil || isOfRenumbering {
+      plan.edit.workloads = localNode.setup.machine?.workloads()
+    }
+  }
+
   /// Throws if the pmxcfs of a Proxmox VE member is in no state for a change; returns warnings.
   func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {
     guard store.backend.distributes, !role.isPreview, !plan.phases.isEmpty else { return [] }
@@ -113,8 +150,13 @@ extension PlanRunner: PlanSupervisor {
   }
 
   func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
-    guard file.isSuccess, let restarter else { return ChangeOutcome(file: file) }
-    return restarter.run(plan, after: file, checkedJob: checkedRestart)
+    var outcome = ChangeOutcome(file: file)
+    if file.isSuccess, let restarter {
+      outcome = restarter.run(plan, after: file, checkedJob: checkedRestart)
+    }
+    if plan.changesFile { outcome.plannedEdit = plan.edit }
+    if outcome.isSuccess { outcome.tasksLeft = plan.edit.review?.afterwards ?? [] }
+    return outcome
   }
 
   /// True if the user has agreed to the same plan in an attempt that another change has overtaken.
@@ -133,7 +175,9 @@ extension PlanRunner: PlanSupervisor {
     let edit = plan.edit
     if plan.phases.contains(.stopAll) {
       return observer.confirmRestart(
-        PreparedRestart(edit: edit, plan: edit.restart ?? ShownPlan(), wasAnnounced: false))
+        PreparedRestart(
+          edit: edit, plan: edit.restart ?? ShownPlan(), preview: edit.preview, wasAnnounced: false)
+      )
     }
     if let migration = plan.linkSteps {
       return observer.confirm(PreparedMigration(edit: edit, migration: migration))
@@ -149,6 +193,6 @@ extension PreparedEdit {
       && steps.map(\.title) == other.steps.map(\.title)
       && plan.hazards.map(\.message) == other.plan.hazards.map(\.message)
       && newFindings.map(\.message) == other.newFindings.map(\.message)
-      && warningsOfChecks == other.warningsOfChecks
+      && warningsOfChecks == other.warningsOfChecks && review == other.review
   }
 }

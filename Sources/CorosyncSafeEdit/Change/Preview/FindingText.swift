@@ -1,7 +1,7 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// Findings as lines for editors and users: `corosync.conf:14:9: error: … [rule]`.
-struct FindingText {
+package struct FindingText {
   let path: String
   let document: Document
 
@@ -9,23 +9,29 @@ struct FindingText {
   ///
   /// Later lines are printed with the numbers that they have in that file. Nil if no line was
   /// added.
-  var addedLine: Int?
+  let addedLine: Int?
 
-  func lines(_ finding: Diagnostic) -> [String] {
+  package init(path: String, document: Document, addedLine: Int? = nil) {
+    self.path = path
+    self.document = document
+    self.addedLine = addedLine
+  }
+
+  package func lines(_ finding: Diagnostic) -> [String] {
     let first =
       "\(place(finding.range)): \(finding.severity.rawValue): \(finding.message) [\(finding.rule)]"
     return [first] + finding.notes.map { "\(place($0.range)): note: \($0.message)" }
   }
 
   /// The lines for the mistakes in the syntax of the document.
-  var syntaxErrors: [String] { SyntaxRule.findings(in: document).flatMap(lines) }
+  package var syntaxErrors: [String] { SyntaxRule.findings(in: document).flatMap(lines) }
 
-  func place(_ range: Range<Int>) -> String {
+  package func place(_ range: Range<Int>) -> String {
     "\(escaped(path)):\(line(of: range)):\(document.position(of: range.lowerBound).column)"
   }
 
   /// Returns the number of the line at which a range begins in the file at ``path``.
-  func line(of range: Range<Int>) -> Int {
+  package func line(of range: Range<Int>) -> Int {
     let line = document.position(of: range.lowerBound).line
     let isBehind = addedLine.map { line > $0 } ?? false
     return isBehind ? line - 1 : line

@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// Shows how far a change in steps has got.
-struct SeriesRunner {
+struct SeriesOutcomePrinter {
   let target: TargetFile
   let editor: SafeEditor
 

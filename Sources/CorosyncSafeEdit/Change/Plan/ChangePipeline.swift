@@ -2,7 +2,7 @@
 ///
 /// Commands and the steps of jobs share this loop, and differ only in their ``PlanSupervisor``. The
 /// step of a series is planned already, and goes straight to ``SingleChange/run(_:)``.
-struct AttemptLoop: UsesEditContext {
+struct ChangePipeline: UsesEditContext {
   let context: EditContext
   let request: EditRequest
   let methods: ChangeMethods
@@ -25,13 +25,15 @@ struct AttemptLoop: UsesEditContext {
       // 2. Plan. Most refusals happen here, before any other node is asked.
       var draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
 
-      // 3. Let every node check its part.
+      // 3. Review the meaning of the change, and let every node check its part.
+      let review = try supervisor.review(draft)
       draft.warnings += try supervisor.checkMembers(for: draft)
       guard var plan = try nodes.check(draft) else {
         attempt.scope = .allMembers
         continue
       }
       if let refused = supervisor.check(&plan) { return refused }
+      supervisor.complete(&plan, with: review)
       plan.completeEdit(confirmWithin: perChange.confirmWithin)
       if options.isDryRun || !plan.changesFile {
         if plan.changesFile { supervisor.showWithoutAsking(plan) }
@@ -51,9 +53,15 @@ struct AttemptLoop: UsesEditContext {
   }
 }
 
-/// The caller of an ``AttemptLoop``, which adds the question and the phases after the file.
+/// The caller of a ``ChangePipeline``, which adds the question and the phases after the file.
 protocol PlanSupervisor {
   associatedtype Outcome
+
+  /// Returns the part of the plan that follows from a ``ChangeReview``; throws if that refuses it.
+  func review(_ plan: ChangePlan) throws(SafeEditError) -> ShownPlan?
+
+  /// Gives a checked plan the result of ``review(_:)``, and whatever else only the user needs.
+  func complete(_ plan: inout ChangePlan, with review: ShownPlan?)
 
   /// Throws if the members are in no state to begin new work; returns warnings.
   func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String]

@@ -1,34 +1,32 @@
 import CorosyncConf
-import CorosyncSafeEdit
 import CorosyncStore
 
 /// Puts a checked change of the file into the words of a plan.
 ///
 /// The plan follows from the two contents, so it is the same whichever command has made the new one.
-struct EditPlanner {
-  /// The path of the file that is changed.
-  let path: String
+package struct PlanComposer: Sendable {
+  /// The path of the file in which the new content is saved; nil for the one that is changed.
+  package var outputPath: String?
 
   /// The path of the file that the user has written; nil if the new content was made here.
-  var source: String?
+  package var source: String?
 
   /// True to show the changed lines even if the list of changes says it all.
-  var showsLines = false
+  package var showsLines = false
 
   /// True if the command would accept `--restart`.
-  var offersRestart = false
-
-  /// True if the command would accept `--confirm-within`, and does not have it.
-  var offersConfirmation = false
+  package var offersRestart = false
 
   /// True if the file stays as it is, and is only loaded.
-  var onlyReloads = false
+  package var onlyReloads = false
 
   /// What only the command knows.
-  var additions = ShownPlan()
+  package var additions = ShownPlan()
+
+  package init() {}
 
   /// Returns the plan of a change, with that of its restart.
-  func plan(of edit: PreparedEdit) -> ShownPlan {
+  package func plan(of edit: PreparedEdit) -> ShownPlan {
     var plan = changeOfFile(edit)
     plan.steps = steps(of: edit)
     if let state = edit.state, !edit.delivery.stopsAllNodes {
@@ -43,19 +41,24 @@ struct EditPlanner {
     } else if !includesRestart {
       plan.pendingRestarts = pendingRestarts(after: edit)
     }
-    if offersConfirmation { plan.notes += UserSSHSession()?.advice(before: edit) ?? [] }
-    plan = plan.adding(ManualPreparation(for: edit).plan).adding(additions)
-    if let restart = edit.restart { plan = plan.adding(restart) }
-    return isForRunningCluster ? plan.withNoteOnWorkloads : plan
+    plan = plan.adding(edit.review ?? ShownPlan()).adding(additions)
+    return plan.adding(edit.restart ?? ShownPlan()).noting(edit.workloads)
   }
 
   /// Returns the plan of a job, with that of its change of the file if it has one.
-  func plan(ofJob job: ShownPlan, changing edit: PreparedEdit?) -> ShownPlan {
+  func plan(ofJob job: ShownPlan, changing edit: PreparedEdit?, beside workloads: Workloads)
+    -> ShownPlan
+  {
     var plan = edit.map { changeOfFile($0).adding(job) } ?? job
     // "no setting changes" would read as if the job did nothing.
     if let edit, edit.isUnchanged { plan.changes = job.changes }
     plan.heading = job.heading
-    return plan.adding(additions).withNoteOnWorkloads
+    return plan.adding(additions).noting(workloads)
+  }
+
+  /// Returns only the findings in a file, for a change that has no plan because it has no work.
+  package func findings(in edit: PreparedEdit) -> ShownPlan {
+    EditRemarks(edit: edit, findingText: findingText(of: edit)).findings
   }
 
   /// Returns the parts of a plan that don't depend on the way in which the nodes get the file.
@@ -65,7 +68,7 @@ struct EditPlanner {
     plan.heading = heading(of: edit)
     plan.changes = list.lines.isEmpty ? ["no setting changes"] : list.lines
     let changesOnlyFile = edit.state == nil
-    if showsLines || list.isIncomplete || changesOnlyFile {
+    if showsLines || edit.isOfWholeFile || list.isIncomplete || changesOnlyFile {
       plan.differences = [difference(of: edit)].compactMap(\.self)
     }
     plan.effects = list.effects
@@ -75,7 +78,7 @@ struct EditPlanner {
 
   private func findingText(of edit: PreparedEdit) -> FindingText {
     FindingText(
-      path: source ?? path, document: edit.candidate.document,
+      path: source ?? outputPath ?? edit.path, document: edit.candidate.document,
       addedLine: source == nil ? nil : edit.addedLine)
   }
 
@@ -92,7 +95,9 @@ struct EditPlanner {
       return ShownPlan.heading(on: areAllInNewFile ? byNodeID : edit.nodes)
     }
     let reachesAllMembers = onlyReloads || edit.delivery != .oneFile
-    guard let state = edit.state, reachesAllMembers else { return "change of \(escaped(path))" }
+    guard let state = edit.state, reachesAllMembers else {
+      return "change of \(escaped(edit.path))"
+    }
     return ShownPlan.heading(on: members(of: edit, in: state))
   }
 
@@ -176,14 +181,7 @@ struct EditPlanner {
   }
 }
 
-extension ShownPlan {
-  /// This plan with a note on the programs that run on top of corosync, if there are any.
-  fileprivate var withNoteOnWorkloads: ShownPlan {
-    let workloads = Invocation.machine.workloads().descriptions
-    var plan = self
-    if !workloads.isEmpty {
-      plan.notes.insert("running on this cluster: \(list(workloads))", at: 0)
-    }
-    return plan
-  }
+extension PreparedEdit {
+  /// The plan of the change; it is complete when an observer is asked, and in an outcome.
+  public var preview: ChangePreview { ChangePreview(PlanComposer().plan(of: self)) }
 }

@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 
 /// Begins and resumes changes that take steps, and decides what happens if a step fails.
-struct SeriesDriver: UsesEditContext {
+struct ChangeInSteps: UsesEditContext {
   let context: EditContext
 
   private var records: SeriesRecordKeeper { context.seriesRecords }

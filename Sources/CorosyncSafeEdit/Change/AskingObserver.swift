@@ -1,0 +1,30 @@
+/// An observer that asks one question before each change or job, and ignores all events.
+///
+/// ```swift
+/// let observer = AskingObserver { plan in
+///   print("\(plan)\n\nContinue?")
+///   return readLine() == "y"
+/// }
+/// ```
+///
+/// It is asked again if someone else changes the cluster meanwhile, and the plan differs then. A
+/// dry run does not ask.
+public struct AskingObserver: EditObserver {
+  private let agrees: @Sendable (ChangePreview) -> Bool
+
+  /// Creates the observer; `agrees` gets the plan, and returns true to carry it out.
+  public init(_ agrees: @escaping @Sendable (ChangePreview) -> Bool) { self.agrees = agrees }
+
+  public func confirm(_ edit: PreparedEdit) -> Bool { agrees(edit.preview) }
+  public func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
+  public func confirmJob(_ preview: ChangePreview) -> Bool { agrees(preview) }
+
+  public func confirmRestart(_ restart: PreparedRestart) -> Bool {
+    restart.isDryRun || restart.wasAnnounced || agrees(restart.preview)
+  }
+
+  public func goOn(with step: SeriesStep) -> Bool { true }
+
+  /// Ignores the event.
+  public func report(_ event: EditEvent) {}
+}

@@ -1,0 +1,66 @@
+import CorosyncConf
+import CorosyncStore
+
+/// What a change means for the machines, and for other programs: its risks, and the work it leaves.
+///
+/// This follows from the two files and from this machine, so it is the same whichever command or
+/// program has made the new file. Only what differs is judged: an old fault blocks no other change.
+struct ChangeReview {
+  /// The problems that refuse the change, unless they are overridden.
+  var objections: [Objection] = []
+
+  /// The warnings, the notes, and the tasks before and after the change.
+  var shown = ShownPlan()
+
+  /// Returns this review with the results of another.
+  func adding(_ other: ChangeReview) -> ChangeReview {
+    ChangeReview(objections: objections + other.objections, shown: shown.adding(other.shown))
+  }
+}
+
+extension ChangeReview {
+  init(of change: ReviewedChange) {
+    let parts = [
+      AddedNodeReview(change).review, RemovedNodeReview(change).review,
+      RenamedNodeReview(change).review, DeviceReview(change).review, Self.ofMovedLinks(in: change),
+    ]
+    self = parts.reduce(ChangeReview()) { $0.adding($1) }
+    shown.afterwards.removeAll(where: \.items.isEmpty)
+  }
+
+  /// Finds what else has the addresses from which links move away.
+  private static func ofMovedLinks(in change: ReviewedChange) -> ChangeReview {
+    var review = ChangeReview()
+    guard let files = change.filesOfCluster() else { return review }
+    let tasks = StaleReferenceFinder(in: files).tasks(afterChanging: change.old, to: change.new)
+    review.shown.afterwards = [ShownPlan.Tasks(tasks, ", if the old addresses go away")]
+    return review
+  }
+
+  /// Throws the objections that `forced` does not override.
+  func refuseObjections(except forced: Set<CheckName>) throws(SafeEditError) {
+    let refusals = objections.filter { !forced.overrides($0) }
+    guard refusals.isEmpty else { throw .objected(refusals) }
+  }
+
+  /// What the user is shown of a change that is not refused; objections become warnings.
+  var withoutRefusal: ShownPlan {
+    var plan = shown
+    plan.warn(objections.map(\.headline))
+    return plan
+  }
+}
+
+extension SafeEditor {
+  /// Returns the tasks that an earlier program's change leaves; empty unless it has succeeded.
+  package func tasksLeft(afterFinishing outcome: FileOutcome) -> [ShownPlan.Tasks] {
+    outcome.finishedChange.map(tasks(afterChanging:to:)) ?? []
+  }
+}
+
+extension ReadsLocalNode {
+  /// Returns the tasks after a change that has begun earlier.
+  func tasks(afterChanging old: Configuration, to new: Configuration) -> [ShownPlan.Tasks] {
+    ChangeReview(of: ReviewedChange(from: old, to: new, on: localNode)).shown.afterwards
+  }
+}

@@ -1,0 +1,155 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// The part of a ``ChangeReview`` that is about a quorum device that is added, changed or removed.
+struct DeviceReview {
+  private let change: ReviewedChange
+
+  init(_ change: ReviewedChange) { self.change = change }
+
+  var review: ChangeReview {
+    var review = ChangeReview()
+    switch (change.old.quorum.device, change.new.quorum.device) {
+    case (nil, nil): break
+    case (nil, let device?):
+      review = reviewOfSetup(of: device, replacing: nil)
+      review.shown.prerequisites = prerequisites(of: device)
+      review.shown.afterwards = tasksToStart(device)
+    case (let old?, let new?):
+      review = reviewOfSetup(of: new, replacing: old)
+      // With ssh, the plan offers to restart corosync-qdevice.
+      let canRestart = change.isLoaded && change.reach != nil
+      if !canRestart { review.shown.afterwards = tasksToRestart }
+    case (let old?, nil):
+      if !change.work.stopsDevice { review.shown.afterwards = tasksToStop(old) }
+    }
+    return review
+  }
+}
+
+// MARK: Faults of the setup
+
+extension DeviceReview {
+  private func reviewOfSetup(of device: QuorumDevice, replacing old: QuorumDevice?) -> ChangeReview
+  {
+    var review = ChangeReview()
+    // An editor that reads no files of its machine can't judge the setup.
+    guard change.files() != nil else { return review }
+    let cluster = old == nil && change.isLoaded ? change.cluster : nil
+    let faults: [Objection]
+    do {
+      faults = try DevicePreflight.objections(
+        to: settings(of: device, differingFrom: old), addedTo: cluster)
+    } catch {
+      review.shown.warn(["could not check that corosync accepts a quorum device: \(error)"])
+      return review
+    }
+    for fault in faults {
+      if refusesChange(fault) {
+        review.objections.append(fault)
+      } else if !isCuredByRestart(fault) {
+        review.shown.warn([fault.headline])
+      }
+    }
+    return review
+  }
+
+  /// Returns those of the settings that ``DevicePreflight`` judges, and that are new.
+  private func settings(of device: QuorumDevice, differingFrom old: QuorumDevice?) -> DeviceSettings
+  {
+    var settings = DeviceSettings()
+    if let host = device.net.host?.value, host != old?.net.host?.value,
+      let resolver = change.localNode.setup.machine?.resolver, Resolver.canLookUp(host)
+    {
+      settings.host = host
+      settings.hostAddresses = resolver.addresses(of: host)
+    }
+    if !device.net.usesTLS { settings.encryption = .off }
+    settings.heuristics.commands = device.heuristics.commands.sorted { $0.key < $1.key }
+      .filter { name, line in line.value != old?.heuristics.commands[name]?.value }
+      .map { name, line in DeviceHeuristics.Command(name, line.value) }
+    return settings
+  }
+
+  /// True for a fault that the caller does not accept, or that costs a vote which works now.
+  private func refusesChange(_ fault: Objection) -> Bool {
+    if change.work.requiresWorkingDevice { return true }
+    guard fault.id == DevicePreflight.CheckID.host.rawValue else { return false }
+    let replacesVotingDevice =
+      change.old.quorum.device != nil && change.state?.hasDeviceVote == true
+    return replacesVotingDevice || QuorumSettings(change.old).twoNode
+  }
+
+  private func isCuredByRestart(_ fault: Objection) -> Bool {
+    change.restartsCorosync && fault.id == DevicePreflight.CheckID.runningOption.rawValue
+  }
+}
+
+// MARK: Tasks
+
+extension DeviceReview {
+  private func prerequisites(of device: QuorumDevice) -> [ShownPlan.Tasks] {
+    guard let host = device.net.host?.value else { return [] }
+    let install = change.store.isOfProxmox ? "apt install" : "install the package"
+    let installation = onEveryNode(["\(install) corosync-qdevice"])
+    guard device.net.usesTLS else { return installation }
+    let cluster = change.new.totem.clusterName?.value ?? "CLUSTER"
+    let certify: ShellCommand =
+      "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(change.new.nodes.map(\.label))"
+    return installation + [ShownPlan.Tasks([certify.description], ", on one node")]
+  }
+
+  private func tasksToStart(_ device: QuorumDevice) -> [ShownPlan.Tasks] {
+    let startsByHand = change.machineOfCluster?.startsCorosyncAtBoot == false
+    var steps = [
+      "systemctl \(startsByHand ? "start" : "enable --now") corosync-qdevice",
+      "the device has no vote until then; \"corosync-edit qdevice show\" shows when it votes",
+    ]
+    if change.isLoaded, let host = device.net.host?.value {
+      steps.append(
+        "or, to do all this with the certificates, run once: "
+          + "\(here: "corosync-edit qdevice setup \(host)")")
+    }
+    return onEveryNode(steps)
+  }
+
+  /// The steps that bring changed settings into effect; empty if the reload is enough.
+  private var tasksToRestart: [ShownPlan.Tasks] {
+    let prefix = "quorum.device."
+    let keys = change.difference.changes.map(\.name).filter { $0.hasPrefix(prefix) }
+      .map { $0.dropFirst(prefix.count) }
+    if keys.contains("net.algorithm") || keys.contains("net.tie_breaker") {
+      return onEveryNode([
+        "systemctl stop corosync-qdevice",
+        "once it has stopped on all nodes: systemctl start corosync-qdevice",
+        "corosync-qnetd refuses a node that differs from the others in algorithm or tie breaker; "
+          + "meanwhile the device has no vote",
+      ])
+    }
+    let isReloadEnough = keys.allSatisfy { $0 == "votes" || $0.hasPrefix("heuristics.") }
+    return isReloadEnough ? [] : onEveryNode(["one at a time: systemctl restart corosync-qdevice"])
+  }
+
+  private func tasksToStop(_ device: QuorumDevice) -> [ShownPlan.Tasks] {
+    var steps = ["systemctl disable --now corosync-qdevice"]
+    if change.old.enablesTwoNode(in: change.new) {
+      steps.append("two_node takes effect on a node once corosync-qdevice has exited there")
+    }
+    var leftovers = "not needed any more: \(QdeviceStatusReader.certificateFolder)"
+    if let host = device.net.host?.value {
+      let cluster = change.old.totem.clusterName?.value ?? "CLUSTER"
+      leftovers += ", and the certificate of \(escaped(cluster)) on \(escaped(host))"
+    }
+    return onEveryNode(steps + [leftovers])
+  }
+
+  private func onEveryNode(_ steps: [String]) -> [ShownPlan.Tasks] {
+    [ShownPlan.Tasks(steps, ", on every node")]
+  }
+}
+
+extension QuorumDeviceNet {
+  /// False if `tls` is off, in any of its spellings.
+  var usesTLS: Bool { !["off", "no", "0"].contains(tls?.value.lowercased()) }
+}

@@ -1,0 +1,101 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The part of a ``ChangeReview`` that is about the nodes that get another name.
+struct RenamedNodeReview {
+  private typealias Tasks = ShownPlan.Tasks
+
+  private struct Renaming {
+    /// The node as the old file has it.
+    let node: Node
+    let old: String
+    let new: String
+  }
+
+  private let change: ReviewedChange
+
+  init(_ change: ReviewedChange) { self.change = change }
+
+  var review: ChangeReview {
+    var review = ChangeReview()
+    let renamings = renamings
+    if renamings.isEmpty { return review }
+    if change.store.isOfProxmox { review.shown.warn(renamings.map(Self.warningOfGuests)) }
+    let hostNames = hostNames(of: renamings.map(\.node))
+    review.shown.afterwards = zip(renamings, hostNames).map { renaming, hostName in
+      let hasNewHostName = hostName.map { isName(renaming.new, of: $0) } ?? false
+      let command: ShellCommand = "hostnamectl set-hostname \(renaming.new)"
+      let naming = hasNewHostName ? nil : "set the host name of the machine: \(command)"
+      return change.isForProxmox
+        ? tasksOnProxmox(after: renaming, naming) : tasks(after: renaming, naming)
+    }
+    return review
+  }
+
+  private var renamings: [Renaming] {
+    let successors = change.new.nodesByID
+    return change.old.nodes.compactMap { node in
+      guard let id = node.id?.value, let old = node.name?.value,
+        let new = successors[id]?.name?.value, new != old
+      else { return nil }
+      return Renaming(node: node, old: old, new: new)
+    }
+  }
+
+  /// Returns the host names of the nodes' machines; nil for each one that can't be asked.
+  private func hostNames(of nodes: [Node]) -> [String?] {
+    // A file that no daemon here loads may have the addresses of another network.
+    guard change.isLoaded else { return nodes.map { _ in nil } }
+    return nodes.map { node in
+      if node.id?.value == change.state?.localNode {
+        return change.localNode.host?.machine()?.hostName
+      }
+      guard let reach = change.reach else { return nil }
+      return try? reach.reports(of: [reach.destination(of: node)]).first?.get().hostName
+    }
+  }
+
+  /// `naming` is the task that sets the host name; nil if the machine has the new one.
+  private func tasks(after renaming: Renaming, _ naming: String?) -> Tasks {
+    let (old, new) = (renaming.old, renaming.new)
+    var steps = [naming].compactMap(\.self)
+    if change.pacemaker() != nil {
+      steps.append(
+        "with Pacemaker: start it on all nodes, and update the references to \(escaped(old)) "
+          + "in the CIB")
+    }
+    if let files = change.filesOfCluster() {
+      steps += StaleReferenceFinder(in: files).tasks(afterRenaming: old, to: new, in: change.new)
+    }
+    steps += change.hostLists()?.afterRenaming(old, to: new) ?? []
+    return Tasks(steps, " for \(escaped(new))")
+  }
+
+  // MARK: Proxmox VE
+
+  private func tasksOnProxmox(after renaming: Renaming, _ naming: String?) -> Tasks {
+    let rename = ProxmoxRename(
+      from: renaming.old, to: renaming.new, in: change.new,
+      files: change.store.isOfProxmox ? change.files() : nil)
+    let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(renaming.node))
+    return Tasks(tasks, " on \(escaped(renaming.new)), in this order")
+  }
+
+  /// True if the reboot of a node costs no other member its quorum; false if they are unknown.
+  private func isSafeToReboot(_ node: Node) -> Bool {
+    guard let id = node.id?.value, let state = change.state else { return false }
+    return ProxmoxRename.canReboot(id, of: change.new, in: state)
+  }
+
+  private static func warningOfGuests(after renaming: Renaming) -> String {
+    let (old, new) = (escaped(renaming.old), escaped(renaming.new))
+    return "Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them "
+      + "under the new name: first migrate them to other nodes, or shut them down and move their "
+      + "files to /etc/pve/nodes/\(new) afterwards"
+  }
+}
+
+/// True if a host name is the name of a node, or if both are equal without their domains.
+func isName(_ name: String, of hostName: String) -> Bool {
+  name.prefix { $0 != "." } == hostName.prefix { $0 != "." }
+}

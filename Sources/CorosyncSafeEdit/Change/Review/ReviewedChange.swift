@@ -1,0 +1,91 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The two files of a change, with what a ``ChangeReview`` may read about this machine.
+struct ReviewedChange: ReadsLocalNode {
+  let localNode: LocalNode
+
+  /// The configurations before and after the change, without their secrets.
+  let old: Configuration
+  let new: Configuration
+  let difference: ConfigurationDifference
+
+  /// The running cluster before the change; nil if it was not asked.
+  var state: ClusterState?
+  var work = WorkOfCaller()
+
+  /// The way to the other nodes; nil without ssh.
+  var reach: NodeReach?
+
+  /// True if the running cluster loads the new file.
+  var isLoaded: Bool
+
+  /// True if the command restarts corosync where that is needed.
+  var restartsCorosync = false
+
+  init(from old: Configuration, to new: Configuration, on localNode: LocalNode) {
+    self.localNode = localNode
+    self.old = old.withoutSecrets
+    self.new = new.withoutSecrets
+    difference = ConfigurationDifference(from: old, to: new, in: ["nodelist", "quorum"])
+    isLoaded = localNode.cluster != nil
+  }
+
+  init(_ edit: PreparedEdit, besides work: WorkOfCaller, _ context: EditContext) {
+    self.init(from: edit.live, to: edit.candidate, on: context.localNode)
+    state = edit.state
+    self.work = work
+    reach = context.options.reach
+    if context.perChange.role.isPreview { isLoaded = false }
+  }
+}
+
+// MARK: The nodes
+
+extension ReviewedChange {
+  /// The added nodes; empty if the file gets its first nodelist, whose machines are members already.
+  var addedNodes: [Node] {
+    if old.nodes.isEmpty { return [] }
+    return difference.items.compactMap { item in
+      if case .nodeAdded(let node) = item.kind { new.node(node.id?.value) } else { nil }
+    }
+  }
+
+  var removedNodes: [Node] {
+    difference.items.compactMap { item in
+      if case .nodeRemoved(let node) = item.kind { old.node(node.id?.value) } else { nil }
+    }
+  }
+}
+
+// MARK: This machine
+
+extension ReviewedChange {
+  var path: String { store.file.path.string }
+
+  /// True if the corosync of this machine uses the file.
+  var isOfRunningCluster: Bool { localNode.daemon != nil }
+
+  /// True if Proxmox VE manages the file, or if the file is edited elsewhere for such a cluster.
+  var isForProxmox: Bool { store.isOfProxmox || localNode.setup.profile == .proxmox }
+
+  /// The services of this machine; nil if the file is not that of its cluster.
+  var machineOfCluster: (any MachineEnvironment)? {
+    isOfRunningCluster ? localNode.setup.machine : nil
+  }
+
+  /// Returns a new reader of the files of other programs; nil if the editor reads none.
+  func files() -> WorkloadFileReader? { localNode.host?.workloadFiles() }
+
+  /// Returns ``files()`` if the file is that of this machine's cluster; otherwise nil.
+  func filesOfCluster() -> WorkloadFileReader? { isOfRunningCluster ? files() : nil }
+
+  /// Returns the state of Pacemaker here; nil if it neither runs nor has a configuration.
+  func pacemaker() -> PacemakerFacts? { files().flatMap(PacemakerFacts.read) }
+
+  /// Returns the tasks for other tools' lists of hosts; nil if the file is not the cluster's.
+  func hostLists() -> HostListTasks? {
+    filesOfCluster().map { HostListTasks(for: old, at: path, in: $0) }
+  }
+}
