@@ -21,10 +21,14 @@ public struct CorosyncErrorCode: RawRepresentable, Hashable, Sendable, CustomStr
   public static let tryAgain = CorosyncErrorCode(rawValue: 6)
   /// `CS_ERR_INVALID_PARAM`; for a reload: the daemon refused the configuration.
   public static let invalidParameter = CorosyncErrorCode(rawValue: 7)
+  /// `CS_ERR_NO_MEMORY`.
+  static let noMemory = CorosyncErrorCode(rawValue: 8)
   /// `CS_ERR_ACCESS`: no permission, or a read-only key.
   public static let access = CorosyncErrorCode(rawValue: 11)
   /// `CS_ERR_NOT_EXIST`.
   public static let notExist = CorosyncErrorCode(rawValue: 12)
+  /// `CS_ERR_NO_SPACE`.
+  static let noSpace = CorosyncErrorCode(rawValue: 15)
   /// `CS_ERR_INTERRUPT`.
   public static let interrupt = CorosyncErrorCode(rawValue: 16)
   /// `CS_ERR_NO_RESOURCES`.

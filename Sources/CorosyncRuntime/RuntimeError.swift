@@ -56,6 +56,12 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     }
   }
 
+  /// True if the daemon is there, but was too busy to answer in time.
+  package var isOfBusyDaemon: Bool {
+    if case .deadlinePassed = self { return true }
+    return code == .tryAgain
+  }
+
   /// The error in one clause, with advice for the usual causes.
   public var description: String {
     switch self {
@@ -75,10 +81,11 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case .unexpectedAnswer(let site):
       "\(site): the reply does not match its type, corosync may be newer than this program"
     case .noLibrary(let site):
-      "\(site): corosync's libraries are missing on this machine or too old, install corosync or"
+      "\(site): corosync's libraries are missing on this machine or too old, install corosync 3 or"
         + " the packages libcmap4, libcfg7 and libvotequorum8"
     case .outOfResources(let number):
-      "no thread or file descriptor left for the calls to corosync (errno \(number))"
+      "no thread or file descriptor left for the calls to corosync (errno \(number)), check"
+        + " 'ulimit -u' and 'ulimit -n'"
     }
   }
 
@@ -90,6 +97,13 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
       "the connection to corosync was lost, check that it is still running"
     case (.tryAgain, _):
       "corosync is starting or busy, try again later"
+    // Each connection has its buffers in /dev/shm.
+    case (.noSpace, let call) where call.opensConnection:
+      "no space left for the connection, check 'df -h /dev/shm'"
+    case (.noMemory, _):
+      "out of memory, check 'free -m' and 'df -h /dev/shm'"
+    case (.noResources, _):
+      "out of file descriptors or other resources, check 'ulimit -n' and corosync's log"
     case (.access, let call) where call.opensConnection:
       "this user is not allowed to connect to corosync, run as root or add a 'uidgid' section"
     case (.access, .cmapSet), (.access, .cmapDelete):

@@ -22,8 +22,16 @@ struct RuntimeErrorTests {
     ),
     (
       .callFailed(CallSite(.cmapIterate, .prefix("a\u{1B}")), .noResources),
-      "cmap_iter_next of 'a\\x1B*': out of file descriptors or other resources"
-        + " (CS_ERR_NO_RESOURCES, 18)"
+      "cmap_iter_next of 'a\\x1B*': out of file descriptors or other resources, check 'ulimit -n'"
+        + " and corosync's log (CS_ERR_NO_RESOURCES)"
+    ),
+    (
+      .callFailed(CallSite(.cmapInitialize), CorosyncErrorCode(rawValue: 15)),
+      "cmap_initialize: no space left for the connection, check 'df -h /dev/shm' (CS_ERR_NO_SPACE)"
+    ),
+    (
+      .callFailed(CallSite(.cmapInitialize), CorosyncErrorCode(rawValue: 8)),
+      "cmap_initialize: out of memory, check 'free -m' and 'df -h /dev/shm' (CS_ERR_NO_MEMORY)"
     ),
     (
       .deadlinePassed(site: CallSite(.cfgReload), wasSent: true),
@@ -33,7 +41,7 @@ struct RuntimeErrorTests {
     (
       .noLibrary(CallSite(.cfgInitialize)),
       "corosync_cfg_initialize: corosync's libraries are missing on this machine or too old,"
-        + " install corosync or the packages libcmap4, libcfg7 and libvotequorum8"
+        + " install corosync 3 or the packages libcmap4, libcfg7 and libvotequorum8"
     ),
     (
       .deadlinePassed(site: nil, wasSent: false),

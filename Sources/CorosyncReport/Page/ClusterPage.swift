@@ -39,8 +39,8 @@ public struct ClusterPage: Sendable {
   /// The running cluster, from which the failures start; nil if no daemon was asked.
   package var live: LiveQuorum?
 
-  /// The nodes, links and device that have failed, one clause each.
-  private let outages: [String]
+  /// The nodes, links, device and daemon that have failed, one clause each.
+  private var outages: [String]
 
   /// The time at which the page was made, in words.
   let time: String
@@ -65,6 +65,9 @@ public struct ClusterPage: Sendable {
         state, running: QuorumSettings(configuration.withoutSecrets).withOptions(of: state.quorum))
     }
   }
+
+  /// Adds the finding that this is the file of a node whose corosync could not be asked.
+  package mutating func noteUnaskedDaemon(because reason: String) { outages.append(reason) }
 
   /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
   public var html: String {
@@ -146,6 +149,7 @@ public struct ClusterPage: Sendable {
       } else {
         // Without a change, the state "after" it is that of the file.
         QuorumEffect(from: failures.settings, to: failures.settings).after.description
+          + ", if nothing is down"
       }
     let hasLostQuorum = drawing.quorum?.isQuorate == false
     return fact("survives", "Quorum", text, hasLostQuorum || failures.isRefused ? "bad" : "")

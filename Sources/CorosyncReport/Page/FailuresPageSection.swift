@@ -55,7 +55,10 @@ struct FailuresPageSection {
   }
 
   private var startingPoint: HTML {
-    guard let live else { return "" }
+    guard let live else {
+      let assumption = "From the file alone, as if nothing were down: no daemon was asked."
+      return "<p class=\"muted\">\(assumption)</p>\n"
+    }
     let look = live.outages.isEmpty ? "muted" : "bad"
     return "<p class=\"\(look)\">Starting from the running cluster: \(live.startingPoint).</p>\n"
   }

@@ -33,8 +33,17 @@ struct LinkFailureRows {
       case 1: .part(NodeAndRoleLabels(settings).list(acting[0].quorate))
       default: .other("\(counted(acting.count, "partition")) quorate: split brain")
       }
+    let assumesDevice = result.isQuorate && !keepsQuorumWithoutDevice(groups)
+    let assumption = assumesDevice ? ", assuming that the quorum device stays reachable" : ""
     return SurvivedFailuresTable.Row(
-      what: "link \(link)", votes: votes ?? "", result: result, key: "link \(link)")
+      what: "link \(link)\(assumption)", votes: votes ?? "", result: result, key: "link \(link)")
+  }
+
+  /// The nodes may reach the device only through the network of the link, which no file shows.
+  private func keepsQuorumWithoutDevice(_ groups: [Set<NodeID>]) -> Bool {
+    var cluster = live?.cluster ?? .running(settings)
+    cluster.form(groups, device: [])
+    return cluster.verdicts.contains { !$0.quorate.isEmpty }
   }
 
   /// Returns the loss of quorum, with the other links that can't take over.

@@ -20,6 +20,7 @@ extension NodeAgent {
     let rollback = Configuration(
       try Self.rollbackContent(from: new, to: loadable, version: staging.wayBackVersion))
     let before = try cluster.state(within: LocalDaemonProcess.askLimit)
+    if store.isOfProxmox { PmxcfsWait.allowForStall(of: cluster, whileAs: before) }
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
       wayBackVersion: rollback.versionText, user: staging.user, login: staging.login,

@@ -156,6 +156,9 @@ struct SingleChange: UsesEditContext {
       try files.waitForOtherChange()
       return nil
     }
+    if store.backend.distributes, let cluster, let state = edit.state {
+      PmxcfsWait.allowForStall(of: cluster, whileAs: state)
+    }
     var reasons = change.writeFailures
     if reasons.isEmpty {
       observer.report(.written(change.id))

@@ -43,6 +43,29 @@ package struct StoreAndDaemon: Sendable {
       path: FilePath(path ?? LocalDaemonProcess.file(of: daemon)),
       state: StateDirectory(ofThisUserAt: state),
       process: ProcessFacts(id: getpid(), command: command, node: hostName()))
+    self.init(store, daemon)
+  }
+
+  /// Takes the local copy of a Proxmox VE node for an ordinary file, without touching `/etc/pve`.
+  ///
+  /// This is only for reading: a change would bypass the shared file.
+  package init(readingLocalCopyWith state: FilePath?, command: String) throws(StoreError) {
+    let daemon = LocalDaemonProcess.find()
+    let store = try ConfigurationStore(
+      path: FilePath(daemon?.configurationFile ?? LocalDaemonProcess.defaultFile),
+      state: StateDirectory(ofThisUserAt: state),
+      process: ProcessFacts(id: getpid(), command: command, node: hostName()), backend: .directory)
+    self.init(store, daemon)
+  }
+
+  /// True if a file, by default the live one, can't be read now because `/etc/pve` does not answer.
+  package static func isBlockedByPmxcfs(path: String?) -> Bool {
+    let liveFiles = [Pmxcfs().sharedFile, Pmxcfs().nodeCopy]
+    let isLiveFile = path.map { liveFiles.contains(FilePath($0)) } ?? true
+    return isLiveFile && PmxcfsProbe.isMounted && PmxcfsState.isDeadHere
+  }
+
+  private init(_ store: ConfigurationStore, _ daemon: LocalDaemonProcess?) {
     self.store = LocalDaemonProcess.isStopped(daemon) ? store.forNextStart : store
     machine = RealMachineEnvironment()
     daemonFile = daemon?.configurationFile

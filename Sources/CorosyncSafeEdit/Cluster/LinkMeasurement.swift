@@ -21,7 +21,7 @@ struct LinkMeasurement: Codable, Sendable, Hashable {
   /// True if the first look showed a sign of trouble, so that there was a second one.
   var isProlonged = false
 
-  /// True if corosync ran, but did not answer at the end.
+  /// True if corosync ran, but was too busy to answer at the end.
   ///
   /// It does not while the members exchange their states or its messages pile up, which may never
   /// end over a bad network.

@@ -43,6 +43,9 @@ final class LinkWatcher {
   private var stall = Duration.zero
   private var longestStall = Duration.zero
 
+  /// True if corosync was too busy for the last question; any other failure is no sign of that.
+  private var isDaemonBusy = false
+
   /// Prepares the watch of the paths from the node `local`.
   ///
   /// `resolve` gives the address of a value in the file, for when corosync tells none.
@@ -124,7 +127,7 @@ final class LinkWatcher {
     return LinkMeasurement(
       paths: paths, seconds: seconds,
       retransmits: daemonAnswers ? retransmits(since: retransmitsAtStart) : 0, pauses: pauses(),
-      isProlonged: isProlonged, isHeldUp: !daemonAnswers && isAlive())
+      isProlonged: isProlonged, isHeldUp: isDaemonBusy && isAlive())
   }
 
   /// Sends pings for some seconds, and updates the paths.
@@ -193,7 +196,7 @@ final class LinkWatcher {
   ///
   /// - Returns: The ids of the members; nil if corosync does not answer.
   private func update() -> Set<UInt32>? {
-    let state = try? cluster.state(within: Self.answerLimit)
+    let state = askForState()
     let members = state.map { Set($0.joined.map(\.id.rawValue)) }
     let former = counters
     counters = []
@@ -217,6 +220,16 @@ final class LinkWatcher {
       paths[index] = path
     }
     return members
+  }
+
+  private func askForState() -> ClusterState? {
+    isDaemonBusy = false
+    do {
+      return try cluster.state(within: Self.answerLimit)
+    } catch {
+      isDaemonBusy = error.isOfBusyDaemon
+      return nil
+    }
   }
 
   /// Gives each path the traffic of its interface in the busier direction, in megabits a second.

@@ -66,6 +66,7 @@ extension Cause.Kind {
     case .nameServerDown: [.blocksJoin, .preventsStart, .explainsStop, .ofNameServer]
     case .addressTaken: [.blocksJoin, .explainsStop, .ofAddress, .symptomOfMove]
     case .machineAway: [.blocksJoin, .ofUnaskedMachine]
+    case .corosyncUnsupported: [.blocksJoin, .preventsStart]
     case .corosyncNotAsked, .corosyncStopped: [.blocksJoin]
     case .corosyncMissing, .pluginMissing, .serviceMasked, .serviceSkipped, .folderMissing,
       .folderReadOnly, .diskFull:
@@ -108,7 +109,7 @@ extension Cause.Kind {
     case .membersDiffer: [.explainsShortfall, .endedByMove]
 
     // Proxmox VE.
-    case .pmxcfsStopped, .pmxcfsDead, .pmxcfsLocal, .pmxcfsNotJoined: [.costsPmxcfs]
+    case .pmxcfsStopped, .pmxcfsDead, .pmxcfsWaiting, .pmxcfsLocal, .pmxcfsNotJoined: [.costsPmxcfs]
     case .copyOutdated: [.ofFiles, .symptomOfEdit, .endedByMove]
     case .sharedFileUnreadable: [.shared]
     case .hostNameDiffers, .pmxcfsNameOutdated, .managementAddressMissing: []

@@ -8,6 +8,7 @@ package struct Cause: Sendable, Hashable {
     case nameServerDown = "name-server-down"
     case addressTaken = "address-taken"
     case machineAway = "machine-away"
+    case corosyncUnsupported = "corosync-unsupported"
     case corosyncNotAsked = "corosync-not-asked"
     case corosyncMissing = "corosync-missing"
     case pluginMissing = "plugin-missing"
@@ -73,6 +74,7 @@ package struct Cause: Sendable, Hashable {
     // Proxmox VE.
     case pmxcfsStopped = "pmxcfs-stopped"
     case pmxcfsDead = "pmxcfs-dead"
+    case pmxcfsWaiting = "pmxcfs-waiting"
     case pmxcfsLocal = "pmxcfs-local"
     case pmxcfsNotJoined = "pmxcfs-not-joined"
     case copyOutdated = "copy-outdated"

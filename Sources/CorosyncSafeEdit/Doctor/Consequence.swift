@@ -47,6 +47,12 @@ struct Consequence: Sendable {
 
   /// All rules, each with the symptom, its reason, and where that reason has to be.
   static let table: [Consequence] = [
+    // The rules by which files and daemons are judged are those of corosync 3.
+    .init({ $0.kind != .corosyncUnsupported }, of: kind(.corosyncUnsupported), .sameMachine),
+
+    // corosync needs files in /dev/shm for each client.
+    .init(kind(.corosyncNotAsked), of: kind(.diskFull, .folderReadOnly), .sameMachine),
+
     // The way in which corosync has ended matters only if nothing else explains it.
     .init(trait(.ofStoppedDaemon), of: trait(.explainsStop), .sameMachine),
     .init(kind(.corosyncFailed, .startFailed), of: kind(.corosyncCrashed), .sameMachine),
@@ -56,7 +62,7 @@ struct Consequence: Sendable {
       .sameMachine),
 
     // Until a change has ended and pmxcfs answers, the files are expected to differ.
-    .init({ $0.isOfFiles }, of: kind(.changeUnfinished, .pmxcfsDead), .sameMachine),
+    .init({ $0.isOfFiles }, of: kind(.changeUnfinished, .pmxcfsDead, .pmxcfsWaiting), .sameMachine),
     .init({ $0.isSymptomOfEdit }, of: { $0.cure == .unloadedEdit }, .sameMachine),
     .init({ $0.isSymptomOfMove }, of: { $0.isOfRecordedMove }, .anywhere),
 
@@ -158,6 +164,7 @@ extension Cause {
   /// True if the cure lets absent nodes rejoin, which restores quorum too.
   fileprivate var bringsNodesBack: Bool {
     if cure == .move { return true }
+    if case .restart(.withoutMembership, _) = cure { return true }
     return isRepairable && has(.blocksJoin)
   }
 }

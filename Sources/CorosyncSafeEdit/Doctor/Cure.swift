@@ -94,8 +94,11 @@ extension Cure {
   enum Restart: Sendable, Hashable {
     case ifNeeded, rolling, rollingWithDeadLink
 
+    /// Only corosync-qdevice needs it.
+    case ofDevice
+
     // All nodes restart at once, because they can't form one membership.
-    case withoutKnetMTU, withNewTransport
+    case withoutKnetMTU, withNewTransport, withoutMembership
   }
 
   /// A node of an earlier file.

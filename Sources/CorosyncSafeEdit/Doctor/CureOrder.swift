@@ -47,7 +47,7 @@ struct CureOrder {
     unmeasuredMembers = missingNodes.filter(diagnosis.survey.isMember).map(\.label)
 
     let absences = machines.compactMap(\.diagnostics?.proxmox?.absence)
-    hasBrokenPmxcfs = absences.contains(.dead) || absences.contains(.left)
+    hasBrokenPmxcfs = absences.contains { [.dead, .waiting, .left].contains($0) }
   }
 
   /// The table: what each kind of work waits for.

@@ -99,7 +99,9 @@ extension Diagnosis {
     var subjects = MachineCheckResults.checks.map { $0.subject }.filter { subject in
       checked.allSatisfy { results[$0.label]?.sound.contains(subject) == true }
     }
-    subjects.removeAll(where: subjectsDisprovedByCluster.contains)
+    let contradicted = faults(on: named.map { [$0] }).filter { !$0.cause.isNote }
+      .flatMap(\.cause.kind.contradictedChecks).map { $0.subject }
+    subjects.removeAll(where: (contradicted + subjectsDisprovedByCluster).contains)
 
     let watches = checked.map(\.diagnostics?.watch)
     let paths = watches.flatMap { $0?.paths ?? [] }

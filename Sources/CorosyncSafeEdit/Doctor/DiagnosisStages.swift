@@ -66,7 +66,8 @@ struct DiagnosisStages {
   func checkMachines() -> [String: MachineCheckResults] {
     var results = plan.exclusions.mapValues(MachineCheckResults.init(only:))
     for (label, input) in inputs {
-      if let cause = HungDaemonCheck.missingAnswer(input) {
+      let unsupported = InstallationCheck.unsupportedRelease(on: input.state)
+      if let cause = unsupported ?? HungDaemonCheck.missingAnswer(input) {
         results[label] = MachineCheckResults(only: cause)
         continue
       }

@@ -46,6 +46,8 @@ public struct Doctor: Sendable {
     throws(Failure) -> DoctorReport
   {
     guard local.isRoot else { throw .notRoot }
+    // The host keys and addresses of the other nodes are in /etc/pve.
+    PmxcfsWait.allowForSecondLook()
     let path = LocalDaemonProcess.file()
     if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)

@@ -69,6 +69,7 @@ extension MachineDiagnostics {
     guard seemsToBeInCluster, let node = machine.nodeID else { return }
     let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
     proxmox?.hasLeftCluster = left?.contains(node)
+    if proxmox?.hasLeftCluster == true { proxmox?.allowForMembership() }
   }
 
   // MARK: Votes
@@ -83,6 +84,7 @@ extension MachineDiagnostics {
     }
     if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
       probeHost(of: device.net)
+      if isDeviceConnected == false { awaitReconnection(of: device) }
     }
   }
 
@@ -93,9 +95,25 @@ extension MachineDiagnostics {
     }
     let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
     deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
-    guard deviceHost == .accepted, let state = try? DeviceTask.readVote.script.run() else { return }
+    if deviceHost == .accepted { _ = readDeviceState() }
+  }
+
+  /// Gives corosync-qdevice the time for a new attempt, because its server may only just have started.
+  private mutating func awaitReconnection(of device: QuorumDevice) {
+    // An attempt may take 0.8 of the timeout, and the pause before the next one half of it.
+    let limit = min(Duration.milliseconds(device.effectiveTimeout) * 3 / 2, .seconds(30))
+    _ = SystemClock().poll(every: .milliseconds(500), within: limit) { () -> Bool? in
+      readDeviceState() ? true : nil
+    }
+    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
+  }
+
+  /// Sets ``isDeviceConnected``; returns true if the device votes.
+  private mutating func readDeviceState() -> Bool {
+    guard let state = try? DeviceTask.readVote.script.run() else { return false }
     // The script prints nothing if the device votes, and otherwise the state of corosync-qdevice.
     isDeviceConnected = state.isEmpty || state.starts(with: "Connected".utf8)
+    return state.isEmpty
   }
 
   private static func outdatedDeviceSettings(besides file: Configuration) throws -> [String]? {

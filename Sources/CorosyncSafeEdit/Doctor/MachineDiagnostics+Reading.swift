@@ -22,6 +22,7 @@ extension MachineDiagnostics {
   /// Returns the state of this machine, after watching its links for some seconds.
   static func examineThisMachine(logAge: Double) -> MachineState {
     let requestTime = LocalDateTime.now.seconds
+    PmxcfsWait.allowForSecondLook()
     let process = DaemonProcess.running()?.processID
     // A corosync that a signal has stopped has a process, but can't answer.
     let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
@@ -63,6 +64,10 @@ extension MachineDiagnostics {
       since: logStart, loaded?.logging.settings, hidingSecretsOf: file, live?.store.journal)
     if diagnostics.eventLog.hasCorosync, let log {
       diagnostics.decryptionErrors = DecryptionErrors(in: log.faults())
+    }
+    // A watch is prolonged if a node is no member, or if there is another sign of trouble.
+    if diagnostics.watch?.isProlonged == true, let settings = watched?.logging.settings {
+      diagnostics.repeatedLogLines = RepeatedLogLine.here(settings, hidingSecretsOf: file)
     }
     diagnostics.requestTime = requestTime
     diagnostics.time = LocalDateTime.now.seconds

@@ -14,7 +14,9 @@ struct MissingMachine {
   /// Returns what is known of it; nil if it was not asked, and the others hear it.
   func cause(in network: NetworkDiagnosis) -> Cause? {
     guard let node, let id = node.id?.value else { return silence }
-    if network.silentNodes.contains(id.rawValue), !survey.isMember(node) { return silence }
+    if network.silentNodes.contains(id.rawValue), !survey.isMember(node) {
+      return possibleReinstallation(of: node) ?? silence
+    }
     guard let failure else { return nil }
     let offline = survey.machines.compactMap(\.diagnostics?.proxmox?.offlineNodes)
     let isWithOthers = survey.machines.allSatisfy { machine in
@@ -31,6 +33,24 @@ struct MissingMachine {
     // A bad path also keeps ssh out, which is no problem of its own.
     if network.findings.contains(where: { $0.concerned.contains(label) }) { return nil }
     return Cause(notAsked: failure)
+  }
+
+  /// Returns the cause for a silent Proxmox VE node that has another host key; nil for other nodes.
+  ///
+  /// `pvecm updatecerts` would not help, because it needs the cluster's `/etc/pve`.
+  private func possibleReinstallation(of node: Node) -> Cause? {
+    guard let failure, failure.lacksStoredHostKey else { return nil }
+    let member = survey.machines.first { $0.isQuorate && $0.facts.proxmox != nil }
+    let place = member.map { "on \(escaped($0.label))" } ?? "on a node with quorum"
+    let addresses = Dictionary(
+      keepingFirst: node.addresses.map { ($0.key, $0.value.withoutSecret) })
+    let joining = PvecmCommand.add(
+      through: member?.diagnostics?.proxmox?.address, links: Array(addresses.keys),
+      addresses: addresses, votes: node.votes?.value)
+    return Cause(
+      kind: .machineAway, message: failure.failure,
+      advice: "if it has only got a new host key, run doctor there; if it was reinstalled, run "
+        + "\"\(PvecmCommand.delnode(label))\" \(place), and then on \(escaped(label)): \(joining)")
   }
 
   /// The cause for a machine that is no member, and whose corosync nobody hears.

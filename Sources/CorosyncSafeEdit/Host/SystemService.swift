@@ -80,9 +80,9 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       throw refusal("can't be queried", result)
     }
     return State(
-      isInstalled: shown.load != "not-found",
+      isInstalled: shown.isInstalled,
       isRunning: ["active", "activating", "reloading"].contains(shown.active),
-      isEnabled: ["enabled", "enabled-runtime", "alias"].contains(shown.file),
+      isEnabled: shown.isEnabledAtBoot,
       isMasked: shown.load == "masked", dependents: shown.dependents?.map(SystemService.init),
       isResource: shown.isResource)
   }

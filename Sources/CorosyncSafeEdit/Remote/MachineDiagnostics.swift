@@ -152,6 +152,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The packets that corosync failed to decrypt during the ``watch``; nil if its log can't be read.
   var decryptionErrors: DecryptionErrors?
 
+  /// The lines that corosync's log repeats most; nil unless the ``watch`` has shown trouble.
+  var repeatedLogLines: [RepeatedLogLine]?
+
   /// The time at which the request arrived, in seconds since 1970.
   ///
   /// All machines get it at once, so the differences between these times are those of the clocks.
@@ -170,5 +173,6 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
     case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
+    case repeatedLogLines
   }
 }

@@ -26,7 +26,13 @@ extension MachineState {
     let hasFullDisk = MachineDiagnostics.FolderFault.all(for: configuration).contains {
       $0.kind == .full
     }
-    let readsCluster = asksDaemon && daemon != nil
+    var cluster: CurrentCluster?
+    var queryFailure: DaemonQueryFailure?
+    do {
+      if asksDaemon, daemon != nil { cluster = try runningCluster() }
+    } catch {
+      queryFailure = DaemonQueryFailure(error)
+    }
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -35,7 +41,7 @@ extension MachineState {
       file: bytes.map { Data($0) },
       keyFile: keyFile(of: configuration),
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
-      cluster: readsCluster ? runningCluster() : nil,
+      cluster: cluster,
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
       job: job,
@@ -46,7 +52,7 @@ extension MachineState {
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
       logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
-      hasFullDisk: hasFullDisk ? true : nil)
+      hasFullDisk: hasFullDisk ? true : nil, queryFailure: queryFailure)
   }
 
   private static func readFile(at path: String) -> (bytes: [UInt8]?, fault: String?) {
@@ -77,10 +83,10 @@ extension MachineState {
     return KeyFileReport(ifThere: Configuration.usualKeyPath)
   }
 
-  private static func runningCluster() -> CurrentCluster? {
+  private static func runningCluster() throws(RuntimeError) -> CurrentCluster? {
     #if Runtime
     let cluster = LocalCluster()
-    guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
+    let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     let downLinksToMembers = state.links.filter {
       !$0.isConnected && state.joinedIDs.contains($0.peer)

@@ -123,6 +123,9 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// True if no space is left in a directory to which corosync writes; nil means false.
   var hasFullDisk: Bool?
 
+  /// The error for which there is no ``cluster`` although corosync runs; nil if there was none.
+  var queryFailure: DaemonQueryFailure?
+
   // MARK: Parts that are fetched on request
 
   var jobFolder: Fetched<JobFolderState> = .notAsked
@@ -145,6 +148,7 @@ package struct MachineState: Codable, Sendable, Hashable {
     case path, file, keyFile, hasCorosync, isRunning, cluster
     case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
     case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2, hasFullDisk
+    case queryFailure
   }
 }
 

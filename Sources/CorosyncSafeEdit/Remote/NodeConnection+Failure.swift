@@ -48,6 +48,9 @@ extension NodeConnection {
     /// True if ssh was still running and had printed nothing when the time for a login was over.
     var isUnanswered = false
 
+    /// True if ssh has waited in vain for a proxy, which proves no connection to the machine.
+    var isBehindProxy = false
+
     /// True if the program there has reported that pmxcfs does not respond.
     var isPmxcfsDead = false
 
@@ -71,11 +74,15 @@ extension NodeConnection {
     var isSignOfLife: Bool {
       switch kind {
       // Without a target, no other machine was contacted at all.
-      case .hostKey, .login, .machine, .hung, .slow: target != nil
+      case .hostKey, .login, .machine, .hung: target != nil
+      case .slow: target != nil && !isBehindProxy
       case .stranger: false
       case .address: isPortClosed
       }
     }
+
+    /// True if ssh has timed out in a way that looks the same with a dead machine behind a proxy.
+    var mayBeOfProxy: Bool { isUnanswered || (kind == .slow && reason.contains("timed out")) }
 
     /// True if the user can help on a terminal: with a password, or by accepting a new host key.
     var needsPerson: Bool { kind == .login || kind == .hostKey }

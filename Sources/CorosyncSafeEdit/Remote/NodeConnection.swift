@@ -228,6 +228,9 @@ extension NodeConnection {
       var failure = error
       failure.target = target
       failure.isPmxcfsDead = isPmxcfsDead
+      if let target, process.isReal, failure.mayBeOfProxy {
+        failure.isBehindProxy = SSHCommand.usesProxy(for: target)
+      }
       throw failure
     }
   }

@@ -46,6 +46,14 @@ package enum SSHCommand {
     ]
   }
 
+  /// True if the user's ssh configuration has a `ProxyJump` or a `ProxyCommand` for a target.
+  static func usesProxy(for target: SSHTarget) -> Bool {
+    let settings = ExternalProgram("ssh", ["-G"] + target.arguments, limit: 2).successfulRun()?.text
+    return (settings ?? "").split(separator: "\n").contains { line in
+      line.hasPrefix("proxyjump ") || line.hasPrefix("proxycommand ")
+    }
+  }
+
   /// The first line that a script prints; all text before it comes from the login shell.
   package static let startMark = "corosync-edit:start"
 

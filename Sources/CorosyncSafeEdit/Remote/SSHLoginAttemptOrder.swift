@@ -96,7 +96,7 @@ struct SSHLoginAttemptOrder: Sendable {
 
   /// Returns a hang if sshd has accepted the connection, and the login has had all of its time.
   private func hang(shownBy failure: NodeConnection.Failure) -> NodeConnection.Failure? {
-    guard let target = failure.target else { return nil }
+    guard let target = failure.target, !failure.isBehindProxy else { return nil }
     if hasRetriedSlowLogin {
       let hasTimedOut = failure.kind == .slow || failure.isUnanswered
       return hasTimedOut ? .hang(at: target) : nil

@@ -21,6 +21,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if ssh has logged in on a machine that is not the node.
   var isOtherMachine = false
 
+  /// True if the machine's host key is not the one that Proxmox VE has stored for the node.
+  var lacksStoredHostKey = false
+
   /// True if the machine answers, but nothing listens on its ssh port.
   var isPortClosed = false
 
@@ -69,7 +72,10 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   package var solution: String {
     if let remedy { return remedy }
     if isReached { return "fix that first" }
-    if let advice { return "try: \(advice)" }
+    if let advice {
+      guard refusedLogin != nil else { return "try: \(advice)" }
+      return "if your key has a passphrase, load it with ssh-add; otherwise try: \(advice)"
+    }
     let address = "specify its ssh address: \(command: "--ssh \(label + "=HOST")")"
     return isPortClosed ? "check that sshd is running on \(escaped(label)), or \(address)" : address
   }
@@ -126,7 +132,8 @@ extension UnreachableNode {
     case .login: refusedLogin = target
     case .hung: seemsToHang = true
     case .address: if !failure.isOfSSH { tried = failure.tried }
-    case .hostKey, .stranger, .slow: break
+    case .hostKey: lacksStoredHostKey = SSHCommand.hostKeyFile(in: destination.options) != nil
+    case .stranger, .slow: break
     }
   }
 

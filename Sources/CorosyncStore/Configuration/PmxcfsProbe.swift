@@ -32,7 +32,7 @@ package enum PmxcfsProbe {
   /// The directory that is probed.
   static let root = Pmxcfs().root
 
-  /// The time after which a silent pmxcfs counts as hung.
+  /// The time after which a silent pmxcfs is given up, unless ``PmxcfsPatience`` extends it.
   package static let limit = Duration.seconds(5)
 
   /// The limit once a hang was found, so that the waits of a command and its agent don't add up.
@@ -62,10 +62,21 @@ package enum PmxcfsProbe {
   /// True if `/etc/pve` hangs, or one of the directories in which Proxmox VE writes all the time.
   package static func hangsAnywhere() -> Bool { hangs(in: .all, within: limit) }
 
-  private static func hangs(in scope: Scope, within usualLimit: Duration) -> Bool {
+  /// True if a file system is mounted at `/etc/pve`, whether it answers or not.
+  package static var isMounted: Bool { mountedDevice != nil }
+
+  private static var mountedDevice: UInt64? {
     let device = root.withPlatformString { mounted_device($0) }
-    let isMounted = device != 0
-    guard isMounted else { return false }
+    return device == 0 ? nil : device
+  }
+
+  /// Gives the next probe its full time, although an earlier one has got no answer.
+  static func forgetHangs() {
+    verdicts.withLock { verdicts in verdicts = verdicts.filter { !$0.value.hangs } }
+  }
+
+  private static func hangs(in scope: Scope, within usualLimit: Duration) -> Bool {
+    guard let device = mountedDevice else { return false }
     let earlier = verdicts.withLock { $0 }
     if let known = reusableVerdict(for: scope, among: earlier) { return known.hangs }
 
@@ -73,19 +84,26 @@ package enum PmxcfsProbe {
     // A write has a longer limit, because it may wait for a new membership. A hang that another
     // process has noted shortens only the limit of a read.
     let hasLimitOfRead = usualLimit <= Self.limit
-    let hasHungForOthers = hasLimitOfRead && files.showRecentHang
+    let convincingNote: PmxcfsProbeFiles.Note = PmxcfsPatience.isGranted ? .confirmedHang : .hang
+    let hasHungForOthers = hasLimitOfRead && files.hasRecent(convincingNote)
     let wasHanging = hasHungForOthers || earlier.values.contains(where: \.hangs)
+    if wasHanging { PmxcfsPatience.withdraw() }
     let limit = wasHanging ? limitWhileHanging : usualLimit
+    let longestWait = PmxcfsPatience.isGranted ? max(limit, PmxcfsPatience.limit) : limit
     let lock = files.lock(for: scope.rawValue)
     // If no child can be started, no hang is assumed; the caller's call has a time limit too.
-    guard let childEnd = startChild(in: scope, holding: lock, limit: limit) else { return false }
-    let hangs = childEnd.wait(until: .now + limit) == nil
+    guard let childEnd = startChild(in: scope, holding: lock, limit: longestWait) else {
+      return false
+    }
+    let ending = PmxcfsPatience.wait(for: childEnd, usually: limit)
+    let hangs = ending.value == nil
     verdicts.withLock { $0[scope] = Verdict(hangs: hangs) }
 
     // Tell other processes when a hang begins, and when all directories answer again.
     let answersEverywhere = !hangs && scope == .all
-    if hangs, !wasHanging { files.noteHang() }
-    if answersEverywhere, wasHanging { files.forgetHang() }
+    if hangs, !wasHanging { files.write(.hang) }
+    if case .silent(isConfirmedHang: true) = ending { files.write(.confirmedHang) }
+    if answersEverywhere { files.removeNotes() }
     return hangs
   }
 
@@ -99,7 +117,7 @@ package enum PmxcfsProbe {
     return nil
   }
 
-  /// Starts a child that is killed soon after the limit; the reply arrives when it has ended.
+  /// Starts a child that is killed soon after the limit; the reply arrives if it ends before.
   private static func startChild(in scope: Scope, holding lock: FilePath?, limit: Duration)
     -> ThreadReply<Bool>?
   {
@@ -110,10 +128,12 @@ package enum PmxcfsProbe {
     Task.detached {
       var options = PlatformOptions()
       options.createSession = true
-      _ = try? await Subprocess.run(
+      let result = try? await Subprocess.run(
         .path(ExternalProgram.timeout), arguments: Arguments(arguments),
         environment: .custom(["PATH": "/usr/bin:/bin"]), workingDirectory: "/",
         platformOptions: options, input: .none, output: .discarded, error: .discarded)
+      // A child that was killed at its limit has got no answer.
+      if case .signaled = result?.terminationStatus { return }
       end.deliver(true)
     }
     return end

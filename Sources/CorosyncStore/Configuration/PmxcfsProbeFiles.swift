@@ -2,6 +2,15 @@ import SystemPackage
 
 /// The files in `/run` that the probes of all processes share; only root can use them.
 struct PmxcfsProbeFiles {
+  /// What one process tells the next ones, so that they need not wait as long.
+  enum Note: String, CaseIterable {
+    /// A probe has got no answer.
+    case hang = "hung"
+
+    /// That was so even with ``PmxcfsPatience``.
+    case confirmedHang = "confirmed"
+  }
+
   /// The device of the mount, so that a new pmxcfs is not blamed for the hang of the old one.
   let device: UInt64
 
@@ -26,16 +35,18 @@ struct PmxcfsProbeFiles {
     return file.path
   }
 
-  func noteHang() {
+  func write(_ note: Note) {
     // Without the note, the next process only waits longer.
-    if let file = try? files.open(path("hung"), for: .rewriting) { files.close(file) }
+    if let file = try? files.open(path(note.rawValue), for: .rewriting) { files.close(file) }
   }
 
-  func forgetHang() { try? files.removeFile(path("hung")) }
+  func removeNotes() {
+    for note in Note.allCases where hasRecent(note) { try? files.removeFile(path(note.rawValue)) }
+  }
 
-  var showRecentHang: Bool {
-    guard let note = try? files.status(at: path("hung")) else { return false }
-    let age = SystemClock().now().secondsSince1970 - note.modified.components.seconds
+  func hasRecent(_ note: Note) -> Bool {
+    guard let status = try? files.status(at: path(note.rawValue)) else { return false }
+    let age = SystemClock().now().secondsSince1970 - status.modified.components.seconds
     return (0...Self.memory).contains(age)
   }
 }

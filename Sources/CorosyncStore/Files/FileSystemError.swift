@@ -25,7 +25,7 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   /// The call, the paths and the reason, in one clause.
   public var description: String {
     if isOfDeadFileSystem {
-      let reason = errno == .timedOut ? "hangs" : "is disconnected"
+      let reason = errno == .timedOut ? "does not respond" : "is disconnected"
       // A restart of pmxcfs can spread the hang, and only `doctor` knows if it would.
       return
         "\(quoted(path)) is not accessible, because its file system \(reason); on Proxmox VE, "
@@ -45,12 +45,13 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   /// The files are still there, and can be used again when that program is back.
   package var isOfDeadFileSystem: Bool { errno == .timedOut || errno == .socketNotConnected }
 
-  /// The command that shows more about a full or read-only disk, as the end of a clause.
+  /// The command that shows more about a disk or the memory, as the end of a clause.
   ///
   /// Empty for other errors.
   private var advice: String {
     switch errno {
     case .noSpace: "; \"df -h\" and \"df -i\" show what is full"
+    case .noMemory: "; \"free -m\" shows how much is left"
     case .readOnlyFileSystem: "; \"findmnt -O ro\" lists what is read-only"
     default: ""
     }

@@ -16,16 +16,22 @@ package enum TimeLimitedCall {
   package static func run<Value: Sendable>(
     within limit: Duration, _ body: @escaping @Sendable () -> Value
   ) -> Value? {
+    run(body) { reply in reply.wait(until: .now + limit) }
+  }
+
+  private static func run<Value: Sendable>(
+    _ body: @escaping @Sendable () -> Value, waiting wait: (ThreadReply<Value>) -> Value?
+  ) -> Value? {
     guard let reply = try? ThreadReply<Value>(),
       (try? DetachedThread.start { reply.deliver(body()) }) != nil
     else { return body() }
-    return reply.wait(until: .now + limit)
+    return wait(reply)
   }
 
   /// Like ``run(within:_:)``, for a call that reads from the file system at `root`.
   ///
   /// A command reads dozens of files there. So that their limits don't add up to minutes, a read
-  /// gets little time as long as an earlier one is overdue.
+  /// gets little time as long as an earlier one is overdue. ``PmxcfsPatience`` extends the limit.
   package static func read<Value: Sendable>(
     below root: FilePath, within limit: Duration = .seconds(5),
     _ body: @escaping @Sendable () -> Value
@@ -36,9 +42,12 @@ package enum TimeLimitedCall {
       defer { reads[root, default: []].append(deadline) }
       return reads[root]?.contains { $0 <= now } == true
     }
-    return run(within: isHanging ? min(limit, limitWhileHanging) : limit) {
+    let usualLimit = isHanging ? min(limit, limitWhileHanging) : limit
+    return run {
       defer { openReads.withLock { $0[root]?.removeAll { $0 == deadline } } }
       return body()
+    } waiting: { reply in
+      PmxcfsPatience.wait(for: reply, usually: usualLimit).value
     }
   }
 }

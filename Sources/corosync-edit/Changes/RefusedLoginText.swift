@@ -25,7 +25,7 @@ struct RefusedLoginText {
   /// The failure as one clause.
   var problem: String { "ssh login to \(names) failed: permission denied" }
 
-  var hints: [String] { [installingKey, asOtherUser].map(hintLine) }
+  var hints: [String] { [installingKey, loadingKey, asOtherUser].map(hintLine) }
 
   /// The error of a change that has no other problem.
   var lines: [String] { ["error: \(problem); nothing was written"] + hints }
@@ -39,6 +39,13 @@ struct RefusedLoginText {
       return "install your key (ssh-keygen creates one)\(others): \(commands)"
     }
     return "install root's key (sudo ssh-keygen creates one)\(others): \(commands)"
+  }
+
+  private var loadingKey: String {
+    guard sudoUser == nil else {
+      return "if root's key has a passphrase, load it with ssh-add, and work in that root shell"
+    }
+    return #"if it is installed and has a passphrase: eval "$(ssh-agent)" && ssh-add"#
   }
 
   private var asOtherUser: String {

@@ -64,6 +64,17 @@ final class TargetFile: Sendable {
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }
 
+  /// Takes the local copy of a Proxmox VE node whose `/etc/pve` does not answer; only for reading.
+  init(localCopyFor files: TargetFileOptions, _ console: Console) throws {
+    self.files = files
+    self.console = console
+    screen = PlanScreen(console, isDryRun: true)
+    live = try StoreAndDaemon(
+      readingLocalCopyWith: files.stateDir.map { FilePath($0) }, command: CurrentUser.command)
+    release = files.target.corosync ?? live.release()
+    profile = nil
+  }
+
   /// Returns the error to show if the file can't be opened, with advice for the known causes.
   private static func explained(
     _ error: any Error, of files: TargetFileOptions, state: FilePath?, isForChange: Bool

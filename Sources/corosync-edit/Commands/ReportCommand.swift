@@ -55,9 +55,18 @@ struct ReportCommand: ReadOnlyCommand {
       // Without the votes that the daemons run, the page still starts from their members and links.
       let target = try? TargetFile(input.filesForReading, console)
       page.live = (try? target?.dryRunEditor().liveQuorum()) ?? page.live
+    } else if let reason = reasonForUnaskedDaemon {
+      page.noteUnaskedDaemon(because: reason)
+      console.complain("warning: reporting from the file alone, as if nothing were down: \(reason)")
     }
     try NewFileWriter.write(Array(page.html.utf8), to: html, console)
     try loaded.report(to: console)
+  }
+
+  /// The reason why no corosync was asked about this node's own file; nil for any other file.
+  private var reasonForUnaskedDaemon: String? {
+    guard !offline, input.files.path == LocalDaemonProcess.file() else { return nil }
+    return (try? TargetFile(input.filesForReading, console))?.reasonForNoCluster
   }
 
   /// The findings in a file.

@@ -27,6 +27,14 @@ extension DeviceTests {
       try lab.doctor(saying: "no problems found")
     }
 
+    @Test func aQnetdThatHasJustStartedIsNotBlamedOnCertificates() throws {
+      try lab.stopDaemon("qnetd")
+      try lab.doctor(saying: "corosync-qnetd is not running")
+      try lab.startDaemon("qnetd")
+      let report = try lab.edit("doctor")
+      #expect(!report.output.contains("certificates"), "\(report)")
+    }
+
     @Test(arguments: ["", "--with-service"])
     func aDeviceThatDiedIsUnregisteredOnAnotherNode(option: String) throws {
       try lab.device("stop", "uno")

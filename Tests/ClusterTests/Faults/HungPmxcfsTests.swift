@@ -26,6 +26,8 @@ struct HungPmxcfsTests {
       for command in ["status", "verify", "verify", "doctor", "lint"] {
         try lab.require("corosync-edit \(command) 2>&1 | cat", on: "tres", prints: "/etc/pve")
       }
+      try lab.require("corosync-edit status", on: "tres", prints: "dos")
+      try lab.require("corosync-edit doctor", on: "tres", status: 1, prints: "restart pve-cluster")
       try lab.require(
         "corosync-edit set totem.token 5000 --yes --force members", on: "tres", status: 2,
         prints: "such as uno")

@@ -23,6 +23,9 @@ import Testing
     try lab.stopDaemon("uno")
     let fromFile = try lab.edit("quorum", "simulate", "--fail", "dos")
     #expect(fromFile.status == 0 && fromFile.errors.contains("from the file alone"), "\(fromFile)")
+    let page = try lab.edit("report", "--html", "-")
+    let reason = "no running corosync"
+    #expect(page.status == 0 && page.errors.contains(reason) && page.output.contains(reason))
   }
 
   @Test(arguments: [(["tres"], 2), (["uno", "dos", "tres"], 1)])

@@ -16,6 +16,8 @@ struct BlameTests {
     ("chain input {\ncounter packets 4 bytes 240 drop", true),
     (":INPUT ACCEPT [0:0]\n:FORWARD DROP [0:0]\n-A DOCKER-ISOLATION -j DROP", false),
     ("-A INPUT -p tcp --dport 23 -j DROP", false),
+    ("*filter\n:INPUT ACCEPT [0:0]\n-A tap100i0-IN -j DROP", false),
+    ("table bridge proxmox-firewall-guests {\nchain guest-100-in {\ndrop", false),
     ("chain input {\ntype filter hook input priority 0; policy accept;\ntcp dport 23 drop", false),
   ])
   func `an allow list is named before the switches`(rules: String, dropsByDefault: Bool) {
@@ -33,6 +35,15 @@ struct BlameTests {
     answers.cut(3, 2)
     answers.states[2]?.packetFilter = Self.filter(Self.policy + "ip saddr \(admitted) accept")
     #expect("\(answers.report.causes)".contains("firewall") == isBlamed)
+  }
+
+  @Test(arguments: [("INPUT", true), ("FORWARD", false)])
+  func `a rule counts only if the node's own packets reach it`(chain: String, isBlamed: Bool) {
+    var answers = DiagnosisTests.Answers()
+    answers.drop(from: 3, to: 2)
+    answers.states[2]?.packetFilter = Self.filter(
+      "*filter\n-A \(chain) -j blocked\n-A blocked -s 10.0.0.3/32 -j DROP")
+    #expect("\(answers.report.causes)".contains("the firewall of dos") == isBlamed)
   }
 
   @Test func `the firewall of the sender is not blamed`() {

@@ -98,6 +98,16 @@ struct DoctorTests {
     Case(kind: .notAtBoot, commands: ["systemctl enable corosync"]) {
       $0.services?["corosync"]?.file = "disabled"
     },
+    Case(kind: .notAtBoot, commands: ["systemctl enable corosync"]) {
+      $0.services?["corosync"]?.file = "enabled-runtime"
+    },
+    Case(kind: .notAtBoot, commands: ["systemctl unmask --runtime corosync"]) {
+      $0.services?["corosync"]?.file = "masked-runtime"
+    },
+    Case(kind: .pmxcfsWaiting) {
+      $0.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
+      $0.proxmox?.waitsForMembership = true
+    },
     Case(kind: .pacemakerStopped, commands: ["systemctl start pacemaker"]) {
       $0.services?["pacemaker"] = SystemdUnitState(
         load: "loaded", active: "failed", file: "enabled")
@@ -253,6 +263,22 @@ struct DoctorTests {
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [kind] && causes[0].commands == [command], "\(causes)")
+  }
+
+  @Test func aMaskedDeviceIsUnmaskedBeforeItsStart() {
+    let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
+    let file = TwinBench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
+    var machine = Self.state(3, file: Data(file.utf8))
+    machine.hasDeviceCertificates = true
+    machine.services?["corosync-qdevice"] = .init(
+      load: "masked", active: "inactive", file: "masked")
+    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
+      quorum: .init(
+        isQuorate: true, votes: 3, expected: 5, needed: 3, waitsForAll: false, device: "missing"))
+    #expect(
+      Self.causes(machine).flatMap(\.commands) == [
+        "systemctl unmask corosync-qdevice", "systemctl start corosync-qdevice",
+      ])
   }
 
   @Test(arguments: [false, true])

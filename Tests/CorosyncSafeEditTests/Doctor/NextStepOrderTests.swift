@@ -26,6 +26,24 @@ struct NextStepOrderTests {
     #expect(commands(for: tres) == ["corosync-edit \(command)"])
   }
 
+  @Test func `no restart is advised that a lockspace would refuse`() {
+    var tres = DoctorTests.state(3)
+    tres.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    var workloads = Workloads()
+    workloads.lockspaces = ["gfs"]
+    tres.report.workloads = .known(workloads)
+    let states = [DoctorTests.state(1).state, DoctorTests.state(2).state, tres.state]
+    let next = Diagnosis(of: states, here: "uno").report().next
+    #expect(next.steps.isEmpty && next.lines.joined().contains("lockspaces gfs"), "\(next.lines)")
+  }
+
+  @Test func `no restart is advised for a corosync that systemd has not started`() {
+    var tres = DoctorTests.state(3)
+    tres.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    tres.services?["corosync"]?.active = "failed"
+    #expect(commands(for: tres).isEmpty)
+  }
+
   @Test(arguments: [true, false])
   func `a repair waits for a cause on which the start would fail`(lacksFolder: Bool) {
     var tres = DoctorTests.state(3)

@@ -43,6 +43,13 @@ struct HungLoginTests {
     #expect(node.solution == "check the console of dos")
   }
 
+  @Test func `a timeout behind a proxy shows neither a hang nor life`() {
+    var timeout = Self.slow
+    timeout.isBehindProxy = true
+    let (node, _) = logIn(by: TwinMachine.reach, failing: [timeout, timeout])
+    #expect(!node.seemsToHang && !node.showsLife)
+  }
+
   @Test func `a command waits for a hung machine only once`() {
     let reach = TwinMachine.reach
     _ = logIn(by: reach, failing: [Self.slow, Self.slow])

@@ -45,6 +45,7 @@ import Testing
 
   @Test(arguments: [
     ("is blocked by a firewall", AdviceFollower.Flaw.falseCause),
+    ("has no carrier, and pmxcfs does not respond", .falseCause),
     ("has no carrier; run: corosync-edit quorum expected 1", .forcedQuorum),
   ])
   func `wrong advice about a cut cable fails`(text: String, flaw: AdviceFollower.Flaw) throws {

@@ -59,6 +59,11 @@ extension World.State {
     case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .loss,
       .guardsAtWork:
       return false
+    // It stays until the advised restart.
+    case .hungPmxcfs: return suspects.contains(where: isPmxcfsHung)
+    case .waitingPmxcfs, .failedQuery, .busyDaemon, .oldRelease, .pause, .clock, .mtu, .flap,
+      .slowLink, .lossyLink, .duplicateAddress:
+      return false
     }
   }
 
@@ -115,6 +120,10 @@ extension World.State {
       for node in lossy { site.machines[node].losesMessages = false }
       return !lossy.isEmpty
     case .guardsAtWork: return living.contains { programs[$0].name.hasPrefix("guard") }
+    case .hungPmxcfs, .waitingPmxcfs, .failedQuery, .busyDaemon, .oldRelease, .pause, .clock, .mtu,
+      .flap,
+      .slowLink, .lossyLink, .duplicateAddress:
+      return false
     case .lastKey:
       return nodes.allSatisfy { node in
         isDead(node.number) || allegiance(of: node.number) == .stranger

@@ -142,7 +142,7 @@ extension LiveQuorum {
   fileprivate func promisesOfLinks(in file: Configuration) -> [Promise] {
     var page = ClusterPage(file, report: FileReport(file: "", failure: ""), state: state, time: "")
     page.live = self
-    return page.html.matches(of: />link (\d)<\/th><td>[^<]*<\/td><td class="good">([^<]*)/)
+    return page.html.matches(of: />link (\d)[^<]*<\/th><td>[^<]*<\/td><td class="good">([^<]*)/)
       .map { row in
         let named = row.2.matches(of: /node(\d)/).compactMap { Int($0.1) }.map { $0 - 1 }
         return Promise(

@@ -98,7 +98,7 @@ extension KnownLogMessages {
     send local failed. error=Resource temporarily unavailable
       warning: corosync is not reading its own messages fast enough and some are dropped, usually
         during a burst of retransmits or membership changes
-      do: run "corosync-edit doctor --since 1h" to see which node or link started it
+      do: run "corosync-edit doctor"; if no membership forms any more, it says how to restart
     Unable to * SCTP | Unable to set sctp nodelay | Unable to enable * events
     Unable to set reuseaddr on socket | Unable to create send/recv socket
     Unable to * connecting socket | Unable to * connected socket | Unable to remove EOFed socket

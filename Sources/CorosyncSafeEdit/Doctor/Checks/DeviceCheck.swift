@@ -11,6 +11,7 @@ enum DeviceCheck: MachineCheck {
     if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics
     else { return .skipped }
+    if let cause = unusableService(for: device, diagnostics) { return .found([cause]) }
     if diagnostics.lacksCertificates(for: device) {
       return .problem(
         .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
@@ -26,7 +27,7 @@ enum DeviceCheck: MachineCheck {
         isVoting ? .restartNeeded : .deviceHostAway,
         "\(service) needs a restart: it still uses \(list(settings))"
           + (isVoting ? "" : ", and the device is not voting"),
-        cure: .restart(.ifNeeded, on: machine.place))
+        cure: .restart(.ofDevice, on: machine.place))
     }
     switch vote {
     case "cast": return checkStartAtBoot(diagnostics)
@@ -34,6 +35,30 @@ enum DeviceCheck: MachineCheck {
     // The vote is "withheld".
     default: return withheldVote(of: device, diagnostics, machine)
     }
+  }
+
+  /// Returns the cause if corosync-qdevice is masked or not installed, so that no start would work.
+  private static func unusableService(for device: QuorumDevice, _ diagnostics: MachineDiagnostics)
+    -> Cause?
+  {
+    guard let unit = diagnostics.services?[service] else { return nil }
+    let vote = diagnostics.daemon?.quorum?.device
+    let isRunning = vote != nil && vote != "missing"
+    if unit.isMasked {
+      var commands = diagnostics.unmasking(service)
+      // Without a running corosync or without certificates, one of our commands has to start it.
+      if vote == "missing", !diagnostics.lacksCertificates(for: device) {
+        commands.append(diagnostics.manager.start(service))
+      }
+      return Cause(
+        kind: isRunning ? .notAtBoot : .deviceStopped, message: "\(service).service is masked",
+        commands: commands)
+    }
+    if unit.isInstalled || isRunning { return nil }
+    return Cause(
+      kind: .deviceStopped, message: "\(service) is not installed, so the device is not voting",
+      commands: diagnostics.installer.map { ["\($0) install \(service)"] } ?? [],
+      advice: "install its package")
   }
 
   private static func checkStartAtBoot(_ diagnostics: MachineDiagnostics) -> CausesOrSkipped {
@@ -44,7 +69,7 @@ enum DeviceCheck: MachineCheck {
   }
 
   private static func isDisabled(in diagnostics: MachineDiagnostics) -> Bool {
-    diagnostics.services?[service]?.file == "disabled"
+    diagnostics.services?[service]?.isDisabledAtBoot == true
   }
 
   /// Returns the problem that corosync-qdevice does not run, with the way to start it.

@@ -6,6 +6,7 @@ enum HungDaemonCheck: MachineCheck {
 
   /// Returns the cause if the checks need the answer of a corosync that this program can't ask.
   static func missingAnswer(_ machine: MachineCheckInput) -> Cause? {
+    if let failure = machine.state.queryFailure, failure.lacksLibrary { return Cause(failure) }
     let other = machine.isWorkingMember ? nil : machine.others.first(where: \.state.isUnasked)
     guard machine.state.isUnasked || other != nil else { return nil }
     let place = machine.state.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
@@ -25,6 +26,7 @@ enum HungDaemonCheck: MachineCheck {
         commands: ["kill -CONT \(process)"])
     }
     if machine.state.cluster != nil { return .sound }
+    if let failure = machine.state.queryFailure { return .found([Cause(failure)]) }
     // The network is the reason then, or the pauses are, and a restart would not help.
     if let watch = machine.diagnostics?.watch, watch.isHeldUp || watch.hasAnswered {
       return .skipped
@@ -33,5 +35,15 @@ enum HungDaemonCheck: MachineCheck {
       .corosyncSilent, "corosync does not respond" + ManualStop.hungDaemon.cost(on: machine.state),
       commands: [machine.diagnostics.flatMap { $0.manager.restart("corosync", $0.process) }]
         .compactMap(\.self))
+  }
+}
+
+extension Cause {
+  fileprivate init(_ failure: DaemonQueryFailure) {
+    self.init(
+      kind: .corosyncNotAsked,
+      message: "corosync is running, but can't be queried: "
+        + printable(failure.message, asOneLine: true),
+      advice: "until a query works, its members, quorum and links are unknown")
   }
 }

@@ -12,3 +12,22 @@ enum InstallationCheck: MachineCheck {
       advice: "install its package")
   }
 }
+
+extension InstallationCheck {
+  /// Returns the cause if the machine has a corosync that none of the checks is made for.
+  static func unsupportedRelease(on machine: MachineState) -> Cause? {
+    machine.unsupportedRelease.map { release in
+      Cause(
+        kind: .corosyncUnsupported, message: "corosync \(release) is not supported",
+        advice: "corosync-edit needs corosync 3.1 or later to check or change a running cluster")
+    }
+  }
+}
+
+extension MachineState {
+  /// The installed release if it is corosync 2 or older; nil otherwise, and without diagnostics.
+  var unsupportedRelease: Release? {
+    guard let release = diagnostics.value?.release.flatMap({ Release($0) }) else { return nil }
+    return release.isBeforeKnet ? release : nil
+  }
+}

@@ -40,9 +40,14 @@ enum ProxmoxCheck: MachineCheck {
       return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox))
     }
     func problem(_ kind: Cause.Kind, starting commands: [ShellCommand]) -> CausesOrSkipped {
-      .problem(kind, absence.message, commands: commands, cure: .startOfPmxcfs)
+      let commands = diagnostics.unmasking("pve-cluster") + commands
+      return .problem(kind, absence.message, commands: commands, cure: .startOfPmxcfs)
     }
     switch absence {
+    case .waiting:
+      return .problem(
+        .pmxcfsWaiting, absence.message,
+        advice: "pmxcfs goes on by itself once the membership is complete; ask again in a minute")
     case .dead:
       if let hostNameFault {
         return .found(postponedRestart(.pmxcfsDead, absence, for: hostNameFault))

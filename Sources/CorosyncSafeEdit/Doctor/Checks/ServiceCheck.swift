@@ -6,14 +6,14 @@ enum ServiceCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let diagnostics = machine.diagnostics, let service = diagnostics.services?["corosync"],
-      service.load != "not-found"
+      service.isInstalled
     else { return .skipped }
     let isRunning = machine.state.isRunning
-    if service.load == "masked" || service.file.hasPrefix("masked") {
+    if service.isMasked {
       return .problem(
         isRunning ? .notAtBoot : .serviceMasked,
         "corosync.service is masked",
-        commands: ["systemctl unmask corosync"])
+        commands: diagnostics.unmasking("corosync"))
     }
     if !isRunning, service.isSkipped, machine.configuration != nil {
       return .problem(
@@ -36,7 +36,7 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    let staysDownAtBoot = service.file == "disabled" && !diagnostics.startsCorosyncAtBoot
+    let staysDownAtBoot = service.isDisabledAtBoot && !diagnostics.startsCorosyncAtBoot
     let ofOthers = machine.others.compactMap(\.diagnostics)
     let othersStart = ofOthers.contains(where: \.startsCorosyncAtBoot)
     guard staysDownAtBoot, othersStart else { return .sound }
@@ -79,5 +79,12 @@ extension MachineDiagnostics {
   var startsCorosyncAtBoot: Bool {
     guard let services, services["corosync"]?.load != "masked" else { return false }
     return SystemService.startersOfCorosync.contains { services[$0.name]?.file == "enabled" }
+  }
+
+  /// Returns the command without which a masked service does not start; empty for any other.
+  func unmasking(_ service: String) -> [ShellCommand] {
+    guard let unit = services?[service], unit.isMasked else { return [] }
+    let options = unit.file == "masked-runtime" ? ["--runtime"] : []
+    return [ShellCommand(words: ["systemctl", "unmask"] + options + [service])]
   }
 }

@@ -49,6 +49,10 @@ extension MachineEventLog? {
     let name = escaped(label)
     guard let log = self else { return "the logs of \(name) were not read" }
     if !log.hasCorosync { return "no log of corosync was found on \(name)" }
+    if let paths = log.unreadCopies?.map({ escaped($0) }) {
+      return
+        "\(list(paths)) on \(name) could not be unpacked, and \(paths.count == 1 ? "was" : "were") not read"
+    }
     if log.isCut { return "\(name) has logged so much that the oldest lines were left out" }
     guard let beginning = log.beginning, beginning > since.seconds else { return nil }
     return "the log of \(name) only begins at \(LocalDateTime(seconds: beginning)): it is new, was "

@@ -34,7 +34,9 @@ struct NetworkDiagnosis {
     }
 
     // Lost messages and different members are only symptoms, which any other finding may explain.
-    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else { return }
+    guard findings.isEmpty, let cause = lostMessages ?? MissingMembership(in: network).cause else {
+      return
+    }
     findings = [.init(node: nil, cause: cause, concerned: Set(network.nodes.map(\.label)))]
   }
 
@@ -217,41 +219,6 @@ struct NetworkDiagnosis {
         "pings get through, so look for a filter or rate limit on UDP or large packets, or for an "
         + "overloaded node"
     )
-  }
-
-  /// The cause if nodes reach each other on all links, and still are not in one cluster.
-  private var differentMembers: Cause? {
-    let howItBegan = "\"\(here: "corosync-edit doctor --since 1h")\" shows how it began"
-    for node in network.nodes {
-      let wasWatchedWithoutAnswer = node.members == nil && node.watch != nil
-      if wasWatchedWithoutAnswer {
-        return Cause(
-          kind: .membersDiffer,
-          message:
-            "corosync on \(node.name) is waiting for the other nodes, and does not respond to "
-            + "clients",
-          advice: "pings get through, so look for a filter or rate limit on UDP or large packets; "
-            + howItBegan)
-      }
-      let absent = network.nodes.filter(node.reachesWithoutMembership)
-      if absent.isEmpty { continue }
-      return Cause(
-        kind: .membersDiffer,
-        message:
-          "\(node.name) reaches \(list(absent.map(\.name))), but they have not formed a membership",
-        advice: "they may still be joining; if this persists, \(howItBegan)")
-    }
-    return nil
-  }
-}
-
-extension NetworkMeasurements.Node {
-  /// True if a path to another node works, but neither of the two has the other as a member.
-  fileprivate func reachesWithoutMembership(_ other: Self) -> Bool {
-    guard let members, let watch else { return false }
-    if members.contains(other.id) { return false }
-    if let theirs = other.members, theirs.contains(id) { return false }
-    return watch.paths.contains { $0.peer == other.id && $0.works }
   }
 }
 

@@ -23,6 +23,14 @@ struct NetworkMeasurements {
     /// The seconds since each reload that it has logged.
     var reloadAges: [Double] = []
 
+    var repeatedLogLines: [RepeatedLogLine] = []
+
+    /// The seconds for which its links and members have not changed; nil if no log shows that.
+    var secondsUnchanged: Double?
+
+    /// The way to run a command there; nil if it could not be asked.
+    var place: CommandPlace?
+
     /// True if it could not be asked, and may be the sender of packets that can't be decrypted.
     var mayHaveOtherKey = false
 
@@ -85,6 +93,9 @@ struct NetworkMeasurements {
 
   /// The highest good time for an answer, in milliseconds.
   var latencyLimit = 5.0
+
+  /// True if the corosync of every node in the file has answered, and none has quorum.
+  var isKnownToLackQuorum = false
 
   /// The incidents of the last minutes, and the present time in seconds since 1970.
   var incidents: [Incident] = []

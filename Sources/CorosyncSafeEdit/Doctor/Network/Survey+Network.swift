@@ -31,7 +31,9 @@ extension Survey {
         members: machine.state.cluster?.members, interfaces: diagnostics?.interfaces ?? [],
         endpoints: diagnostics?.linkEndpoints ?? [],
         packetFilter: diagnostics?.packetFilter ?? PacketFilterEvidence(),
-        firewall: diagnostics?.firewall, reloadAges: diagnostics?.reloadAges ?? [])
+        firewall: diagnostics?.firewall, reloadAges: diagnostics?.reloadAges ?? [],
+        repeatedLogLines: diagnostics?.repeatedLogLines ?? [],
+        secondsUnchanged: diagnostics?.secondsUnchanged, place: machine.place)
     }
     let unmeasured = unseenNodes(of: file).compactMap { node in
       node.id.map { id in
@@ -42,6 +44,9 @@ extension Survey {
     }
     var network = NetworkMeasurements(nodes: (measured + unmeasured).sorted { $0.id < $1.id })
     for link in file.links { network.ports[link.rawValue] = file.port(of: link) }
+    network.isKnownToLackQuorum = file.nodes.allSatisfy { node in
+      self[node.label]?.state.cluster?.isQuorate == false
+    }
     network.isKnet = file.totem.transport == .knet
     network.usesMulticast = file.totem.transport == .udp
     network.latencyLimit = file.latencyLimit(
@@ -59,6 +64,14 @@ extension MachineDiagnostics {
   /// The seconds since each reload in the log.
   fileprivate var reloadAges: [Double] {
     eventLog.events.filter { $0.kind == .reload }.map { time - $0.time }
+  }
+
+  /// The seconds since corosync last logged its start, or a change of its links or members.
+  fileprivate var secondsUnchanged: Double? {
+    guard eventLog.hasCorosync else { return nil }
+    let changes: [LogEvent.Kind] = [.start, .linkDown, .linkUp, .membersLeft, .membersJoined]
+    let last = eventLog.events.last { changes.contains($0.kind) }
+    return (last?.time ?? eventLog.beginning).map { time - $0 }
   }
 }
 

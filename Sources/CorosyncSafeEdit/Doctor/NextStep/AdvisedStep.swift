@@ -13,6 +13,9 @@ struct AdvisedStep: Hashable, Sendable {
     case nodelist, setting, restart, device
   }
 
+  /// The ways in which a step restarts corosync on the members.
+  enum Restart { case oneByOne, allAtOnce }
+
   let work: Work
 
   /// The command without `sudo`, the program's path and `--ssh`, which ``line`` adds.
@@ -30,11 +33,17 @@ struct AdvisedStep: Hashable, Sendable {
   /// The risk of each option that overrides a check, one line each.
   var risks: [String] = []
 
+  /// The checks that its `--force` options override.
+  private(set) var overridden: Set<CheckName> = []
+
   /// True if the step goes on without nodes that don't answer; bringing them back comes first.
   private(set) var leavesNodesBehind = false
 
   /// True for `doctor --fix --from`, which is `standalone` work but waits as any repair does.
   var isRepairFromNode = false
+
+  /// Nil if the step restarts no corosync, or if its own planner has checked that.
+  private(set) var restart: Restart?
 
   init(_ work: Work, _ command: ShellCommand, purpose: String? = nil) {
     self.work = work
@@ -57,6 +66,12 @@ struct AdvisedStep: Hashable, Sendable {
     return step
   }
 
+  func restarting(_ restart: Restart) -> AdvisedStep {
+    var step = self
+    step.restart = restart
+    return step
+  }
+
   /// Returns this step for a user on the machine `desk`, who needs no "run on" for that machine.
   func seen(from desk: String?) -> AdvisedStep {
     var step = self
@@ -68,6 +83,7 @@ struct AdvisedStep: Hashable, Sendable {
   func overriding(_ objections: [Objection]) -> AdvisedStep {
     var step = self
     step.command = command.appending(objections.map(\.id).uniqued().flatMap { ["--force", $0] })
+    step.overridden.formUnion(CheckName.set(of: objections.map(\.id)))
     step.risks += objections.map { objection in
       "risk of --force \(objection.id): \(objection)"
         + (objection.advice.isEmpty ? "" : "; better: \(objection.advice)")

@@ -89,7 +89,8 @@ enum CureAdvisor {
 
   private static func converting(isSplit: Bool) -> AdvisedStep {
     let step = AdvisedStep(
-      .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast")
+      .standalone, "corosync-edit convert --in-place --restart", purpose: "to do without multicast"
+    ).restarting(.allAtOnce)
     guard isSplit else { return step }
     return step.forcing(.quorum, risk: "the cluster is changed without quorum")
       .forcing(.members, risk: "only this node is converted; doctor then repairs the others")
@@ -104,18 +105,22 @@ enum CureAdvisor {
 
   private static func step(for restart: Cure.Restart) -> AdvisedStep {
     switch restart {
-    case .ifNeeded: AdvisedStep(.restart, "corosync-edit restart --if-needed")
-    case .rolling: AdvisedStep(.restart, "corosync-edit restart")
+    case .ofDevice: AdvisedStep(.restart, "corosync-edit restart --if-needed")
+    case .ifNeeded: step(for: .ofDevice).restarting(.oneByOne)
+    case .rolling: AdvisedStep(.restart, "corosync-edit restart").restarting(.oneByOne)
     case .rollingWithDeadLink:
       step(for: .rolling)
         .forcing(.links, risk: "the nodes rely on their other links while they restart")
-    case .withoutKnetMTU:
-      AdvisedStep(
-        .standalone, "corosync-edit restart --all", purpose: "if you have removed knet_mtu")
+    case .withoutMembership: restartingAll(purpose: nil)
+    case .withoutKnetMTU: restartingAll(purpose: "if you have removed knet_mtu")
     case .withNewTransport:
-      AdvisedStep(.standalone, "corosync-edit restart --all")
+      restartingAll(purpose: nil)
         .forcing(.members, risk: "all nodes lose quorum until enough of them have joined again")
     }
+  }
+
+  private static func restartingAll(purpose: String?) -> AdvisedStep {
+    AdvisedStep(.standalone, "corosync-edit restart --all", purpose: purpose).restarting(.allAtOnce)
   }
 
   // MARK: Nodes

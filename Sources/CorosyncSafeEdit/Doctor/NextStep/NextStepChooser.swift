@@ -148,14 +148,30 @@ struct NextStepChooser {
       if first.cause.isOutside != second.cause.isOutside { return second.cause.isOutside }
       return first.cause.steps[0].work < second.cause.steps[0].work
     }
+    var obstacles: [Objection] = []
     for fault in candidates {
-      let steps = fault.cause.steps.compactMap { accepted($0, for: fault) }
-      if steps.isEmpty { continue }
+      let possible = fault.cause.steps.compactMap { accepted($0, for: fault) }
+      let steps = possible.filter { objections(toRestartIn: $0).isEmpty }
+      if steps.isEmpty {
+        obstacles += possible.flatMap(objections(toRestartIn:))
+        continue
+      }
       let commands = fault.cause.steps.map(\.command)
       let withSameCure = causes { $0.steps.map(\.command) == commands }
       return .accepted(.offering(steps), solving: withSameCure)
     }
-    return .noWork
+    return .heldBack(obstacles.uniqued().map { $0.prefixed("the restart has to wait") })
+  }
+
+  /// Returns the objections to the restart of corosync that a step makes; empty if it makes none.
+  private func objections(toRestartIn step: AdvisedStep) -> [Objection] {
+    // `restart --if-needed` also restarts corosync if only another fault needs that.
+    let alike = faults.flatMap(\.cause.steps).filter { $0.command == step.command }
+    guard let restart = step.restart ?? alike.compactMap(\.restart).first,
+      let machine = (step.node ?? desk).flatMap({ survey[$0] })
+    else { return [] }
+    return AdvisedRestartCheck(survey: survey, machine: machine)
+      .objections(to: restart, besides: step.overridden)
   }
 
   /// Returns a step with the options that it needs; nil if the state of the cluster rules it out.
@@ -165,6 +181,11 @@ struct NextStepChooser {
       other.cause.kind == .noRoute && other.cause.link == fault.cause.link
     }
     if step.work == .move, lacksRoute { return nil }
+    if step.work == .device, diagnosis.machines.contains(where: \.canNotStartDevice) { return nil }
+    // Our commands stop corosync through systemd, which knows only the process that it has started.
+    if step.restart != nil, faults.contains(where: { $0.cause.kind == .outsideService }) {
+      return nil
+    }
     let needsWholeCluster = step.work > .standalone
     return needsWholeCluster ? acceptedByCluster(step, for: fault) : step
   }
@@ -234,5 +255,13 @@ extension NextStep.Action {
     case .choose(let steps, let usual):
       .choose(steps.map { $0.seen(from: desk) }, usual: usual?.seen(from: desk))
     }
+  }
+}
+
+extension SurveyedMachine {
+  /// True if corosync-qdevice is masked or not installed, for which its setup is refused.
+  fileprivate var canNotStartDevice: Bool {
+    guard let unit = diagnostics?.services?[SystemService.device.name] else { return false }
+    return kinship == .own && (unit.isMasked || !unit.isInstalled)
   }
 }

@@ -42,15 +42,21 @@ extension RepairPlan {
       + SystemService.corosync.effects(.start, on: labels { $0.daemon == .start })
     for machine in machines {
       let stopped = machine.daemon == .restart ? machine.stoppedServices : []
+      let started = servicesExpectedToStart(machine)
       for service in stopped {
-        let action = machine.startedServices.contains(service) ? restart : .stop
+        let action = started.contains(service) ? restart : .stop
         effects += service.effects(action, on: [machine.label])
       }
-      for service in machine.startedServices where !stopped.contains(service) {
+      for service in started where !stopped.contains(service) {
         effects += service.effects(.start, on: [machine.label])
       }
     }
     return effects.merged
+  }
+
+  private func servicesExpectedToStart(_ steps: MachineSteps) -> [SystemService] {
+    let isHeld = heldPacemakers.contains(steps.label)
+    return steps.startedServices.filter { !(isHeld && $0 == .pacemaker) }
   }
 
   /// What changes on the machines besides their daemons; machines with the same change share a line.
@@ -154,7 +160,7 @@ extension RepairPlan {
     if steps.daemon == .reload {
       titles.append("reload corosync, to make sure that it uses this file and key")
     }
-    let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
+    let started = (steps.startsCorosync ? [.corosync] : []) + servicesExpectedToStart(steps)
     if !started.isEmpty { titles.append("start \(names(started))") }
     return titles
   }

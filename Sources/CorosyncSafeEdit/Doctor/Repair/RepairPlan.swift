@@ -84,6 +84,9 @@ package struct RepairPlan: Sendable {
   /// The labels of the machines that reload their key file if it turns out that they use another key.
   var mayReloadKey: [String] = []
 
+  /// The labels of the machines on which Pacemaker stays stopped, unless absent nodes join.
+  var heldPacemakers: Set<String> = []
+
   /// True if each daemon must have joined, or be stopped again, before the next one starts.
   var startsOneByOne = false
 

@@ -16,6 +16,7 @@ struct RepairRisks {
     assessStarts(&plan)
     assessUntouchedQuorum(&plan)
     assessReturnOfAbsentNodes(&plan)
+    assessStartOfPacemaker(&plan)
   }
 
   private func ids(_ steps: [RepairPlan.MachineSteps]) -> Set<NodeID> {
@@ -165,6 +166,22 @@ struct RepairRisks {
     if running.contains(where: { $0.state[.pacemaker].isRunning }) {
       plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
     }
+  }
+
+  /// The repair does not start a Pacemaker that would be the first one, and fence absent nodes.
+  private func assessStartOfPacemaker(_ plan: inout RepairPlan) {
+    let starting = plan.machines.filter { $0.startedServices.contains(.pacemaker) }.map(\.label)
+    let staying = plan.expectedMembers.filter { plan[$0]?.daemon != .restart }
+    let keepsRunning = staying.contains { survey[$0]?.state[.pacemaker].isRunning == true }
+    let absent = target.file.nodes.filter { node in
+      let staysMember = node.id.map { target.working?.ids.contains($0.value) ?? false } ?? false
+      return !staysMember && !plan.expectedMembers.contains(node.label)
+    }
+    guard !starting.isEmpty, !keepsRunning, !absent.isEmpty else { return }
+    plan.heldPacemakers = Set(starting)
+    plan.warnings.append(
+      "Pacemaker stays stopped while it would fence \(list(absent.map { escaped($0.label) })); it "
+        + "starts only if all nodes join")
   }
 
   /// True if two partitions could become quorate: the absent and the reached nodes, or two single

@@ -16,7 +16,10 @@ extension RepairTargetChooser {
     }
 
     let reason = "no partition is quorate, and it is the newest usable file"
-    if answers.count == 1 { return askingIfInDoubt(about: target(for: answers[0], reason: reason)) }
+    if answers.count == 1 {
+      return questionOfNodeIDs(in: answers[0], among: candidates, reason: reason)
+        ?? askingIfInDoubt(about: target(for: answers[0], reason: reason))
+    }
     return .ambiguous(
       answers.map { target(for: $0, among: answers, reason: reason) },
       reason: diverged.isEmpty
@@ -37,6 +40,25 @@ extension RepairTargetChooser {
     return RepairTarget(
       file: file, source: chosen.label, reason: "chosen with --from", isContested: isContested,
       isChosenByUser: true)
+  }
+
+  /// Returns a question if the newest file gives a node another nodeid than other files do.
+  ///
+  /// That may be a typo. It would stall the cluster as soon as a node with the former file returns.
+  private func questionOfNodeIDs(
+    in newest: KnownContents.Content, among candidates: [KnownContents.Content], reason: String
+  ) -> Answer? {
+    if contents.isVerified(newest.file) { return nil }
+    let disagreeing = candidates.filter { newest.file.firstNode(withOtherIDIn: $0.file) != nil }
+    guard let rival = disagreeing.max(by: { $0.file.version < $1.file.version }),
+      let (node, id, otherID) = newest.file.firstNode(withOtherIDIn: rival.file)
+    else { return nil }
+    let answers = [newest, rival]
+    let targets = answers.map { target(for: $0, among: answers, reason: reason) }
+    return .ambiguous(
+      targets,
+      reason: "\(escaped(node)) has nodeid \(id) in the file of \(escaped(targets[0].source)), but "
+        + "nodeid \(otherID) in that of \(escaped(targets[1].source))")
   }
 
   /// Returns the only possible target, or a question if there are signs that it is wrong.
@@ -150,5 +172,28 @@ extension RepairTargetChooser {
     let alternatives = all.filter { Set($0.nodes.map(\.label)) == nodes }
     return connected > 0
       && alternatives.allSatisfy { contents.machinesConnected(by: $0) <= connected }
+  }
+}
+
+extension Configuration {
+  /// Returns the first node that has another nodeid in another file; nil if there is none.
+  fileprivate func firstNode(withOtherIDIn other: Configuration)
+    -> (label: String, id: NodeID, otherID: NodeID)?
+  {
+    for node in nodes {
+      guard let id = node.id?.value, let otherID = other.node(matching: node)?.id?.value else {
+        continue
+      }
+      if id != otherID { return (node.label, id, otherID) }
+    }
+    return nil
+  }
+
+  /// Returns the node with the same name, or for a node without one that with the same addresses.
+  private func node(matching wanted: Node) -> Node? {
+    guard let name = wanted.name?.value else {
+      return nodes.first { $0.addresses.texts == wanted.addresses.texts }
+    }
+    return nodes.first { $0.name?.value == name }
   }
 }

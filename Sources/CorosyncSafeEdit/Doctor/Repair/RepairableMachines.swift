@@ -62,6 +62,7 @@ struct RepairableMachines {
     guard state.hasCorosync, state.fileFault == nil, machine.node(in: file) != nil else {
       return false
     }
+    if state.unsupportedRelease != nil { return false }
     let isKeyLost = file.keyPath != nil && key == nil
     if isKeyLost { return false }
     let lacksAllAddresses = machine.links(in: file).isEmpty

@@ -12,7 +12,8 @@ extension Survey {
       guard user == "root" else { return node }
       return UnreachableNode(
         label: node.label, reason: node.reason, advice: nil,
-        remedy: "root's authorized_keys is in /etc/pve, which is read-only without quorum; "
+        remedy: "if your key has a passphrase, load it with ssh-add; otherwise, root's "
+          + "authorized_keys is in /etc/pve, which is read-only without quorum; "
           + "use \"link move\" or \"doctor --fix\" on a terminal, where they ask for the password",
         showsLife: node.showsLife)
     }

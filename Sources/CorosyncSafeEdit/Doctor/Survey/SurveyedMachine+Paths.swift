@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// What the measurements say about the paths between two machines.
 ///
-/// To corosync, a peer with another key or address looks the same as one behind a firewall. So a dead
+/// To corosync, a peer with another key, address or nodeid looks the same as one behind a firewall. So a dead
 /// path counts against the network only if both daemons are set up for it.
 extension SurveyedMachine {
   /// True if a fault of the network separates two machines on every link of a file.
@@ -22,6 +22,8 @@ extension SurveyedMachine {
     guard speakSameProtocol else { return false }
     for machine in [self, other] {
       let (here, there) = (machine.node(in: own), machine.node(in: theirs))
+      // knet drops the packets of a nodeid that it does not know.
+      guard here?.id?.value == there?.id?.value else { return false }
       guard let written = here?.addresses[link]?.value else { return false }
       if let mine = addressInUse(of: here, on: link),
         let its = other.addressInUse(of: there, on: link)

@@ -3,7 +3,7 @@ import CorosyncStore
 
 /// The signs that the rules of nftables or iptables on a machine drop packets of the cluster.
 struct PacketFilterEvidence: Codable, Sendable, Hashable {
-  /// True if any rule or policy drops packets.
+  /// True if any rule or policy drops packets of the machine itself.
   var drops = false
 
   /// The ports and addresses of the cluster that such a rule names.
@@ -52,9 +52,7 @@ extension PacketFilterEvidence {
   }
 
   init(rules: String, lookingFor wanted: Set<String>) {
-    let lines = rules.split(separator: "\n").map { line in
-      line.lowercased().split { " \t,;/{}".contains($0) }.map(String.init)
-    }
+    let lines = FirewallRuleset(listing: rules).linesOfHost
     if Self.dropsInputByDefault(lines) { allowList = wanted.intersection(lines.joined()) }
     for words in lines.map(Set.init) {
       if words.contains("limit"), words.contains(where: { $0.contains("icmp") }) {

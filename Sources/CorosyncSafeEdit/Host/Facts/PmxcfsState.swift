@@ -42,6 +42,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// True if pmxcfs gets no files any more: see ``PmxcfsGroups``; nil means false.
   var hasLeftCluster: Bool?
 
+  /// True if pmxcfs seems to fail while corosync is forming a membership; nil means false.
+  var waitsForMembership: Bool?
+
   /// The time that pmxcfs gets to join a corosync that has just started; it tries every 5 seconds.
   static let joinLimit = Duration.seconds(15)
 
@@ -53,8 +56,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     let isMounted = backend?.distributes ?? false
     var state = PmxcfsState(
       isMounted: isMounted, localProcess: isMounted ? processStartedAlone() : nil, file: nil)
-    if isMounted, isDeadHere {
+    if isMounted, PmxcfsProbe.hangsAnywhere() {
       state.isDead = true
+      state.allowForMembership()
       return state
     }
     // The file is only read if a request for its status succeeds.
@@ -63,12 +67,16 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       state.readDetails(in: files, isWritable: status.isWritableByOwner)
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
+      if error.errno == .timedOut { state.allowForMembership() }
       if isMounted, error.errno == .noSuchFileOrDirectory {
         state.isStandalone = ProxmoxMembers.here()?.knowsCluster == false
       }
     }
     return state
   }
+
+  /// Sets ``waitsForMembership``; call this after a sign that pmxcfs is stuck.
+  mutating func allowForMembership() { waitsForMembership = MembershipFormation.here.isRecent }
 
   /// Reads the shared file, and what pmxcfs reports about the members.
   private mutating func readDetails(in files: BoundedFileSystem, isWritable: Bool) {
@@ -114,6 +122,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     let hasTimedOut = joined == nil
     // If corosync has lost quorum during the wait, pmxcfs is not to blame.
     failsToJoin = hasTimedOut && isQuorate()
+    if failsToJoin == true { allowForMembership() }
   }
 
   /// Waits until pmxcfs has joined a quorate corosync, and has the changes that it missed.
@@ -123,7 +132,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   static func awaitSynchronization(with corosync: () -> ClusterState?) -> Bool {
     guard isReportedOutside, var state = here() else { return true }
     state.awaitJoin { corosync()?.quorum?.isQuorate == true }
-    if state.absence == .notJoined {
+    if state.failsToJoin == true {
       // Without a cluster_name, pmxcfs works but never reports that it has joined. So a writable
       // file counts as proof too.
       let status = try? BoundedFileSystem().status(at: "/etc/pve/corosync.conf")
@@ -162,10 +171,14 @@ extension PmxcfsState {
     case forcedLocal(Int32)
     case standalone, notJoined, left
 
+    /// Nothing shows a fault of pmxcfs itself: it needs the membership that corosync is forming.
+    case waiting
+
     /// The reason, as one clause.
     var message: String {
       switch self {
       case .dead: "pmxcfs does not respond, so /etc/pve is inaccessible"
+      case .waiting: "/etc/pve is waiting for corosync, which is forming a new membership"
       case .stopped: "pmxcfs is not running, so /etc/pve is empty"
       case .forcedLocal: "pmxcfs is running in local mode (pmxcfs -l)"
       case .standalone: "pmxcfs is running in local mode, so /etc/pve is not that of the cluster"
@@ -180,6 +193,7 @@ extension PmxcfsState {
 
   /// The reason why pmxcfs is not in the cluster; nil if none is known.
   var absence: Absence? {
+    if waitsForMembership == true { return .waiting }
     if isDead == true { return .dead }
     if !isMounted { return .stopped }
     if let localProcess { return .forcedLocal(localProcess) }

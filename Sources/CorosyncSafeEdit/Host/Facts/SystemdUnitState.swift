@@ -35,6 +35,15 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   /// True if Pacemaker has started the unit as a resource, for which it adds a drop-in.
   var isResource: Bool?
 
+  var isInstalled: Bool { load != "not-found" }
+  var isMasked: Bool { load == "masked" || file.hasPrefix("masked") }
+
+  /// `enabled-runtime` has its links in `/run`, which a reboot empties.
+  var isEnabledAtBoot: Bool { ["enabled", "alias"].contains(file) }
+
+  /// True if `systemctl enable` would make the service start at boot; a static unit is neither.
+  var isDisabledAtBoot: Bool { ["disabled", "enabled-runtime"].contains(file) }
+
   /// Returns the states by the names of the services; nil if systemd does not run or answer.
   static func all() -> [String: SystemdUnitState]? {
     guard InitSystem.here == .systemd else { return nil }

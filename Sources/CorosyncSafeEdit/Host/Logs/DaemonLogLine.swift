@@ -29,6 +29,8 @@ struct DaemonLogLine {
   /// True if the line has the level of an error or a higher one.
   var isError: Bool { ["emerg", "alert", "crit", "error"].contains(level) }
 
+  var isWarning: Bool { level == "warning" }
+
   /// True for the first line that corosync logs when it starts.
   var isStart: Bool { text.contains("Corosync Cluster Engine ") && text.hasSuffix(" starting up") }
 

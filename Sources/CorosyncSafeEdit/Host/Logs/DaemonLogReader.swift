@@ -32,6 +32,19 @@ struct DaemonLogReader {
     return lines[(lines.lastIndex(where: \.isStart) ?? 0)...].filter(\.isError)
   }
 
+  /// Returns the last warnings and errors since a time; a line without a time is left out.
+  static func warningsAndErrors(since: LocalDateTime, _ settings: LogSettings) -> [DaemonLogLine] {
+    guard let path = file(settings) else {
+      let filter = ["-u", "corosync", "--since", "@\(Int(since.seconds))"]
+      return journalLines(from: "warning", atMost: 5000, filter)
+    }
+    let now = LocalDateTime.now
+    let recent = texts(in: newBytes(path, behind: 0)).reversed().prefix { text in
+      LocalDateTime(startOf: text, now: now).map { $0.seconds >= since.seconds } ?? false
+    }
+    return recent.reversed().map { DaemonLogLine($0) }.filter { $0.isError || $0.isWarning }
+  }
+
   /// Returns the errors without time and tag, those of libknet first; empty if the log can't be
   /// read.
   func faults() -> [String] {
@@ -54,13 +67,22 @@ struct DaemonLogReader {
 
   /// Returns the last errors in the system journal that match a filter of journalctl(1).
   static func journalErrors(_ filter: [String]) -> [DaemonLogLine] {
+    journalLines(from: "err", atMost: 200, filter)
+  }
+
+  private static func journalLines(from priority: String, atMost count: Int, _ filter: [String])
+    -> [DaemonLogLine]
+  {
     let journal = ExternalProgram(
-      "journalctl", ["-q", "-o", "cat", "-p", "err", "-n", "200"] + filter)
+      "journalctl", ["-q", "-o", "cat", "-p", priority, "-n", "\(count)"] + filter)
     return lines(in: journal.successfulRun()?.output ?? [])
   }
 
   private static func lines(in bytes: [UInt8]) -> [DaemonLogLine] {
+    texts(in: bytes).map { DaemonLogLine($0) }
+  }
+
+  private static func texts(in bytes: [UInt8]) -> [Substring] {
     String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
-      .map { DaemonLogLine($0) }
   }
 }

@@ -62,6 +62,9 @@ extension LogEvent {
 
   private static let killText = "Killed by node "
   private static let olderFileText = "Received config version ("
+
+  /// From libknet 1.27 on, this is the only line of a link that data from the peer has brought up.
+  private static let mtuResetText = "Resetting MTU for link "
   private static let fenceDecisionText = " will be fenced: "
 
   /// The node that has told corosync to exit, as `pvecm delnode` does; nil for other events.
@@ -75,6 +78,7 @@ extension LogEvent {
     ("Retransmit List: ", "TOTEM", .retransmits),
     (" is down", "link: host: ", .linkDown),
     (" is up", "rx: host: ", .linkUp),
+    (mtuResetText, " joined", .linkUp),
     ("Token has not been received", "TOTEM", .tokenLate),
     ("A processor failed", "TOTEM", .tokenLost),
     ("Sync left[", "QUORUM", .membersLeft),
@@ -122,6 +126,10 @@ extension LogEvent {
     else { return nil }
     self.init(time: time.seconds, kind: sign.kind)
     switch kind {
+    case .linkUp where sign.text == Self.mtuResetText:
+      guard let node = UInt32(line.word(after: " because host ")) else { return nil }
+      nodes = [node]
+      link = UInt8(line.word(after: sign.text))
     case .linkDown, .linkUp:
       guard let node = UInt32(line.word(after: "host: ")) else { return nil }
       nodes = [node]

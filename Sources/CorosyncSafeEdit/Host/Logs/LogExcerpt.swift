@@ -14,6 +14,15 @@ struct LogExcerpt {
   /// The time to which the log reaches back, in seconds since 1970.
   let beginning: Double
 
+  /// The paths of the rotated copies that could not be unpacked.
+  var unreadCopies: [String] = []
+
+  /// The programs that unpack a rotated copy, by its extension.
+  private static let decompressors = ["xz": "xz", "zst": "zstd", "bz2": "bzip2", "lz4": "lz4"]
+
+  /// The start of the line that stands for a file which could not be read; its path follows.
+  private static let unreadMark = "corosync-edit:unread "
+
   private static let programs = [
     "corosync", "kernel", "systemd", "systemd-logind", "pmxcfs", "watchdog-mux", "sbd",
     "pacemaker-controld", "pacemaker-schedulerd", "pacemaker-fenced",
@@ -23,11 +32,12 @@ struct LogExcerpt {
   ///
   /// corosync's last lines before `since` are included, because they show if it was running then.
   static func journal(since: LocalDateTime) -> LogExcerpt? {
-    let journalctl = ["journalctl", "-q", "-o", "short-unix"]
+    let journalctl: ShellCommand = "journalctl -q -o short-unix"
     guard let beginning = firstTime(of: journalctl) else { return nil }
     let time = "@\(Int(since.seconds))"
-    let earlier = lines(of: journalctl + ["--until", time, "-r", "-n", "200", "-t", "corosync"])
-    let recent = lines(of: journalctl + ["--since", time] + programs.flatMap { ["-t", $0] })
+    let earlier = lines(of: "\(journalctl) --until \(time) -r -n 200 -t corosync")
+    let recent = lines(
+      of: journalctl.appending(["--since", time] + programs.flatMap { ["-t", $0] }))
     return LogExcerpt(lines: recent.map { (earlier ?? []).reversed() + $0 }, beginning: beginning)
   }
 
@@ -39,10 +49,25 @@ struct LogExcerpt {
     guard let oldest = all.first else { return nil }
     let recentCount = all.count { $0.lastWrite + 1 >= since.seconds }
     let paths = all.suffix(recentCount + earlierCopies).map(\.path)
-    let reader = isInstalled("gzip") ? ["gzip", "-cdf", "--"] : ["cat", "--"]
+    let lines = paths.isEmpty ? [] : lines(of: printing(paths))
+    let unread = lines?.compactMap { line in
+      line.firstRange(of: unreadMark).map { String(line[$0.upperBound...]) }
+    }
     return LogExcerpt(
-      lines: paths.isEmpty ? [] : lines(of: reader + paths),
-      beginning: firstTime(of: reader + [oldest.path]) ?? oldest.lastWrite)
+      lines: lines, beginning: firstTime(of: printing([oldest.path])) ?? oldest.lastWrite,
+      unreadCopies: unread ?? [])
+  }
+
+  /// Returns the command that prints the text of files, and the ``unreadMark`` for each that fails.
+  private static func printing(_ paths: [String]) -> ShellCommand {
+    // gzip passes a file through that is not compressed.
+    let usualReader = isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]
+    let commands = paths.reduce(ShellCommand(words: [])) { earlier, path in
+      let decompressor = FilePath(path).extension.flatMap { decompressors[$0] }
+      let reader = decompressor.map { [$0, "-cd"] } ?? usualReader
+      return "\(earlier) \(reader) <\(path) || echo \(unreadMark + path);"
+    }
+    return "{\(commands) }"
   }
 
   /// Returns a log file and its rotated copies, if they are readable, the oldest first.
@@ -59,14 +84,15 @@ struct LogExcerpt {
     }.sorted { $0.lastWrite < $1.lastWrite }
   }
 
-  private static func firstTime(of command: [String]) -> Double? {
+  private static func firstTime(of command: ShellCommand) -> Double? {
     let lines = output(of: "\(command) 2>/dev/null | head -n 5 | cut -b -300") ?? []
     return lines.compactMap { LocalDateTime(startOf: $0[...], now: .now) }.first?.seconds
   }
 
   /// Returns the last lines in the output of a command that may have an event; nil if it fails.
-  private static func lines(of command: [String]) -> [String]? {
-    let search = ShellCommand(words: ["grep", "-aF"] + LogEvent.texts.flatMap { ["-e", $0] })
+  private static func lines(of command: ShellCommand) -> [String]? {
+    let texts = LogEvent.texts + [unreadMark]
+    let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
     return output(
       of: "\(command) 2>/dev/null | LC_ALL=C \(search) | cut -b -300 | tail -n \(lineLimit)")
   }

@@ -15,6 +15,9 @@ struct MachineEventLog: Codable, Sendable, Hashable {
 
   /// The time to which corosync's log reaches back, in seconds since 1970; nil if it is unknown.
   var beginning: Double?
+
+  /// The paths of the rotated copies that could not be unpacked; nil if there are none.
+  var unreadCopies: [String]?
 }
 
 extension MachineEventLog {
@@ -33,13 +36,15 @@ extension MachineEventLog {
     let journalStart = journal?.beginning ?? .infinity
     var systemLogs = [journal].compactMap(\.self)
     var earlierLines: [String] = []
+    var unreadCopies: [String] = []
     if journalStart > since.seconds {
       let syslog = syslogFiles.compactMap { LogExcerpt.file($0, since: since) }
-      let pacemaker = LogExcerpt.file(pacemakerFile, since: since)?.lines ?? []
+      let pacemaker = LogExcerpt.file(pacemakerFile, since: since)
       systemLogs += syslog
+      unreadCopies = syslog.flatMap(\.unreadCopies) + (pacemaker?.unreadCopies ?? [])
       // Where both files of syslog exist, they have the same lines.
       let lines = syslog.compactMap(\.lines).first { !$0.isEmpty } ?? []
-      earlierLines = (lines + pacemaker).filter { line in
+      earlierLines = (lines + (pacemaker?.lines ?? [])).filter { line in
         guard let time = LocalDateTime(startOf: line[...], now: .now)?.seconds else { return false }
         // The files may have only whole seconds.
         return time < journalStart.rounded(.down)
@@ -55,6 +60,8 @@ extension MachineEventLog {
     let corosyncLogs = [file].compactMap(\.self) + (usesSyslog ? systemLogs : [])
     log.hasCorosync = !corosyncLogs.isEmpty && corosyncLogs.allSatisfy { $0.lines != nil }
     log.beginning = corosyncLogs.map(\.beginning).min()
+    unreadCopies += file?.unreadCopies ?? []
+    log.unreadCopies = unreadCopies.isEmpty ? nil : unreadCopies
     // The machine has booted when process 1 started.
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }

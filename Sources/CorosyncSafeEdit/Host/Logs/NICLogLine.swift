@@ -28,6 +28,8 @@ struct NICLogLine {
   /// For a line with one of the ``carrierLossTexts``: false if it is about a SATA port or the like.
   var isCarrierLoss: Bool {
     if text.contains(Self.speedChangeText) { return text.hasSuffix(" new 0") }
+    // RDMA reports the ports of its devices, which is no carrier of a network interface.
+    if text.contains(/Port: \d+ Link/) { return false }
     return interface != nil || words.contains("NIC")
   }
 

@@ -48,6 +48,7 @@ package struct PreparedRepair {
     }
     self.runner = runner
     self.goal = goal
+    PmxcfsWait.allowForSecondLook()
     let scope = Surveyor.Scope(named: node, followsNamed: true, proposal: goal.file)
     surveyor = Surveyor(reach: runner.reach, state: runner.state.path, scope)
     let survey: Survey

@@ -60,13 +60,7 @@ struct RestartPreflight {
     if pacemaker == nil { return [] }
     let states = try context.states(of: Array(groups.joined()), with: [.dependents])
     return states.flatMap { machine, state in
-      state.dependents.required.resources.map { unit in
-        Objection(
-          forcedBy: Workloads.CheckID.resourcesDisrupted,
-          "Pacemaker's resource systemd:\(escaped(unit.name)) depends on corosync, and would stop with it",
-          advice: "first disable the resource, or remove the dependency from its unit"
-        ).on(machine.name)
-      }
+      state.dependents.required.objectionsToStop.map { $0.on(machine.name) }
     }
   }
 

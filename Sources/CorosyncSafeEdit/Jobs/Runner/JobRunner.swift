@@ -246,12 +246,3 @@ public struct JobRunner: Sendable {
       forced: options.encodedChecks, isPastReturn: plan.isPastReturn)
   }
 }
-
-extension ClusterState {
-  /// True if nodes of the file are missing, and this node is alone or has no quorum.
-  fileprivate func isSplit(from file: Configuration) -> Bool {
-    if file.nodes(awayFrom: self).isEmpty { return false }
-    let lacksQuorum = quorum?.isQuorate == false
-    return joined.count == 1 || lacksQuorum
-  }
-}

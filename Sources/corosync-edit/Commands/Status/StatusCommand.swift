@@ -46,21 +46,37 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     }
   }
 
+  private var isBlockedByPmxcfs: Bool { StoreAndDaemon.isBlockedByPmxcfs(path: input.files.file) }
+
   private func screen() throws -> Screen {
-    let target = try TargetFile(input.filesForReading, console)
-    let warnings = try target.warnings()
+    if isBlockedByPmxcfs { return try screenOfLocalCopy() }
+    var warnings: [String] = []
     do {
+      let target = try TargetFile(input.filesForReading, console)
+      warnings = try target.warnings()
       return Screen(report: try report(on: target), warnings: warnings)
     } catch {
+      // /etc/pve may have stopped answering in the meantime.
+      if isBlockedByPmxcfs { return try screenOfLocalCopy() }
       console.complain(warnings)
       throw error
     }
   }
 
-  private func report(on target: TargetFile) throws -> [ColoredLine] {
+  /// When a node fails, /etc/pve waits for the new membership, just when the status is wanted.
+  private func screenOfLocalCopy() throws -> Screen {
+    let target = try TargetFile(localCopyFor: input.filesForReading, console)
+    let warnings = [
+      "warning: /etc/pve does not answer, so only this node's corosync and local copy were read",
+      hintLine("if that lasts for more than a minute: \(here: "corosync-edit doctor")"),
+    ]
+    return Screen(report: try report(on: target, usesSSH: false), warnings: warnings)
+  }
+
+  private func report(on target: TargetFile, usesSSH: Bool = true) throws -> [ColoredLine] {
     let status = try ClusterStatus(
-      of: target.view(), by: target.dryRunEditor(reaching: nodes),
-      workloads: Invocation.machine.workloads, asksMembers: all, investigates: !watch)
+      of: target.view(), by: target.dryRunEditor(reaching: usesSSH ? nodes : nil),
+      workloads: Invocation.machine.workloads, asksMembers: all && usesSSH, investigates: !watch)
     console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
     let copies = UnfinishedEditCopy.all(in: target)
     guard console.format == .json else {

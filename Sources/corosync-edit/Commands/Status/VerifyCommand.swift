@@ -73,6 +73,7 @@ struct VerifyCommand: ReadOnlyCommand {
   }
 
   private func verify() throws -> VerifyReport {
+    PmxcfsWait.allowForNewMembership()
     let target = try TargetFile(reading: input, console)
     do {
       let report = try target.dryRunEditor(reaching: nodes).verify()

@@ -54,6 +54,21 @@ struct IncidentTimelineTests {
     #expect(messages.map { $0.hasPrefix("link 1 of tres went down") } == [true], "\(messages)")
   }
 
+  @Test func `flaps stay apart if libknet logs only a reset of the MTU when a link is back`() {
+    func flaps(ending line: String) -> [Incident] {
+      let log = [100, 200, 300].flatMap { time in
+        [
+          "\(time) corosync[1]: [KNET  ] link: host: 3 link: 1 is down",
+          "\(time + 4) corosync[1]: [KNET  ] \(line)",
+        ]
+      }
+      return Self.incidents([1: log, 2: log])
+    }
+    let usual = flaps(ending: "rx: host: 3 link: 1 is up")
+    let quiet = flaps(ending: "link: Resetting MTU for link 1 because host 3 joined")
+    #expect(usual.count == 3 && quiet.map(\.message) == usual.map(\.message))
+  }
+
   @Test(arguments: [(98, "in a reload"), (60, "starved of CPU")])
   func `a pause that began with a reload is not blamed on the CPU`(reload: Int, words: String) {
     let log = [

@@ -116,6 +116,7 @@ struct StatedCauseTests {
       ("r8152 2-1:1.0 enx00e04c680001: carrier off", "enx00e04c680001"),
       ("atlantic 0000:0c:00.0 enp12s0: atlantic: link change old 10000 new 0", "enp12s0"),
       ("atlantic 0000:0c:00.0 enp12s0: atlantic: link change old 0 new 10000", nil),
+      ("mlx5_core 0000:3b:00.0 mlx5_0: Port: 1 Link DOWN", nil),
       ("ata3: SATA link down (SStatus 0 SControl 300)", nil),
       ("pcieport 0000:00:1c.0: pciehp: Slot(1): Link Down", nil),
     ] as [(String, String?)])

@@ -45,6 +45,7 @@ struct RepairPlannerTests {
     var openChange: RepairFacts.OpenChange?
     var changes: [RepairFacts.Change] = []
     var workloads = Workloads()
+    var pacemaker = SystemService.State()
 
     func surveyed(as number: Int) -> SurveyedMachine {
       let loaded = running.map { Configuration(Document(Array($0.utf8))) }
@@ -63,8 +64,8 @@ struct RepairPlannerTests {
         }, diskFault: nil, needsSudo: false)
       state.alwaysEncrypts = alwaysEncrypts
       state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
-      state.services = .known(
-        Dictionary(keepingFirst: SystemService.stack.map { ($0.name, SystemService.State()) }))
+      let services = SystemService.stack.map { ($0.name, $0 == .pacemaker ? pacemaker : .init()) }
+      state.services = .known(Dictionary(keepingFirst: services))
       state.workloads = .known(workloads)
       var facts = RepairFacts()
       facts.running = running.map { Data($0.utf8) }
@@ -170,6 +171,23 @@ struct RepairPlannerTests {
     let plan = plan(
       Machine(file: old, running: old, members: [1], isQuorate: true), stopped, stopped)
     #expect(plan.choices == ["uno", "dos"])
+  }
+
+  @Test func anotherNodeIDIsSpreadOnlyOnRequest() {
+    let typo = Self.file(version: 2).replacing("nodeid: 2", with: "nodeid: 22")
+    let (uno, dos) = (Machine(running: nil), Machine(file: typo, running: nil))
+    let unasked = plan(uno, dos)
+    #expect(unasked.target == nil && Set(unasked.choices) == ["uno", "dos"])
+    #expect(unasked.question?.reason.contains(/dos has nodeid 22 .* but nodeid 2 /) == true)
+    #expect(plan(uno, dos, from: "dos").target?.source == "dos")
+  }
+
+  @Test(arguments: [2, 3]) func aPacemakerThatWouldFenceIsNotPromisedToStart(reached: Int) {
+    let stopped = Machine(running: nil, pacemaker: .init(isInstalled: true, isEnabled: true))
+    let plan = diagnosis(Array(repeating: stopped, count: reached)).plan
+    let warning = "Pacemaker stays stopped while it would fence tres"
+    #expect(plan.warnings.contains { $0.hasPrefix(warning) } == (reached == 2), "\(plan.warnings)")
+    #expect(plan.heldPacemakers == (reached == 2 ? ["uno", "dos"] : []))
   }
 
   @Test func aFileThatLacksItsOwnNodeLosesATie() {

@@ -23,6 +23,13 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     /// Guards are still ending a change, and the operator is told to wait for a few minutes.
     case guardsAtWork
 
+    /// `/etc/pve` does not answer.
+    case hungPmxcfs
+
+    // No simulated machine has these faults, so it is always wrong to name one.
+    case waitingPmxcfs, failedQuery, busyDaemon, oldRelease, pause, clock
+    case mtu, flap, slowLink, lossyLink, duplicateAddress
+
     /// True if only a hint names it.
     fileprivate var isNamedInHint: Bool { self == .lastKey || self == .guardsAtWork }
   }
@@ -61,11 +68,34 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     ("ask again in a few minutes", .guardsAtWork),
   ]
 
+  /// The words of the kinds that count besides any other one in the same message.
+  private static let additionalSigns: [(words: String, kind: Kind)] = [
+    ("pmxcfs does not respond", .hungPmxcfs), ("forming a new membership", .waitingPmxcfs),
+    ("can't be queried", .failedQuery), ("too busy to answer", .busyDaemon),
+    ("needs corosync 3.1", .oldRelease), ("paused or starved", .pause), ("the clock is ", .clock),
+    ("MTU mismatch", .mtu), ("is flapping", .flap), (" is slow: the latency", .slowLink),
+    ("saturated", .slowLink), ("loses packets", .lossyLink),
+    ("two devices have", .duplicateAddress),
+  ]
+
   /// Returns the causes in the errors and warnings of an output, and the nodes that were not checked.
   public static func all(in output: String, on desk: String) -> [NamedCause] {
     let finding = /(?m)^(?:error:|warning:|note:(?=.* could not be checked)) (.*)(\n  hint: .*)?/
     return output.matches(of: finding).flatMap { match in
-      messages(forEachMachineIn: match.1).flatMap { causes(in: $0, hint: match.2 ?? "", on: desk) }
+      messages(forEachMachineIn: match.1).flatMap { message in
+        let hint = match.2 ?? ""
+        return causes(in: message, hint: hint, on: desk)
+          + additionalCauses(in: message, hint: hint, on: desk)
+      }
+    }
+  }
+
+  private static func additionalCauses(in message: Substring, hint: Substring, on desk: String)
+    -> [NamedCause]
+  {
+    let node = message.prefixMatch(of: /node\d|spare/).map { String($0.output) } ?? desk
+    return additionalSigns.filter { (message + hint).contains($0.words) }.map { sign in
+      NamedCause(kind: sign.kind, nodes: [node], address: nil)
     }
   }
 
