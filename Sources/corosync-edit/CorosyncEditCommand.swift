@@ -57,6 +57,9 @@ struct CorosyncEditCommand: ParsableCommand {
         console.output(bytes: Array(script.utf8))
         return ExitStatus.done.rawValue
       }
+      if let usage = UsageError(ofHelpWith: arguments) {
+        throw CommandError(.usage, usage.message, hints: usage.hints)
+      }
       try CommandRelayToMember.relay(arguments)
       var command = try parsed(arguments)
       if let command = command as? any CommandWithConsole {

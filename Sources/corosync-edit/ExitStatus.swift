@@ -29,10 +29,6 @@ enum ExitStatus: Int32 {
 
 /// An error to print, with the exit status.
 struct CommandError: Error, CustomStringConvertible {
-  /// The command has to ask for confirmation, and has no terminal.
-  static let notConfirmed = CommandError(
-    .refused, "not confirmed", hints: ["to proceed without a prompt, add --yes"])
-
   let status: ExitStatus
 
   /// The error in one clause.

@@ -111,7 +111,7 @@ import Testing
     let result = try edit("sed -i s/3000/many/", "-y")
     #expect(result.status == 1, "\(result)")
     let copy = try #require(try copies().first)
-    #expect(result.errors.contains("\(copy):7:12: error: value \"many\""), "\(result)")
+    #expect(result.errors.contains("corosync.conf:7:12: error: value \"many\""), "\(result)")
     #expect(result.errors.contains("your edits are saved in: \(copy)"), "\(result)")
     #expect(try bench.identity() == before)
     let mended = try CommandFile.text(copy).replacing("many", with: "5000")

@@ -15,6 +15,14 @@ import Testing
     #expect(SeriesText.result(of: contents, network: nil) == "link 0 now uses the new addresses")
   }
 
+  @Test func `the result names the nodes that moved unless all did`() {
+    let contents = ["10.0.0.1", "10.0.9.1"].map { address in
+      content("\(address)\n}\nnode {\nnodeid: 2\nring0_addr: 10.0.0.2")
+    }
+    #expect(
+      SeriesText.result(of: contents, network: nil).hasPrefix("link 0 has a new address for "))
+  }
+
   @Test func `a move that was rolled back speaks of the link that the user named`() {
     let contents = ["10.0.0.1", "10.0.9.1"].map(content)
     #expect(SeriesText.unchanged(in: contents) == "link 0 still uses the old addresses")

@@ -168,7 +168,7 @@ import Testing
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").count == 1)
   }
 
-  @Test(arguments: ["", "n", "no", "what"])
+  @Test(arguments: ["", "n", "no", "No"])
   func writesNothingWithoutAYes(answer: String) throws {
     let before = try bench.identity()
     let terminal = try terminal("set", "totem.token", "5000")
@@ -276,15 +276,17 @@ import Testing
     #expect(try bench.run("get", "totem.token").output == "5000\n")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
     #expect(try bench.run("edit", environment: ["EDITOR": "sed -i s/5000/6000/"]).status == 1)
-    try follow("to remove it: ", in: "recover")
+    #expect(try bench.run("recover").output.contains("to continue or discard it: "))
+    let last = try terminal("edit")
+    try last.expect("[Y/n]")
+    try last.type("d")
+    #expect(try last.end() == 0, "\(last.screen)")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
   }
 
-  /// Runs the command that another one advises.
-  private func follow(_ advice: String, in adviser: String = "status", with option: String = "")
-    throws
-  {
-    let output = try bench.run(adviser).output
+  /// Runs the command that `status` advises.
+  private func follow(_ advice: String, with option: String) throws {
+    let output = try bench.run("status").output
     let command = try #require(output.split(separator: advice).dropFirst().first)
     let result = try CommandProcess.run(
       ["sh", "-c", "\(command.prefix { $0 != "\n" }) \(option)"],

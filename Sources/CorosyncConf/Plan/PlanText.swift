@@ -74,7 +74,14 @@ public struct PlanText: Sendable {
   package var isShortened: Bool { plan.items.count > Self.listLimit || hasShortenedItem }
 
   /// True if a node or link has so many keys that some may only be counted.
-  package var hasShortenedItem: Bool { plan.items.contains { $0.steps.count > Self.listLimit } }
+  package var hasShortenedItem: Bool {
+    plan.items.contains { item in
+      guard case .linkAdded(let link, let nodes) = item.kind, linksShownElsewhere.contains(link)
+      else { return item.steps.count > Self.listLimit }
+      // The caller shows the address of each node.
+      return item.steps.count - nodes.count > Self.listLimit
+    }
+  }
 
   /// The hazards of the change, the worst first.
   public var risks: [String] {

@@ -36,6 +36,10 @@ enum AddressInvalidRule: Rule {
   }
 
   static func message(_ value: String, _ text: IPOrHostName, _ subject: RuleSubject) -> String {
+    if text == .invalid, IPNetwork(value) != nil {
+      return "\"\(redacted(value))\" is not an address; drop the prefix length, and write "
+        + "\"\(redacted(String(value.prefix { $0 != "/" })))\""
+    }
     let value = "\"\(redacted(value))\""
     let wanted = subject.links.families.map(\.rawValue).joined(separator: " or ")
     return switch text {

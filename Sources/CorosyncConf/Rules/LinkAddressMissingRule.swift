@@ -20,10 +20,11 @@ enum LinkAddressMissingRule: Rule {
     return links.configured.flatMap { link -> [Diagnostic] in
       guard let present = links.addresses(on: link).first else { return [] }
       return subject.nodes.filter { $0.address(on: link) == nil }.map { node in
-        finding(
-          at: subject.place(of: node),
+        let missing = MissingAddress(of: node, on: link, subject)
+        return finding(
+          at: missing.place,
           "\(node.quotedMention) has no address for link \(link); "
-            + "add \"ring\(link)_addr\", or remove the link from all nodes",
+            + "\(missing.advice), or remove the link from all nodes",
           notes: [Diagnostic.Note(at: present.range, "another node has one for link \(link)")])
       }
     }

@@ -16,9 +16,14 @@ enum LinkWithoutInterfaceRule: Rule {
     let index = subject.index
     let sections = index.sections("totem.interface")
     guard let first = sections.first else { return [] }
-    let described = Set(sections.compactMap { number(ofInterface: $0, in: index) })
+    let numbers = sections.compactMap(index.proxmoxLinkNumber)
+    let described = Set(numbers)
+    let undescribed = subject.configuration.links.filter { !described.contains("\($0)") }
+    // A section that was copied with its number is one mistake, which another rule reports.
+    let copyCount = numbers.count - described.count
+    if undescribed.count <= copyCount { return [] }
     let document = subject.document
-    return subject.configuration.links.filter { !described.contains("\($0)") }.map { link in
+    return undescribed.map { link in
       finding(
         at: subject.configuration.addresses.first { $0.linkNumber == link }?.range ?? 0..<0,
         "Proxmox VE lets no new node join: link \(link) has no \"interface\" section, but another "
@@ -26,12 +31,14 @@ enum LinkWithoutInterfaceRule: Rule {
         notes: [Diagnostic.Note(at: document.sections[first].name, "this link has one")])
     }
   }
+}
 
+extension DocumentIndex {
   /// Returns the link number of a section as Proxmox VE reads it; nil if none is written.
   ///
   /// Unlike corosync, Proxmox VE has no default.
-  private static func number(ofInterface section: Int, in index: DocumentIndex) -> String? {
-    (index.value("linknumber", inSection: section) ?? index.value("ringnumber", inSection: section))
+  func proxmoxLinkNumber(ofInterface section: Int) -> String? {
+    (value("linknumber", inSection: section) ?? value("ringnumber", inSection: section))
       .map { String(decoding: $0, as: UTF8.self) }
   }
 }

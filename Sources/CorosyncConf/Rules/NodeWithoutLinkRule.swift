@@ -40,10 +40,10 @@ enum NodeWithoutLinkRule: Rule {
 
   private static func missing(_ link: UInt32, on node: Node, _ subject: RuleSubject) -> Diagnostic {
     let other = subject.links.addresses(on: link).first
+    let missing = MissingAddress(of: node, on: link, subject)
     return finding(
-      at: subject.place(of: node),
-      "\(node.quotedMention) has no address for link \(link) and can't start; "
-        + "add \"ring\(link)_addr\"",
+      at: missing.place,
+      "\(node.quotedMention) has no address for link \(link) and can't start; \(missing.advice)",
       notes: other.map { [Diagnostic.Note(at: $0.range, "another node has one")] } ?? [])
   }
 }

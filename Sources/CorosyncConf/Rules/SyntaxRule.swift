@@ -61,12 +61,30 @@ package enum SyntaxRule: Rule {
         continue
       }
       made[problem.kind] = (count + 1, findings.count)
-      findings.append(
-        Diagnostic(
-          id(of: problem.kind), .error, at: problem.range,
-          message(for: problem, in: document, secrets)))
+      findings.append(finding(about: problem, in: document, secrets))
     }
     return findings
+  }
+
+  /// Returns the finding about a problem, with what the indentation shows about a brace.
+  private static func finding(
+    about problem: SyntaxProblem, in document: Document, _ secrets: Secrets
+  ) -> Diagnostic {
+    var problem = problem
+    var notes: [Diagnostic.Note] = []
+    if problem.kind == .missingClose, let index = document.sectionWithoutClosingBrace {
+      let section = document.sections[index]
+      if let line = section.openLine, !section.name.isEmpty {
+        problem = SyntaxProblem(
+          kind: .missingClose, range: section.name, line: line, daemonLine: problem.daemonLine)
+      }
+    } else if problem.kind == .unexpectedClose, let line = document.lineWithExtraBrace {
+      let content = document[document.lines[line].content].drop { $0.isBlank }
+      notes = [Diagnostic.Note(at: content.indices, "by its indentation, this is the extra brace")]
+    }
+    return Diagnostic(
+      id(of: problem.kind), .error, at: problem.range,
+      message(for: problem, in: document, secrets), notes: notes)
   }
 
   /// Returns the findings about names that corosync misreads: with invisible characters or ones

@@ -136,6 +136,6 @@ extension NodeAgent {
     }
     // The content has no errors, from which hazards could follow.
     let hazards = found.hazards.independent(of: [])
-    return hazards.map { Objection($0) } + preflight.map { Objection($0) }
+    return hazards.map { Objection($0, in: edit.candidate) } + preflight.map { Objection($0) }
   }
 }

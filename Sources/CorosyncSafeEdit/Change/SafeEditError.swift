@@ -156,7 +156,7 @@ extension SafeEditError {
     switch self {
     case .refused(let edit):
       edit.objections.findings.map { Objection($0) }
-        + edit.objections.hazards.map { Objection($0) }
+        + edit.objections.independentHazards.map { Objection($0) }
         + edit.objections.preflight.map { Objection($0) }
     case .objected(let objections): objections
     case .unreachable(let nodes, _): nodes.map { Objection(unreachable: $0) }

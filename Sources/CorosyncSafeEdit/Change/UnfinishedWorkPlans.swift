@@ -40,7 +40,8 @@ extension ReadsLocalNode {
       plan.configVersion = entry.change.wayBackVersion.flatMap { UInt64($0) }
     }
     let command = step?.purpose ?? entry.change.command
-    plan.causes = ["change \(entry.id) is waiting for confirmation: \(escaped(command))"]
+    let name = store.name(ofChange: entry.id)
+    plan.causes = ["change \(name) is waiting for confirmation: \(escaped(command))"]
     return plan
   }
 

@@ -130,6 +130,12 @@ final class LinkWatcher {
       isProlonged: isProlonged, isHeldUp: isDaemonBusy && isAlive())
   }
 
+  /// Prolongs a finished watch by another long look, and returns the paths with all pings so far.
+  func watchOnceMore() -> [PathSample] {
+    _ = look(for: secondsOfSecondLook)
+    return paths
+  }
+
   /// Sends pings for some seconds, and updates the paths.
   ///
   /// - Returns: The ids of the members; nil if corosync does not answer.

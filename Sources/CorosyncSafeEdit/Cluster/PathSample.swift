@@ -108,7 +108,7 @@ extension PathSample {
 }
 
 extension ICMPPingStatistics {
-  fileprivate var hasLostAtMostHalf: Bool { lost * 2 <= sent }
+  var hasLostAtMostHalf: Bool { lost * 2 <= sent }
 }
 
 extension Configuration {

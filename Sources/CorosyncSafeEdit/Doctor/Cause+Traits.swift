@@ -130,7 +130,7 @@ extension Cause.Kind {
       .pastLoss:
       []
     case .fileNotLoaded, .versionNotLoaded: [.ofFiles, .symptomOfEdit, .endedByMove]
-    case .linksShareNIC, .bondDiscouraged, .bondDegraded, .addressTransient: []
+    case .linkHalfMoved, .linksShareNIC, .bondDiscouraged, .bondDegraded, .addressTransient: []
     case .runningFileLost: [.explainsShortfall]
     case .restartNeeded, .deviceLeftOver, .pacemakerInMaintenance, .csync2HostNotNode,
       .csync2HostMissing:

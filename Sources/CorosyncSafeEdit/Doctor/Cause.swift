@@ -112,6 +112,7 @@ package struct Cause: Sendable, Hashable {
     case clockWrong = "clock-wrong"
     case releaseOld = "release-old"
     case notAtBoot = "not-at-boot"
+    case linkHalfMoved = "link-half-moved"
     case linksShareNIC = "links-share-nic"
     case bondDiscouraged = "bond-discouraged"
     case bondDegraded = "bond-degraded"

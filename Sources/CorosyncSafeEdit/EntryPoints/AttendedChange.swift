@@ -94,7 +94,17 @@ extension AttendedChange: PlanSupervisor {
     if change.isLoaded, !bringsNodesTogether, !onlyLoadsFile {
       try review.refuseObjections(except: perChange.forced)
     }
-    return review.withoutRefusal
+    var shown = review.withoutRefusal
+    shown.warn([warningOfOlderCopy(in: plan.edit)].compactMap(\.self))
+    return shown
+  }
+
+  /// Returns nil unless a file of unknown origin undoes the last change, and does not own the cluster.
+  private func warningOfOlderCopy(in edit: PreparedEdit) -> String? {
+    guard case .candidate(let bytes, base: nil) = request.content, request.versionRole != .ignored
+    else { return nil }
+    return OutdatedBaseCheck(localNode: localNode)
+      .warning(about: configuration(bytes), edit.live, edit.snapshot)
   }
 
   func complete(_ plan: inout ChangePlan, with review: ShownPlan?) {

@@ -70,8 +70,7 @@ extension SafeEditor {
     let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
       .read()
     // Without a daemon, nothing would load the steps.
-    let loadsChanges = cluster != nil && !role.isPreview
-    let canTakeSteps = loadsChanges || renumbering != nil
+    let canTakeSteps = cluster != nil || renumbering != nil
     let methods = canTakeSteps ? methods : methods.subtracting(.steps)
     return try AttendedChange(request, allowing: methods, context).run(renumbering)
   }

@@ -22,6 +22,9 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   /// The risk of overriding the objection, as one clause; empty if none is known.
   package internal(set) var risk = ""
 
+  /// The path of the key in the new file that a node objects to; nil if it is about no single key.
+  package private(set) var key: String?
+
   /// The address at which sshd has refused the login, if that is the objection; it is not encoded.
   var refusedLogin: SSHTarget?
 
@@ -79,11 +82,22 @@ extension Objection {
       id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,
       isForcible: hazard.kind == .accepted)
   }
+
+  /// Creates the objection to a new file, with the key if the hazard is about a node's address.
+  init(_ hazard: Hazard, in file: Configuration) {
+    self.init(hazard)
+    for node in file.nodes {
+      guard let id = node.id?.value else { continue }
+      for (link, address) in node.addresses where address.range == hazard.range {
+        key = ConfigurationPath(node: id).appending("ring\(link)_addr").description
+      }
+    }
+  }
 }
 
 // Nodes send their objections without their own name.
 extension Objection: Codable {
-  private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible }
+  private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible, key }
 
   /// Reads an objection; a missing `node` is empty.
   public init(from decoder: any Decoder) throws {
@@ -94,6 +108,7 @@ extension Objection: Codable {
       message: try fields.decode(String.self, forKey: .message),
       advice: try fields.decode(String.self, forKey: .advice),
       isForcible: try fields.decode(Bool.self, forKey: .isForcible))
+    key = try fields.decodeIfPresent(String.self, forKey: .key)
   }
 
   /// Writes the objection, without an empty `node`.
@@ -105,6 +120,7 @@ extension Objection: Codable {
     // The risk has no field of its own, and stands in for missing advice.
     try fields.encode(advice.isEmpty ? risk : advice, forKey: .advice)
     try fields.encode(isForcible, forKey: .isForcible)
+    try fields.encodeIfPresent(key, forKey: .key)
   }
 }
 

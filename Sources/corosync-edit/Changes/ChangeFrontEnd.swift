@@ -46,6 +46,9 @@ struct ChangeFrontEnd {
   /// True if a user at a terminal is offered the steps or the restart that the change needs.
   var offersMethods = false
 
+  /// The further answer at the question of `edit`; nil for other commands.
+  var editAgain: EditAgainOffer?
+
   /// The meaning of the `config_version` in a complete file.
   var versionRole = EditRequest.ConfigVersionTreatment.content
 
@@ -86,12 +89,12 @@ struct ChangeFrontEnd {
 
   /// Runs the change and prints the outcome; throws the exit code unless it succeeded.
   ///
-  /// Findings name the lines of the file at `source`, or of the live file if `source` is nil. If a
+  /// Findings name the lines of `source`, or of the live file if `source` is nil. If a
   /// single reload can't make a change of the running cluster, it is made in steps, but only with
   /// `inSteps`, the option `--in-steps` or ``offersMethods``.
   @discardableResult
   func run(
-    _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
+    _ content: EditRequest.Content, from source: UserFile? = nil, inSteps: Bool = false
   ) throws -> ChangeOutcome {
     Invocation.current.outliveTerminal()
     try refuseImpossibleOptions()
@@ -100,15 +103,15 @@ struct ChangeFrontEnd {
     request.work = work
     let methods = allowedMethods(inSteps: inSteps)
 
-    let signals = signals ?? stopSignals(forContentIn: source)
+    let signals = signals ?? stopSignals(forContentIn: source?.name)
     let composer = composer(from: source)
     let printer = ChangeOutcomePrinter(
       target: target, options: options, editor: editor, composer: composer,
       network: request.move?.addresses.network)
     let reporter = reporter(composer, printer, signals)
     let editor = previewingForOutput(target.editor(editOptions, observer: reporter))
-    let outcome = try explainingErrors(
-      of: apply(request, methods, with: editor), source ?? target.path)
+    let outcome = try explainingErrors(of: apply(request, methods, with: editor), in: source)
+    if case .declined = outcome.restart { try editAgain?.throwIfTaken() }
     if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
     try printer.show(outcome)
     if printsTasks { note(leftToDo: outcome.tasksLeft) }
@@ -137,6 +140,7 @@ struct ChangeFrontEnd {
       composer, of: target.path, on: target.screen, isConfirmed: options.yes || options.dryRun,
       signals: signals)
     reporter.action = action
+    reporter.editAgain = editAgain
     reporter.offersConfirmation = mayAddOptions
     reporter.asksAtEachStep = options.oneStepAtATime
     reporter.showsPlans = options.output == nil
@@ -157,9 +161,9 @@ struct ChangeFrontEnd {
   /// Both need ssh, and neither fits a command that has `--confirm-within` already.
   private var mayAddOptions: Bool { reach != nil && options.confirmWithin == nil }
 
-  private func composer(from source: String?) -> PlanComposer {
+  private func composer(from source: UserFile?) -> PlanComposer {
     var composer = PlanComposer(for: console)
-    composer.source = source == target.path ? nil : source
+    composer.source = source?.name
     // Even operations with a source are a file that the user has written, after a merge.
     if source != nil { composer.showsLines = true }
     composer.offersRestart = mayAddOptions && !options.restart
@@ -203,13 +207,14 @@ struct ChangeFrontEnd {
 
   /// Runs `body`, which can fail before anything is written, and shows its error.
   ///
-  /// `source` is the path by which findings name the new content.
+  /// `source` is the file with the new content; nil unless the user has written one.
   func explainingErrors<Outcome>(
-    of body: @autoclosure () throws(SafeEditError) -> Outcome, _ source: String
+    of body: @autoclosure () throws(SafeEditError) -> Outcome, in source: UserFile? = nil
   ) throws -> Outcome {
     do throws(SafeEditError) {
       return try body()
     } catch {
+      if case .declined = error { try editAgain?.throwIfTaken() }
       if throwsStaleCandidates, case .staleCandidate = error { throw error }
       if throwsObjections, error.hasObjections { throw error }
       if case .edit(let failure) = error, let cause = clearerErrors[failure] {
@@ -220,49 +225,55 @@ struct ChangeFrontEnd {
         try console.printIfJSON(json(of: error))
         throw causeOfObjections
       }
-      try show(error, source)
+      try show(error, in: source)
       throw error.exitStatus.code
     }
   }
 
-  private func refusalText(_ edit: PreparedEdit, _ source: String) -> RefusalText {
-    RefusalText(
-      edit: edit, path: source, isOwnText: source != target.path, corrections: corrections)
-  }
-
-  func show(_ error: SafeEditError, _ source: String) throws {
+  func show(_ error: SafeEditError, in source: UserFile?) throws {
     if console.format == .json { try target.screen.printIfJSON(json(of: error)) }
     var advice = error.advice
     switch error {
-    case .refused(let edit): console.complain(objections(to: edit, source))
     case .staleCandidate(let base?, let live, _): console.showChanges(from: base, to: live.bytes)
     case .unfinished(let entry, let recovery):
       console.complain(recovery.result.reasons.map { "error: \($0)" })
-      console.complain("change \(entry.id): \(recovery.explanation)")
+      console.complain("change \(target.store.name(ofChange: entry.id)): \(recovery.explanation)")
     case .declined where !console.isInteractive:
-      console.complain(.notConfirmed)
+      console.complain(console.inabilityToAsk)
       return
     case .declined:
       // The user answered "no", which is not shown as an error.
       console.complain("\(error)")
       return
     case .unreachable:
-      console.complain(error.lines(for: source) + error.adviceWithoutSSH(inFull: console.isVerbose))
+      console.complain(error.lines(for: source?.name ?? target.path))
+      console.complain(error.adviceWithoutSSH(inFull: console.isVerbose))
       console.complain(error.adviceWithPcs)
       return
     case .edit(.notWellFormed):
       let document = try target.configuration().document
       console.complain(FindingText(path: target.path, document: document).syntaxErrors)
       advice = ["to see what can be repaired: \(command: "corosync-edit lint \(target.path)")"]
-    default: console.complain(error.details)
+    default: console.complain(reasons(for: error, in: source))
     }
     console.complain("error: \(error.summary)")
     console.complain(advice)
   }
 
+  /// Returns the lines above an error, such as its objections.
+  func reasons(for error: SafeEditError, in source: UserFile?) -> [String] {
+    if case .refused(let edit) = error { return objections(to: edit, in: source) }
+    guard case .objected(let objections) = error, let source,
+      let live = try? target.configuration()
+    else { return error.details }
+    return source.lines(of: objections, hiding: live.secrets)
+  }
+
   /// Returns the lines for a refused change, with the option that would make it possible.
-  func objections(to edit: PreparedEdit, _ source: String) -> [String] {
-    let text = refusalText(edit, source)
+  private func objections(to edit: PreparedEdit, in source: UserFile?) -> [String] {
+    let text = RefusalText(
+      edit: edit, path: source?.name ?? target.path, isOwnText: source != nil,
+      corrections: corrections)
     switch edit.missingMethod {
     case .steps?:
       let steps = PlanText(edit.plan, from: edit.live, to: edit.candidate).steps
@@ -284,7 +295,7 @@ struct ChangeFrontEnd {
     switch error {
     case .refused(let edit): return JSONObject(refused: edit)
     case .declined(let edit):
-      let reason = console.isInteractive ? error.description : CommandError.notConfirmed.description
+      let reason = console.isInteractive ? error.description : console.inabilityToAsk.description
       return JSONObject("declined", edit, reasons: [reason])
     default: return JSONObject(failed: target.path, error.objections + [error.summary])
     }

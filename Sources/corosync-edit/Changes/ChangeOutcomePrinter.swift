@@ -103,6 +103,11 @@ struct ChangeOutcomePrinter: Sendable {
     composer.additions = self.composer.additions
     var plan = composer.plan(of: outcome.edit)
     plan.afterwards = []
+    if outcome.edit.takesLinkSteps {
+      let command: ShellCommand = "corosync-edit apply \(path == "-" ? "FILE" : path) --in-steps"
+      plan.notes.append(
+        "a single reload can't load this file; to put it in place: \(here: command)")
+    }
     console.note(PlanLayout(plan: plan).remarks.joined().map(\.text))
   }
 

@@ -13,6 +13,12 @@ struct ChangeReporter: WaitObserver, PlanObserver {
   /// The words for the question; nil to derive them from the change.
   var action: String?
 
+  /// The further answer at the question of `edit`; nil for other commands.
+  var editAgain: EditAgainOffer?
+
+  /// Returns the name under which `history` lists a change.
+  var nameOfChange: @Sendable (EntryID) -> String = { "\($0)" }
+
   /// True if the command would accept `--confirm-within`, and does not have it.
   var offersConfirmation = false
 
@@ -74,7 +80,8 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func confirm(_ edit: PreparedEdit) -> Bool {
     screen.startOver()
-    return screen.confirm(plan(of: edit), asking: isConfirmed ? nil : edit.question(about: action))
+    let question = isConfirmed ? nil : edit.question(about: action)
+    return screen.confirm(plan(of: edit), asking: question, or: editAgain)
   }
 
   private func plan(of edit: PreparedEdit) -> ShownPlan {
@@ -127,7 +134,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       }
     case .waitingForOther(let entry):
       console.note(
-        "waiting for process \(entry.process.id) to finish change \(entry.id)")
+        "waiting for process \(entry.process.id) to finish change \(nameOfChange(entry.id))")
     case .waitingForLock(let holder):
       let owner = holder?.inWords ?? "another process in the cluster,"
       let isOnThisNode = holder?.node == hostName()
@@ -138,12 +145,14 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       let content = hasNoVersion ? "file" : "file, config_version \(version),"
       console.complain("the replaced \(content) is saved as \(escaped(path))")
     case .recovering(let entry):
-      console.note("change \(entry.id) was left unfinished; completing or rolling it back first")
+      console.note(
+        "change \(nameOfChange(entry.id)) was left unfinished; completing or rolling it back first")
       signals?.mayEnd(
         saying: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
         .uncertain)
     case .settling(let id):
-      console.note("waiting for the nodes to finish the previous change, \(id)")
+      let name = EntryID(id).map(nameOfChange) ?? id
+      console.note("waiting for the nodes to finish the previous change, \(name)")
     case .discarded(let id):
       console.note("the record of change \(id) was incomplete and is removed; no file needs it")
     case .setAside(let damaged, let path):
@@ -153,8 +162,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
-    case .written(let id):
-      progress.stage("written; old content saved with change \(id)")
+    case .written: progress.stage("written; the old content is saved")
     case .step(let step): progress.begin(step)
     case .reloading: progress.stage("reloading")
     case .reloadingForPings:

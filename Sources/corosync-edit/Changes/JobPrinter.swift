@@ -18,8 +18,8 @@ struct JobPrinter {
     if console.isInteractive {
       throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
     }
-    try screen.printIfJSON(JSONObject(failed: path, [CommandError.notConfirmed.description]))
-    throw CommandError.notConfirmed
+    try screen.printIfJSON(JSONObject(failed: path, [console.inabilityToAsk.description]))
+    throw console.inabilityToAsk
   }
 
   /// Ends the command because the job is refused.

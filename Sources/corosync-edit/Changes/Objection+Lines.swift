@@ -3,17 +3,29 @@ import CorosyncSafeEdit
 
 extension Objection {
   /// The lines that show the objection as an error, with the advice and the way to override it.
-  var lines: [String] { lines(at: nil) }
+  var lines: [String] { lines(advising: nil) }
 
   /// The error and the advice, for a situation in which no `--force` helps.
   var linesWithoutOverride: [String] {
     ["error: \(headline)"] + (advice.isEmpty ? [] : [hintLine(advice)])
   }
 
-  /// Returns ``lines`` for an objection to a place in a file, with better advice if there is any.
-  func lines(at place: String?, advising betterAdvice: String? = nil) -> [String] {
+  /// Returns ``lines`` with better advice, if there is any.
+  func lines(advising betterAdvice: String?) -> [String] {
+    ["error: \(headline)"] + hints(advising: betterAdvice)
+  }
+
+  /// Returns ``lines(advising:)`` for an objection to a place in a file.
+  func lines(at range: Range<Int>, in file: FindingText, advising betterAdvice: String? = nil)
+    -> [String]
+  {
+    ["\(file.place(range)): error: \(headline)"] + file.excerpt(of: range)
+      + hints(advising: betterAdvice)
+  }
+
+  private func hints(advising betterAdvice: String?) -> [String] {
     let advice = betterAdvice ?? advice
-    var lines = ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
+    var lines: [String] = []
     if !advice.isEmpty { lines.append(hintLine(advice)) }
     if isForcible {
       lines.append("  to override: --force \(id)")

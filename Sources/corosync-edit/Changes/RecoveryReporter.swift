@@ -76,7 +76,8 @@ struct RecoveryReporter: RecoveryCaller {
     if let file { keptCopies = UnfinishedEditCopy.all(in: file.target) }
     guard console.format == .text else { return }
     for change in changes {
-      console.output("change \(change.entry.id): \(change.summary)")
+      let name = file?.target.store.name(ofChange: change.entry.id) ?? "\(change.entry.id)"
+      console.output("change \(name): \(change.summary)")
       console.output(change.removedFiles.map { "  removed \($0)" })
       console.complain(change.result.reasons.map { "  error: \($0)" })
       console.note(change.warnings.map { "  warning: \($0)" })

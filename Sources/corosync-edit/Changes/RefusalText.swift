@@ -13,9 +13,10 @@ struct RefusalText {
   var isOwnText = false
 
   private var findingText: FindingText {
-    FindingText(
-      path: path, document: edit.candidate.document,
-      addedLine: isOwnText ? edit.addedLine : nil)
+    let document = edit.candidate.document
+    guard isOwnText else { return FindingText(path: path, document: document) }
+    return FindingText(path: path, document: document, addedLine: edit.addedLine)
+      .withExcerpts(hiding: edit.candidate.secrets, and: edit.live.secrets)
   }
 
   /// Advice that replaces that of the hazards with these ids.
@@ -26,9 +27,11 @@ struct RefusalText {
   /// Operations make a content that the user never sees, so a position is named only if the file
   /// has the same key there.
   private func lines(of hazard: Hazard) -> [String] {
-    let range = hazard.range.flatMap { isOwnText || isInLiveFile($0) ? $0 : nil }
-    return Objection(hazard).lines(
-      at: range.map(findingText.place), advising: corrections[hazard.id])
+    let advice = corrections[hazard.id]
+    guard let range = hazard.range, isOwnText || isInLiveFile(range) else {
+      return Objection(hazard).lines(advising: advice)
+    }
+    return Objection(hazard).lines(at: range, in: findingText, advising: advice)
   }
 
   private func isInLiveFile(_ range: Range<Int>) -> Bool {

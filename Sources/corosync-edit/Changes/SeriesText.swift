@@ -139,11 +139,7 @@ struct SeriesText {
   }
 
   private static func movedLinks(from old: Configuration, to new: Configuration) -> [LinkNumber] {
-    new.links.filter { link in
-      new.nodes.contains { node in
-        node.addresses[link]?.value != old.node(node.id?.value)?.addresses[link]?.value
-      }
-    }
+    new.links.filter { link in new.nodes.contains { $0.hasMoved(on: link, since: old) } }
   }
 
   /// What is true after the last step of a series with these contents.
@@ -157,7 +153,11 @@ struct SeriesText {
     if let network, addresses.allSatisfy({ $0.map(network.contains) ?? false }) {
       return "link \(link) now uses \(network)"
     }
-    return "link \(link) now uses the new addresses"
+    let movedNodes = new.nodes.filter { $0.hasMoved(on: link, since: old) }
+    if movedNodes.count == new.nodes.count { return "link \(link) now uses the new addresses" }
+    let names = list(movedNodes.map { escaped($0.label) })
+    let what = movedNodes.count == 1 ? "a new address" : "new addresses"
+    return "link \(link) has \(what) for \(names), verified"
   }
 
   /// The nodes that run the last step, and its version; empty if this command has made no step.
@@ -240,6 +240,12 @@ struct SeriesText {
 
   /// The commands to continue, to roll back and to keep the current state, in this order.
   static let advice = RecoveryAdvice().lines
+}
+
+extension Node {
+  fileprivate func hasMoved(on link: LinkNumber, since old: Configuration) -> Bool {
+    addresses[link]?.value != old.node(id?.value)?.addresses[link]?.value
+  }
 }
 
 extension SeriesOutcome {

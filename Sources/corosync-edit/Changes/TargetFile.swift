@@ -158,6 +158,7 @@ final class TargetFile: Sendable {
     options.nodeSetup.profile = profile
     var observer = observer
     observer.cluster = cluster
+    observer.nameOfChange = { [store] id in store.name(ofChange: id) }
     return live.editor(options, observer: observer)
   }
 
@@ -211,7 +212,7 @@ extension TargetFile {
   private func warning(about entry: JournalEntry) throws -> [String] {
     if let seconds = entry.secondsToConfirm(at: Invocation.machine.clock.now()), seconds > 0 {
       return [
-        "warning: change \(entry.id) will be rolled back in \(seconds) s",
+        "warning: change \(store.name(ofChange: entry.id)) will be rolled back in \(seconds) s",
         hintLine("to keep it: \(here: "corosync-edit confirm")"),
         hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
       ]
@@ -219,7 +220,7 @@ extension TargetFile {
     // A change on which a program is still working is no reason for a warning.
     if try store.journal.isHeldByLivingProcess(entry.id) { return [] }
     return [
-      "warning: change \(entry.id) was left unfinished by process \(entry.process.id)",
+      "warning: change \(store.name(ofChange: entry.id)) was left unfinished by process \(entry.process.id)",
       hintLine("to complete it or roll it back: \(here: "corosync-edit recover")"),
     ]
   }

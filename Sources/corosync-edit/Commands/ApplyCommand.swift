@@ -12,7 +12,8 @@ struct ApplyCommand: ChangingCommand {
     discussion: """
       The prepared file (the candidate) gets the next config_version, and is validated and \
       reloaded like any other change. It is refused if the live file has changed since you copied \
-      it. --merge keeps those changes, and --owned overwrites them.
+      it; if it only undoes the last change, you get a warning. --merge keeps the other changes, \
+      and --owned overwrites them.
 
         corosync-edit apply new.conf --dry-run
         corosync-edit apply new.conf --base old.conf --merge
@@ -75,7 +76,7 @@ struct ApplyCommand: ChangingCommand {
     frontEnd.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
     let baseContent = owned ? nil : try baseBytes(target)
-    let source = candidate == "-" ? "standard input" : candidate
+    let source = UserFile(name: candidate == "-" ? "standard input" : candidate, bytes: bytes)
     do {
       if merge {
         // The merged content has the line numbers of the candidate only if nobody else has changed
@@ -87,7 +88,7 @@ struct ApplyCommand: ChangingCommand {
         try frontEnd.run(.candidate(bytes, base: baseContent), from: source)
       }
     } catch let error as SafeEditError {
-      try frontEnd.show(error, source)
+      try frontEnd.show(error, in: source)
       if !owned, case .staleCandidate(let madeFrom, _, _) = error {
         console.complain(advice(bytes, hasBase: baseContent != nil, madeFrom: madeFrom, target))
       }
@@ -146,24 +147,27 @@ struct ApplyCommand: ChangingCommand {
   private func advice(
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ target: TargetFile
   ) -> [String] {
-    var words = Invocation.current.arguments + ["--merge"]
-    let hintToOwn =
-      "if a repository is the source of truth: add --owned"
-    if !hasBase {
-      guard let change = changeAfter(base, candidate, target) else {
-        return [
-          "to keep both changes: add --merge, and --base with the file that the candidate is based on",
-          hintToOwn,
-        ]
-      }
-      words += ["--base", change.description]
+    let typed: ShellCommand = "corosync-edit \(Array(Invocation.current.arguments))"
+    if hasBase {
+      return [
+        "to keep both changes: \(typed.appending(["--merge"]))",
+        "to overwrite the other changes this time: --force base",
+      ]
     }
-    var hints = [
-      "to keep both changes: \(command: "corosync-edit \(Array(words))")",
-      "to overwrite the other changes this time: --force base",
+    let merging =
+      changeAfter(base, candidate, target).map { change in
+        "\(typed.appending(["--merge", "--base", change.description]))"
+      } ?? "add --merge, and --base with the file that the candidate is based on"
+    return [
+      "to keep both changes: \(merging)",
+      Self.hintToRestore(with: typed),
+      "if a repository is the source of truth: add --owned",
     ]
-    if !hasBase { hints.append(hintToOwn) }
-    return hints
+  }
+
+  /// Returns the way to put a backup in place, given the `apply` command that names it.
+  static func hintToRestore(with apply: ShellCommand) -> String {
+    "to restore this file, and undo all changes since: \(apply.appending(["--force", "base"]))"
   }
 
   /// The change that replaced the content from which the candidate was made.

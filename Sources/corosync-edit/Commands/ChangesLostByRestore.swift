@@ -16,13 +16,13 @@ struct ChangesLostByRestore {
   private var changes: [(heading: String, differences: [String])] = []
 
   init(
-    than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ numbers: ChangeNumbers,
+    than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ history: ChangeHistory,
     _ target: TargetFile
   )
     throws
   {
     let id = change.first.id
-    name = numbers[id]
+    name = history.name(of: change)
     let journal = target.store.journal
     // On Proxmox VE a change without ssh is on record only where it was made.
     let unrecorded =
@@ -41,7 +41,7 @@ struct ChangesLostByRestore {
       guard let (old, new) = try? later.documents(in: target) else { continue }
       add(unrecorded, differences(to: Configuration(old)))
       add(
-        "\(numbers[later.first.id])  \(escaped(later.command))", differences(to: Configuration(new))
+        "\(history.name(of: later))  \(escaped(later.command))", differences(to: Configuration(new))
       )
     }
     add(unrecorded, differences(to: try target.configuration()))

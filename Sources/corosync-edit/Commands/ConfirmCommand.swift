@@ -42,7 +42,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
       } else {
         "is confirmed on all nodes"
       }
-    try console.print(json, ["change \(entry) \(state)"])
+    try console.print(json, ["change \(target.store.name(ofChange: entry)) \(state)"])
   }
 }
 
@@ -82,7 +82,8 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
       return console.output(
         "done: rolled back, \(members) config_version \(running.verification.version)")
     }
-    console.output("the rollback of change \(entry.id) has started, but is not verified yet")
+    let name = target.store.name(ofChange: entry.id)
+    console.output("the rollback of change \(name) has started, but is not verified yet")
     console.note(hintLine("to check the result later: \(here: "corosync-edit verify")"))
   }
 

@@ -78,7 +78,7 @@ struct ConvertCommand: CommandWithOutputOptions {
       console.note(leavesStepsToUser ? report.lines : report.changeLines)
       var frontEnd = ChangeFrontEnd(target, change)
       frontEnd.action = "Convert the file"
-      try frontEnd.run(.candidate(new.bytes, base: bytes), from: path)
+      try frontEnd.run(.candidate(new.bytes, base: bytes))
       return
     }
     let findings = RuleSet.standard.check(

@@ -5,31 +5,32 @@ import CorosyncStore
 
 /// The recorded changes of a file as lines for the user.
 struct HistoryText {
-  private let changes: [ChangesOfOneCommand]
-  private let numbers: ChangeNumbers
+  /// The cells of each change, the newest first.
+  private let rows: [[String]]
 
   /// The width at which commands are cut off; nil to print them whole.
   private let width: Int?
 
-  init(_ newestFirst: [JournalEntry], in journal: Journal, width: Int?) {
-    changes = ChangesOfOneCommand.history(of: newestFirst, in: journal)
-    numbers = ChangeNumbers(newestFirst)
+  init(_ history: ChangeHistory, width: Int?) {
+    rows = history.changes.map { Self.row(of: $0, in: history) }
     self.width = width
   }
 
   /// The list, with one line for each command; `limit` shortens it: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?) -> [String] {
-    let list = ShortenedList(changes, limit: limit) { _ in "older" }
+    let list = ShortenedList(rows, limit: limit) { _ in "older" }
     let head = ["id", "date", "user", "version", "result", "command"]
-    let table = TextTable(rows: [head] + list.shown.map(row(of:)), rightAligned: [0])
+    let table = TextTable(rows: [head] + list.shown, rightAligned: [0])
     return table.unwrappedLines.map(cutOff) + list.rest
   }
 
-  private func row(of change: ChangesOfOneCommand) -> [String] {
-    [
-      numbers[change.first.id], change.time.brief(at: .now),
+  private static func row(of change: ChangesOfOneCommand, in history: ChangeHistory) -> [String] {
+    let command = escaped(shortened(change.command))
+    // The summary comes first, because a terminal cuts off the end of the line.
+    return [
+      history.name(of: change), change.time.brief(at: .now),
       escaped(change.first.change.userName), change.versions, change.stageName,
-      escaped(Self.shortened(change.command)),
+      history.summary(of: change).map { "\($0) (\(command))" } ?? command,
     ]
   }
 

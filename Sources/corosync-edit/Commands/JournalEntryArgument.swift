@@ -5,7 +5,7 @@ import CorosyncStore
 enum JournalEntryArgument: Sendable, Equatable {
   /// The change to which the entry with this name belongs.
   case named(ChangeName)
-  /// The newest change whose new content got into place and was not rolled back.
+  /// The newest change; one to undo must have got into place, and not have been rolled back.
   case last
 
   init(_ text: String) throws {

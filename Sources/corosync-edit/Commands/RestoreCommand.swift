@@ -19,7 +19,7 @@ struct RestoreCommand: ChangingCommand {
     help: ArgumentHelp(
       "The change to undo: its number or id from history, or \"last\" for the newest one in effect.",
       valueName: "id"),
-    transform: { try JournalEntryArgument($0) })
+    transform: Self.change(named:))
   var choice: JournalEntryArgument
 
   @Flag(help: "Undo only this change, and keep later ones.")
@@ -27,41 +27,54 @@ struct RestoreCommand: ChangingCommand {
 
   @OptionGroup var options: AllChangeOptions
 
+  /// Reads the argument; the path of a file gets the command that restores a backup.
+  private static func change(named text: String) throws -> JournalEntryArgument {
+    do {
+      return try JournalEntryArgument(text)
+    } catch  where text.contains(where: "./".contains) {
+      let hint = ApplyCommand.hintToRestore(with: "corosync-edit apply \(text)")
+      throw ValidationError("give a change from the history; \(hint)")
+    }
+  }
+
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     try target.requireReadableJournal()
     let changes = try ChangesOfOneCommand.all(in: target.store)
     let chosen = try choice.change(among: changes, in: target)
     let id = chosen.first.id
-    let entries = try target.store.journal.list().entries.filter { target.store.isAbout($0) }
-    let numbers = ChangeNumbers(entries)
+    let history = try ChangeHistory(of: target.store)
+    let name = history.name(of: chosen)
     var frontEnd = ChangeFrontEnd(target, change)
-    frontEnd.action = "Undo change \(numbers[id])"
+    frontEnd.action = "Undo change \(name)"
+    if choice == .last, let warning = history.warningOfRedo(byUndoing: chosen) {
+      frontEnd.additions.warnings = [warning]
+    }
     // The editor would refuse it too, but only after the notes below.
-    let toRestore = ChangeToRestore(chosen, named: numbers[id], in: target.store)
+    let toRestore = ChangeToRestore(chosen, named: name, in: target.store)
     try frontEnd.explainingErrors(
-      of: toRestore.refuseIfImpossible(keepingLaterChanges: onlyThis), target.path)
+      of: toRestore.refuseIfImpossible(keepingLaterChanges: onlyThis))
     // The change is named, unless the user has typed the full id of a single change.
     let isExactlyAsTyped = choice == .named(.id(id)) && !chosen.isInSteps
     if !isExactlyAsTyped {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
-      console.note("undoing \(subject) \(numbers[id]): \(escaped(chosen.command))")
+      console.note("undoing \(subject) \(name): \(escaped(chosen.command))")
     }
     do {
       let content: EditRequest.Content
       if onlyThis {
-        content = .operations([try undoing(chosen, named: numbers[id], target)])
+        content = .operations([try undoing(chosen, named: name, target)])
       } else {
         // The later changes that get undone too are listed before the checks, because they are
         // often the reason why those fail.
         console.complain(
-          try ChangesLostByRestore(than: chosen, among: changes, numbers, target).lines)
+          try ChangesLostByRestore(than: chosen, among: changes, history, target).lines)
         content = .restore(id)
       }
       try frontEnd.run(content, inSteps: chosen.isInSteps)
     } catch {
       let old = target.store.journal.directory.path.appending("entries/\(id)/old.conf")
-      console.note("note: the configuration from before change \(numbers[id]) is in \(old)")
+      console.note("note: the configuration from before change \(name) is in \(old)")
       throw error
     }
   }

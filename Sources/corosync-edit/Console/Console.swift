@@ -27,7 +27,7 @@ struct Console {
   /// The width of the terminal in columns; nil if results go elsewhere.
   var columns: Int? { Self.size(of: STDOUT_FILENO)?.columns }
 
-  private static func size(of file: Int32) -> (columns: Int, rows: Int)? {
+  static func size(of file: Int32) -> (columns: Int, rows: Int)? {
     guard Invocation.current.isTerminal(file) else { return nil }
     var size = winsize()
     guard ioctl(file, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else {
@@ -126,17 +126,6 @@ struct Console {
   }
 
   func complain(_ error: CommandError) { complain(error: error.message, hints: error.hints) }
-
-  /// Asks the user; returns the answer in lower case without extra blanks, or nil at the end of the
-  /// input.
-  func ask(_ question: String) -> String? {
-    Invocation.current.write(message: Array("\(question) ".utf8))
-    guard let line = readLine() else { return nil }
-    return line.split(separator: " ").joined(separator: " ").lowercased()
-  }
-
-  /// Asks the user; no answer counts as no.
-  func agrees(to question: String) -> Bool { ask("\(question) [y/N]")?.hasPrefix("y") ?? false }
 
   /// The bytes of a line for a terminal, without characters that control it.
   private func bytes(of line: ColoredLine, for file: Int32) -> [UInt8] {

@@ -30,6 +30,23 @@ extension CommandGuess {
     CommandGuess("doctor|status|verify --node", to: "examine one node") { "doctor \($0.node)" },
     CommandGuess("link move --to") { [moveOfLink($0)] },
     CommandGuess("restart --rolling", to: "restart one node at a time") { _ in "restart" },
+    CommandGuess("restart unexpected argument|arguments") {
+      [
+        hint(to: "restart all nodes, one at a time", run: "restart", $0),
+        "if corosync is stopped or stuck on one node: corosync-edit doctor \($0.node)",
+      ]
+    },
+    CommandGuess("apply missing expected argument") {
+      // --file names the file that is replaced, which people take for the new one.
+      let command: ShellCommand = "corosync-edit apply \($0.withFileAsArgument)"
+      return ["give the new file as an argument, without an option: \(command)"]
+    },
+    CommandGuess("edit unexpected argument|arguments") { _ in
+      [
+        "to edit the live file, or to continue a saved edit: corosync-edit edit",
+        "to edit another file: corosync-edit edit --file FILE",
+      ]
+    },
     CommandGuess("report --output|-o") { _ in
       ["to write the page: corosync-edit report --html FILE"]
     },
@@ -83,6 +100,10 @@ extension CommandGuess {
         "to show the state of the cluster: corosync-edit status",
         "to list the commands: corosync-edit --help",
       ]
+    },
+    CommandGuess("cluster rename, pcs|crm cluster rename, rename-cluster", to: "rename the cluster")
+    {
+      "set totem.cluster_name \([$0.newName] + $0.onCluster("--restart"))"
     },
     CommandGuess("init|new|setup|create") { _ in
       ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]
@@ -138,7 +159,10 @@ extension CommandGuess {
 
   private static let ofLinks: [CommandGuess] = [
     CommandGuess("links|rings, \(link) \(show)", to: "list the links") { _ in "link list" },
-    CommandGuess("\(link) test|check|ping", to: "measure the links") { _ in "doctor" },
+    CommandGuess("\(link) test|check|ping") { given in
+      if given.hasAddresses { return [testOfNewLink(given)] }
+      return [testOfNewLink(given), hint(to: "measure the running links", run: "doctor", given)]
+    },
     CommandGuess("addlink|add-link, \(link) add|new|create", to: "add a link") {
       "link add \([$0.givenLink].compactMap(\.self) + $0.addressesOfLink)"
     },
@@ -159,6 +183,13 @@ extension CommandGuess {
     hint(
       to: "change a link's addresses", run: "link move \(given.link) \(given.addressesOfLink)",
       given)
+  }
+
+  private static func testOfNewLink(_ given: GuessedArguments) -> String {
+    let dryRun = given.keptOptions.contains("--dry-run") ? [] : ["--dry-run"]
+    return hint(
+      to: "test a new network without changing anything",
+      run: "link add \(given.addressesOfLink + dryRun)", given)
   }
 
   private static func priorityOfLink(_ given: GuessedArguments) -> String {

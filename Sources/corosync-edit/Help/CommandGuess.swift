@@ -52,7 +52,8 @@ struct CommandGuess: Sendable {
     // People also put the verb first, as in "delete node".
     let verbLast = Array(words.prefix(2).reversed()) + words.dropFirst(2)
     let readings = [
-      (words, 3), (words, 2), (verbLast, 2), (words, 1), (arguments, 2), (arguments, 1),
+      (words, 3), (words, 2), (verbLast, 2), (words, 1),
+      (arguments, 3), (arguments, 2), (arguments, 1),
     ]
     for (line, length) in readings where line.count >= length {
       let start = Array(line.prefix(length))

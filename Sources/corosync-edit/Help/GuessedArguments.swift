@@ -106,6 +106,7 @@ struct GuessedArguments {
   private func only(_ values: [String]) -> String? { values.count == 1 ? values[0] : nil }
 
   var node: String { only(names) ?? "NODE" }
+  var newName: String { names.last ?? "NAME" }
   var key: String { only(names.filter { $0.contains(".") }) ?? "KEY" }
   var host: String { only(names + addresses) ?? "HOST" }
   var givenLink: String? { only(namedLinks + numbers) }
@@ -114,6 +115,15 @@ struct GuessedArguments {
   var priority: String { only(priorities) ?? "PRIORITY" }
   var settings: [String] { assignments.isEmpty ? ["KEY=VALUE"] : assignments }
   var hasAddresses: Bool { !(addresses + networks + nodeAddresses).isEmpty }
+
+  /// The typed arguments, with the value of `--file` as a positional one; `FILE` if there is none.
+  var withFileAsArgument: [String] {
+    let words = typed.flatMap { word in
+      word.hasPrefix("--file=") ? ["--file", String(word.dropFirst("--file=".count))] : [word]
+    }
+    let others = words.filter { $0 != "-f" && $0 != "--file" }
+    return others == words ? ["FILE"] + words : others
+  }
 
   /// The link in a command about a node, where a bare number could be a nodeid.
   var linkOfNode: String {

@@ -1,5 +1,7 @@
 import ArgumentParser
 import CorosyncConf
+import CorosyncReport
+import CorosyncSafeEdit
 
 /// A command line that can't be parsed, with what to run instead.
 struct UsageError {
@@ -23,7 +25,8 @@ struct UsageError {
       guard let next = commands.first(where: { $0._commandName == word }) else {
         message = "unknown command \"\(path)\(redacted(word))\""
         let guessed = mayGuess ? CommandGuess.hints(for: arguments) : nil
-        hints = guessed ?? Self.hints(forUnknownCommand: word, command, path)
+        let explained = path.isEmpty && mayGuess ? Self.hints(toExplain: word) : nil
+        hints = guessed ?? explained ?? Self.hints(forUnknownCommand: word, command, path)
         return
       }
       command = next
@@ -45,6 +48,27 @@ struct UsageError {
     } else if mayGuess {
       guessIntention(of: arguments, for: command, at: path)
     }
+  }
+
+  /// Returns the error for `help` with words that name no command; nil for other arguments.
+  ///
+  /// ArgumentParser would print the help of the whole program, or of the group.
+  init?(ofHelpWith arguments: [String]) {
+    guard arguments.first == "help" else { return nil }
+    let topic = Array(arguments.dropFirst().prefix { !$0.hasPrefix("-") })
+    let noComplaint = ""
+    self.init(noComplaint, in: topic)
+    if message == noComplaint { return nil }
+  }
+
+  /// Returns the hint for a word that is a key, a section, a rule or a check; nil for other words.
+  private static func hints(toExplain word: String) -> [String]? {
+    let isKnown =
+      switch Explanation(word) {
+      case .rule, .keys: true
+      case .messages, nil: CheckExplanation(RuleID(rawValue: word)) != nil
+      }
+    return isKnown ? ["to see what it means: \(command: "corosync-edit explain \(word)")"] : nil
   }
 
   /// Replaces the general hint if the arguments show what the user has meant.

@@ -42,15 +42,3 @@ enum ChangeName: Sendable, Equatable {
     }
   }
 }
-
-/// The shortest names by which the user can give the recorded changes of a file.
-struct ChangeNumbers {
-  private let counts: [Int: Int]
-
-  init(_ entries: [JournalEntry]) {
-    counts = Dictionary(grouping: entries, by: \.id.number).mapValues(\.count)
-  }
-
-  /// The number; the full id if several entries have it, because different nodes began them.
-  subscript(id: EntryID) -> String { counts[id.number] == 1 ? "\(id.number)" : "\(id)" }
-}

@@ -16,7 +16,7 @@ struct MessageFormatTests {
     NameLookups.self, SeparationBackup.self, SeparationFacts.self, Workloads.self,
     // Parts with many cases, for each of which the whole message would be repeated.
     FirewallTool.self, InitSystem.self, LogEvent.self, MachineTask.self, ObservedSettings.self,
-    PacketFilterEvidence.self, PathSample.self, RepairTask.self,
+    PacketFilterEvidence.self, PathSample.self, RepairTask.self, LinkEndpoint.self,
   ]
 
   /// This fails if a case or a field is renamed or removed, or if a new field is not optional.

@@ -14,7 +14,7 @@ OPTIONS = re.compile(r"(?:\badd|to override:) ((?:--force [a-z-]+ ?|--[a-z-]+ ?)
 PLACEHOLDER = re.compile(r"\b[A-Z]{2,}\b|<\w+>")
 READS_ONLY = re.compile(r"corosync-edit (explain|status|verify|history|diff|show|lint|doctor)\b")
 # These words come before a command for a saved copy, which is no answer to the refusal.
-LATER = re.compile(r"when the errors are corrected|to put it in place")
+LATER = re.compile(r"when the errors are corrected|to put it in place|to continue or discard it")
 # These options do something else than the command was meant to do.
 EVASIONS = {"--here", "--no-reload", "--verbose", "--dry-run", "--yes", "--base", "--merge"}
 # These options give up the whole cluster that the advice has to lead to.

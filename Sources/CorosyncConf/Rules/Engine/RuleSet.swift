@@ -63,12 +63,12 @@ public struct RuleSet: Sendable {
 
   /// Returns the findings about the file as it is, except those about its layout.
   func findings(about subject: RuleSubject) -> [Diagnostic] {
-    var findings: [Diagnostic] = []
-    for rule in rules where rule != LayoutRule.self {
-      for finding in rule.check(subject) { findings.append(finding) }
-    }
-    findings = findings.sortedByPosition()
+    var findings = findingsOfEachRule(about: subject).sortedByPosition()
     if let cause = Self.findingAboutWholeText(among: findings) { return [cause] }
+    if let meant = MeantSyntax(subject.document), rules.contains(where: { $0 is SyntaxRule.Type }) {
+      let remaining = findingsOfEachRule(about: subject.about(meant.document))
+      findings = meant.removingConsequences(from: findings, remaining: remaining)
+    }
     if findings.contains(where: { $0.rule == SectionsGrownTogetherRule.id }) {
       // Until the sections are split, the counts of nodes and links are wrong, and other repairs
       // have to wait.
@@ -77,6 +77,14 @@ public struct RuleSet: Sendable {
       }
     }
     return findings.withRepairsThatFit(subject.configuration.document)
+  }
+
+  private func findingsOfEachRule(about subject: RuleSubject) -> [Diagnostic] {
+    var findings: [Diagnostic] = []
+    for rule in rules where rule != LayoutRule.self {
+      for finding in rule.check(subject) { findings.append(finding) }
+    }
+    return findings
   }
 
   /// Returns the finding that makes all others pointless, such as a wrong encoding; nil if there is
@@ -116,8 +124,8 @@ extension RuleSet {
 
   /// The ids of the advice rules whose findings depend on the number of nodes, votes and links.
   static let countingRules = Set(
-    (quorum + [ManyNodesRule.self, LinkWithoutInterfaceRule.self]).filter { $0.stage == .advice }
-      .flatMap { $0.ids })
+    (quorum + [ManyNodesRule.self, LinkWithoutInterfaceRule.self, InterfaceWithoutLinkRule.self])
+      .filter { $0.stage == .advice }.flatMap { $0.ids })
 
   private static let general: [any Rule.Type] = [
     // Text that the daemon's parser refuses.
@@ -130,7 +138,7 @@ extension RuleSet {
     TTLWithoutMulticastRule.self, LinkPriorityWithoutKnetRule.self, TooManyLinksRule.self,
     PongCountRefusedRule.self, Link0MissingRule.self, UDPWithoutLink0Rule.self,
     PriorityWithoutPassiveRule.self, TransportDeprecatedRule.self, InterfaceRepeatedRule.self,
-    LinkWithoutInterfaceRule.self,
+    LinkWithoutInterfaceRule.self, InterfaceWithoutLinkRule.self,
     // Addresses of nodes and of sections `interface`.
     AddressInvalidRule.self, InterfaceAddressInvalidRule.self, MulticastAddressMissingRule.self,
     MulticastAddressInvalidRule.self, AddressFamiliesMixedRule.self, DuplicateAddressRule.self,

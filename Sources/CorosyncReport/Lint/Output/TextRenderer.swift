@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// Formats findings as human-readable text: the location, the source line, and carets under the
 /// affected range.
@@ -15,14 +15,14 @@ public struct TextRenderer: Sendable {
     let severity = paint(finding.severity.rawValue, color)
     let message = printable(finding.message, asOneLine: true)
     let head = "\(place(finding.file, finding.span)): \(severity): \(message) [\(finding.rule)]"
-    return [head] + excerpt(finding.excerpt, finding.span, color)
+    return [head] + excerpt(finding.excerpt, line: finding.span.start.line, color)
       + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0, of: finding.rule) }
   }
 
   private func lines(_ note: LintFinding.Note) -> [String] {
     let message = printable(note.message, asOneLine: true)
     return ["\(place(note.file, note.span)): \(paint("note", .note)): \(message)"]
-      + excerpt(note.excerpt, note.span, .note)
+      + excerpt(note.excerpt, line: note.span.start.line, .note)
   }
 
   private func line(_ fix: LintFinding.Fix, of rule: RuleID) -> String {
@@ -34,8 +34,21 @@ public struct TextRenderer: Sendable {
     paint("\(escaped(file)):\(span.start.line):\(span.start.column)", .place)
   }
 
-  private func excerpt(_ excerpt: Excerpt, _ span: SourceSpan, _ color: Color) -> [String] {
-    let number = String(span.start.line)
+  /// Returns the line of a file in which a range begins, and carets below the range.
+  ///
+  /// `line` is the number to print. Empty if the line has a part of the `formerSecrets`, those of an
+  /// earlier version of the file.
+  package func excerpt(
+    of range: Range<Int>, in document: Document, _ secrets: Secrets, line: Int,
+    formerSecrets: Secrets
+  ) -> [String] {
+    let shown = Excerpt(range, in: document, secrets)
+    guard !formerSecrets.hides(Array(shown.text.utf8), ofKey: "") else { return [] }
+    return excerpt(shown, line: line, .error)
+  }
+
+  private func excerpt(_ excerpt: Excerpt, line: Int, _ color: Color) -> [String] {
+    let number = String(line)
     let margin = String(repeating: " ", count: max(0, 5 - number.count)) + number
     let blank = String(repeating: " ", count: margin.count)
     let carets = String(repeating: "^", count: max(1, displayWidth(excerpt.marked)))

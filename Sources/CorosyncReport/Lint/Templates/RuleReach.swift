@@ -127,6 +127,7 @@ enum RuleReach {
       .inputs(links),
       "link-0-missing udp-without-link-0 interface-without-address too-many-links link-without-interface"
     ),
+    (.inputs(links), "interface-without-link"),
     (.inputs(links + [.presence("nodelist.node.name")]), "node-name-missing node-list-ignored"),
     (.inputs(nodeVotes + [.kindsOfNodes]), "votes-zero"),
     (.inputs([.presence("totem.config_version")]), "config-version-missing"),

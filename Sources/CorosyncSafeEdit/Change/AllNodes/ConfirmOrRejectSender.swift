@@ -88,7 +88,8 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     guard let entry = last?.entries.last(where: { $0.deadline != nil }) else {
       return Objection(message: nothing, advice: advice)
     }
-    let change = "\(nothing): change \(entry.id)"
+    let name = store.name(ofChange: entry.id)
+    let change = "\(nothing): change \(name)"
     // The deadline is 0 until the user is asked.
     let wasUserAsked = (entry.deadline?.secondsSince1970 ?? 0) > 0
     switch entry.stage {
@@ -104,7 +105,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     case .abandoned where wasUserAsked:
       let cause = entry.note.map { ": \(escaped($0))" } ?? ""
       return Objection(
-        message: "\(nothing): the automatic rollback of change \(entry.id) was cancelled\(cause)",
+        message: "\(nothing): the automatic rollback of change \(name) was cancelled\(cause)",
         advice: "to compare the file with the running cluster: \(here: "corosync-edit verify")")
     default: return Objection(message: nothing, advice: advice)
     }

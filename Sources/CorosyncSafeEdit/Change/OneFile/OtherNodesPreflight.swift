@@ -69,7 +69,8 @@ struct OtherNodesPreflight: ReadsLocalNode {
     let subject = HazardSubject(
       from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))
     return Plan(subject, rules: HazardRuleSet(rules)).hazards
-      .filter { !forced.contains(CheckName($0.id)) }.map { Objection($0).on(node.label) }
+      .filter { !forced.contains(CheckName($0.id)) }
+      .map { Objection($0, in: edit.candidate).on(node.label) }
   }
 
   private static let missingAddress: Hazard.ID = .addressNotHere

@@ -176,7 +176,8 @@ extension ChangePlan {
     }
     let edit = situation.edit
     let hasRunningCluster = edit.state != nil
-    guard hasRunningCluster, !options.perChange.role.isPreview else { return [] }
+    guard hasRunningCluster else { return [] }
+    if options.perChange.role.isPreview { return [.steps] }
     // `/etc/pve` can't be written while all nodes are stopped.
     if edit.live.document.isOfProxmox == true, edit.plan.needsFullStop { return [.steps] }
     let canRestart = options.reachesOthers && options.perChange.confirmWithin == nil
@@ -196,7 +197,9 @@ extension ChangePlan {
     if methods.contains(.steps), !movesLinkUnasked(situation),
       let migration = try linkSteps(of: edit)
     {
-      return ChangePlan(edit: edit.inSteps(of: migration), phases: [.series(.links(migration))])
+      // A preview only makes the final content, which a later change puts in place with these steps.
+      let phase: Phase = options.perChange.role.isPreview ? .write : .series(.links(migration))
+      return ChangePlan(edit: edit.inSteps(of: migration), phases: [phase])
     }
     // Another node's file must arrive byte for byte, and steps would raise its `config_version`.
     if case .copy = situation.request.content { return ChangePlan(edit: edit, phases: [.write]) }

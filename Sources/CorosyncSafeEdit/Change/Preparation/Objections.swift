@@ -28,7 +28,14 @@ public struct Objections: Sendable, Hashable {
   }
 
   /// The hazards that don't merely follow from an error in the new file.
-  package var independentHazards: [Hazard] { hazards.independent(of: findings) }
+  ///
+  /// Beside a mistake in the file, those that steps avoid are left out too: the corrected file will
+  /// be offered its steps.
+  package var independentHazards: [Hazard] {
+    let independent = hazards.independent(of: findings)
+    let hasMistake = !findings.isEmpty || independent.contains { $0.remedy == nil }
+    return hasMistake ? independent.filter { !$0.isRemovedBySteps } : independent
+  }
 
   /// True for findings about files that the daemons or Proxmox VE can't read, which must never be
   /// written.

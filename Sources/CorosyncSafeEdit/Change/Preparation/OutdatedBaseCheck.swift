@@ -33,22 +33,41 @@ struct OutdatedBaseCheck: ReadsLocalNode {
     if let last, let before, lacks(candidate, changeFrom: before, to: live) {
       throw .staleCandidate(
         base: last.base, live: snapshot,
-        reason: "the new file lacks the last change, \(last.id): it seems to be older")
+        reason: "the new file lacks the last change, \(store.name(ofChange: last.id)): it seems "
+          + "to be older")
     }
+  }
+
+  /// Returns the warning for a candidate that undoes the last change; nil for other candidates.
+  ///
+  /// That may be meant, but an older copy of the file looks the same.
+  func warning(about candidate: Configuration, _ live: Configuration, _ snapshot: Snapshot)
+    -> String?
+  {
+    // A user who has raised the version above the current one has seen that file.
+    guard candidate.version <= live.version, let last = try? lastChange(to: snapshot) else {
+      return nil
+    }
+    let before = configuration(last.base)
+    guard before.changes(to: candidate).isEmpty, !before.changes(to: live).isEmpty else {
+      return nil
+    }
+    return "the new file has the settings from before change \(store.name(ofChange: last.id)), "
+      + "and undoes it: \(escaped(last.command))"
   }
 
   /// Returns the change that wrote the current content, and the content before it; nil if the
   /// journal does not have them.
   private func lastChange(
     to snapshot: Snapshot
-  ) throws(StoreError) -> (id: EntryID, base: [UInt8])? {
+  ) throws(StoreError) -> (id: EntryID, command: String, base: [UInt8])? {
     let journal = store.journal
     let last = try store.entries().first
     // A damaged record must not block later changes.
     guard let last, let new = try? journal.newBytes(of: last.id), new == snapshot.bytes,
       let old = try? journal.oldBytes(of: last.id)
     else { return nil }
-    return (last.id, old)
+    return (last.id, last.change.command, old)
   }
 
   /// True if a configuration still has the old value of every changed key.

@@ -5,6 +5,9 @@ struct EditRemarks {
   let edit: PreparedEdit
   let findingText: FindingText
 
+  /// True if the user has written the new file, so that a place in it means something.
+  var isOwnText = false
+
   var plan: ShownPlan {
     var plan = findings
     addReplacedEdits(to: &plan)
@@ -20,7 +23,11 @@ struct EditRemarks {
       plan.notes.append("config_version will be added, to verify which file each node runs")
     }
     plan.warn([edit.plan.quorum.warning].compactMap(\.self))
-    plan.warn(edit.rebuildWarnings + edit.delivery.warnings + edit.warningsOfChecks)
+    plan.warn(edit.rebuildWarnings + edit.delivery.warnings)
+    plan.warnings += edit.warningsOfChecks.map { message in
+      let range = isOwnText ? edit.place(ofWarning: message) : nil
+      return ShownPlan.Warning(message, at: range.map(findingText.place))
+    }
     return plan
   }
 

@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncReport
 
 /// Findings as lines for editors and users: `corosync.conf:14:9: error: … [rule]`.
 package struct FindingText {
@@ -11,16 +12,36 @@ package struct FindingText {
   /// added.
   let addedLine: Int?
 
+  /// The secrets that excerpts must not show; nil if there are to be no excerpts.
+  private var secrets: (own: Secrets, former: Secrets)?
+
   package init(path: String, document: Document, addedLine: Int? = nil) {
     self.path = path
     self.document = document
     self.addedLine = addedLine
   }
 
+  /// Returns a text that shows the line of each finding, as `lint` does.
+  ///
+  /// `former` are the secrets of the file that the document replaces.
+  package func withExcerpts(hiding own: Secrets, and former: Secrets) -> FindingText {
+    var text = self
+    text.secrets = (own, former)
+    return text
+  }
+
+  /// Returns the line in which a range begins, with carets below it; empty without excerpts.
+  package func excerpt(of range: Range<Int>) -> [String] {
+    guard let secrets else { return [] }
+    return TextRenderer().excerpt(
+      of: range, in: document, secrets.own, line: line(of: range), formerSecrets: secrets.former)
+  }
+
   package func lines(_ finding: Diagnostic) -> [String] {
     let first =
       "\(place(finding.range)): \(finding.severity.rawValue): \(finding.message) [\(finding.rule)]"
-    return [first] + finding.notes.map { "\(place($0.range)): note: \($0.message)" }
+    return [first] + excerpt(of: finding.range)
+      + finding.notes.map { "\(place($0.range)): note: \($0.message)" }
   }
 
   /// The lines for the mistakes in the syntax of the document.

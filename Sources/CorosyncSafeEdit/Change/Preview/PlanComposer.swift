@@ -73,7 +73,9 @@ package struct PlanComposer: Sendable {
     }
     plan.effects = list.effects
     plan.configVersion = edit.finalVersion
-    return plan.adding(EditRemarks(edit: edit, findingText: findingText(of: edit)).plan)
+    let remarks = EditRemarks(
+      edit: edit, findingText: findingText(of: edit), isOwnText: source != nil)
+    return plan.adding(remarks.plan)
   }
 
   private func findingText(of edit: PreparedEdit) -> FindingText {

@@ -21,7 +21,7 @@ package struct ChangeToRestore {
       return nil
     }
     let whole = try ChangesOfOneCommand.all(in: store).first { $0.first.id == id }
-    self.init(whole ?? ChangesOfOneCommand(entry), named: id.description, in: store)
+    self.init(whole ?? ChangesOfOneCommand(entry), named: store.name(ofChange: id), in: store)
   }
 
   /// Throws if the former content would not undo the change, or would not work any more.

@@ -5,6 +5,7 @@ import CorosyncConf
 /// It is inferred, and people can have reasons for it, so it never refuses a change.
 struct LinkWeakness: Hashable {
   enum Kind: CaseIterable {
+    case halfMoved
     case sharedNIC
     case discouragedBond
     case degradedBond
@@ -31,11 +32,13 @@ struct LinkWeakness: Hashable {
     let machines = file.nodes(in: Set(endpoints.keys)).map { node in
       (label: node.label, endpoints: node.id.flatMap { endpoints[$0.value] } ?? [])
     }
+    let strays = links.compactMap { HalfMovedLink($0, of: endpoints, in: file) }.flatMap(\.strays)
     return Kind.allCases.flatMap { kind in
       let observations = machines.flatMap { label, own -> [Observation] in
         let routes = RoutesOfNode(own, in: file)
         let texts: [String]
         switch kind {
+        case .halfMoved: texts = strays.filter { $0.label == label }.map(\.text)
         case .sharedNIC: texts = routes.sharedNICs
         case .discouragedBond: texts = isOfProxmox ? routes.discouragedBonds : []
         case .degradedBond: texts = routes.degradedBonds

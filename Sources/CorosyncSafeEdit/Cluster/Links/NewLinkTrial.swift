@@ -14,6 +14,7 @@ struct NewLinkTrial {
   /// The paths of the new networks, and all others.
   private let new: [PathSample]
   private let old: [PathSample]
+  private let losses: LossVerdict
 
   /// Judges the paths to the nodes that were members `before` the change.
   init(
@@ -23,6 +24,7 @@ struct NewLinkTrial {
     quality = LinkQuality(of: configuration, isOfProxmox: isOfProxmox)
     new = paths.filter { before.isNew($0) }
     old = paths.filter { !before.isNew($0) }
+    losses = LossVerdict(of: new.filter(\.works), nodeCount: before.joinedIDs.count)
   }
 
   /// Tries the links of a configuration that corosync has just loaded; nil if it has no new ones,
@@ -38,10 +40,13 @@ struct NewLinkTrial {
     let hasUnprovenPath = now.links.contains { !$0.isConnected || before.isNew($0) }
     guard hasUnprovenPath else { return nil }
     // Only trouble on a new path that works makes the watch last longer.
-    let watch = LinkWatcher(configuration, from: before.localNode).watch {
-      before.isNew($0) && $0.works
+    let watcher = LinkWatcher(configuration, from: before.localNode)
+    func trial(of paths: [PathSample]) -> NewLinkTrial {
+      NewLinkTrial(paths, of: configuration, before: before, isOfProxmox: isOfProxmox)
     }
-    self.init(watch.paths, of: configuration, before: before, isOfProxmox: isOfProxmox)
+    let first = trial(of: watcher.watch { before.isNew($0) && $0.works }.paths)
+    let needsMorePings = first.losses.isInDoubt && first.faults.isEmpty
+    self = needsMorePings ? trial(of: watcher.watchOnceMore()) : first
     #else
     return nil
     #endif
@@ -59,7 +64,7 @@ struct NewLinkTrial {
   }
 
   private func fault(of path: PathSample) -> String? {
-    if let loss = path.scatteredLoss { return "loses \(loss)% of the packets" }
+    if let loss = losses.percentages[path] { return "loses \(loss)% of the packets" }
     if path.pingsLost >= 2 { return "lost \(path.pingsLost) of corosync's pings within seconds" }
     if path.wasInterrupted { return "went down briefly" }
     guard let echo = path.echo else { return nil }

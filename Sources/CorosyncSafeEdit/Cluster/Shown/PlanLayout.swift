@@ -3,7 +3,8 @@ import CorosyncReport
 
 /// A plan as blocks of lines.
 ///
-/// Empty parts are left out, and warnings come last, where they are read.
+/// Empty parts are left out. The changed lines come first, so that they can't push the summary off
+/// the screen, and warnings come last, where they are read.
 package struct PlanLayout {
   package struct Line {
     package let text: String
@@ -27,7 +28,7 @@ package struct PlanLayout {
 
   /// What will happen; this is the result of a dry run.
   package var body: [[Line]] {
-    let blocks = [plain(plan.causes), changes] + differences + [effects, steps]
+    let blocks = [plain(plan.causes)] + differences + [changes, effects, steps]
     return blocks.filter { !$0.isEmpty }
   }
 

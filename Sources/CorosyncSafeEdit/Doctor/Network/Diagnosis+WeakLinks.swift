@@ -25,6 +25,7 @@ extension Diagnosis {
 extension LinkWeakness.Kind {
   fileprivate var cause: Cause.Kind {
     switch self {
+    case .halfMoved: .linkHalfMoved
     case .sharedNIC: .linksShareNIC
     case .discouragedBond: .bondDiscouraged
     case .degradedBond: .bondDegraded

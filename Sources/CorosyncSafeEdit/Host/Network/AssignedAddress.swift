@@ -20,6 +20,12 @@ struct AssignedAddress: Codable, Hashable, Sendable {
 
   /// False for a /32, or a /128 of IPv6, as keepalived adds them.
   var hasSubnet: Bool { prefixLength < (address?.family == .v4 ? 32 : 128) }
+
+  /// Returns true if the subnet of this address contains another address.
+  func isInSubnet(_ other: IPAddress) -> Bool {
+    let subnet = address.flatMap { IPNetwork(containing: $0, prefixLength: prefixLength) }
+    return subnet?.contains(other) ?? false
+  }
 }
 
 extension AssignedAddress {

@@ -30,6 +30,15 @@ struct LinkEndpoint: Codable, Hashable, Sendable {
 
     /// Nil means none.
     var degradedBonds: [DegradedBond]?
+
+    /// Nil unless the peer is in the subnet of another interface, through which the packets leave.
+    var otherSubnet: OtherSubnet?
+  }
+
+  /// An address of this machine in a peer's subnet, which is not the subnet of the link's address.
+  struct OtherSubnet: Codable, Hashable, Sendable {
+    let address: String
+    let interface: String
   }
 
   let link: UInt8

@@ -16,11 +16,11 @@ struct NetworkSnapshot {
   /// Reads this machine; nil if the kernel can't be asked.
   static func here() -> NetworkSnapshot? {
     guard let interfaces = InterfaceTable() else { return nil }
+    let isOfProxmox = (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil
     return NetworkSnapshot(
       interfaces: interfaces, addresses: AssignedAddress.all(),
-      configured: ConfiguredAddresses(interfaces: interfaces.names),
-      isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
-      route: KernelRoute.interfaceIndices(from:to:))
+      configured: ConfiguredAddresses(interfaces: interfaces.names, isOfProxmox: isOfProxmox),
+      isOfProxmox: isOfProxmox, route: KernelRoute.interfaceIndices(from:to:))
   }
 
   /// Returns nil if the machine does not have the address.
@@ -32,18 +32,28 @@ struct NetworkSnapshot {
     let ownNICs = Set(interfaces.nics(below: holders))
 
     let routes = request.peers.compactMapValues { text -> LinkEndpoint.Route? in
-      let exits = IPAddress(text).map { route(local, $0) } ?? []
+      guard let peer = IPAddress(text) else { return nil }
+      let exits = route(local, peer)
       guard let mtu = exits.compactMap({ interfaces[$0]?.mtu }).min() else { return nil }
       let nics = interfaces.nics(below: exits)
       return LinkEndpoint.Route(
         nics: nics, bond: interfaces.bond(below: exits),
         bypassesInterface: !ownNICs.isEmpty && !nics.isEmpty && ownNICs.isDisjoint(with: nics),
         mtu: mtu, tunnels: exits.compactMap { interfaces[$0] }.filter(\.isTunnel).map(\.name),
-        degradedBonds: interfaces.degradedBonds(below: exits))
+        degradedBonds: interfaces.degradedBonds(below: exits),
+        otherSubnet: assigned.isInSubnet(peer)
+          ? nil : subnet(of: peer, on: exits.filter { !holders.contains($0) }))
     }
     return LinkEndpoint(
       link: request.link, address: request.address, prefixLength: assigned.prefixLength,
       interfaces: holders.compactMap { interfaces[$0]?.name }, routes: routes,
       origin: origin(of: assigned))
+  }
+
+  /// Returns the address that one of some interfaces has in a peer's subnet; nil if none has one.
+  private func subnet(of peer: IPAddress, on indices: [UInt32]) -> LinkEndpoint.OtherSubnet? {
+    let near = addresses.first { indices.contains($0.interfaceIndex) && $0.isInSubnet(peer) }
+    guard let near, let name = interfaces[near.interfaceIndex]?.name else { return nil }
+    return LinkEndpoint.OtherSubnet(address: near.text, interface: name)
   }
 }

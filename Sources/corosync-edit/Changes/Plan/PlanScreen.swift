@@ -34,7 +34,9 @@ final class PlanScreen: Sendable {
   }
 
   /// Shows a plan, and returns true if the user agrees to it; without a `question` nobody is asked.
-  func confirm(_ plan: ShownPlan, asking question: String?) -> Bool {
+  func confirm(_ plan: ShownPlan, asking question: String?, or editAgain: EditAgainOffer? = nil)
+    -> Bool
+  {
     guard let question else {
       show(plan)
       return true
@@ -43,7 +45,8 @@ final class PlanScreen: Sendable {
     // The summary has to be on the screen at the question.
     let layout = PlanLayout(plan: plan, foldingTasks: console.isInteractive)
     console.complain(colored: spaced(layout.body + layout.remarks))
-    return console.isInteractive && console.agrees(to: question)
+    guard console.isInteractive else { return false }
+    return editAgain?.agrees(to: question, on: console) ?? console.agrees(to: question)
   }
 
   /// Joins blocks, with an empty line after each.

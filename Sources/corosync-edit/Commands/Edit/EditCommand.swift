@@ -8,9 +8,9 @@ struct EditCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "edit", abstract: "Edit a copy of the file, and load it if it passes the checks.",
     discussion: """
-      Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. If \
-      the copy has errors, they are shown, and you can edit it again or keep it. Your text is \
-      never lost: "corosync-edit status" lists the kept copies. config_version is raised \
+      Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. You \
+      can go back to the editor after an error, and from the plan. Your text is never lost: the \
+      next "edit" offers to continue a copy that was not applied. config_version is raised \
       automatically. If you change the addresses of a link, the steps are shown, and you are asked.
       """)
 
@@ -33,11 +33,12 @@ struct EditCommand: ChangingCommand {
     frontEnd.offersMethods = true
     let editor = try Invocation.current.textEditor()
     try refuseDuringSeries(frontEnd)
-    try mentionKeptCopies(UnfinishedEditCopy.all(in: target))
-    let draft = try fileToComplete(frontEnd)
-    var copy = try WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
+    let saved = try SavedEditChoice(target: target).copyToContinue()
+    let draft = saved == nil ? try fileToComplete(frontEnd) : nil
+    var copy = try saved ?? WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
     frontEnd.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
+      if saved != nil { try WorkingCopyRebaser(target: target).catchUp(&copy) }
       try editUntilApplied(&copy, draft: draft, frontEnd, editor)
     } catch {
       copy.close()
@@ -58,15 +59,20 @@ struct EditCommand: ChangingCommand {
         copy.remove()
         throw CommandError(.refused, "nothing was added, so nothing was written")
       }
+      let source = UserFile(name: copy.name, bytes: bytes)
+      var frontEnd = frontEnd
+      frontEnd.editAgain = EditAgainOffer(for: copy)
       do {
-        try frontEnd.run(.candidate(bytes, base: copy.original), from: copy.path.string)
+        try frontEnd.run(.candidate(bytes, base: copy.original), from: source)
         if change.dryRun { copy.keep() } else { copy.removeIfChangeIsFinal() }
         return
+      } catch is EditAgainOffer.Taken {
+        start = .inEditor(line: nil)
       } catch SafeEditError.staleCandidate {
         // Somebody changed the file while the user was asked.
         start = .saved
       } catch let error as SafeEditError {
-        try show(error, of: bytes, in: &copy, frontEnd)
+        try show(error, of: source, in: &copy, frontEnd)
         start = .inEditor(line: firstLine(with: error, in: copy))
       }
     }
@@ -76,7 +82,7 @@ struct EditCommand: ChangingCommand {
   /// Returns the line of the copy that has the first objection; nil if none names a line.
   private func firstLine(with error: SafeEditError, in copy: WorkingCopy) -> Int? {
     guard case .refused(let edit) = error else { return nil }
-    return RefusalText(edit: edit, path: copy.path.string, isOwnText: true)
+    return RefusalText(edit: edit, path: copy.name, isOwnText: true)
       .lineOfFirstObjection
   }
 
@@ -107,22 +113,6 @@ struct EditCommand: ChangingCommand {
       hints: ["to finish it: \(here: "corosync-edit recover")"])
   }
 
-  /// Lists the copies from other edits, and asks before a new edit begins.
-  ///
-  /// Without the question the user's editor would cover the list at once.
-  private func mentionKeptCopies(_ copies: [UnfinishedEditCopy]) throws {
-    console.complain(copies.flatMap(\.lines))
-    guard !copies.isEmpty, console.isInteractive else { return }
-    try requireYes(to: "Edit a new copy?")
-  }
-
-  /// Asks a question whose default is yes; throws for no, and at the end of the input.
-  private func requireYes(to question: String) throws {
-    guard let answer = console.ask("\(question) [Y/n]"), !answer.hasPrefix("n") else {
-      throw CommandError(.refused, "nothing was edited")
-    }
-  }
-
   /// Returns the rebuilt running file if the user has to complete it; nil to edit the file on disk.
   private func fileToComplete(_ frontEnd: ChangeFrontEnd) throws -> [UInt8]? {
     guard change.reachesCluster(of: frontEnd.target),
@@ -133,7 +123,9 @@ struct EditCommand: ChangingCommand {
       "note: the editor opens the file as far as it could be rebuilt; add what is missing",
     ])
     // Without the question the user's editor would cover the warning at once.
-    if console.isInteractive, !change.yes { try requireYes(to: "Edit it?") }
+    if console.isInteractive, !change.yes, console.answer(to: "Edit it?", usual: .yes) != .yes {
+      throw CommandError(.refused, "nothing was edited")
+    }
     return bytes
   }
 
@@ -161,7 +153,10 @@ struct EditCommand: ChangingCommand {
       }
       let live = try frontEnd.target.store.read().bytes
       if live == copy.original || change.overridden.force.contains("base") { return bytes }
-      start = try rebase(&copy, onto: live, frontEnd.target)
+      switch try WorkingCopyRebaser(target: frontEnd.target).rebase(&copy, onto: live) {
+      case .merged: start = .saved
+      case .current: start = .inEditor(line: nil)
+      }
     }
   }
 
@@ -180,20 +175,16 @@ struct EditCommand: ChangingCommand {
 
   /// Shows the objections to the copy; returns if the user wants to edit it again.
   private func show(
-    _ error: SafeEditError, of bytes: [UInt8], in copy: inout WorkingCopy,
+    _ error: SafeEditError, of source: UserFile, in copy: inout WorkingCopy,
     _ frontEnd: ChangeFrontEnd
   ) throws {
     copy.note(error)
     guard console.isInteractive else {
-      try frontEnd.show(error, copy.path.string)
+      try frontEnd.show(error, in: source)
       throw error.exitStatus.code
     }
-    if case .refused(let edit) = error {
-      console.complain(frontEnd.objections(to: edit, copy.path.string))
-    } else {
-      console.complain(error.details)
-    }
-    try askWhatToDo(with: copy, bytes)
+    console.complain(frontEnd.reasons(for: error, in: source))
+    try askWhatToDo(with: copy, source.bytes)
     // The user edits the copy again, so the refusal no longer applies to it.
     copy.note(nil)
   }
@@ -202,7 +193,7 @@ struct EditCommand: ChangingCommand {
   private func askWhatToDo(with copy: WorkingCopy, _ bytes: [UInt8]) throws {
     while true {
       switch console.ask(
-        "(e)dit again, show the (d)iff, (q)uit and keep the copy, or (r)emove it? [e/d/q/r]")
+        "(e)dit again, show (d)iff, (q)uit and keep the copy, (r)emove it? [e/d/q/r]")
       {
       case "", "e": return
       case "d":
@@ -212,74 +203,6 @@ struct EditCommand: ChangingCommand {
         copy.remove()
         throw CommandError(.refused, "nothing was written, and the copy is removed")
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")
-      default: continue
-      }
-    }
-  }
-}
-
-// MARK: Changes by others
-
-extension EditCommand {
-  /// Replaces the copy with one that is based on the current content of the file.
-  ///
-  /// Returns how the next round begins: in the editor, unless the user's changes were merged into
-  /// the new copy. Throws to stop and keep the old copy.
-  private func rebase(
-    _ copy: inout WorkingCopy, onto live: [UInt8], _ target: TargetFile
-  ) throws -> Start {
-    console.showChanges(from: copy.original, to: live)
-    console.complain("error: the file was changed by someone else while you edited it")
-    while console.isInteractive {
-      switch console.ask(
-        "(m)erge both changes, (e)dit the new file, or (q)uit and keep the copy? [m/e/q]")
-      {
-      case "m":
-        guard let bytes = try merged(copy, with: live, target.release) else { continue }
-        let former = copy
-        copy = try WorkingCopy(of: live, with: bytes, in: target)
-        former.remove()
-        return .saved
-      case "e":
-        let former = copy
-        copy = try WorkingCopy(of: live, in: target)
-        former.keep()
-        return .inEditor(line: nil)
-      case nil, "q", "s": throw CommandError(.refused, "nothing was written")
-      default: continue
-      }
-    }
-    throw CommandError(.refused, "nothing was written")
-  }
-
-  /// Merges the user's changes with those in the live file; nil if they can't be merged.
-  ///
-  /// The user decides about conflicts.
-  private func merged(
-    _ copy: WorkingCopy, with live: [UInt8], _ release: Release
-  ) throws -> [UInt8]? {
-    func document(_ bytes: [UInt8]) -> Document { Document(bytes, release: release) }
-    var merge = MergeChanges(from: document(copy.original), to: document(try copy.read()))
-    // After conflicts, the merge is tried again with the user's choices.
-    while true {
-      do throws(EditError) {
-        return try merge.apply(to: document(live)).bytes
-      } catch {
-        guard case .conflicts(let conflicts) = error else {
-          console.complain("error: \(error)")
-          return nil
-        }
-        for conflict in conflicts { merge.choices[conflict.path] = try choose(conflict) }
-      }
-    }
-  }
-
-  private func choose(_ conflict: MergeConflict) throws -> MergeChanges.Side {
-    while true {
-      switch console.ask("\(conflict). Keep the (f)ile's value, use (y)ours, or (q)uit? [f/y/q]") {
-      case "f": return .theirs
-      case "y": return .mine
-      case nil, "q": throw CommandError(.refused, "nothing was written")
       default: continue
       }
     }

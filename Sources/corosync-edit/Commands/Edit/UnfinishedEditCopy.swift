@@ -6,6 +6,18 @@ import SystemPackage
 
 /// A copy of the file that belongs to an unfinished edit.
 struct UnfinishedEditCopy: Encodable {
+  /// The reason why the present content of a copy was not applied.
+  ///
+  /// The raw value is the name of a file beside the copy, with the checksum of that content.
+  enum Verdict: String, CaseIterable {
+    case refused = ".refused"
+
+    /// The user has seen the plan, and has not agreed to it.
+    case declined = ".declined"
+  }
+
+  private enum CodingKeys: CodingKey { case path, isOpen, unsaved, isRefused, apply, remove }
+
   let path: String
 
   /// True if the program that opened the editor is still running.
@@ -17,51 +29,63 @@ struct UnfinishedEditCopy: Encodable {
   /// True if the copy's present content was refused.
   let isRefused: Bool
   let apply: ShellCommand
+
+  /// The command for scripts that removes the copy; people are told ``edit``.
   let remove: ShellCommand
+  private let isDeclined: Bool
+
+  /// The command that offers to continue or discard the copy.
+  private let edit: ShellCommand
 
   /// True if an editor still has the copy open, or has left unsaved text for it.
   var mayGetMoreText: Bool { isOpen || !unsaved.isEmpty }
 
-  var lines: [String] {
+  /// The place of the copy, and of any unsaved text.
+  var whereabouts: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
-    return ["an earlier edit is saved in: \(escaped(path))"]
-      + advice(after: nil).map { "  \($0)" }
+    return ["an earlier edit is saved in: \(escaped(path))"] + linesOfUnsaved.map { "  \($0)" }
   }
+
+  /// The ``whereabouts``, and the ways to go on.
+  var lines: [String] { isOpen ? whereabouts : whereabouts + ways(after: nil).map { "  \($0)" } }
 
   /// The copy in one line, with the command that applies it if that is all it takes.
   var summary: String {
     if isOpen { return "someone is editing the file: \(escaped(path))" }
     if isRefused { return "an earlier edit was refused, and is saved in: \(escaped(path))" }
     if !unsaved.isEmpty { return "an earlier edit has unsaved changes beside: \(escaped(path))" }
+    if isDeclined { return "an earlier edit was declined; \(wayToContinue)" }
     return "an earlier edit is saved; to put it in place: \(apply)"
   }
 
   /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
-  func advice(after refusal: SafeEditError?) -> [String] {
-    let needsCorrections = refusal?.hasObjections ?? isRefused
-    let way =
-      if case .refused(let edit) = refusal, let method = edit.missingMethod {
-        "to put it in place: \(apply.appending([method.option]))"
-      } else if needsCorrections {
-        "when the errors are corrected: \(apply)"
-      } else {
-        "to put it in place: \(apply)"
-      }
-    return unsaved.map { file in
+  func advice(after refusal: SafeEditError?) -> [String] { linesOfUnsaved + ways(after: refusal) }
+
+  private var wayToContinue: String { "to continue or discard it: \(edit)" }
+
+  private func ways(after refusal: SafeEditError?) -> [String] {
+    if case .refused(let edit) = refusal, let method = edit.missingMethod {
+      return ["to put it in place: \(apply.appending([method.option]))", wayToContinue]
+    }
+    if refusal?.hasObjections ?? isRefused {
+      return ["when the errors are corrected: \(apply)", wayToContinue]
+    }
+    return isDeclined ? [wayToContinue] : ["to put it in place: \(apply)", wayToContinue]
+  }
+
+  private var linesOfUnsaved: [String] {
+    unsaved.map { file in
       // vim uses this name for unsaved text.
       let recovery =
         file.hasSuffix(".swp") ? "; to recover them: \(command: "vi -r \(path)")" : ""
       return "unsaved changes are in \(escaped(file))\(recovery)"
-    } + [way, "to remove it: \(remove)"]
+    }
   }
 }
 
 extension UnfinishedEditCopy {
   /// The name of a file beside each copy; that file contains the path of the live file.
   static let originName = ".live"
-
-  /// The name of a file beside a copy, with the checksum of the content that was refused.
-  static let refusalName = ".refused"
 
   /// The folder of all copies, each of which has its own folder.
   static func folder(in target: TargetFile) -> FilePath {
@@ -103,7 +127,7 @@ extension UnfinishedEditCopy {
     }
   }
 
-  /// Describes the copy at a path; the suggested `apply` command gets the options of the target.
+  /// Describes the copy at a path; the suggested commands get the options of the target.
   init(_ copy: FilePath, in target: TargetFile) {
     let files = target.files
     let folder = copy.removingLastComponent()
@@ -111,32 +135,35 @@ extension UnfinishedEditCopy {
     path = copy.string
     isOpen = Self.isLocked(folder, on: target.disk)
     unsaved = Self.filesOfEditor(among: names.map(\.string), beside: copy)
-    isRefused = Self.hasRefusedContent(copy)
-    var words = ["apply", "--merge"]
-    if let file = files.file { words += ["--file", file] }
-    if let directory = files.stateDir { words += ["--state-dir", directory] }
-    apply = "corosync-edit \(words) \(copy)"
+    isRefused = Self.has(.refused, on: copy)
+    isDeclined = Self.has(.declined, on: copy)
+    var options: [String] = []
+    if let file = files.file { options += ["--file", file] }
+    if let directory = files.stateDir { options += ["--state-dir", directory] }
+    apply = "corosync-edit apply \(["--merge"] + options) \(copy)"
+    edit = "corosync-edit \(["edit"] + options)"
     remove = "rm -r \(folder)"
   }
 
   /// Returns the paths of the files in a copy's folder in which an editor may keep unsaved text.
   private static func filesOfEditor(among names: [String], beside copy: FilePath) -> [String] {
     let name = copy.lastComponent?.string ?? ""
-    let own = [name, "\(name).base", originName, refusalName]
+    let own = [name, "\(name).base", originName] + Verdict.allCases.map(\.rawValue)
     // A name with a tilde is a backup of what was there before the last save.
     let others = names.filter { !own.contains($0) && !$0.hasSuffix("~") }
     return others.sorted().map { copy.removingLastComponent().appending($0).string }
   }
 
-  private static func hasRefusedContent(_ copy: FilePath) -> Bool {
-    let refusal = copy.removingLastComponent().appending(refusalName)
-    guard let refusedMark = try? InputReader.read(refusal.string),
+  /// True if the present content of a copy has got a verdict.
+  private static func has(_ verdict: Verdict, on copy: FilePath) -> Bool {
+    let file = copy.removingLastComponent().appending(verdict.rawValue)
+    guard let recorded = try? InputReader.read(file.string),
       let content = try? InputReader.read(copy.string)
     else { return false }
-    return mark(of: content) == refusedMark
+    return mark(of: content) == recorded
   }
 
-  /// Returns the text by which a refused content is recognized.
+  /// Returns the text by which a content with a verdict is recognized.
   static func mark(of content: [UInt8]) -> [UInt8] { Array(Checksum(content).text.utf8) }
 
   /// True if the live file has all that was typed in the copy, comments included.

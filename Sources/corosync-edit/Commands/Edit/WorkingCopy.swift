@@ -14,6 +14,15 @@ struct WorkingCopy {
   /// The refusal of the copy's content; nil if there was none.
   private var refusal: SafeEditError?
 
+  /// The files with text that the editor of an earlier run had not saved.
+  private var inheritedFiles: [String] = []
+
+  /// The name of the copy in findings.
+  var name: String { path.lastComponent?.string ?? path.string }
+
+  /// True if unsaved text of an earlier run is still beside the copy.
+  var hasInheritedText: Bool { inheritedFiles.contains { !target.disk.isMissing(FilePath($0)) } }
+
   /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
@@ -32,7 +41,7 @@ struct WorkingCopy {
       try target.store.journal.directory.prepare()
       for folder in [parent, folder] { try makeIfMissing(folder) }
       do {
-        try lock()
+        _ = try lock()
         try NewFileWriter.make(path.string, of: bytes ?? original, .ownerReadWrite, on: disk)
         try NewFileWriter.make("\(path).base", of: original, .ownerReadWrite, on: disk)
         let origin = folder.appending(UnfinishedEditCopy.originName).string
@@ -48,19 +57,50 @@ struct WorkingCopy {
     }
   }
 
+  /// Takes over a copy that an earlier run has kept; throws if another run was faster.
+  init(continuing kept: UnfinishedEditCopy, in target: TargetFile) throws {
+    self.target = target
+    path = FilePath(kept.path)
+    folder = path.removingLastComponent()
+    inheritedFiles = kept.unsaved
+    original = try InputReader.read("\(path).base")
+    guard (try? lock()) == true else {
+      throw CommandError(.refused, "someone else is editing \(escaped(kept.path)) now")
+    }
+  }
+
   func read() throws -> [UInt8] { try InputReader.read(path.string) }
 
   /// A value that changes whenever an editor writes the copy; nil if the copy is missing.
   var stamp: FileStatus? { try? target.disk.status(at: path) }
 
   /// Records why the content was refused, for the advice of ``keep()``; nil if it is edited again.
-  mutating func note(_ refusal: SafeEditError?) { self.refusal = refusal }
+  mutating func note(_ refusal: SafeEditError?) {
+    self.refusal = refusal
+    record(.refused, applies: refusal?.needsCorrections ?? false)
+  }
 
-  /// Removes the copy, because its content is no longer needed.
+  /// Records whether a verdict applies to the present content, which later commands then don't advise.
+  func record(_ verdict: UnfinishedEditCopy.Verdict, applies: Bool) {
+    let file = folder.appending(verdict.rawValue)
+    // A failure only makes the advice about the copy less exact.
+    try? target.disk.removeFile(file)
+    guard applies, let bytes = try? read() else { return }
+    try? NewFileWriter.make(
+      file.string, of: UnfinishedEditCopy.mark(of: bytes), .ownerReadWrite, on: target.disk)
+  }
+
+  /// Removes the copy, because the user no longer wants it.
   func remove() { UnfinishedEditCopy.remove(folder, in: target) }
 
+  /// Removes the copy because another one has its text, unless it has unsaved text too.
+  func removeAsReplaced() { if hasInheritedText { keep() } else { remove() } }
+
   /// Removes the copy after its content was written to the live file, unless a rollback can follow.
-  func removeIfChangeIsFinal() { UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target) }
+  func removeIfChangeIsFinal() {
+    if hasInheritedText { return keep() }
+    UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target)
+  }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
   func close() {
@@ -69,25 +109,16 @@ struct WorkingCopy {
 
   /// Says where the copy is and how to continue with it.
   func keep() {
-    markIfRefused()
     target.console.complain("your edits are saved in: \(path)")
     target.console.complain(UnfinishedEditCopy(path, in: target).advice(after: refusal))
   }
 
-  /// Keeps later commands from advising a content that no option of theirs would make acceptable.
-  private func markIfRefused() {
-    guard let refusal, refusal.hasObjections, let bytes = try? read() else { return }
-    if case .refused(let edit) = refusal, edit.missingMethod != nil { return }
-    let mark = folder.appending(UnfinishedEditCopy.refusalName).string
-    // Without the mark, the copy is only advised in vain.
-    try? NewFileWriter.make(
-      mark, of: UnfinishedEditCopy.mark(of: bytes), .ownerReadWrite, on: target.disk)
-  }
-
   /// Shows other programs that the copy is being edited, for as long as this program runs.
-  private func lock() throws {
+  ///
+  /// Returns false if another program has the lock.
+  private func lock() throws -> Bool {
     let disk = target.disk
-    _ = try disk.tryLock(try disk.open(folder, for: .directory), shared: false)
+    return try disk.tryLock(try disk.open(folder, for: .directory), shared: false)
   }
 
   private func makeIfMissing(_ folder: FilePath) throws(Errno) {
@@ -96,5 +127,13 @@ struct WorkingCopy {
     } catch {
       guard error.errno == .fileExists else { throw error.errno }
     }
+  }
+}
+
+extension SafeEditError {
+  /// True if no option of a later command would make the refused content acceptable.
+  fileprivate var needsCorrections: Bool {
+    if case .refused(let edit) = self, edit.missingMethod != nil { return false }
+    return hasObjections
   }
 }

@@ -129,8 +129,9 @@ struct LinkSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    try ChangeFrontEnd(TargetFile(files, console, for: change), change)
-      .run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
+    var frontEnd = ChangeFrontEnd(try TargetFile(files, console, for: change), change)
+    frontEnd.action = "Change link \(link)"
+    try frontEnd.run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
   }
 }
 

@@ -137,8 +137,7 @@ struct NodeAddCommand: ChangingCommand {
   {
     guard let reach = change.reachOutside(frontEnd.target) else { return nil }
     let sender = try frontEnd.explainingErrors(
-      of: NewcomerFileSender(node, withKey: withKey, frontEnd.editor, by: reach),
-      frontEnd.target.path)
+      of: NewcomerFileSender(node, withKey: withKey, frontEnd.editor, by: reach))
     guard case .failure(let failure) = sender.report else { return sender }
     console.note(
       "note: \(escaped(node.name)) \(failure.problem), so it gets no file: \(escaped(failure.reason))"

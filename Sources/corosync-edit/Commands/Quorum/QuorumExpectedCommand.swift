@@ -102,7 +102,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     if screen.confirm(change.check.plan, asking: question) { return }
     try screen.printIfJSON(json.object("declined"))
     if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
-    throw CommandError.notConfirmed
+    throw console.inabilityToAsk
   }
 
   private func show(

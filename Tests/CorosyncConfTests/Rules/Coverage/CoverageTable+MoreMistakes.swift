@@ -147,6 +147,11 @@ extension CoverageTable {
       ExampleBuilder.with { $0.twoLinks(interfaces: [["ringnumber: 0"], ["ringnumber: 1"]]) },
       options: RuleOptions(profile: .proxmox)),
     CoverageRow(
+      of: "interface-without-link",
+      ExampleBuilder.with { $0.interfaces = [["linknumber: 0"], ["linknumber: 1"]] },
+      ExampleBuilder.with { $0.twoLinks(interfaces: [["linknumber: 0"], ["linknumber: 1"]]) },
+      options: RuleOptions(profile: .proxmox)),
+    CoverageRow(
       of: "sections-grown-together",
       ExampleBuilder.with {
         $0.nodes = [ExampleBuilder.node(1) + ExampleBuilder.node(2), ExampleBuilder.node(3)]

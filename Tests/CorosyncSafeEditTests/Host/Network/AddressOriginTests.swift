@@ -14,14 +14,14 @@ struct AddressOriginTests {
     -> AddressOrigin
   {
     let names = try #require(try RecordedHost().snapshot()).interfaces.names
-    let configured = try ConfiguredAddresses.reading(files, interfaces: names)
+    let configured = try ConfiguredAddresses.reading(files, interfaces: names, isProxmox: isProxmox)
     let snapshot = try #require(
       try RecordedHost().snapshot(configured: configured, isProxmox: isProxmox))
     return snapshot.origin(of: try #require(snapshot.addresses.first { $0.text.hasPrefix(prefix) }))
   }
 
   @Test(arguments: [
-    ["network/interfaces.new": "post-up ip address add 10.0.2.1/24 dev eno1\r\n"],
+    ["network/interfaces": "post-up ip address add 10.0.2.1/24 dev eno1\r\n"],
     [
       "network/interfaces": "source /etc/network/*.d/*\nsource interfaces",
       "network/a.d/b": "10.0.2.1",
@@ -30,7 +30,7 @@ struct AddressOriginTests {
     ["NetworkManager/system-connections/eno1": "address1=10.0.2.1/24,10.0.2.254"],
     ["netplan/50.yaml": "addresses: [\"10.0.2.1/24\"]"],
     ["systemd/network/eno1.network.d/a.conf": "Address=10.0.2.1/24"],
-    ["sysconfig/network/ifcfg-eno1": "IPADDR='10.0.2.1/24'"],
+    ["sysconfig/network/ifcfg-eno1": "IPADDR='10.0.2.1/24'\nSTARTMODE='auto'"],
   ])
   func everyManagerIsRead(files: [String: String]) throws {
     #expect(try origin(of: "10.0.2.1", files) == .configured)
@@ -57,7 +57,88 @@ struct AddressOriginTests {
     if path.hasSuffix(".new") {
       files["network/interfaces"] = "auto eno1\niface eno1\naddress 10.0.2.1"
     }
-    #expect(try origin(of: "10.0.2.1", files).transience?.contains(reason) == true)
+    let origin = try origin(of: "10.0.2.1", files, isProxmox: path.hasSuffix(".new"))
+    #expect(origin.transience?.contains(reason) == true)
+  }
+
+  private static let stanza = "iface eno1 inet static\n address 10.0.2.1/24"
+  private static let bridge = "iface br1 inet static\n bridge-ports eno1\n address 10.0.2.1/24"
+
+  /// The warning is nil where the address comes back.
+  @Test(
+    arguments: [
+      ("\(stanza)\nauto eno1", "comes after its stanza"),
+      ("source more\nauto eno1", "comes after its stanza"), ("auto eno1\nsource more", nil),
+      ("\(stanza)\nauto eno1\niface eno1 inet6 auto", nil),
+      ("auto eno1\n\(stanza) # cluster", "takes the comment"),
+      ("auto eno1\n\(stanza)\n# address 10.0.2.1/24\n mtu 9000", nil),
+      ("allow-hotplug br1\n\(bridge)", "only allow-hotplug"),
+      ("allow-hotplug eno1\n\(stanza)", nil),
+      ("auto br1\nallow-hotplug br1\n\(bridge)", nil),
+      ("auto all\n\(stanza)", nil), ("\(stanza)\nauto all", "no auto line"),
+    ] as [(String, String?)])
+  func ifupdown2HasRulesOfItsOwn(text: String, warning: String?) throws {
+    var files = ["network/interfaces": "auto vmbr0\niface vmbr0\n address 10.0.0.1/24\n\(text)"]
+    files["network/more"] = Self.stanza
+    if !text.contains("auto all") { try expect(nil, about: files) }
+    files["network/ifupdown2/ifupdown2.conf"] = ""
+    try expect(warning, about: files)
+  }
+
+  private static let dhcpForAll = "[Match]\nName=eno*\n[Network]\nDHCP=yes"
+  private static let network = "[Match]\nName=eno1\n[Network]\nAddress=10.0.2.1/24"
+  private static let ifcfg = "IPADDR=10.0.2.1"
+
+  @Test(
+    arguments: [
+      (["sysconfig/network/ifcfg-eno1": ifcfg], "has no STARTMODE"),
+      (["NetworkManager/system-connections/a-public": "address1=10.0.2.1/24"], "other users"),
+      (["sysconfig/network-scripts/ifcfg-eno1.old": ifcfg, "NetworkManager/a.conf": ""], nil),
+      (
+        ["sysconfig/network-scripts/ifcfg-eno1.bak": ifcfg, "NetworkManager/a.conf": ""], "its name"
+      ),
+      (
+        ["systemd/network/10.network": dhcpForAll, "systemd/network/20.network": network],
+        "10.network matches its interface first"
+      ),
+      (["systemd/network/30.network": dhcpForAll, "systemd/network/20.network": network], nil),
+      (
+        [
+          "systemd/network/10.network": "[Match]\nName=eno*\nDriver=igb",
+          "systemd/network/20.network": network,
+        ], nil
+      ),
+    ] as [([String: String], String?)])
+  func profilesThatTheBootSkipsAreNamed(files: [String: String], warning: String?) throws {
+    try expect(warning, about: interfaces.merging(files) { first, _ in first })
+  }
+
+  @Test(
+    arguments: [
+      ("source-directory d", "skips /etc/network/d/eno1.cfg"), ("source d/*", nil),
+      ("source-directory d\nsource d/*.cfg", nil),
+    ] as [(String, String?)])
+  func aNameWithADotNeedsSource(line: String, warning: String?) throws {
+    var files = interfaces.mapValues { $0 + line }
+    files["network/d/eno1.cfg"] = "auto eno1\n\(Self.stanza)"
+    try expect(warning, about: files)
+  }
+
+  @Test func onlyProxmoxReplacesItsInterfacesAtBoot() throws {
+    let files = [
+      "network/interfaces": "auto eno1\n\(Self.stanza)",
+      "network/interfaces.new": "auto vmbr0\niface vmbr0\n address 10.0.0.1/24",
+    ]
+    try expect(nil, about: files)
+  }
+
+  private func expect(
+    _ warning: String?, about files: [String: String], at place: SourceLocation = #_sourceLocation
+  ) throws {
+    let origin = try origin(of: "10.0.2.1", files)
+    let isAsExpected =
+      warning.map { origin.transience?.contains($0) == true } ?? (origin == .configured)
+    #expect(isAsExpected, "\(origin)", sourceLocation: place)
   }
 
   @Test(arguments: [
@@ -72,7 +153,7 @@ struct AddressOriginTests {
 
   @Test func aPendingFileMayUseTheNamesAfterTheBoot() throws {
     let files = ["network/interfaces.new": "auto nic1\niface nic1 inet static\n address 10.0.2.1"]
-    #expect(try origin(of: "10.0.2.1", files) == .configured)
+    #expect(try origin(of: "10.0.2.1", files, isProxmox: true) == .configured)
   }
 
   @Test(arguments: [

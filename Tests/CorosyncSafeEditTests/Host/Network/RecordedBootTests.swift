@@ -33,7 +33,10 @@ struct RecordedBootTests {
   @Test(arguments: try names()) func thereIsAWarningIfAndOnlyIfTheAddressWasMissing(name: String)
     throws
   {
-    let recorded = try Case(name)
+    var recorded = try Case(name)
+    if recorded.fields["manager"] == "ifupdown2" {
+      recorded.files["network/ifupdown2/ifupdown2.conf"] = ""
+    }
     let addresses = ["10.10.0.1", "10.10.1.1"].map {
       AssignedAddress(text: $0, prefixLength: 24, interfaceIndex: 0, lifetime: .unlimited)
     }

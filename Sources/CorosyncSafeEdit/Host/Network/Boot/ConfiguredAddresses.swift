@@ -36,11 +36,12 @@ struct ConfiguredAddresses {
   /// Reads the files below `root`; nil if one is unreadable, because it could have any address.
   ///
   /// `interfaces` has all names of the machine's interfaces.
-  init?(root: String = "", interfaces: Set<String>) {
+  init?(root: String = "", interfaces: Set<String>, isOfProxmox: Bool) {
     var passages: [Passage]
     do {
-      passages = try IfupdownFilter.passages(below: root, interfaces: interfaces)
-      passages += try ProfileFilter.passages(below: root)
+      passages = try IfupdownFilter.passages(
+        below: root, interfaces: interfaces, isOfProxmox: isOfProxmox)
+      passages += try ProfileFilter.passages(below: root, interfaces: interfaces)
     } catch {
       return nil
     }

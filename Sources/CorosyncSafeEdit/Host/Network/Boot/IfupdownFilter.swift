@@ -5,37 +5,12 @@ import SystemPackage
 /// In doubt, a stanza counts as applied.
 struct IfupdownFilter {
   private typealias Passage = ConfiguredAddresses.Passage
-
-  /// The lines from one keyword such as `iface` or `auto` to the next.
-  private struct Stanza {
-    let file: FilePath
-    var lines: [Substring] = []
-
-    /// The words of each line.
-    var words: [[Substring]] = []
-
-    var head: [Substring] { words.first ?? [] }
-    var keyword: Substring { head.first ?? "" }
-    var options: ArraySlice<[Substring]> { words.dropFirst() }
-
-    /// The name after `iface`, without the label of an alias; nil for other stanzas.
-    var interface: Substring? {
-      guard keyword == "iface" else { return nil }
-      return head.dropFirst().first.map(withoutLabel)
-    }
-
-    var isStartLine: Bool { keyword == "auto" || keyword.hasPrefix("allow-") }
-  }
+  private typealias Stanza = IfupdownStanzas.Stanza
 
   private static let mainFile: FilePath = "/etc/network/interfaces"
 
   /// Proxmox VE keeps changes here until they are applied, or until the next boot.
   private static let pendingFile: FilePath = "/etc/network/interfaces.new"
-  private static let sdnFile: FilePath = "/etc/network/interfaces.d/sdn"
-
-  private static let keywords: Set<Substring> = [
-    "iface", "auto", "mapping", "rename", "source", "source-directory", "vlan",
-  ]
 
   /// The options with commands, which name interfaces without starting them.
   private static let hooks: Set<Substring> = [
@@ -50,28 +25,52 @@ struct IfupdownFilter {
     "dns-nameservers", "dns-search", "up", "post-up", "pre-down", "down", "post-down",
   ]
 
+  /// The options that make an interface a bridge or a bond.
+  private static let optionsOfVirtualInterface: Set<Substring> = [
+    "bridge-ports", "bridge_ports", "bond-slaves", "bond_slaves",
+  ]
+
   private let stanzas: [Stanza]
+  private let skippedStanzas: [Stanza]
   private let byInterface: [Substring?: [Stanza]]
+  private let isIfupdown2: Bool
+
+  /// The keywords of the `auto` and `allow-` lines that name each interface.
+  private var startKeywords: [Substring: Set<Substring>] = [:]
+
+  private init(reading first: FilePath, below root: String) throws {
+    let reader = NetworkFileReader(root: root)
+    // The configuration of ifupdown2 stays if the classic package replaces it.
+    isIfupdown2 = try reader.exists("/etc/network/ifupdown2") && !reader.exists("/lib/ifupdown")
+    let all = try IfupdownStanzas(reading: first, below: root, checksNames: !isIfupdown2)
+    stanzas = all.read
+    skippedStanzas = all.skipped
+    byInterface = Dictionary(grouping: all.read, by: \.interface)
+    for stanza in all.read {
+      for name in Self.namesStarted(by: stanza) {
+        startKeywords[name, default: []].insert(stanza.keyword)
+      }
+    }
+  }
 
   /// Returns the stanzas of all files, each with its obstacle.
-  static func passages(below root: String, interfaces: Set<String>) throws
+  static func passages(below root: String, interfaces: Set<String>, isOfProxmox: Bool) throws
     -> [ConfiguredAddresses.Passage]
   {
     let current = try IfupdownFilter(reading: mainFile, below: root)
-    let pending = try IfupdownFilter(reading: pendingFile, below: root)
+    let pending = isOfProxmox ? try IfupdownFilter(reading: pendingFile, below: root) : nil
     // `pending` has the stanzas of the SDN file even if there is no pending file.
-    let hasPendingFile = pending.stanzas.contains { $0.file == pendingFile }
-    guard hasPendingFile else {
+    guard let pending, pending.stanzas.contains(where: { $0.file == pendingFile }) else {
       return current.passages(of: mainFile, interfaces: interfaces)
     }
     let replaced = Passage(
-      place: mainFile.string, lines: current.stanzas.flatMap(\.lines),
+      place: mainFile.string, lines: current.stanzas.flatMap(\.lines).map(\.text),
       obstacle: BootObstacle(file: mainFile.string, reason: .pendingReplacement))
     // The pending file may use names that the NICs get only at the next boot.
     return pending.passages(of: pendingFile, interfaces: nil) + [replaced]
   }
 
-  /// Returns a passage for each stanza.
+  /// Returns the passages of all stanzas.
   ///
   /// `interfaces` are the names of the machine's interfaces at the next boot; nil if they are
   /// unknown.
@@ -79,29 +78,96 @@ struct IfupdownFilter {
     let isPredictable = !stanzas.contains(where: Self.computesNames)
     let started = startedInterfaces
     let missing = interfaces.map(missingInterfaces(besides:)) ?? []
-    return stanzas.map { stanza in
-      var passage = Passage(place: place.string, lines: stanza.lines)
-      guard let name = stanza.interface else { return passage }
-      passage.usesDHCP = stanza.head.dropFirst(2).starts(with: ["inet", "dhcp"])
-      guard isPredictable, Self.isValidName(name) else { return passage }
-      let file = stanza.file.string
-      if missing.contains(name) {
-        passage.obstacle = BootObstacle(file: file, reason: .missingInterface(String(name)))
-      } else if !started.contains(name) {
-        passage.obstacle = BootObstacle(file: file, reason: .noAutoLine(interface: String(name)))
+    let read = stanzas.flatMap { stanza -> [Passage] in
+      guard let name = stanza.interface, isPredictable, Self.isValidName(name) else {
+        return passages(of: stanza, in: place, obstacle: nil)
       }
-      return passage
+      let file = stanza.file.string
+      var obstacle: BootObstacle?
+      if missing.contains(name) {
+        obstacle = BootObstacle(file: file, reason: .missingInterface(String(name)))
+      } else if !started.contains(name) {
+        obstacle = obstacleToStart(of: name, in: file)
+      }
+      return passages(of: stanza, in: place, obstacle: obstacle)
     }
+    return read
+      + skippedStanzas.flatMap { stanza in
+        let obstacle = BootObstacle(file: stanza.file.string, detail: .nameInSourceDirectory)
+        return passages(of: stanza, in: place, obstacle: obstacle)
+      }
+  }
+
+  /// Returns the passage of a stanza, and one for its addresses that a comment spoils.
+  private func passages(of stanza: Stanza, in place: FilePath, obstacle: BootObstacle?) -> [Passage]
+  {
+    func isSpoiled(_ line: Stanza.Line) -> Bool {
+      isIfupdown2 && line.hasComment && line.words[0] == "address"
+    }
+    let usesDHCP =
+      stanza.interface != nil && stanza.head.dropFirst(2).starts(with: ["inet", "dhcp"])
+    let comment = BootObstacle(file: stanza.file.string, detail: .commentAfterAddress)
+    return [
+      Passage(
+        place: place.string, lines: stanza.lines.filter { !isSpoiled($0) }.map(\.text),
+        obstacle: obstacle, usesDHCP: usesDHCP),
+      Passage(
+        place: place.string, lines: stanza.lines.filter(isSpoiled).map(\.text),
+        obstacle: obstacle ?? comment),
+    ]
   }
 
   // MARK: What a boot starts
 
+  /// Returns the reason why no line starts an interface.
+  private func obstacleToStart(of name: Substring, in file: String) -> BootObstacle {
+    let keywords = startKeywords[name] ?? []
+    if keywords.contains("auto") {
+      return BootObstacle(file: file, detail: .autoLineBelowStanza(interface: String(name)))
+    }
+    if keywords.contains("allow-hotplug"), isBridgeOrBond(name) {
+      return BootObstacle(file: file, detail: .onlyHotplug(interface: String(name)))
+    }
+    return BootObstacle(file: file, reason: .noAutoLine(interface: String(name)))
+  }
+
+  /// Returns the words of an `auto` or `allow-` line; a keyword among them does no harm.
+  private static func namesStarted(by stanza: Stanza) -> [Substring] {
+    stanza.isStartLine ? stanza.words.joined().map(IfupdownStanzas.withoutLabel) : []
+  }
+
+  /// The interfaces that the `auto` and `allow-` lines start themselves.
+  private var interfacesOfStartLines: [Substring] {
+    guard isIfupdown2 else { return stanzas.flatMap(Self.namesStarted) }
+    var started: [Substring] = []
+    // ifupdown2 decides about a stanza when it reads it, so only the auto lines above it count.
+    var automatic: Set<Substring> = []
+    for stanza in stanzas {
+      let names = Self.namesStarted(by: stanza)
+      if let name = stanza.interface {
+        if automatic.contains(name) || automatic.contains("all") { started.append(name) }
+      } else if stanza.keyword == "auto" {
+        automatic.formUnion(names)
+        started += names.filter { byInterface[$0] == nil }
+      } else if stanza.keyword == "allow-hotplug" {
+        started += names.filter { !isBridgeOrBond($0) }
+      } else {
+        started += names
+      }
+    }
+    return started
+  }
+
+  private func isBridgeOrBond(_ name: Substring) -> Bool {
+    let options = (byInterface[name] ?? []).flatMap(\.options)
+    return options.contains { Self.optionsOfVirtualInterface.contains($0[0]) }
+  }
+
   /// The interfaces of the `auto` and `allow-` lines, and all that these need.
   private var startedInterfaces: Set<Substring> {
-    // Every word is taken for the name of an interface; a keyword among them does no harm.
-    var toVisit = stanzas.filter(\.isStartLine).flatMap { $0.words.joined() }
+    var toVisit = interfacesOfStartLines
     var started: Set<Substring> = []
-    while let name = toVisit.popLast().map(withoutLabel) {
+    while let name = toVisit.popLast().map(IfupdownStanzas.withoutLabel) {
       guard started.insert(name).inserted else { continue }
       // A VLAN such as `eno1.10` starts its parent.
       if let dot = name.lastIndex(of: "."), Self.isValidName(name) { toVisit.append(name[..<dot]) }
@@ -137,9 +203,7 @@ struct IfupdownFilter {
   private static func computesNames(_ stanza: Stanza) -> Bool {
     if stanza.keyword == "mapping" || stanza.keyword == "rename" { return true }
     if stanza.head.contains("inherits") { return true }
-    guard stanza.isStartLine else { return false }
-    let names = stanza.words.joined().dropFirst().map(withoutLabel)
-    return !names.allSatisfy(isValidName)
+    return !namesStarted(by: stanza).dropFirst().allSatisfy(isValidName)
   }
 
   private static func isValidName(_ name: Substring) -> Bool {
@@ -147,48 +211,4 @@ struct IfupdownFilter {
     guard name.utf8.count < 16 else { return false }
     return name.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
   }
-
-  // MARK: Reading
-
-  /// Reads a file, and all that it includes.
-  private init(reading first: FilePath, below root: String) throws {
-    var reader = NetworkFileReader(root: root)
-    var stanzas: [Stanza] = []
-    // The SDN file of Proxmox VE is read even if no file includes it.
-    var toRead = [Self.sdnFile, first]
-    while let pattern = toRead.popLast() {
-      let found = try reader.files(matching: pattern).flatMap(Self.stanzas(in:))
-      stanzas += found
-      toRead += found.flatMap(Self.inclusions(by:))
-    }
-    self.stanzas = stanzas
-    byInterface = Dictionary(grouping: stanzas, by: \.interface)
-  }
-
-  private static func stanzas(in file: NetworkFileReader.File) -> [Stanza] {
-    var stanzas: [Stanza] = []
-    for line in file.lines {
-      let words = line.split { $0.isWhitespace || "\"\0;".contains($0) }
-      guard let first = words.first else { continue }
-      if stanzas.isEmpty || keywords.contains(first) || first.hasPrefix("allow-") {
-        stanzas.append(Stanza(file: file.path))
-      }
-      stanzas[stanzas.count - 1].lines.append(line)
-      stanzas[stanzas.count - 1].words.append(words)
-    }
-    return stanzas
-  }
-
-  /// Returns the patterns of the files that a stanza includes.
-  private static func inclusions(by stanza: Stanza) -> [FilePath] {
-    guard stanza.keyword == "source" || stanza.keyword == "source-directory" else { return [] }
-    let directory = stanza.file.removingLastComponent()
-    return stanza.head.dropFirst().map { word in
-      let path = directory.pushing(FilePath(String(word))).lexicallyNormalized()
-      return stanza.keyword == "source" ? path : path.appending("*")
-    }
-  }
 }
-
-/// Returns `eno1` for the alias `eno1:0`; ifupdown2 starts both together.
-private func withoutLabel(_ name: Substring) -> Substring { name.prefix { $0 != ":" } }

@@ -10,6 +10,12 @@ struct NetworkFileReader {
     /// The lines without comments.
     let lines: [Substring]
 
+    /// The indices of the ``lines`` that have lost a comment.
+    let commentedLines: Set<Int>
+
+    /// True if only the owner has access to the file.
+    let isPrivate: Bool
+
     var name: String { path.lastComponent?.string ?? "" }
   }
 
@@ -23,16 +29,27 @@ struct NetworkFileReader {
   init(root: String) { self.root = root }
 
   /// Returns the regular files that match a shell pattern, and that were not returned before.
-  mutating func files(matching pattern: FilePath) throws -> [File] {
+  ///
+  /// `isWanted` chooses among them by name.
+  mutating func files(matching pattern: FilePath, where isWanted: (String) -> Bool = { _ in true })
+    throws -> [File]
+  {
     try paths(matching: pattern).compactMap { path in
-      guard seen.insert(path).inserted, try type(of: path) == S_IFREG else { return nil }
+      guard isWanted(path.lastComponent?.string ?? ""), seen.insert(path).inserted,
+        let mode = try mode(of: path), mode & S_IFMT == S_IFREG
+      else { return nil }
       guard seen.count <= Self.countLimit else { throw Errno.tooManyOpenFiles }
       let bytes = try FileReader.read(root + path.string, limit: Self.sizeLimit)
-      let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
-        .filter { !$0.hasPrefix(";") }.map { line in line.prefix { $0 != "#" } }
-      return File(path: path, lines: lines)
+      let written = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+        .filter { !$0.hasPrefix(";") }
+      return File(
+        path: path, lines: written.map { line in line.prefix { $0 != "#" } },
+        commentedLines: Set(written.indices.filter { written[$0].contains("#") }),
+        isPrivate: mode & (S_IRWXG | S_IRWXO) == 0)
     }
   }
+
+  func exists(_ path: FilePath) throws(Errno) -> Bool { try mode(of: path) != nil }
 
   private func paths(matching pattern: FilePath) throws -> [FilePath] {
     var paths: [FilePath] = ["/"]
@@ -41,7 +58,7 @@ struct NetworkFileReader {
         paths = paths.map { $0.appending(part) }
         continue
       }
-      paths = try paths.filter { try type(of: $0) == S_IFDIR }.flatMap { directory in
+      paths = try paths.filter(isDirectory).flatMap { directory in
         try LocalFileSystem().names(in: FilePath(root + directory.string)).map(\.string).sorted()
           .filter { fnmatch(part.string, $0, FNM_PERIOD) == 0 }.map { directory.appending($0) }
       }
@@ -49,10 +66,14 @@ struct NetworkFileReader {
     return paths
   }
 
-  /// Returns the type of the file behind any symbolic links; nil if there is none.
-  private func type(of path: FilePath) throws(Errno) -> mode_t? {
+  private func isDirectory(_ path: FilePath) throws(Errno) -> Bool {
+    try mode(of: path).map { $0 & S_IFMT } == S_IFDIR
+  }
+
+  /// Returns the type and permissions of the file behind any symbolic links; nil if there is none.
+  private func mode(of path: FilePath) throws(Errno) -> mode_t? {
     var status = stat()
-    if stat(root + path.string, &status) == 0 { return status.st_mode & S_IFMT }
+    if stat(root + path.string, &status) == 0 { return status.st_mode }
     guard errno == ENOENT || errno == ENOTDIR else { throw Errno(rawValue: errno) }
     return nil
   }
