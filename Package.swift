@@ -191,6 +191,13 @@ let package = Package(
       ],
       path: "Examples/move-link"),
     .executableTarget(
+      name: "move-live-link",
+      dependencies: [
+        "CorosyncConf", "CorosyncSafeEdit",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+      ],
+      path: "Examples/move-live-link"),
+    .executableTarget(
       name: "read-token",
       dependencies: [
         "CorosyncConf", .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -217,7 +224,7 @@ let package = Package(
       name: "ClusterTests",
       dependencies: [
         "CorosyncConf", "TestSupport", "async-call", "async-callers", "corosync-edit",
-        "cpg-witness", "set-token", "unchecked-edit",
+        "cpg-witness", "move-live-link", "set-token", "unchecked-edit",
       ]),
     .systemLibrary(name: "CCpg", path: "Tests/Helpers/CCpg"),
     .executableTarget(

@@ -250,6 +250,7 @@ corosync_conf_status corosync_conf_lint(const corosync_conf_document *document, 
 /*
  * Returns the differences and the effect of a reload as a JSON object, like "corosync-edit diff".
  *
+ * Its field needsHigherVersion is true if config_version should have risen, and has not.
  * The names stand for the files in the result; NULL for "-". Both documents must have the same release.
  */
 corosync_conf_status corosync_conf_diff(const corosync_conf_document *before, const char *before_name,

@@ -110,8 +110,8 @@ public struct EditOptions: Sendable {
   /// The names that ``forced`` accepts.
   ///
   /// They are the names of the checks of the cluster, its quorum device and what runs on it, the
-  /// hazards and the rules, without rules about files that the daemon can't read. There are also `base` for a
-  /// candidate that is older than the file, `hard-links` for a file with several hard links,
+  /// hazards and the rules, without rules about files that the daemon can't read. There are also
+  /// `base` for a candidate that is older than the file, `hard-links` for a file with several of them,
   /// `link-quality` for a new link that loses packets or is slow, `knet-mtu-too-high` for a
   /// `knet_mtu` above the path MTU, `knet-mtu-unmeasured` for one that can't be measured,
   /// `slow-name-lookup` for host names that take too long to resolve, `node-separated` for a node

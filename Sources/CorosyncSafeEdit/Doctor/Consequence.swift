@@ -53,6 +53,9 @@ struct Consequence: Sendable {
     // corosync needs files in /dev/shm for each client.
     .init(kind(.corosyncNotAsked), of: kind(.diskFull, .folderReadOnly), .sameMachine),
 
+    // pmxcfs would wait for ever if no membership forms.
+    .init(kind(.pmxcfsWaiting), of: kind(.membersDiffer), .anywhere),
+
     // The way in which corosync has ended matters only if nothing else explains it.
     .init(trait(.ofStoppedDaemon), of: trait(.explainsStop), .sameMachine),
     .init(kind(.corosyncFailed, .startFailed), of: kind(.corosyncCrashed), .sameMachine),

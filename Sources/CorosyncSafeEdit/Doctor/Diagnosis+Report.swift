@@ -107,7 +107,7 @@ extension Diagnosis {
     let paths = watches.flatMap { $0?.paths ?? [] }
     let areLinksSound =
       !paths.isEmpty && paths.allSatisfy(\.works) && network.findings.isEmpty
-      && !hasFault(.pingTimersOutdated)
+      && !hasFault(.pingTimersOutdated) && !hasFault(.corosyncNotAsked)
     // Equal MTU settings say nothing about the switches, so the MTU is sound only if pings have
     // passed on every path.
     let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }

@@ -76,7 +76,9 @@ extension JobTests {
 
       let command = "corosync-edit node add cuatro"
       #expect(try play(playbook, "--check", changes: true).contains(command))
-      #expect(try play(playbook, changes: true).contains(command))
+      let added = try play(playbook, "-v", changes: true)
+      #expect(
+        added.contains(command) && added.contains(/"tasks": \[\{[^}]*"on cuatro"/), "\(added)")
       #expect(try play(playbook, "-v", changes: false).contains(#""not_joined": ["cuatro"]"#))
       let blocked = try play(
         Repository.path("Examples/ansible/corosync.yml"), changes: false, status: 2)

@@ -15,7 +15,10 @@ extension MovingClusterTests {
     private func visibleRows(of terminal: CommandTerminal) -> String {
       let lines = terminal.screen.replacing(/[^\r\n]*\r\u{1B}\[K|\u{1B}\[[0-9]*m/, with: "")
         .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-      let rows = lines.flatMap { line in [line] + Array(repeating: "", count: (line.count - 1) / 80) }
+      // A long line takes further rows.
+      let rows = lines.flatMap { line -> [Substring] in
+        [line] + Array(repeating: "", count: max(0, line.count - 1) / 80)
+      }
       return rows.suffix(24).joined(separator: "\n")
     }
 
@@ -93,7 +96,7 @@ extension MovingClusterTests {
 
       try folder.write("new.conf", printed.output.replacing("10.10.1.2", with: "10.10.1.22"))
       let refused = try lab.edit("apply", path, "--in-steps", "--dry-run")
-      #expect(refused.errors.contains(/new.conf:\d+:\d+: error: dos: /), "\(refused)")
+      #expect(refused.errors.contains(/new.conf:\d+:\d+: error: dos:/), "\(refused)")
       #expect(refused.errors.contains(/\| +ring0_addr: 10.10.1.22\n/), "\(refused)")
     }
   }

@@ -9,6 +9,31 @@ extension LabCluster {
     "pmxcfs": "pve-cluster",
   ]
 
+  /// Returns the names of the commands that have an option, such as `link add`.
+  static func commands(withOption option: String) throws -> [String] {
+    struct Command: Decodable {
+      struct Argument: Decodable {
+        let valueName: String?
+      }
+      let commandName: String
+      let arguments: [Argument]?
+      let subcommands: [Command]?
+
+      func names(with option: String) -> [String] {
+        let hasOption = arguments?.contains { $0.valueName == option } ?? false
+        let below = (subcommands ?? []).flatMap { $0.names(with: option) }
+        return (hasOption ? [commandName] : []) + below.map { "\(commandName) \($0)" }
+      }
+    }
+    struct Dump: Decodable {
+      let command: Command
+    }
+    let help = try CommandProcess.run(program + ["--experimental-dump-help"])
+    return try (decode(Dump.self, help).command.subcommands ?? []).flatMap {
+      $0.names(with: option)
+    }
+  }
+
   /// Returns the process ids of the daemons on some nodes, by texts such as `corosync on uno`.
   private func processIDs(on nodes: [String]) throws -> [String: Set<Substring>] {
     let script = """

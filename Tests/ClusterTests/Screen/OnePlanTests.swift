@@ -89,25 +89,7 @@ import Testing
   }
 
   @Test func everyCommandWithADryRunHasARow() throws {
-    struct Command: Decodable {
-      struct Argument: Decodable {
-        let valueName: String?
-      }
-      let commandName: String
-      let arguments: [Argument]?
-      let subcommands: [Command]?
-
-      var namesWithDryRun: [String] {
-        let hasDryRun = arguments?.contains { $0.valueName == "dry-run" } ?? false
-        let below = (subcommands ?? []).flatMap(\.namesWithDryRun).map { "\(commandName) \($0)" }
-        return (hasDryRun ? [commandName] : []) + below
-      }
-    }
-    struct Dump: Decodable {
-      let command: Command
-    }
-    let help = try CommandProcess.run(LabCluster.program + ["--experimental-dump-help"])
-    let names = try (decode(Dump.self, help).command.subcommands ?? []).flatMap(\.namesWithDryRun)
+    let names = try LabCluster.commands(withOption: "dry-run")
     #expect(names.contains("link add"))
     let missing = names.filter { name in
       !(Self.changes + Self.jobs).contains { "\($0.arguments) ".hasPrefix("\(name) ") }
@@ -115,16 +97,53 @@ import Testing
     #expect(missing == [])
   }
 
-  private func check(_ row: Row, on lab: LabCluster, among nodes: [String]) throws {
+  /// Returns the number of Pacemaker's resources that have moved.
+  @discardableResult
+  private func check(_ row: Row, on lab: LabCluster, among nodes: [String]) throws -> Int {
     for (node, script) in row.preparation { try lab.require(script, on: node) }
     let plan = try lab.planOfDryRun(row.command)
     #expect(plan.count > 1, "\(row.arguments)")
     if row.asks {
       let screen = try lab.screenAboveQuestion(of: row.command)
-      #expect(screen == plan, "\(row.arguments)")
+      #expect(screen == Self.foldingLongTaskList(in: plan), "\(row.arguments)")
     }
-    let printed = try lab.requireKeepsToPlan("\(row.command) --yes", among: nodes)
-    #expect(LabCluster.comparableLines(of: printed).starts(with: plan), "\(plan)\n\(printed)")
+    return try lab.expectEffects(of: plan) {
+      let printed = try lab.requireKeepsToPlan("\(row.command) --yes", among: nodes)
+      let lines = LabCluster.comparableLines(of: printed)
+      #expect(lines.starts(with: plan), "\(plan)\n\(printed)")
+      let tasksLeft = Self.tasks(in: lines, headed: "left to do")
+      #expect(Set(tasksLeft).isSubset(of: plan), "\(printed)")
+    }
+  }
+
+  /// Returns the indented lines below the headings that begin with some words.
+  private static func tasks(in lines: [Substring], headed heading: String) -> [Substring] {
+    lines.indices.filter { lines[$0].hasPrefix(heading) }.flatMap { index in
+      lines[(index + 1)...].prefix { $0.hasPrefix("  ") }
+    }
+  }
+
+  /// Returns a plan as it stands above a question, where more than four tasks take one line.
+  private static func foldingLongTaskList(in plan: [Substring]) -> [Substring] {
+    let heading = "to do after the change"
+    let count = tasks(in: plan, headed: heading).count
+    guard count > 4, let start = plan.firstIndex(where: { $0.hasPrefix(heading) }) else {
+      return plan
+    }
+    let summary: Substring = "\(heading): \(count) tasks, listed at the end and by --dry-run"
+    return plan[..<start] + [summary] + plan[start...].drop { !$0.isEmpty }
+  }
+
+  @Test(.needsLab, .enabled(if: LabCluster.pacemakerObstacle == nil, "needs Pacemaker"))
+  func everyMoveOfAResourceIsAnnounced() throws {
+    let lab = try LabCluster.withSSH(["--pacemaker"])
+    defer { lab.takeDown() }
+    let withoutStickiness = "crm_attribute -t rsc_defaults -n resource-stickiness -D"
+    let removal = Row("node remove tres --stop --with-files")
+    let addition = Row("node add tres --addr 10.10.0.3 --start", after: ["uno": withoutStickiness])
+    for row in [removal, addition] {
+      #expect(try check(row, on: lab, among: ClusterTests.nodes) > 0, "\(row.arguments)")
+    }
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))

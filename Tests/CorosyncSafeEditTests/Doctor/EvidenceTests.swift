@@ -28,6 +28,7 @@ struct EvidenceTests {
     let report = answers.report
     #expect(report.causes.map(\.kind) == [.corosyncNotAsked] && report.next.steps.isEmpty)
     #expect(text(of: report).contains(error.description))
+    #expect(!report.soundSubjects.contains("links"))
   }
 
   @Test func `corosync 2 is unsupported, and gets no other advice`() {
@@ -89,9 +90,14 @@ struct EvidenceTests {
     var answers = Answers()
     let typo = TwinBench.old.replacing("nodeid: 2", with: "nodeid: 22")
     answers.states[1] = DoctorTests.state(1, members: [1])
-    answers.states[2] = DoctorTests.state(2, file: Data(typo.utf8), members: [22])
-    answers.states[2]?.report.cluster = .init(
-      name: "demo", node: 22, version: 7, members: [22], isQuorate: false)
+    var dos = DoctorTests.state(2, file: Data(typo.utf8), members: [22])
+    let usual = dos.report
+    dos.report = MachineState(
+      hostName: usual.hostName, addresses: usual.addresses, unplugged: [], path: usual.path,
+      file: usual.file, keyFile: usual.keyFile, hasCorosync: true, isRunning: true,
+      cluster: .init(name: "demo", node: 22, version: 7, members: [22], isQuorate: false),
+      diskFault: nil, needsSudo: false)
+    answers.states[2] = dos
     answers.states[3] = nil
     answers.drop(from: 1, to: 2, passesOthers: true)
     answers.drop(from: 2, to: 1, passesOthers: true)

@@ -28,6 +28,48 @@ struct LibraryUseTests {
     #expect(printed.lines == ["3000", "uno 10.10.1.1", "dos 10.10.1.2", "tres 10.10.1.3"])
   }
 
+  @Test func listsLinksWithTheirPriorities() {
+    let document = Document(bytes)
+    print(document["totem.token"] ?? "the default")
+    let cluster = Configuration(document)
+    for link in cluster.links {
+      print("link \(link): port \(cluster.port(of: link)), priority \(cluster.priority(of: link))")
+      for node in cluster.nodes { print(node.label, node.addresses[link]?.value ?? "-") }
+    }
+    #expect(printed.lines.count == 9 && printed.lines[2] == "uno 10.10.0.1")
+    #expect(printed.lines[5].wholeMatch(of: /link 1: port 5406, priority \d+/) != nil)
+  }
+
+  @Test func createsAFile() throws {
+    let nodes = [
+      NewNode(name: "uno", addresses: ["10.10.0.1", "10.10.1.1"]),
+      NewNode(name: "dos", addresses: ["10.10.0.2", "10.10.1.2"]),
+    ]
+    print(Document(try NewConfiguration(clusterName: "demo", nodes: nodes).bytes).text)
+    #expect(printed.lines.first?.contains("ring1_addr: 10.10.1.2") == true)
+  }
+
+  @Test func checksANewFileAgainstTheOldOne() {
+    let old = Configuration(Document(bytes))
+    let new = Configuration(Document(old.document.text.replacing("nodeid: 3", with: "nodeid: 4")))
+    for finding in RuleSet.standard.check(new, replacing: old) { print(finding.rule) }
+    for hazard in Plan(from: old, to: new).hazards { print(hazard.id, hazard.message) }
+    #expect(printed.lines.first == "config-version-not-raised")
+    #expect(printed.lines.contains { $0.hasPrefix("node-id-changed ") }, "\(printed.lines)")
+  }
+
+  @Test func addsALinkAndSaves() throws {
+    let folder = try CommandFolder()
+    let path = folder["corosync.conf"]
+    var document = Document(bytes)
+    let network = try LinkAddresses(network: IPNetwork(parsing: "10.30.0.0/24"))
+    let addresses = try network.addresses(in: Configuration(document))
+    if try document.change(SetKey("totem.token", to: "5000"), AddLink(2, addresses: addresses)) {
+      try Data(document.bytes).write(to: URL(filePath: path), options: .atomic)
+    }
+    #expect(try CommandFile.text(folder["corosync.conf"]).contains("ring2_addr: 10.30.0.3"))
+  }
+
   @Test func changesAFileAtOnce() throws {
     var document = Document(bytes)
     let network = try LinkAddresses(network: IPNetwork(parsing: "10.30.0.0/24"))
@@ -121,7 +163,7 @@ struct LibraryUseTests {
   /// Compiled but never called, because it changes the cluster of this machine.
   private func apply(_ bytes: [UInt8]) async throws {
     let editor = try await SafeEditor.liveAsync(command: "my-tool")
-    let request = EditRequest(.candidate(bytes, base: nil), command: "my-tool", user: 0)
+    let request = EditRequest(owned: bytes, command: "my-tool", user: 0)
     let outcome = try await editor.applyAsync(request, allowing: [.steps, .restart])
     print(outcome.isSuccess)
   }
@@ -180,6 +222,20 @@ struct LibraryUseTests {
       #expect(lines.count < 11)
       #expect(own.contains(lines.map { "    \($0)\n" }.joined()), "\(page): \(lines)")
     }
+  }
+}
+
+private enum SamplesWithOwnOutput {
+  /// Compiled but never called, because it changes the cluster of this machine.
+  static func askAndChangeCluster() throws {
+    let observer = AskingObserver { plan in
+      print("\(plan)\n\nContinue?")
+      return readLine() == "y"
+    }
+    let editor = try SafeEditor.live(command: "my-tool", observer: observer)
+    let outcome = try editor.apply(SetKey("totem.token", to: "5000"), allowing: .steps)
+    print(outcome.isSuccess ? "the token is set" : outcome.description)
+    if outcome.needsRecovery { print("to finish or roll back the change: corosync-edit recover") }
   }
 }
 

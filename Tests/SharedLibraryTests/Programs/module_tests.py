@@ -127,6 +127,13 @@ class DocumentTests(unittest.TestCase):
         self.assertEqual(rules, ["key-newer-than-release"])
         self.assertRaises(InvalidArgumentError, self.document.diff, Document(EXAMPLE, "3.1.7"))
 
+    def test_diff_says_if_the_version_should_have_risen(self):
+        by_hand = Document(EXAMPLE.replace(b"token: 3000", b"token: 4000"))
+        raised = Document(EXAMPLE)
+        raised["totem.token"] = 4000
+        needs = [self.document.diff(new)["needsHigherVersion"] for new in (by_hand, raised, self.document)]
+        self.assertEqual(needs, [True, False, False])
+
     def test_a_secret_is_only_in_the_content(self):
         keyed = Document(EXAMPLE.replace(b"token:", f"key: {SECRET}\n\ttoken:".encode()))
         self.assertEqual(keyed["totem.key"], SECRET)

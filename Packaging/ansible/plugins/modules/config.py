@@ -105,6 +105,23 @@ not_joined:
   returned: success
   type: list
   elements: str
+tasks:
+  description:
+    - The work that the changes of this run leave to you, such as starting an added node.
+    - A run that changes nothing returns none.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    isPrerequisite:
+      description: True if the task should be done before the change, which check mode shows in time.
+      type: bool
+    place:
+      description: Where or for which node the task is done; it may be empty.
+      type: str
+    text:
+      description: What to do, with the command if there is one.
+      type: str
 reports:
   description: The result of each change and restart, as corosync-edit-json(8) describes it.
   returned: always
@@ -226,6 +243,12 @@ class Program:
             return list(self.ask("node list", "--file", file.name).report.get("nodes", []))
 
     @property
+    def tasks(self) -> list[dict[str, Any]]:
+        """The work that the changes leave to the user."""
+        previews = [report.get("preview", {}) for report in self.reports]
+        return [task for preview in previews for task in preview.get("tasks", [])]
+
+    @property
     def dry_runs(self) -> list[dict[str, Any]]:
         """The reports of the changes that a real run would make."""
         return [report for report in self.reports if report.get("result") == "dry-run"]
@@ -313,6 +336,7 @@ def main() -> None:
         changed=program.changed,
         restart_needed=program.restart_needed(verified),
         not_joined=program.not_joined(),
+        tasks=program.tasks,
         reports=program.reports,
         diff={"prepared": "\n".join(lines)},
     )

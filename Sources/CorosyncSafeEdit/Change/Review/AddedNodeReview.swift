@@ -173,7 +173,9 @@ extension AddedNodeReview {
         "\(name) is only listed, which suits a former member; a new Proxmox VE node must join with "
           + "\"pvecm add\" instead\(risk)"
       ])
-      let start = "give it the new file, and start corosync: \(here: "corosync-edit doctor --fix")"
+      let start =
+        "if it is a former member, give it the new file and start its corosync: "
+        + "\(here: "corosync-edit doctor --fix")"
       review.shown.afterwards.append(Tasks([start], " for \(name)"))
     }
     return review

@@ -6,7 +6,7 @@ import CorosyncConf
 /// are safe to print; their wording may change.
 public struct ChangePreview: Sendable, CustomStringConvertible {
   /// A piece of work that the operator has to do.
-  public struct ManualTask: Sendable, Hashable, Encodable {
+  public struct ManualTask: Sendable, Encodable, Hashable {
     /// True if the task must be done before the change, false if afterwards.
     public let isPrerequisite: Bool
 

@@ -150,7 +150,10 @@ extension CheckDescription {
       """),
     CheckDescription(
       .nodeUnrecognisable,
-      "A renamed node has no link 0 address, so it can't identify itself in the nodelist."),
+      """
+      A renamed node can't identify itself in the nodelist, because neither its name nor its link 0 \
+      address is that of its host. Change the host name first.
+      """),
     CheckDescription(
       .pathNotPersistent,
       """

@@ -178,7 +178,7 @@ struct RepairPlannerTests {
     let (uno, dos) = (Machine(running: nil), Machine(file: typo, running: nil))
     let unasked = plan(uno, dos)
     #expect(unasked.target == nil && Set(unasked.choices) == ["uno", "dos"])
-    #expect(unasked.question?.reason.contains(/dos has nodeid 22 .* but nodeid 2 /) == true)
+    #expect(unasked.question?.reason.contains(/dos has nodeid 22 .* but nodeid 2\s/) == true)
     #expect(plan(uno, dos, from: "dos").target?.source == "dos")
   }
 
