@@ -89,7 +89,8 @@ import Testing
     let document = try decode(ChangeReport.self, result)
     #expect(document.result == "declined" && document.version == 7)
     #expect(document.changes.map(\.new) == ["5000"], "what was to be confirmed")
-    #expect(document.reasons == ["not confirmed; to proceed without a prompt, add --yes"])
+    let why = "can't ask, because the standard input is not a terminal"
+    #expect(document.reasons == ["not confirmed: \(why); to proceed without a prompt, add --yes"])
     #expect(try bench.identity() == before)
   }
 
@@ -174,11 +175,12 @@ import Testing
     #expect(result.status == 0, "\(result)")
     #expect(
       result.lines == [
-        "change of \(bench.live):", "  totem.token: 3000 -> 5000 (applies on reload)",
-        "  in effect: token 3000 ms -> 5000 ms", "changed lines:", "@@ -3,8 +3,8 @@",
+        "changed lines:", "@@ -3,8 +3,8 @@",
         "     version: 2", "     cluster_name: demo", "     transport: knet",
         "-    config_version: 7", "-    token: 3000", "+    config_version: 8", "+    token: 5000",
         "     crypto_cipher: aes256", "     crypto_hash: sha256", " }",
+        "change of \(bench.live):", "  totem.token: 3000 -> 5000 (applies on reload)",
+        "  in effect: token 3000 ms -> 5000 ms",
         "dry run: nothing was written",
       ])
     #expect(try bench.identity() == before)

@@ -138,7 +138,7 @@ import Testing
     let words = try bench.words(["set", "totem.token", "5000", "--yes", "--verbose"])
     let result = try CommandProcess.run(
       ["sh", "-c", "exec \"$0\" \"$@\" 2>&1"] + words, environment: bench.environment)
-    let order = ["  totem.token: 3000 -> 5000", "+    token: 5000", "written; ", "written to "]
+    let order = ["+    token: 5000", "  totem.token: 3000 -> 5000", "written; ", "written to "]
     let places = order.map { start in result.lines.firstIndex { $0.hasPrefix(start) } ?? -1 }
     #expect(!places.contains(-1) && places == places.sorted(), "\(result)")
   }

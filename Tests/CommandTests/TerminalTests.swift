@@ -34,7 +34,7 @@ import Testing
     let terminal = try terminal("set", "totem.token", "5000", "--yes")
     #expect(try terminal.end() == 0)
     let screen = terminal.screen
-    #expect(screen.contains("written; ") && screen.contains("-000001\r\u{1B}[K"), "\(screen)")
+    #expect(screen.contains("written; the old content is saved\r\u{1B}[K"), "\(screen)")
     let piped = try bench.run("set", "totem.token", "6000", "--yes")
     #expect(piped.status == 0 && !piped.errors.contains("written; "), "\(piped)")
   }

@@ -195,7 +195,7 @@ extension TargetFile {
     }
     var lines =
       if let job = try dryRunEditor().unfinishedJob() {
-        ["warning: \(job)", "  \(job.objection.advice)"]
+        ["warning: \(job)", "  \(advice(about: job))"]
       } else {
         try dryRunEditor().openEntries().flatMap(warning(about:))
       }
@@ -207,6 +207,13 @@ extension TargetFile {
   /// that.
   func dryRunEditor(reaching nodes: HereOrSSHOptions? = nil) -> SafeEditor {
     editor(EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10), isDryRun: true))
+  }
+
+  /// Without quorum a job may not be able to go on, and only `doctor` finds out what comes first.
+  private func advice(about job: UnfinishedJob) -> String {
+    let lacksQuorum = (try? cluster?.state(within: .seconds(2)))?.hasQuorum == false
+    guard lacksQuorum, job.process == nil else { return job.objection.advice }
+    return "unless it is still running, find the next step: \(here: "corosync-edit doctor")"
   }
 
   private func warning(about entry: JournalEntry) throws -> [String] {

@@ -71,7 +71,9 @@ import Testing
       groups.contains { name.hasPrefix("\($0) ") }
     }
     #expect(names.contains("link add"))
-    #expect(names.filter { name in !Self.operations.contains { $0.hasPrefix(name) } } == [])
+    // These two log in to a new machine and prepare it, so no file stands for them.
+    let unlisted = names.filter { name in !Self.operations.contains { $0.hasPrefix(name) } }
+    #expect(unlisted == ["node replace", "qdevice setup"])
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))

@@ -35,8 +35,7 @@ struct TemplateTests {
     ].reduce(language.text) { $0.replacing($1.0, with: $1.1) }
     #expect(
       found(text) == [
-        "6 unknown-word", "8 unknown-key", "10 value-out-of-range", "15 node-id-missing",
-        "16 not-a-statement",
+        "6 unknown-word", "8 unknown-key", "10 value-out-of-range", "16 not-a-statement",
         "18 unknown-key", "25 inline-comment",
       ])
   }

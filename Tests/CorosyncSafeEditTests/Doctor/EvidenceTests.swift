@@ -41,7 +41,8 @@ struct EvidenceTests {
     }
     let report = answers.report
     #expect(Set(report.causes.map(\.kind)) == [.corosyncUnsupported], "\(report.causes)")
-    #expect(report.next.lines.isEmpty && report.soundSubjects.isEmpty)
+    #expect(report.next.steps.isEmpty && report.causes.allSatisfy(\.commands.isEmpty))
+    #expect(report.soundSubjects == [])
   }
 
   @Test func `a check that a fault contradicts has not passed`() {

@@ -170,8 +170,12 @@ extension LookalikeCharacterFinder {
   private mutating func readFirstEqualsSign(at range: Range<Int>) {
     isBehindEqualsSign = true
     guard standsForColon(at: range.lowerBound) else { return }
+    // The blanks around it are replaced too, because Proxmox VE reads only "key: value".
+    let before = document[line.content.lowerBound..<range.lowerBound].reversed()
+    let start = range.lowerBound - before.prefix(while: \.isBlank).count
+    let end = document[range.upperBound..<line.content.upperBound].prefix(while: \.isBlank).endIndex
     add(
-      .characterLookAlike, range, ":",
+      .characterLookAlike, start..<end, ": ",
       "corosync does not accept \"=\" between a key and its value; use \":\"")
   }
 
@@ -212,7 +216,7 @@ extension LookalikeCharacterFinder {
     _ kind: CorrectedLayout.Fault.RuleName, _ range: Range<Int>, _ text: String, _ message: String
   ) {
     found.append(Match(range: range, kind: kind, text: text, message: message))
-    if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }
+    if text.hasPrefix(":"), range.lowerBound < valueStart { beginValue(at: range.upperBound) }
   }
 
   /// True if the line has a key `exec_NAME`, whose value is a command of the device's heuristics.

@@ -198,7 +198,16 @@ struct ChangePreparation: UsesEditContext {
     }
     // If the value is not a number, the user has to correct it; the rules report it.
     if written == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
+    // A second version would only bring findings about lines that the user has not written.
+    if written == nil, document.hasVersionInWrongSection { return document }
     return try rethrowing(SetConfigVersion.after(inUse).apply(to: document), as: SafeEditError.edit)
+  }
+}
+
+extension Document {
+  /// True if `config_version` is written somewhere, and a mistake of syntax may have displaced it.
+  fileprivate var hasVersionInWrongSection: Bool {
+    !isWellFormed && lines.contains { $0.kind == .pair && text($0.name) == "config_version" }
   }
 }
 

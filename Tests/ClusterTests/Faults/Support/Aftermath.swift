@@ -49,9 +49,8 @@ struct Aftermath {
     let token = change.token + 1
     let result = try bench.run(["set", "totem.token", "\(token)", "--yes"], state: change.state)
     #expect(result.status == 0, "after \(place): \(result)")
-    for id in open {
-      #expect(result.errors.contains("\(id) was left unfinished"), "after \(place): \(result)")
-    }
+    let notes = result.errors.matches(of: /change \d+ was left unfinished/)
+    #expect(notes.count == open.count, "after \(place): \(result)")
     let expected = try TokenChange.content(standing, token: token)
     #expect(bench.content == expected, "not changed after \(place): \(result)")
   }
