@@ -34,7 +34,7 @@ runs:
 
     - id: cache
       if: inputs.program == ''
-      uses: actions/cache@v4
+      uses: actions/cache@v5
       with:
         path: ~/.cache/corosync-edit
         key: corosync-edit-${{ runner.arch }}-${{ steps.sources.outputs.libc }}-${{ steps.sources.outputs.digest }}-${{ inputs.sha256 }}

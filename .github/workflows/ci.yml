@@ -25,7 +25,7 @@ jobs:
       # The tests start real clusters in namespaces, and leave ended daemons to the first process.
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --system safe.directory "$PWD"
       - run: .ci/run "$TARGET"
         env:
@@ -35,5 +35,5 @@ jobs:
   workflows:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: docker://rhysd/actionlint:1.7.12

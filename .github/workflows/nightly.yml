@@ -23,8 +23,10 @@ jobs:
     container: swift:6.3-bookworm
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: make simulate RUNS=2000
+      - run: make search-flaws
+        if: ${{ !cancelled() }}
 
   # The commands that work for any Swift package, with only the packages that CONTRIBUTING.md names.
   swift:
@@ -33,6 +35,6 @@ jobs:
     container: swift:6.3-bookworm
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends libcmap-dev libcfg-dev libvotequorum-dev libcpg-dev
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: swift build
       - run: swift test

@@ -30,13 +30,13 @@ jobs:
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends make
         timeout-minutes: 10
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         timeout-minutes: 10
       - run: git config --system safe.directory "$PWD"
         timeout-minutes: 10
       - run: make dist PACKAGES=dist
         timeout-minutes: 150
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         timeout-minutes: 10
         with:
           name: packages-${{ matrix.runner }}
@@ -52,21 +52,21 @@ jobs:
     runs-on: ${{ matrix.runner }}
     continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         timeout-minutes: 10
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         timeout-minutes: 10
         with:
           name: packages-${{ matrix.runner }}
           path: dist
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         timeout-minutes: 10
       - run: sudo env "PATH=$PATH" make test-dist PACKAGES=dist
         timeout-minutes: 45
       - run: make image PACKAGES=dist
         timeout-minutes: 20
         continue-on-error: true
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         timeout-minutes: 10
         with:
           name: tested-${{ matrix.runner }}
@@ -79,8 +79,8 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: tested-*
           path: dist
@@ -97,7 +97,7 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           make publish-image VERSION="$GITHUB_REF_NAME"
@@ -114,7 +114,7 @@ jobs:
       # PyPI trusts this workflow, so no password is stored.
       id-token: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: make publish-pypi VERSION="$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}
