@@ -83,6 +83,20 @@ struct RunnerTests {
     #expect(run.output.hasSuffix("1  needs root\n\n1 passed, 0 failed, 1 skipped\n"), "\(run)")
   }
 
+  @Test func `a run without pmxcfs says so`() throws {
+    let reason = #"Test two skipped: \"\#(LabCluster.reasonWithoutPmxcfs)\""#
+    let run = try run(Self.ran(Self.one) + Self.event("testSkipped", Self.two, reason))
+    #expect(run.output.contains("No test has run on the real /etc/pve"), "\(run)")
+  }
+
+  @Test func `a suite that hangs fails at its deadline`() throws {
+    try writeProgram(running: "exec sleep 600")
+    let run = try CommandProcess.run([
+      Repository.path("Tests/Scripts/run-tests"), "all", folder.path, "--deadline", "0.2",
+    ])
+    #expect(run.status == 1 && run.output.contains("killed at its deadline"), "\(run)")
+  }
+
   @Test(arguments: [("", 0), (ran(one), 0), (ran(one) + "{", 1), (ran(one) + ran(two), 1)])
   func `a suite that crashes or leaves a test out fails`(events: String, status: Int) throws {
     let run = try run(events, status: status)

@@ -18,8 +18,11 @@ struct ExplainLogTests {
     for command in commands {
       let words = command.split(separator: " ").map(String.init)
       let isGroup = ["link", "node", "qdevice", "quorum"].contains(words[0])
-      let help = try bench.run((isGroup ? words : [words[0]]) + ["--help"])
-      #expect(help.status == 0 && help.output.contains("corosync-edit \(words[0])"), "\(command)")
+      let name = isGroup ? words : [words[0]]
+      // For an unknown subcommand, the parser prints the help of the group.
+      let help = try bench.run(name + ["--help"])
+      let usage = "USAGE: corosync-edit \(name.joined(separator: " ")) "
+      #expect(help.status == 0 && help.output.contains(usage), "\(command)")
     }
   }
 

@@ -20,6 +20,9 @@ from batches import Batch, make_batches
 from execution import BatchProcess, Result, list_tests
 from selection import select_tests
 
+# The seconds after which a batch counts as hung: several times those of the longest one.
+DEADLINES = {"quick": 900, "standard": 1200, "all": 5400}
+
 
 def capacity(level: str) -> int:
     """Returns the number of clusters that may run at once; any other batch counts as three."""
@@ -41,6 +44,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("build", type=Path, help="the build directory, such as .build-tests")
     parser.add_argument("--filter", default="", help="a regular expression for Target.Suite/test")
     parser.add_argument("--record", action="store_true", help="update the table of durations")
+    parser.add_argument("--deadline", type=float, help="the seconds that one batch may take")
     arguments = parser.parse_args()
     try:
         re.compile(arguments.filter)
@@ -49,7 +53,9 @@ def parse_arguments() -> argparse.Namespace:
     return arguments
 
 
-def run(batches: list[Batch], program: Path, logs: Path, limit: int) -> list[Result]:
+def run(
+    batches: list[Batch], program: Path, logs: Path, limit: int, deadline: float
+) -> list[Result]:
     progress = report.Progress(len(batches))
     waiting = list(batches)
     running: list[BatchProcess] = []
@@ -67,6 +73,8 @@ def run(batches: list[Batch], program: Path, logs: Path, limit: int) -> list[Res
                 running.append(BatchProcess(waiting.pop(0), program, logs))
                 continue
             time.sleep(0.02)
+            for process in running:
+                process.kill_if_older(deadline)
             for process in [process for process in running if process.has_ended()]:
                 running.remove(process)
                 results.append(process.result())
@@ -89,7 +97,8 @@ def main() -> int:
     batches = make_batches(tests, durations.read(arguments.level))
 
     print(f"running {len(tests)} tests; the logs are in {logs}")
-    results = run(batches, program, logs, capacity(arguments.level))
+    deadline = arguments.deadline or DEADLINES[arguments.level]
+    results = run(batches, program, logs, capacity(arguments.level), deadline)
     if arguments.record:
         durations.update(arguments.level, results)
     report.print_summary(results, left_out)

@@ -47,6 +47,7 @@ class BatchProcess:
         self._stream = self._log.with_suffix(".jsonl")
         self._stream.write_bytes(b"")
         self._start = time.monotonic()
+        self._is_overdue = False
         command = [str(program), *LIBRARY, "--no-parallel", "--filter", self._filter()]
         command += ["--event-stream-version", "0", "--event-stream-output-path", str(self._stream)]
         with self._log.open("wb") as log:
@@ -57,6 +58,12 @@ class BatchProcess:
 
     def has_ended(self) -> bool:
         return self._process.poll() is not None
+
+    def kill_if_older(self, seconds: float) -> None:
+        """Ends a batch that hangs, so that the run still ends with a summary."""
+        if not self.has_ended() and time.monotonic() - self._start > seconds:
+            self._is_overdue = True
+            self.kill()
 
     def kill(self) -> None:
         """Each lab has a watcher, which takes it down when the process is gone."""
@@ -105,7 +112,8 @@ class BatchProcess:
         status = self._process.returncode
         missing = set(self.batch.tests) - result.durations.keys() - result.skip_reasons.keys()
         if missing or (status != 0 and not result.failures):
-            lines = [f"exit status {status}, tests without a result: {len(missing)}; the log ends:"]
+            ending = "killed at its deadline" if self._is_overdue else f"exit status {status}"
+            lines = [f"{ending}, tests without a result: {len(missing)}; the log ends:"]
             lines += self._log.read_text(encoding="utf-8", errors="replace").splitlines()[-20:]
             result.failures.setdefault(self.batch.name, []).append("\n".join(lines))
 

@@ -13,6 +13,9 @@ SLOWEST_TESTS = 10
 LINES_PER_FAILURE = 40
 LINE_LENGTH = 1200
 
+# The reason of the trait needsPmxcfs.
+NO_PMXCFS = "needs the pmxcfs of Proxmox VE"
+
 
 class Progress:
     def __init__(self, batch_count: int) -> None:
@@ -50,6 +53,9 @@ def print_summary(results: list[Result], left_out: int) -> None:
     if left_out:
         reasons['not in the sample of cluster tests; "make test-all" runs it'] = left_out
     print_section("skipped", [f"{count:6}  {reason}" for reason, count in reasons.most_common()])
+
+    if NO_PMXCFS in reasons:
+        print("\nNo test has run on the real /etc/pve; Tests/Lab/README.md says how to add pmxcfs.")
 
     print_section("failures", [line for result in results for line in failure_lines(result)])
 

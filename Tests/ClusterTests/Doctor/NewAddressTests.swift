@@ -18,8 +18,13 @@ import Testing
     try lab.startDaemon("tres")
   }
 
-  @Test(arguments: LabCluster.pmxcfsObstacle == nil ? [false, true] : [false])
-  func aCorrectEditIsKept(isOnProxmox: Bool) throws {
+  @Test func aCorrectEditIsKept() throws { try expectCorrectEditToBeKept(isOnProxmox: false) }
+
+  @Test(.needsPmxcfs) func aCorrectEditOfTheSharedFileIsKept() throws {
+    try expectCorrectEditToBeKept(isOnProxmox: true)
+  }
+
+  private func expectCorrectEditToBeKept(isOnProxmox: Bool) throws {
     let lab = try LabCluster.withSSH(isOnProxmox ? ["--like-hosts"] : [])
     defer { lab.takeDown() }
     let file = isOnProxmox ? Self.sharedFile : Self.ownFile

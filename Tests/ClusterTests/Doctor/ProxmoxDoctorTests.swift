@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// States of Proxmox VE nodes that look harmless, or look like something else.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct ProxmoxDoctorTests {
   @Test(arguments: [false, true])
   func aStaleLocalCopyIsReplaced(hasForcedQuorum: Bool) throws {

@@ -14,6 +14,8 @@ extension JobTests {
       let seed = SplitMix64.seed(default: 1)
       let result = try run(["--sample", "8", "--seed", "\(seed)"])
       #expect(result.status == 0, "\(result)")
+      // A program that refused everything would do no harm either.
+      #expect(result.lines.last?.contains("survived") == true, "\(result)")
     }
 
     @Test func theMachinesRefuseWhatTheyCannotRun() throws {

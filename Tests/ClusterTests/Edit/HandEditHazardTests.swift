@@ -61,8 +61,7 @@ import Testing
   }
 
   @Test(
-    .enabled(
-      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? "")))
+    .needsPmxcfs)
   func aValueFromCmapctlIsNoEditOnProxmox() throws {
     let cluster = try EditedLab(onPmxcfs: true)
     defer { cluster.lab.takeDown() }

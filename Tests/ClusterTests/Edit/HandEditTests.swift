@@ -41,8 +41,7 @@ import Testing
 
   @Suite(
     .serialized,
-    .enabled(
-      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? "")))
+    .needsPmxcfs)
   struct Proxmox {
     @Test(arguments: sample(onPmxcfs: true))
     func theAdviceLeadsToTheWantedFile(scenario: Int) throws { try play(edited[scenario]) }

@@ -112,8 +112,7 @@ import Testing
   }
 
   @Test(
-    .enabled(
-      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? "")),
+    .needsPmxcfs,
     arguments: [["doctor", "--fix"], ["set", "totem.join", "70"]])
   func aLoadedEditOfTheLocalCopiesIsKept(command: [String]) throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])

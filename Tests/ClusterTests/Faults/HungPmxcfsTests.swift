@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The real pmxcfs of tres is stopped by a signal, and another process waits in its `/etc/pve`.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct HungPmxcfsTests {
   private static let changes = [
     "set totem.token 5000 --dry-run", "set totem.token 5000 --yes",

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// A healthy pmxcfs that stands still for some seconds is not taken for a hung one.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct WaitingPmxcfsTests {
   private static let stall = "p=$(cat /run/pve-cluster.pid); kill -STOP $p; sleep 10; kill -CONT $p"
 

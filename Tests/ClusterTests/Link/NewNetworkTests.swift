@@ -181,7 +181,7 @@ extension MovingClusterTests {
   }
 
   /// Failures in a cluster with the real pmxcfs.
-  @Suite(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Suite(.needsPmxcfs)
   struct ProxmoxFailureTests {
     private func sharedFile(_ lab: LabCluster) throws -> String {
       try lab.run(["cat", "/etc/pve/corosync.conf"], on: "dos").output

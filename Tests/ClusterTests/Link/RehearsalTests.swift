@@ -73,7 +73,7 @@ import Testing
     try lab.require(add)
   }
 
-  @Test(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsPmxcfs)
   func aFirewallThatAdmitsOnlyRepliesLeavesNothingUntested() throws {
     let lab = try LabCluster.withSSH(["--like-hosts", "--networks", "3"])
     let rules = "\(LabCluster.onlyRepliesRules); iifname net0 drop"

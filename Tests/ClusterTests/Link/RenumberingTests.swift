@@ -59,8 +59,7 @@ import Testing
 
   @Suite(
     .serialized,
-    .enabled(
-      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? "")))
+    .needsPmxcfs)
   struct Proxmox {
     @Test(arguments: scenarios(onPmxcfs: true))
     func theAdviceFinishesARenumbering(scenario: RenumberingScenario) throws { try play(scenario) }

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Types the commands of the walk-throughs for Proxmox VE, and compares what they print.
-@Suite(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.needsLab, .needsPmxcfs)
 struct WalkThroughTests {
   @Test func corosyncGetsANetworkOfItsOwn() throws { try follow("proxmox-network.md") }
 

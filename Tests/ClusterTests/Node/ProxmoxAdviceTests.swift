@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The advice about nodes is followed on the real pmxcfs.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct ProxmoxAdviceTests {
   /// Stand-ins for the programs that a lab lacks; `pvecm updatecerts` waits for quorum too.
   private static let standIns = """

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Nodes with the real pmxcfs are made to stand alone.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct SeparationTests {
   private static func removal(of node: String) -> String {
     "node remove \(node) --stop --with-files"

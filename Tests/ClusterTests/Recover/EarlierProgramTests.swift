@@ -69,7 +69,7 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsPmxcfs)
   func aSeparation() throws {
     let lab = try lab("separation", ["--like-hosts"])
     defer { lab.takeDown() }

@@ -215,7 +215,7 @@ import Testing
     try check(Row("set quorum.wait_for_all 1"), on: lab, among: ClusterTests.nodes)
   }
 
-  @Test(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsLab, .needsPmxcfs)
   func commandsOnProxmoxShowOnePlan() throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }

@@ -127,7 +127,7 @@ import Testing
     try lab.require("corosync-edit apply \(Self.file) --owned --yes")
   }
 
-  @Test(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsLab, .needsPmxcfs)
   func onProxmoxEveryRouteHasTheTasks() throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
@@ -143,7 +143,7 @@ import Testing
     #expect(warnings.contains { $0.contains(/pvecm add.*no node can fail/) }, "\(warnings)")
   }
 
-  @Test(.needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsLab, .needsPmxcfs)
   func aFormerMemberOfProxmoxComesBackByThePrintedCommand() throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }

@@ -78,7 +78,7 @@ import Testing
     #expect(result.errors.contains("dos") && !result.output.contains("nothing to do"), "\(result)")
   }
 
-  @Test(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsPmxcfs)
   func aRestartOnProxmoxNamesTheSharedFiles() throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }

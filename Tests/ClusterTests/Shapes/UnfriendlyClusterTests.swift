@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Suite(.serialized, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Suite(.serialized, .needsPmxcfs)
   struct ProxmoxHosts {
     @Test func changesLoseNoMember() throws {
       let lab = try LabCluster.withSSH(["--like-hosts", "--networks", "3"])

@@ -59,7 +59,7 @@ import Testing
     #expect(try lab.isQuorate(withMembers: 1) == isPromised)
   }
 
-  @Test(.enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+  @Test(.needsPmxcfs)
   func verifySeesALinkBetweenOtherProxmoxNodes() throws {
     let lab = try LabCluster.withSSH(["--like-hosts", "--links", "2"])
     defer { lab.takeDown() }

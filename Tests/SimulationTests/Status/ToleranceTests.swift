@@ -144,11 +144,17 @@ extension World.State {
     return Set(kinds).count == 1 ? named == dispensable : named.isSubset(of: dispensable)
   }
 
-  /// True if the other members keep quorum without the vote of a node that is no member now.
+  /// True if the other members keep quorum, whether or not a node joins that is no member now.
   ///
   /// A node that reaches only some members may join once the others have stopped. `status` must not
-  /// count on that.
+  /// count on its vote, and its file must not cost the members their quorum either.
   private func survives(stopping stopped: Set<Int>, of members: Set<Int>) -> Bool {
+    [true, false].allSatisfy { survives(stopping: stopped, of: members, withNewcomers: $0) }
+  }
+
+  private func survives(stopping stopped: Set<Int>, of members: Set<Int>, withNewcomers: Bool)
+    -> Bool
+  {
     var state = self
     let rest = members.subtracting(stopped)
     var leaving = stopped
@@ -157,7 +163,7 @@ extension World.State {
       state.gather()
       leaving = Set(rest.flatMap { state.nodes[$0].corosync.members }).subtracting(members)
         .filter { state.nodes[$0].corosync.isRunning }
-    } while !leaving.isEmpty
+    } while !withNewcomers && !leaving.isEmpty
     state.chooseDevicePartition()
     return !rest.isEmpty && rest.allSatisfy(state.hasQuorum)
   }

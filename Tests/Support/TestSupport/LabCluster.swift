@@ -17,6 +17,9 @@ public final class LabCluster: Sendable {
   /// The reason why no lab with the pmxcfs of Proxmox VE can run here; nil if one can.
   public static let pmxcfsObstacle = obstacle(to: ["--like-hosts"])
 
+  /// The reason with which tests skip for ``pmxcfsObstacle``; the runner's summary looks for it.
+  public static let reasonWithoutPmxcfs = "needs the pmxcfs of Proxmox VE"
+
   /// The reason why no lab with Pacemaker and a name server can run here; nil if one can.
   public static let dnsObstacle = obstacle(to: ["--dns", "--pacemaker"])
 

@@ -5,4 +5,9 @@ extension Trait where Self == ConditionTrait {
   public static var needsLab: ConditionTrait {
     .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? ""))
   }
+
+  /// Skips a test unless a lab with the real pmxcfs can run here.
+  public static var needsPmxcfs: Self {
+    .enabled(if: LabCluster.pmxcfsObstacle == nil, "\(LabCluster.reasonWithoutPmxcfs)")
+  }
 }

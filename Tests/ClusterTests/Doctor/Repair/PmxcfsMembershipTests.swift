@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Proxmox VE nodes whose corosync is a member, and whose pmxcfs is not.
-@Suite(.serialized, .needsLab, .enabled(if: LabCluster.pmxcfsObstacle == nil, "needs pmxcfs"))
+@Suite(.serialized, .needsLab, .needsPmxcfs)
 struct PmxcfsMembershipTests {
   /// Starts pmxcfs on tres as on a new installation, and gives the node its corosync.conf by hand.
   private func reinstallTres(in lab: LabCluster) throws {

@@ -53,8 +53,7 @@ struct RepairTests {
   }
 
   @Suite(
-    .enabled(
-      if: LabCluster.pmxcfsObstacle == nil, Comment(rawValue: LabCluster.pmxcfsObstacle ?? ""))
+    .needsPmxcfs
   )
   struct ProxmoxStates {
     @Test(arguments: TestRun.sample(onPmxcfs.map(\.seed), every: 1))

@@ -15,7 +15,9 @@ struct CompressedLogTests {
     return try #require(LogExcerpt.file(FilePath(log), since: LocalDateTime(seconds: 0)))
   }
 
-  @Test(arguments: [["gzip"], ["xz"], ["zstd", "-q", "--rm"]].filter { isInstalled($0[0]) })
+  @Test(
+    .enabled(if: isInstalled("xz") && isInstalled("zstd"), "needs xz and zstd"),
+    arguments: [["gzip"], ["xz"], ["zstd", "-q", "--rm"]])
   func `a compressed copy is read`(compressor: [String]) throws {
     let folder = try CommandFolder()
     let copy = try folder.write("corosync.log-1", Self.line + "\n")
