@@ -144,9 +144,9 @@ install: $(PROGRAM)
 	mkdir -p -m 0755 "$(DESTDIR)$(PREFIX)/sbin"
 	@# Where sbin is itself a link to bin, the link would replace the program.
 	[ "$(sbin_link)" -ef "$(program_path)" ] || ln -sf ../bin/corosync-edit "$(sbin_link)"
-	install -D -m 0644 -t "$(manuals)" Documentation/*.8
+	install -D -m 0644 -t "$(manuals)" Documentation/man/*.8
 	@# With these links, "man corosync-edit set" opens the page that describes this command.
-	for page in Documentation/corosync-edit-*.8; do \
+	for page in Documentation/man/corosync-edit-*.8; do \
 	  for name in $$(awk '/^\.Nm corosync-edit$$/ && (getline) > 0 && $$1 == ".Cm" { print $$2 }' "$$page"); do \
 	    link="$(manuals)/corosync-edit-$$name.8"; \
 	    [ -e "$$link" ] || ln -s "$${page##*/}" "$$link" || exit; \

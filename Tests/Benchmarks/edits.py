@@ -1,7 +1,7 @@
 """Prints the CPU time in microseconds of each edit with corosync_conf and with pcs: edits.py
 
 Each edit goes from bytes to bytes. Both take turns in one process, and the fastest round counts.
-Fails if their results have other keys or values than Documentation/cost.md explains.
+Fails if their results have other keys or values than Documentation/performance.md explains.
 """
 
 from __future__ import annotations

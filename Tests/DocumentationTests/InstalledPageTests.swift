@@ -11,13 +11,12 @@ struct InstalledPageTests {
     // Each package adds this file by itself.
     try folder.write("CHANGELOG.md", "")
 
-    let guides = try CommandFile.names(in: folder["Documentation"]).filter { $0.hasSuffix(".md") }
-    try #require(guides.contains("recovery.md"))
-    let pages = [("", "README.md"), ("", "SECURITY.md")] + guides.map { ("Documentation/", $0) }
-    for (directory, name) in pages {
-      let text = try CommandFile.text(folder[directory + name])
+    let pages = Page.all.filter { $0.file != "CONTRIBUTING.md" }
+    try #require(pages.contains { $0.file == "Documentation/reference/keys.md" })
+    for page in pages {
+      let text = try CommandFile.text(folder[page.file])
       for match in text.matches(of: /\]\(([^)#:]+)(?:#[^)]*)?\)/) {
-        #expect(access(folder[directory + match.1], F_OK) == 0, "\(name): \(match.1)")
+        #expect(access(folder[page.folder + match.1], F_OK) == 0, "\(page): \(match.1)")
       }
     }
   }

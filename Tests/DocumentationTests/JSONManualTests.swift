@@ -8,7 +8,7 @@ import Testing
 struct JSONManualTests {
   private let manual: [Substring]
 
-  init() throws { manual = try Repository.lines("Documentation/corosync-edit-json.8") }
+  init() throws { manual = try Repository.lines("Documentation/man/corosync-edit-json.8") }
 
   /// The words behind a macro, such as `Va`, in some lines of the manual.
   private func words(after macro: String, in lines: some Sequence<Substring>) -> Set<String> {

@@ -33,7 +33,7 @@ struct ManPageTests {
   ///
   /// References to manuals that are not installed come first, and then all others.
   private func mistakes(in page: ManPage) throws -> (references: [String], others: [String]) {
-    let path = Repository.path("Documentation/\(page.file)")
+    let path = Repository.path("Documentation/man/\(page.file)")
     let lines = try CommandProcess.run([Self.mandoc, "-Tlint", path]).lines
     let isReference = { (line: String) in line.contains("referenced manual not found") }
     return (lines.filter(isReference), lines.filter { !isReference($0) })

@@ -51,14 +51,13 @@ struct PageTests {
 
   @Test(arguments: Page.all)
   func `links lead somewhere`(_ page: Page) throws {
-    let folder = page.file.split(separator: "/").dropLast().map { "\($0)/" }.joined()
     for link in page.links {
       if link.hasPrefix("http") {
         #expect(link.wholeMatch(of: /https:\/\/[a-z0-9.-]+\.[a-z]+(\/[^ ]*)?/) != nil, "\(link)")
         continue
       }
       let parts = link.split(separator: "#", omittingEmptySubsequences: false)
-      let file = parts[0].isEmpty ? page.file : folder + parts[0]
+      let file = parts[0].isEmpty ? page.file : page.folder + parts[0]
       #expect(access(Repository.path(file), F_OK) == 0, "\(link)")
       if let anchor = parts.dropFirst().first {
         #expect(try Page(file).anchors.contains(String(anchor)), "\(link)")
@@ -66,11 +65,12 @@ struct PageTests {
     }
   }
 
-  /// Every page can be reached from the first one.
-  @Test func `the README leads to every page`() throws {
-    let links = try Page("README.md").links
-    for page in Page.all where page.file != "README.md" {
-      #expect(links.contains(page.file), "\(page)")
+  @Test func `the README leads to the index, and the index to every page`() throws {
+    let index = try Page("Documentation/README.md")
+    #expect(try Page("README.md").links.contains(index.file))
+    let listed = index.links.map { $0.hasPrefix("../") ? $0.dropFirst(3) : "Documentation/\($0)" }
+    for page in Page.all where ![index.file, "README.md"].contains(page.file) {
+      #expect(listed.contains(page.file[...]), "\(page)")
     }
   }
 }

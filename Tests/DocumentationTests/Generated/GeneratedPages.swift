@@ -167,7 +167,7 @@ enum MessagesPage {
     let head = """
       # Log messages
 
-      **To diagnose or repair a cluster, start with [Troubleshooting and recovery](recovery.md).**
+      **To diagnose or repair a cluster, start with [Troubleshooting and recovery](../troubleshooting.md).**
 
       This page explains the log messages of corosync, knet, the quorum device, Proxmox VE, Pacemaker, sbd and DLM. Search this
       page for a few words of the message; `*` marks a variable part. Or have the program read the log:
@@ -208,7 +208,7 @@ enum MessagesPage {
   }
 
   private static func explanation(of message: DaemonMessage) -> String {
-    let rules = message.rules.map { "[\($0.rawValue)](rules.md#\($0.rawValue))" }
+    let rules = message.rules.map { "[\($0.rawValue)](../rules.md#\($0.rawValue))" }
     return "\(message.meaning.markdown) | \(message.advice.markdown)"
       + (rules.isEmpty ? "" : "; rules: \(rules.joined(separator: ", "))")
   }

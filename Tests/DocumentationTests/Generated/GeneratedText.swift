@@ -4,11 +4,11 @@ import Testing
 
 /// Pages that are generated from the code.
 enum GeneratedText: String, CaseIterable {
-  case commands = "commands.md"
-  case keys = "keys.md"
+  case commands = "reference/commands.md"
+  case keys = "reference/keys.md"
   case rules = "rules.md"
-  case logMessages = "log-messages.md"
-  case rulesManual = "corosync-edit-rules.8"
+  case logMessages = "reference/log-messages.md"
+  case rulesManual = "man/corosync-edit-rules.8"
 
   func text() throws -> String {
     switch self {

@@ -6,8 +6,10 @@ struct Page: CustomStringConvertible {
   /// The pages for users: the README, all in Documentation, and those that GitHub links to by
   /// itself.
   static let all: [Page] = {
-    let names = (try? CommandFile.names(in: Repository.path("Documentation"))) ?? []
-    let pages = names.filter { $0.hasSuffix(".md") }.sorted().map { "Documentation/\($0)" }
+    let pages = ["Documentation", "Documentation/reference"].flatMap { folder in
+      let names = (try? CommandFile.names(in: Repository.path(folder))) ?? []
+      return names.filter { $0.hasSuffix(".md") }.sorted().map { "\(folder)/\($0)" }
+    }
     return (["README.md", "CONTRIBUTING.md", "SECURITY.md"] + pages).compactMap { try? Page($0) }
   }()
 
@@ -54,6 +56,9 @@ struct Page: CustomStringConvertible {
 
   var description: String { file }
 
+  /// The folder from which the page's links start, with a final slash; empty at the top.
+  var folder: String { file.split(separator: "/").dropLast().map { "\($0)/" }.joined() }
+
   /// The fenced blocks of a kind.
   func blocks(_ kind: String) -> [Block] { blocks.filter { $0.kind == kind } }
 
@@ -80,11 +85,11 @@ struct Page: CustomStringConvertible {
   }
 }
 
-/// A page of the manual in Documentation, as mdoc(7) source.
+/// A page of the manual in Documentation/man, as mdoc(7) source.
 struct ManPage: CustomStringConvertible {
   /// All pages by their names.
   static let all: [ManPage] = {
-    let names = (try? CommandFile.names(in: Repository.path("Documentation"))) ?? []
+    let names = (try? CommandFile.names(in: Repository.path("Documentation/man"))) ?? []
     return names.filter { $0.hasSuffix(".8") }.sorted().compactMap { try? ManPage($0) }
   }()
 
@@ -94,7 +99,7 @@ struct ManPage: CustomStringConvertible {
 
   init(_ file: String) throws {
     self.file = file
-    lines = try Repository.lines("Documentation/\(file)")
+    lines = try Repository.lines("Documentation/man/\(file)")
   }
 
   var description: String { file }
@@ -116,7 +121,7 @@ struct ManPage: CustomStringConvertible {
 
   /// Fails unless a section has this text; with COROSYNC_EDIT_REWRITE=1 it also writes the text.
   func expect(section name: String, toBe content: String) throws {
-    let path = "Documentation/\(file)"
+    let path = "Documentation/man/\(file)"
     var text = try Repository.text(path)
     let start = try #require(text.firstRange(of: "\n.Sh \(name)\n")).upperBound
     let end = try #require(text[start...].firstRange(of: ".Sh ")).lowerBound
