@@ -211,7 +211,7 @@ extension TargetFile {
 
   /// Without quorum a job may not be able to go on, and only `doctor` finds out what comes first.
   private func advice(about job: UnfinishedJob) -> String {
-    let lacksQuorum = (try? cluster?.state(within: .seconds(2)))?.hasQuorum == false
+    let lacksQuorum = (try? cluster?.state(within: .seconds(2)))?.quorum?.isQuorate == false
     guard lacksQuorum, job.process == nil else { return job.objection.advice }
     return "unless it is still running, find the next step: \(here: "corosync-edit doctor")"
   }
