@@ -56,6 +56,8 @@ import Testing
   @Test(arguments: [
     ("10.10.1.2", "10.10.1.2/24", "7 address-invalid", "drop the prefix length"),
     ("ring1_addr: 10.10.1.2", "ring1_adr: 10.10.1.2", "7 link-address-missing", "rename"),
+    ("ring1_addr: 10.10.1.2", "ring2_addr: 10.10.1.2", "7 link-address-missing", "rename"),
+    ("ring1_addr: 10.10.1.2\n  }", "}\n  ring1_addr: 10.10.1.2", "8 link-address-missing", "move"),
     ("ring1_addr: 10.10.1.2", "ring1_addr 10.10.1.2", "7 not-a-statement", ""),
     ("ring1_addr: 10.10.1.2", "ring1_addr = 10.10.1.2", "7 character-look-alike", ""),
     ("ring1_addr: 10.10.1.2", "ring1_addr=10.10.1.2", "7 character-look-alike", ""),

@@ -17,16 +17,21 @@ enum LinkAddressMissingRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let links = subject.links
     if links.haveEqualCounts { return [] }
-    return links.configured.flatMap { link -> [Diagnostic] in
-      guard let present = links.addresses(on: link).first else { return [] }
-      return subject.nodes.filter { $0.address(on: link) == nil }.map { node in
-        let missing = MissingAddress(of: node, on: link, subject)
-        return finding(
-          at: missing.place,
-          "\(node.quotedMention) has no address for link \(link); "
-            + "\(missing.advice), or remove the link from all nodes",
-          notes: [Diagnostic.Note(at: present.range, "another node has one for link \(link)")])
+    let gaps = links.configured.flatMap { link in
+      subject.nodes.filter { $0.address(on: link) == nil }.map { node in
+        (link: link, node: node, missing: MissingAddress(of: node, on: link, subject))
       }
+    }
+    let mistakenLinks = Set(gaps.compactMap(\.missing.mistakenLink))
+    return gaps.compactMap { link, node, missing in
+      guard !mistakenLinks.contains(link), let present = links.addresses(on: link).first else {
+        return nil
+      }
+      return finding(
+        at: missing.place,
+        "\(node.quotedMention) has no address for link \(link); "
+          + "\(missing.advice), or remove the link from all nodes",
+        notes: [Diagnostic.Note(at: present.range, "another node has one for link \(link)")])
     }
   }
 }
