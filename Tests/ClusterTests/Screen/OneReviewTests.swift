@@ -103,7 +103,12 @@ import Testing
     let added = try compareRoutes(of: "node add cuatro --addr 10.10.0.9", in: lab)
     #expect(added.preview.warnings.contains { $0.contains("CIB of its own") }, "\(added)")
     #expect(added.taskTexts.contains("/var/lib/pacemaker/cib"), "\(added)")
-    let renamed = try compareRoutes(of: "node rename tres drei --force pacemaker-running", in: lab)
+
+    // While Pacemaker runs, every route refuses a rename unless it is forced.
+    let options = "--force node-renamed --dry-run --json"
+    let renamed = try answer(of: "corosync-edit node rename tres drei \(options)", in: lab)
+    try lab.require("sed 's/name: tres/name: drei/' /etc/corosync/corosync.conf >\(Self.file)")
+    #expect(try answer(of: "corosync-edit apply \(Self.file) \(options)", in: lab) == renamed)
     #expect(renamed.taskTexts.contains("in the CIB"), "\(renamed)")
   }
 

@@ -19,7 +19,8 @@ import Testing
     try lab.require("rm /etc/corosync/*", on: "tres")
     for node in ["uno", "dos"] { try lab.startDaemon(node) }
     try lab.waitForMembership()
-    try lab.require("corosync-edit link set 1 --port 5420 -n", prints: "then on links 0 and 1")
+    try lab.require(
+      "corosync-edit link set 1 --port 5420 --dry-run", prints: "then on links 0 and 1")
     let add = "corosync-edit node add tres --addr 10.10.0.3 --addr 1=10.10.1.3 --start --dry-run"
     #expect(try !lab.require(add, prints: "install the file").contains("the key"))
   }
