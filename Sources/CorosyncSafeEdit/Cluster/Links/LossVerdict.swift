@@ -11,7 +11,7 @@ struct LossVerdict {
     let ofOnePath = ChanceLoss(sampleCount: paths.count * nodeCount)
     for path in paths {
       guard let loss = path.scatteredLoss, let echo = path.echo else { continue }
-      if !ofOnePath.explains(lost: echo.lost, of: echo.sent) { percentages[path] = loss }
+      if !ofOnePath.explains(lost: echo.separateLosses, of: echo.sent) { percentages[path] = loss }
     }
 
     // A slight loss on all paths of a link shows only in their sum.
@@ -33,4 +33,11 @@ struct LossVerdict {
       percentages[path] = max(1, gaps * 100 / max(1, sent))
     }
   }
+}
+
+extension ICMPPingStatistics {
+  /// The losses that count as evidence: each run of lost pings once, unless many are lost.
+  ///
+  /// A busy machine answers a few pings in a row too late, which says nothing about the network.
+  fileprivate var separateLosses: Int { hasLostMany ? lost : gaps }
 }

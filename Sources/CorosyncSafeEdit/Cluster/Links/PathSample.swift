@@ -88,7 +88,7 @@ extension PathSample {
   var scatteredLoss: Int? {
     guard let echo else { return nil }
     // A gap is a run of pings without an answer, after which answers came again.
-    let hasTwoLongGaps = echo.gaps == 2 && echo.lost >= 10
+    let hasTwoLongGaps = echo.gaps == 2 && echo.hasLostMany
     let isScattered = echo.gaps >= 3 || hasTwoLongGaps
     let isCredible = echo.hasLostAtMostHalf || pingsLost > 0 || !works
     guard isScattered, isCredible else { return nil }

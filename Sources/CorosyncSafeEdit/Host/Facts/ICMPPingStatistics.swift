@@ -21,4 +21,7 @@ struct ICMPPingStatistics: Codable, Sendable, Hashable {
   var refusal: SendFailure?
 
   var lost: Int { sent - answered }
+
+  /// True if more pings are lost than a short stall of a machine costs.
+  var hasLostMany: Bool { lost >= 10 }
 }

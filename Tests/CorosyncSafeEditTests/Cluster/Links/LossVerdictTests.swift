@@ -29,6 +29,13 @@ struct LossVerdictTests {
     #expect(!LossVerdict(of: [path(to: 2, losing: 8, of: 420)], nodeCount: 2).percentages.isEmpty)
   }
 
+  @Test(arguments: [(7, false), (30, true)])
+  func onlyLongRunsOfLostPingsCountAsSeveralLosses(lost: Int, isBlamed: Bool) {
+    let echo = ICMPPingStatistics(sent: 420, answered: 420 - lost, gaps: 3)
+    let verdict = LossVerdict(of: [PathSample(peer: 2, link: 1, echo: echo)], nodeCount: 5)
+    #expect(verdict.percentages.isEmpty != isBlamed)
+  }
+
   /// `perMille` is the loss of round trips, so twice that of each direction.
   @Test(arguments: [(3, 2, 0...1), (5, 2, 0...1), (5, 20, 200...200)])
   func aSoundNetworkPassesAndAPoorOneDoesNot(nodes: Int, perMille: Int, refusals: ClosedRange<Int>)
