@@ -23,8 +23,12 @@ package enum UndoCommand: Equatable, Sendable {
     case .recover:
       "to complete or roll back the unfinished change: \(here: "corosync-edit recover")"
     case .restore: "to undo the last change: \(here: "corosync-edit restore last")"
-    case .rejoin(let node): node.objection(isForcible: false).headline
+    case .rejoin(let node): Self.text(of: node.objection(isForcible: false))
     }
+  }
+
+  private static func text(of objection: Objection) -> String {
+    "\(objection); \(objection.advice)"
   }
 }
 
