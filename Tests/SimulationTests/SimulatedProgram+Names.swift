@@ -21,16 +21,16 @@ extension SimulatedProgram: LinkRuntime {
 
   /// Of all that a daemon reads along with its file, only host names are checked.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
-    resolver.map { resolver in
-      HostReader(
-        users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
-        machine: { nil },
-        isAnyAnswering: { [self] hosts in
-          let addresses = hosts.flatMap { host in
-            IPAddress(host).map { [$0] } ?? resolver.addresses(of: host)
-          }
-          return !answering(addresses).isEmpty
-        })
+    if world.state.withLock({ $0.site == nil }) { return nil }
+    return HostReader(
+      users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
+      machine: { nil }, isAnyAnswering: { [self] hosts in hosts.contains(where: answers(at:)) })
+  }
+
+  /// True if a machine that is up and connected has an address or a name.
+  private func answers(at host: String) -> Bool {
+    world.state.withLock { state in
+      state.site?.machine(at: host, from: node).map { !state.isDead($0) } ?? false
     }
   }
 

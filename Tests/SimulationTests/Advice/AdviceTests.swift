@@ -67,6 +67,12 @@ import Testing
     }
   }
 
+  /// Two nodes on pmxcfs lose their only link during a change, and still reach each other by name.
+  @Test(.verySlow, arguments: [52_701_052, 52_701_166] as [UInt64])
+  func noRefusalAdvisesToForceQuorumBesideARunningNode(seed: UInt64) throws {
+    try follow(CommandInOutage(seed: seed), KnownResults(), job: "'\(CommandInOutage.name)'")
+  }
+
   @Test func aFullDiskComesBeforeTheRepairOfAMachineWithoutAFile() throws {
     try follow(SickHosts(seed: 6_300_000_074), KnownResults(), job: "'\(SickHosts.name)'")
   }

@@ -44,18 +44,22 @@ struct OfflineNodesOfChange {
   func objection(in live: Configuration, _ state: ClusterState?, _ host: HostReader?) -> Objection {
     let names = list(nodes.sorted().map(live.label(of:)))
     let verb = nodes.count == 1 ? "is" : "are"
-    var commands: [ShellCommand] = ["corosync-edit recover --force members"]
-    var condition = "anyway"
-    if awaitsQuorum(state), let state {
-      let advice = ExpectedVotesPreflight.advice(for: state, live, manager: host?.resourceManager())
-      commands.insert(advice.command, at: 0)
-      condition = advice.condition
-    }
     return Objection(
       id: Preflight.Check.members.rawValue,
       message: "change \(entry) is still open, because \(names) \(verb) offline",
-      advice:
-        "bring \(names) back online, or continue \(condition): \(here: ShellCommand(inOrder: commands))"
-    )
+      advice: "bring \(names) back online" + alternative(in: live, state, host))
+  }
+
+  /// Returns the end of the advice: how to go on without the nodes, if that is known to be possible.
+  private func alternative(in live: Configuration, _ state: ClusterState?, _ host: HostReader?)
+    -> String
+  {
+    let recover: ShellCommand = "corosync-edit recover --force members"
+    guard awaitsQuorum(state), let state else { return ", or continue anyway: \(here: recover)" }
+    guard let rescue = ExpectedVotesPreflight.advice(for: state, live, host) else {
+      return "; to find the cause: \(here: "corosync-edit doctor")"
+    }
+    let commands = ShellCommand(inOrder: [rescue.command, recover])
+    return ", or continue \(rescue.condition): \(here: commands)"
   }
 }

@@ -112,10 +112,17 @@ package struct ExpectedVotesPreflight {
 
   /// Returns the command that gives quorum to the members, for advice about a refused change.
   ///
-  /// The `condition` is what makes that command safe, with each `--force` that it has.
-  static func advice(for state: ClusterState, _ file: Configuration, manager: String?)
-    -> (condition: String, command: ShellCommand)
+  /// The `condition` is what makes that command safe, with each `--force` that it has. Nil if an
+  /// absent node answers, because it may be in another partition.
+  static func advice(for state: ClusterState, _ file: Configuration, _ host: HostReader?)
+    -> (condition: String, command: ShellCommand)?
   {
+    // The name may lead to a management network, which can outlive the links.
+    let absent = file.nodes(awayFrom: state).flatMap { node in
+      node.addresses.texts + [node.name?.value].compactMap(\.self)
+    }
+    if host?.isAnyAnswering(absent) == true { return nil }
+    let manager = host?.resourceManager()
     let ids = objections(ofAbsentFrom: state.joinedIDs, QuorumSettings(file), manager: manager)
       .map(\.id)
     var condition = "if no other partition is running"

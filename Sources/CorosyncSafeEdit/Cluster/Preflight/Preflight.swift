@@ -76,12 +76,8 @@ public enum Preflight {
   ) -> Finding? {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     var advice = "to find the cause: \(here: "corosync-edit doctor")"
-    let absent = configuration.nodes(awayFrom: state).flatMap(\.addresses.texts)
-    // An absent node that answers may be in another partition, so lower votes are not advised then.
-    if isNeeded, host?.isAnyAnswering(absent) != true {
-      let (condition, command) = ExpectedVotesPreflight.advice(
-        for: state, configuration, manager: host?.resourceManager())
-      advice += "; or, \(condition): \(command)"
+    if isNeeded, let rescue = ExpectedVotesPreflight.advice(for: state, configuration, host) {
+      advice += "; or, \(rescue.condition): \(rescue.command)"
     }
     let reason =
       if quorum.isWaitingForAll {
