@@ -12,15 +12,16 @@ extension DeviceTests {
       let lab = try currentLab()
       let inFile = try lab.add("ffsplit")
       #expect(inFile.status == 1, "\(inFile)")
-      #expect(inFile.errors.contains("device-option-running"), "\(inFile)")
+      #expect(inFile.errors.contains("incompatible-with-device"), "\(inFile)")
       let unset = try lab.edit(["unset", "quorum.last_man_standing", "--yes"])
       #expect(unset.status == 0, "\(unset)")
-      let kept = try lab.add("ffsplit")
+      // The node would have one of two votes until the device casts its own.
+      let kept = try lab.add("ffsplit", "--force", "quorum-lost")
       #expect(kept.status == 1, "\(kept)")
       #expect(kept.errors.contains("last_man_standing is incompatible"), "\(kept)")
+      #expect(kept.errors.contains("device-option-running"), "\(kept)")
       try lab.cluster.stopDaemon("uno")
       try lab.cluster.startDaemon("uno")
-      // The node would have one of two votes until the device casts its own.
       let added = try lab.add("ffsplit", "--dry-run", "--force", "quorum-lost")
       #expect(added.status == 0, "\(added)")
     }

@@ -76,6 +76,8 @@ import Testing
     let report = try lab.doctor(on: "tres", saying: "there is no route to 10.10.0.1 or 10.10.0.2")
     #expect(!report.output.contains(/is down|quorum expected|link move/), "\(report)")
     try lab.require(
+      "until corosync-quorumtool -s | grep -q '^Nodes: *1'; do sleep 1; done", on: "tres")
+    try lab.require(
       "corosync-edit link move 0 --addr tres=10.10.20.3 --yes", on: "tres", status: 1,
       prints: "add the missing route to 10.10.0.1")
     for node in ClusterTests.nodes {

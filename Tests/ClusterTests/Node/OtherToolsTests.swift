@@ -51,7 +51,7 @@ import Testing
     defer { lab.takeDown() }
     try lab.require(Self.startPcsd)
     for node in ClusterTests.nodes { try lab.require("systemctl disable corosync", on: node) }
-    #expect(try !lab.require("\(Self.removing) --dry-run").contains("destroy"))
+    try lab.require("\(Self.removing) --dry-run", prints: "pcs cluster destroy")
     try lab.require(
       "\(Self.removing) --yes --ssh tres=10.10.0.3", prints: "ssh 10.10.0.3 pcs cluster destroy")
 

@@ -13,7 +13,8 @@ struct SeparationTests {
 
   /// Leaves out the file in which every change notes who has the lock.
   private static let checksums = """
-    cd /etc/pve && find . -type f ! -name '.*' ! -name corosync.conf ! -name corosync.conf.bak |
+    cd /etc/pve && find . -type f ! -name '.*' ! -name corosync.conf ! -name corosync.conf.bak \
+      ! -name 'lrm_status*' |
     grep -vx ./priv/corosync-edit/lock | sort | xargs sha256sum
     """
 

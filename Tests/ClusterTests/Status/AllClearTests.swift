@@ -29,7 +29,9 @@ extension MovingClusterTests {
 
       for node in Self.pair {
         let verified = try lab.edit("verify", on: node)
-        #expect(verified.status == 1 && verified.errors.contains("recover"), "\(verified)")
+        // Only the node that has the steps can tell in which direction they can go on.
+        let advice = node == "uno" ? "recover" : "run on uno: corosync-edit doctor"
+        #expect(verified.status == 1 && verified.errors.contains(advice), "\(verified)")
       }
       #expect(try lab.edit("verify", "--format", "nagios").output.hasPrefix("COROSYNC WARNING"))
       let metrics = try lab.edit("verify", "--here", "--format", "prometheus")

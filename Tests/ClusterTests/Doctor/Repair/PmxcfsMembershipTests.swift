@@ -134,7 +134,9 @@ struct PmxcfsMembershipTests {
     let lab = try LabCluster.withSSH(["--like-hosts"], file: file)
     defer { lab.takeDown() }
     let printed = try lab.require("corosync-edit restart --yes && touch /etc/pve/probe")
-    #expect(!printed.contains("read-only"), "\(printed)")
+    // The plan may only say what every restart does to `/etc/pve`.
+    let rest = printed.replacing("read-only on each node for some seconds", with: "")
+    #expect(!rest.contains("read-only"), "\(printed)")
   }
 
   @Test func aMemberWithoutProxmoxIsNoFault() throws {
