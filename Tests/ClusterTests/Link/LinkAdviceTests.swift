@@ -87,7 +87,8 @@ import Testing
     let task = "update the hosts file"
     try lab.filter(["ip daddr 10.10.1.0/24 udp dport 5405 drop"])
     let failed = try lab.require("\(move) --yes --force links --timeout 8", status: 4)
-    #expect(!failed.contains(task), "\(failed)")
+    #expect(
+      failed.contains("to do after the change") && !failed.contains("left to do"), "\(failed)")
     try lab.filter([])
 
     let halfway = try lab.commonFile()
