@@ -65,9 +65,11 @@ struct ProxmoxDoctorTests {
   func aChangeThatWaitsForConfirmationShowsItsDeadline(change: String) throws {
     let lab = try LabCluster.withSSH(["--like-hosts"])
     defer { lab.takeDown() }
-    let command = try lab.start(
-      ["sh", "-c", "corosync-edit \(change) --confirm-within 5m --yes >/run/out 2>&1"], on: "uno")
-    try lab.require("until grep -q 'unless you run' /run/out; do sleep 1; done")
+    let script = "corosync-edit \(change) --confirm-within 5m --yes && echo the command has ended"
+    let command = try lab.start(["sh", "-c", "{ \(script); } >/run/out 2>&1"], on: "uno")
+    // A single change ends once its guards have taken over; a move keeps running.
+    let sign = change.hasPrefix("set") ? "the command has ended" : "unless you run"
+    try lab.require("until grep -q '\(sign)' /run/out; do sleep 1; done")
     let report = try lab.doctor(on: "dos", saying: "will be rolled back in")
     #expect(report.status == (change.hasPrefix("set") ? 0 : 1), "\(report)")
     for text in [report.output, try lab.require("corosync-edit status", on: "dos")] {
