@@ -174,7 +174,7 @@ extension AddedNodeReview {
           + "\"pvecm add\" instead\(risk)"
       ])
       let start =
-        "if it is a former member, give it the new file and start its corosync: "
+        "if it is a former member, boot it; then give it the new file and start its corosync: "
         + "\(here: "corosync-edit doctor --fix")"
       review.shown.afterwards.append(Tasks([start], " for \(name)"))
     }

@@ -17,7 +17,11 @@ public enum PrintedAdvice {
       } else {
         output.replacing(/when the cause is fixed:(\n  .*)*/, with: "")
       }
-    let found = due.split(separator: "\n").flatMap { offers(inLine: $0, on: command.node) }
+    // These tasks are done in their order, and begin with work by hand on another machine.
+    let tasksElsewhere = /(?m)^(left )?to do( after the change)? on \w+:(\n  .*)*/
+    let found = due.replacing(tasksElsewhere, with: "").split(separator: "\n").flatMap {
+      offers(inLine: $0, on: command.node)
+    }
     var seen: Set<Offer> = []
     return (found + repetition(of: command, after: output)).filter { seen.insert($0).inserted }
   }
