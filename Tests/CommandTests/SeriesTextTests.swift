@@ -37,6 +37,6 @@ import Testing
   }
 
   @Test func `missing contents don't end the program`() {
-    #expect(SeriesText.result(of: [], network: nil) == "the new link settings are in effect")
+    #expect(SeriesText.result(of: [], network: nil) == "the new settings are in effect")
   }
 }

@@ -134,7 +134,7 @@ struct SeriesText {
     let old = Configuration(Document(contents.first ?? []))
     let new = Configuration(Document(contents.last ?? []))
     let moved = movedLinks(from: old, to: new).filter(old.links.contains)
-    if moved.isEmpty { return "the previous link settings are in effect" }
+    if moved.isEmpty { return "the previous settings are in effect" }
     return "\(moved.phrase) still \(moved.count == 1 ? "uses" : "use") the old addresses"
   }
 
@@ -147,7 +147,7 @@ struct SeriesText {
     let old = Configuration(Document(contents.first ?? []))
     let new = Configuration(Document(contents.last ?? []))
     let moved = movedLinks(from: old, to: new)
-    guard let link = moved.first else { return "the new link settings are in effect" }
+    guard let link = moved.first else { return "the new settings are in effect" }
     guard moved.count == 1 else { return "\(moved.phrase) now use the new addresses" }
     let addresses = new.nodes.map { IPAddress($0.addresses[link]?.value ?? "") }
     if let network, addresses.allSatisfy({ $0.map(network.contains) ?? false }) {

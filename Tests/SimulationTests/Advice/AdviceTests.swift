@@ -73,6 +73,11 @@ import Testing
     try follow(CommandInOutage(seed: seed), KnownResults(), job: "'\(CommandInOutage.name)'")
   }
 
+  /// A change of votes is resumed after a member has left, so that the others have none to spare.
+  @Test(.verySlow) func aResumedChangeOfVotesWarnsOfADipInQuorum() throws {
+    try follow(CommandInOutage(seed: 63_811_114), KnownResults(), job: "'\(CommandInOutage.name)'")
+  }
+
   @Test func aFullDiskComesBeforeTheRepairOfAMachineWithoutAFile() throws {
     try follow(SickHosts(seed: 6_300_000_074), KnownResults(), job: "'\(SickHosts.name)'")
   }

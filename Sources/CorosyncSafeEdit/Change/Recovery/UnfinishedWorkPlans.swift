@@ -57,6 +57,11 @@ extension ReadsLocalNode {
     var plan = ShownPlan()
     if goal != position {
       plan = reloadPlan(from: series.contents[position], to: series.contents[goal])
+      // Members may have left since the steps were planned.
+      let way = stride(from: position, through: goal, by: goal < position ? -1 : 1)
+      let state = try? cluster?.state(within: .seconds(1))
+      plan.warn(
+        QuorumDip.warnings(through: way.map { configuration(series.contents[$0]) }, in: state))
     }
     if direction == .onward, let first = series.contents.first, let last = series.contents.last {
       plan.afterwards = tasks(afterChanging: configuration(first), to: configuration(last))
