@@ -68,7 +68,10 @@ struct UnfinishedEditCopy: Encodable {
       return ["to put it in place: \(apply.appending([method.option]))", wayToContinue]
     }
     if refusal?.hasObjections ?? isRefused {
-      return ["when the errors are corrected: \(apply)", wayToContinue]
+      // Below a refusal, a plain "edit" would read as its remedy, and would be refused again.
+      let later =
+        refusal == nil ? wayToContinue : "the next edit offers to continue or discard them"
+      return ["when the errors are corrected: \(apply)", later]
     }
     return isDeclined ? [wayToContinue] : ["to put it in place: \(apply)", wayToContinue]
   }
