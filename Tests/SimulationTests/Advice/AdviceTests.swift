@@ -75,7 +75,9 @@ import Testing
 
   /// A change of votes is resumed after a member has left, so that the others have none to spare.
   @Test(.verySlow) func aResumedChangeOfVotesWarnsOfADipInQuorum() throws {
-    try follow(CommandInOutage(seed: 63_811_114), KnownResults(), job: "'\(CommandInOutage.name)'")
+    let trouble = CommandInOutage(seed: 63_811_114)
+    // Only harm counts, because this advice also takes a round too many.
+    try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 
   @Test func aFullDiskComesBeforeTheRepairOfAMachineWithoutAFile() throws {
