@@ -82,7 +82,7 @@ import Testing
     #expect(refused.errors.contains("as in line 1; remove that text first"), "\(refused)")
     try CommandFile.write(Array(Self.inner.utf8), to: bench.live)
     _ = try bench.runBare("lint", "--fix", bench.live)
-    #expect(try bench.text().contains("token : 3000"))
+    #expect(try bench.text().contains("token: 3000"))
   }
 
   /// corosync takes the note for a key, so a cluster can run with such a file.

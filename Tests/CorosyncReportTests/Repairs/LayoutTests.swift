@@ -161,11 +161,11 @@ struct LayoutTests {
 
   /// Behind an equals sign is a value too, in which only what is certain is corrected.
   @Test(arguments: [
-    ("cluster_name = \u{43C}\u{43E}\u{441}", "cluster_name : \u{43C}\u{43E}\u{441}"),
-    ("cluster_name = \u{43C}:1", "cluster_name : \u{43C}:1"),
-    ("logfile = /var/\u{2212}log", "logfile : /var/\u{2212}log"),
-    ("key = ab&amp;cd:ef\u{A0}g", "key : ab&amp;cd:ef\u{A0}g"),
-    ("key = ab&amp;cd", "key : ab&amp;cd"), ("x = a = b", "x : a = b"),
+    ("cluster_name = \u{43C}\u{43E}\u{441}", "cluster_name: \u{43C}\u{43E}\u{441}"),
+    ("cluster_name = \u{43C}:1", "cluster_name: \u{43C}:1"),
+    ("logfile = /var/\u{2212}log", "logfile: /var/\u{2212}log"),
+    ("key = ab&amp;cd:ef\u{A0}g", "key: ab&amp;cd:ef\u{A0}g"),
+    ("key = ab&amp;cd", "key: ab&amp;cd"), ("x = a = b", "x: a = b"),
   ])
   func aValueBehindAnEqualsSignStays(_ line: String, _ repaired: String) {
     let source = LintSource(name: "-", bytes: Array(ExampleBuilder.totem(line).utf8))

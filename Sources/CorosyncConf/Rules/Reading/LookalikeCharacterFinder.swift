@@ -9,6 +9,9 @@ struct LookalikeCharacterFinder {
     /// The text that was meant, which replaces the range; empty if the range is to be removed.
     let text: String
     let message: String
+
+    /// True if the text was meant as the colon between a key and its value.
+    var isColon: Bool { text.hasPrefix(":") }
   }
 
   private let document: Document
@@ -104,7 +107,7 @@ extension LookalikeCharacterFinder {
       case .emptyInput: return
       }
       // If the character just read was meant as the colon, the secret begins behind it.
-      if isSecret, found.last?.text == ":" { return }
+      if isSecret, found.last?.isColon == true { return }
     }
   }
 
@@ -215,8 +218,9 @@ extension LookalikeCharacterFinder {
   private mutating func add(
     _ kind: CorrectedLayout.Fault.RuleName, _ range: Range<Int>, _ text: String, _ message: String
   ) {
-    found.append(Match(range: range, kind: kind, text: text, message: message))
-    if text.hasPrefix(":"), range.lowerBound < valueStart { beginValue(at: range.upperBound) }
+    let match = Match(range: range, kind: kind, text: text, message: message)
+    found.append(match)
+    if match.isColon, range.lowerBound < valueStart { beginValue(at: range.upperBound) }
   }
 
   /// True if the line has a key `exec_NAME`, whose value is a command of the device's heuristics.
