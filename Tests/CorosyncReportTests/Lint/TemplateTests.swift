@@ -41,7 +41,7 @@ struct TemplateTests {
   }
 
   @Test(arguments: TemplateSample.all) func `a missing brace is found`(language: TemplateSample) {
-    #expect(found(language.text.replacing("  }\n", with: "")).contains("13 section-not-closed"))
+    #expect(found(language.text.replacing("  }\n", with: "")).contains("15 section-not-closed"))
   }
 
   @Test(arguments: [
