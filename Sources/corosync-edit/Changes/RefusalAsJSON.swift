@@ -20,17 +20,22 @@ extension CommandWithRefusalAsJSON {
   }
 }
 
-extension ChangingCommand {
+/// A changing command that has the options with which the user names a file.
+protocol CommandWithTargetFile: CommandWithRefusalAsJSON {
+  var files: TargetFileOptions { get }
+}
+
+extension CommandWithTargetFile {
   var namedFile: String? { files.file }
 }
 
-extension ConfirmCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension RollbackCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
+extension DeviceSetupCommand: CommandWithTargetFile {}
+extension KeyRenewCommand: CommandWithTargetFile {}
+extension NodeReplaceCommand: CommandWithTargetFile {}
+extension QuorumExpectedCommand: CommandWithTargetFile {}
+extension RecoverCommand: CommandWithTargetFile {}
+extension ReloadCommand: CommandWithTargetFile {}
+extension RestartCommand: CommandWithTargetFile {}
 
 extension ConvertCommand: CommandWithRefusalAsJSON {
   var namedFile: String? { input.files.file }
@@ -42,32 +47,4 @@ extension CreateCommand: CommandWithRefusalAsJSON {
 
 extension DoctorCommand: CommandWithRefusalAsJSON {
   var namedFile: String? { nil }
-}
-
-extension DeviceSetupCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension KeyRenewCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension NodeReplaceCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension QuorumExpectedCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension RecoverCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension ReloadCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
-}
-
-extension RestartCommand: CommandWithRefusalAsJSON {
-  var namedFile: String? { files.file }
 }

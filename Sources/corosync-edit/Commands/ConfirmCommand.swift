@@ -98,9 +98,8 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
 }
 
 /// A command that decides about a change which waits for a confirmation.
-protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH {
+protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH, CommandWithTargetFile {
   var nodes: HereOrSSHOptions { get }
-  var files: TargetFileOptions { get }
 }
 
 extension ConfirmOrRollbackCommand {

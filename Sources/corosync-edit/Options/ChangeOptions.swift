@@ -10,7 +10,7 @@ struct AllChangeOptions: ParsableArguments {
   @OptionGroup var output: OutputOptions
 }
 
-protocol ChangingCommand: CommandWithOutputOptions, CommandWithSSH, CommandWithRefusalAsJSON {
+protocol ChangingCommand: CommandWithOutputOptions, CommandWithSSH, CommandWithTargetFile {
   var options: AllChangeOptions { get }
 }
 

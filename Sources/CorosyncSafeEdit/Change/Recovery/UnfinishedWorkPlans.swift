@@ -36,7 +36,7 @@ extension ReadsLocalNode {
     } else if let new = try? store.journal.newBytes(of: entry.id),
       let old = try? store.journal.oldBytes(of: entry.id)
     {
-      plan = reloadPlan(from: new, to: old)
+      plan = reloadPlan(from: new, to: old, in: stateNow())
       plan.configVersion = entry.change.wayBackVersion.flatMap { UInt64($0) }
     }
     let command = step?.purpose ?? entry.change.command
@@ -56,10 +56,10 @@ extension ReadsLocalNode {
       }
     var plan = ShownPlan()
     if goal != position {
-      plan = reloadPlan(from: series.contents[position], to: series.contents[goal])
+      let state = stateNow()
+      plan = reloadPlan(from: series.contents[position], to: series.contents[goal], in: state)
       // Members may have left since the steps were planned.
       let way = stride(from: position, through: goal, by: goal < position ? -1 : 1)
-      let state = try? cluster?.state(within: .seconds(1))
       plan.warn(
         QuorumDip.warnings(through: way.map { configuration(series.contents[$0]) }, in: state))
     }
@@ -71,10 +71,13 @@ extension ReadsLocalNode {
     return plan
   }
 
-  private func reloadPlan(from old: [UInt8], to new: [UInt8]) -> ShownPlan {
+  /// Returns the daemon's state; nil if it does not answer at once.
+  private func stateNow() -> ClusterState? { try? cluster?.state(within: .seconds(1)) }
+
+  private func reloadPlan(from old: [UInt8], to new: [UInt8], in state: ClusterState?) -> ShownPlan
+  {
     let current = configuration(old)
-    let members = (try? cluster?.state(within: .seconds(1)).joinedIDs) ?? current.nodeIDs
-    let nodes = current.labels(of: members)
+    let nodes = current.labels(of: state?.joinedIDs ?? current.nodeIDs)
     var plan = ShownPlan()
     plan.heading = ShownPlan.heading(on: nodes)
     plan.changes = current.describedChanges(to: configuration(new))
