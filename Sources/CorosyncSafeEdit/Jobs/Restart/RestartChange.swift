@@ -19,6 +19,18 @@ struct RestartChange {
       from: old, to: new, reloadsFirst: reloadsFirst, restarted: Set(restarted.map(\.nodeID)),
       seen: state)
   }
+
+  /// Returns those machines of a rolling restart without which another member has no quorum.
+  func machinesCostingQuorum(among order: [Participant], in state: ClusterState) -> [Participant] {
+    let ids = Set(quorum(in: state).losers(in: order.map(\.nodeID)))
+    return order.filter { ids.contains($0.nodeID) }
+  }
+
+  /// Returns a warning if a rolling restart of some machines costs quorum.
+  func warnings(restarting order: [Participant], in state: ClusterState) -> [String] {
+    let names = machinesCostingQuorum(among: order, in: state).map { escaped($0.name) }
+    return names.isEmpty ? [] : ["the others have no quorum while \(list(names, "or")) restarts"]
+  }
 }
 
 extension Participant {

@@ -51,6 +51,18 @@ struct RestartClusterJob: Job {
 
   var finalSteps: [any JobStep] { holdsResources ? [EndPacemakerMaintenance(job: self)] : [] }
 
+  func warningsWithFewerMachines(_ context: JobContext) -> [String] {
+    let isRolling = groups.allSatisfy { $0.count == 1 }
+    guard isRolling, let (live, state) = try? context.cluster(),
+      let states = try? context.states(of: context.members)
+    else { return [] }
+    let waiting = groups.joined().compactMap { name in
+      states.first { $0.machine.name == name && runsFormerDaemon($0.machine, $0.state) }?.machine
+    }
+    return change(from: live, waiting: Set(waiting.map(\.name)), context)
+      .warnings(restarting: waiting, in: state)
+  }
+
   func summary(on names: [String]) -> String {
     let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
     let rest = leftOut.map { ", but not on \(list($0.map { escaped($0) }, "or"))" } ?? ""
@@ -172,21 +184,16 @@ extension RestartClusterJob {
       objections += workloads.flatMap { $0.value.objectionsToStop(costsQuorum: false) }
     } else {
       let (live, state) = try context.cluster()
-      func parse(_ bytes: Data) -> Configuration {
-        Configuration(live.document.withContent(Array(bytes)))
-      }
-      let wanted = parse(file)
       let names = Set(group.map(\.name))
       // This group and the later ones have not been restarted yet.
       let waiting = Set(groups.drop(while: names.isDisjoint).joined())
-      let change = RestartChange(
-        old: formerFile.map(parse) ?? live, new: wanted,
-        restarted: context.members.filter { !waiting.contains($0.name) })
+      let change = change(from: live, waiting: waiting, context)
       let preflight = RestartPreflight(
         context: context, live: live, state: state, workloads: workloads, groups: [group],
         change: change)
       objections +=
-        context.isResumed ? try preflight.objections(to: wanted) : preflight.objectionsOfWorkloads
+        context.isResumed
+        ? try preflight.objections(to: change.new) : preflight.objectionsOfWorkloads
     }
     for (machine, workloads) in workloads {
       if workloads.pacemaker?.isInMaintenance == false {
@@ -195,6 +202,18 @@ extension RestartClusterJob {
       }
     }
     try context.refuse(objections.uniqued())
+  }
+
+  /// Returns what is left to change while the nodes with these names wait for their restart.
+  private func change(from live: Configuration, waiting: Set<String>, _ context: JobContext)
+    -> RestartChange
+  {
+    func parse(_ bytes: Data) -> Configuration {
+      Configuration(live.document.withContent(Array(bytes)))
+    }
+    return RestartChange(
+      old: formerFile.map(parse) ?? live, new: parse(file),
+      restarted: context.members.filter { !waiting.contains($0.name) })
   }
 
   private func hasStoppedService(_ context: JobContext) throws(StepFailure) -> Bool {

@@ -184,16 +184,14 @@ struct RestartPlanner {
       context: context, live: live, state: state,
       workloads: try context.workloads(of: context.members), groups: groups, change: change)
     try context.refuse(preflight.objections(to: file))
-    let costingQuorum = preflight.machinesCostingQuorum
     // The job switches maintenance mode on only if Pacemaker runs, and is not in that mode already.
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
     var shown = ShownPlan()
-    if preflight.stopsAll, groups.joined().count > 1 {
+    let machines = Array(groups.joined())
+    if !preflight.stopsAll {
+      shown.warn(change.warnings(restarting: machines, in: state))
+    } else if machines.count > 1 {
       shown.warn(["the cluster loses quorum in between"])
-    }
-    if !costingQuorum.isEmpty {
-      let names = list(costingQuorum.map { escaped($0.name) }, "or")
-      shown.warn(["the others have no quorum while \(names) restarts"])
     }
     if holdsResources { shown.effects = [ShownPlan.heldResources] }
     let job = try job(

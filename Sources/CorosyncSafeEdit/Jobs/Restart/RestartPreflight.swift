@@ -20,12 +20,9 @@ struct RestartPreflight {
 
   var pacemaker: PacemakerStatus? { workloads.compactMap(\.value.pacemaker).first }
 
-  /// The machines during whose restart another member has no quorum.
-  var machinesCostingQuorum: [Participant] {
-    if stopsAll { return [] }
-    let order = Array(groups.joined())
-    let ids = Set(change.quorum(in: state).losers(in: order.map(\.nodeID)))
-    return order.filter { ids.contains($0.nodeID) }
+  /// True if another member has no quorum during the restart of one of the machines.
+  private var costsQuorum: Bool {
+    !stopsAll && !change.machinesCostingQuorum(among: Array(groups.joined()), in: state).isEmpty
   }
 
   /// Returns all objections to a restart with a file.
@@ -40,7 +37,6 @@ struct RestartPreflight {
 
   /// The objections of watchdogs, SBD and DLM.
   var objectionsOfWorkloads: [Objection] {
-    let costsQuorum = !machinesCostingQuorum.isEmpty
     let leavesPeer = !stopsAll && change.new.quorum.twoNode?.value == true
     return workloads.flatMap { machine, own in
       let ofStop = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)

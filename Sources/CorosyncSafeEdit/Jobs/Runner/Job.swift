@@ -25,6 +25,9 @@ protocol Job: Codable, Sendable {
   /// A failure rolls the job back. Checks that the steps make anyway need not be repeated here.
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure)
 
+  /// Returns what it costs to resume the job without the machines that the user has left out.
+  func warningsWithFewerMachines(_ context: JobContext) -> [String]
+
   /// Returns a likely cause if a machine does not answer during the final steps; by default nil.
   func causeOfSilence(of machine: Participant) -> Objection?
 
@@ -46,6 +49,7 @@ extension Job {
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {}
+  func warningsWithFewerMachines(_ context: JobContext) -> [String] { [] }
   func leftovers(_ context: JobContext) -> [Objection] { [] }
   func causeOfSilence(of machine: Participant) -> Objection? { nil }
   func summaryOfUndoing(_ context: JobContext) -> String? { nil }

@@ -15,6 +15,9 @@ extension PreparedJob {
     case .back: shown.daemons = effects.map(\.undone).merged
     case .stay: break
     }
+    if direction == .onward, context.machines != record.machines {
+      shown.warn(job.warningsWithFewerMachines(context))
+    }
     shown.effects += shown.effectsOnResources
     let isOnProxmox = context.members.contains { context[$0]?.report.isOfProxmox == true }
     if isOnProxmox { shown.effects += shown.effectsOnPmxcfs }

@@ -378,7 +378,8 @@ package struct PreparedJob: PreparedWork {
     let left = unclosed.map {
       Objection(
         node: $0.node, message: "it still has the record of the job: \($0.message)",
-        advice: context.place($0.node).advice(toRun: "corosync-edit recover"))
+        advice: "when that is fixed, "
+          + context.place($0.node).advice(toRun: "corosync-edit recover"))
     }
     let ofPmxcfs = result == .closed ? [] : context.awaitPmxcfs()
     return outcome(result, for: failure, warnings: warnings + left + ofPmxcfs)
