@@ -266,9 +266,11 @@ import Testing
     }
     let word = isSeen ? "not quorate" : "probably not quorate"
     #expect(
-      error?.description.contains(
+      error?.description.hasSuffix(
         "(EACCES); the cluster is \(word), so the file system is read-only"
-          + #" (see "quorate" in "/etc/pve/.members")"#) == true)
+          + #" (see "quorate" in "/etc/pve/.members");"#
+          + #" the old content of "/etc/pve/corosync.conf" is in place;"#
+          + " to regain quorum: corosync-edit doctor") == true)
   }
 
   @Test func quorumLostBeforeTheWriteLeavesTheOldContent() throws {

@@ -20,6 +20,13 @@ struct Operator: Sendable {
 
     /// True if it offers `recover`, `recover --back` and `recover --keep`.
     var offersRecovery = false
+
+    /// True if it advises `quorum expected`, or has `doctor` decide about that.
+    ///
+    /// These machines can't run `doctor`; ``OutageAdviceTests`` has what it says to survivors.
+    var leadsToQuorum: Bool {
+      text.contains(/corosync-edit quorum expected|to regain quorum: corosync-edit doctor/)
+    }
   }
 
   private let simulation: Simulation
@@ -86,7 +93,7 @@ struct Operator: Sendable {
     let named = refusal.text.firstMatch(of: /node(?<id>\d): .*run (?:there|on)/).flatMap {
       Int($0.id)
     }
-    if refusal.text.contains("corosync-edit quorum expected") { lowerExpectedVotes(at: desk) }
+    if refusal.leadsToQuorum { lowerExpectedVotes(at: desk) }
     if refusal.text.contains("corosync-edit recover --force members") {
       _ = run(.recover(.onward), forcing: ["members"], at: desk)
     } else if refusal.offersRecovery || refusal.text.contains("corosync-edit recover") {
@@ -102,7 +109,7 @@ struct Operator: Sendable {
   private func recover(at node: Int) {
     for direction in [SeriesDirection.onward, .back, .stay] {
       guard let refusal = runOverriding(.recover(direction), at: node) else { return }
-      if refusal.text.contains("corosync-edit quorum expected") { lowerExpectedVotes(at: node) }
+      if refusal.leadsToQuorum { lowerExpectedVotes(at: node) }
       guard refusal.offersRecovery || refusal.text.contains("corosync-edit recover") else {
         return pause(60)
       }

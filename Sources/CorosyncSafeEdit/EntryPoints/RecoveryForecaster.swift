@@ -39,7 +39,8 @@ struct RecoveryForecaster: UsesEditContext {
       let back = Verdict(obstacles: onward.obstacles, keptOverrides: keptOverrides(going: .back))
       return RecoveryForecast(onward: onward, back: back)
     }
-    return RecoveryForecast(onward: onward, back: verdict(going: .back, in: series, after: changes))
+    let back = verdict(going: .back, in: series, after: changes)
+    return RecoveryForecast(onward: onward, back: back, canKeep: canCloseSeries)
   }
 
   private func verdict(
@@ -48,7 +49,13 @@ struct RecoveryForecaster: UsesEditContext {
     var verdict = Verdict { (forced: Set<CheckName>) throws(SafeEditError) in
       let context = context.waiving(forced)
       let preview = try RecoveryPreview(going: direction, with: SafeEditor(context))
-      guard let series, let steps = preview.series?.steps, let next = steps.first else { return }
+      guard let series else { return }
+      guard let steps = preview.series?.steps, let next = steps.first else {
+        if canCloseSeries || !changes.isEmpty { return }
+        throw .objected([
+          Objection(message: "without quorum, the record of the steps can't be closed")
+        ])
+      }
       // On Proxmox VE a step can do without ssh, unless it has to wait for an open change.
       if !store.backend.distributes || !changes.isEmpty {
         try context.openChangeWait.runOnAllMembers()
@@ -64,6 +71,12 @@ struct RecoveryForecaster: UsesEditContext {
     if mayUsePasswords { verdict.obstacles.removeAll { $0.refusedLogin != nil } }
     verdict.keptOverrides = keptOverrides(going: direction)
     return verdict
+  }
+
+  /// False if the record of a series is in `/etc/pve`, and that is read-only for lack of quorum.
+  private var canCloseSeries: Bool {
+    guard store.backend.distributes, let quorum = try? clusterState()?.quorum else { return true }
+    return quorum.isQuorate
   }
 
   private func keptOverrides(going direction: SeriesDirection) -> Set<String> {

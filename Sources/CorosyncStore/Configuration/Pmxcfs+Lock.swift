@@ -65,7 +65,7 @@ extension Pmxcfs {
     guard var reason = backendError(for: error, in: fileSystem) else { return .call(error) }
     if case .busy = reason { reason = .busy(waited: waited) }
     return .write(
-      WriteFailure(cause: error, backendError: reason, file: lockDirectory, liveContent: .old))
+      WriteFailure(cause: error, backendError: reason, file: sharedFile, liveContent: .old))
   }
 
   /// Creates the directory of the lock, and its parents if they are missing.

@@ -136,10 +136,8 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
     default: text += "; it is unknown which content \(quoted(file)) has now"
     }
     for leftover in leftovers { text += "; left behind: \(quoted(leftover))" }
-    if case .notQuorate = backendError {
-      text += "; bring the offline nodes back, or if no other partition is running:"
-      text += " corosync-edit quorum expected VOTES, with the votes of the remaining members"
-    }
+    // Whether quorum may be forced depends on the other nodes, which a store can't see.
+    if case .notQuorate = backendError { text += "; to regain quorum: corosync-edit doctor" }
     return text
   }
 }

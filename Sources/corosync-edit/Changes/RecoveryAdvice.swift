@@ -37,8 +37,7 @@ struct RecoveryAdvice {
   var lines: [String] {
     let hasPrintedCause = refusal != nil || hasFailedStep
     let causes = hasPrintedCause ? [] : warnings
-    return causes + linesToContinue + linesToRollBack
-      + ["to keep the current state: \(here: "corosync-edit recover --keep")"]
+    return causes + linesToContinue + linesToRollBack + [lineToKeep]
   }
 
   /// The command to continue after something else has been dealt with.
@@ -75,6 +74,11 @@ struct RecoveryAdvice {
 
   private var linesToRollBack: [String] {
     lines(to: "roll back", ["--back"], forecast?.back, waitsForFix: isRefusalUnexplained)
+  }
+
+  private var lineToKeep: String {
+    let condition = forecast?.canKeep == false ? "when the cause is fixed, " : ""
+    return "\(condition)to keep the current state: \(here: "corosync-edit recover --keep")"
   }
 
   /// True if the next step was refused for a reason that the forecast does not show.

@@ -67,8 +67,13 @@ import Testing
     }
   }
 
-  /// Two nodes on pmxcfs lose their only link during a change, and still reach each other by name.
-  @Test(.verySlow, arguments: [52_701_052, 52_701_166] as [UInt64])
+  /// A node on pmxcfs loses its only link during a change, and still reaches the others by name.
+  @Test(
+    .verySlow,
+    arguments: [
+      52_701_052, 52_701_166,  // a check refuses
+      74_120_087, 74_120_212,  // pmxcfs refuses its lock
+    ] as [UInt64])
   func noRefusalAdvisesToForceQuorumBesideARunningNode(seed: UInt64) throws {
     try follow(CommandInOutage(seed: seed), KnownResults(), job: "'\(CommandInOutage.name)'")
   }
@@ -77,6 +82,13 @@ import Testing
   @Test(.verySlow) func aResumedChangeOfVotesWarnsOfADipInQuorum() throws {
     let trouble = CommandInOutage(seed: 63_811_114)
     // Only harm counts, because this advice also takes a round too many.
+    try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
+  }
+
+  /// A rolling restart is resumed without the node that it has just stopped.
+  @Test(.verySlow) func aRestartWithoutAMemberWarnsOfTheLossOfQuorum() throws {
+    let trouble = CommandInOutage(seed: 96_340_119)
+    // Only harm counts, because the node that was left out costs a round too many.
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 

@@ -1,3 +1,4 @@
+import Synchronization
 import TestSupport
 import Testing
 
@@ -63,6 +64,35 @@ import Testing
     #expect(back.status == 0 && !back.leavesRecord, "\(back.output)")
   }
 
+  /// A change of votes on pmxcfs is unfinished, and node1 is cut off. Only `doctor` can tell whether
+  /// the others still run.
+  @Test(arguments: [false, true])
+  func `a node without quorum is told to force it only if the others are dead`(areDead: Bool) {
+    let trouble = CommandInOutage(seed: 74_120_212)
+    let world = World(seed: trouble.seed, nodes: 3, content: [], tellsStory: false)
+    let simulation = AdviceSimulation(world: world)
+    func enter(_ words: String) -> String {
+      simulation.run(TypedCommand("corosync-edit \(words)", on: "node1")).output
+    }
+    let (recover, doctor) = world.run("the test") { director in
+      defer { Simulation(world: world).end(director) }
+      _ = trouble.begin(in: simulation)
+      if areDead {
+        world.state.withLock { state in
+          for node in [1, 2] { state.losePower(node) }
+          state.site?.machines[0].nics[0].hasCable = true
+          state.noteChange()
+        }
+        simulation.pause(seconds: 30)
+      }
+      return (enter("recover --keep"), enter("doctor"))
+    }
+    #expect(recover.contains("to regain quorum: corosync-edit doctor"), "\(recover)")
+    #expect(!recover.contains("quorum expected"), "\(recover)")
+    #expect(doctor.contains("corosync-edit quorum expected 1") == areDead, "\(doctor)")
+    #expect(!doctor.contains("corosync-edit recover"), "\(doctor)")
+  }
+
   @Test(.verySlow) func `all advice about a dead new network works`() throws {
     _ = try follow(trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3))
   }
@@ -84,6 +114,7 @@ import Testing
     arguments: [
       41003,  // a move on pmxcfs that has lost ssh before its first step
       41015,  // a job, seen from the node that has lost ssh
+      74_120_053,  // the record of a job that has ended, on a node without ssh
     ] as [UInt64])
   func `advice that once failed`(seed: UInt64) throws {
     _ = try follow(CommandInOutage(seed: seed))

@@ -22,6 +22,9 @@ package struct RecoveryForecast: Sendable {
 
   /// The verdict on `recover --back`; nil for a single change, which has no steps to roll back.
   package var back: Verdict?
+
+  /// False if even `recover --keep` would fail, because the record can't be closed now.
+  package var canKeep = true
 }
 
 extension RecoveryForecast.Verdict {

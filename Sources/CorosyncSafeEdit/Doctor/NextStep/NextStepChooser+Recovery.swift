@@ -56,7 +56,7 @@ extension NextStepChooser {
     let steps = [accepted(onward, by: forecast.onward), accepted(rollback, by: back)]
       .compactMap(\.self)
     // If dead nodes never return, one way out must remain.
-    guard steps.isEmpty, !hasOutage, !deadNodes.isEmpty else { return steps }
+    guard steps.isEmpty, !hasOutage, !deadNodes.isEmpty, forecast.canKeep else { return steps }
     let keep = AdvisedStep(
       .recovery, "corosync-edit recover --keep", purpose: "to keep the current state")
     return [keep.leavingBehind(deadNodes)]

@@ -44,7 +44,8 @@ struct NextStepChooser {
       case .noWork: continue
       case .heldBack(let objections): obstacles += objections
       case .replaceable(let objections, let steps, let solved):
-        return NextStep(action: .byHandOr(steps, obstacles: objections), solved: solved)
+        let action = NextStep.Action.byHandOr(steps, obstacles: objections)
+        return NextStep(action: action, solved: solved, lastResort: lastResort)
       case .accepted(let action, _) where mustWait(action): continue
       case .accepted(let action, let solved):
         let leavesFaults = faults.contains { !solved.contains($0.cause) }
@@ -231,10 +232,14 @@ struct NextStepChooser {
   }
 
   /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.
+  ///
+  /// Unfinished work is no explanation: on Proxmox VE it can't even be closed without quorum.
   private var lastResort: AdvisedStep? {
     let stranded = faults.first { fault in
       guard fault.cause.lastResort != nil else { return false }
-      let isExplained = faults.contains { $0.isBlocking && $0.node == fault.node }
+      let isExplained = faults.contains { other in
+        other.isBlocking && other.node == fault.node && other.cause.kind != .changeUnfinished
+      }
       return !isExplained
     }
     guard let cure = stranded?.cause.lastResort else { return nil }
