@@ -227,7 +227,7 @@ extension MachineRepairer {
     // A change that waits for confirmation is not stalled before its deadline.
     let expectedEnd = entry.deadline ?? entry.id.time
     let isOverdue = expectedEnd.seconds(until: now) >= Self.stallSeconds
-    if !isOverdue, try journal.isHeldByLivingProcess(entry.id) { return .inProgress }
+    if !isOverdue, try journal.isHeldOrTakenOver(entry, clock: machine.clock) { return .inProgress }
     return isUnconfirmed(entry) ? .unconfirmed : .stalled
   }
 

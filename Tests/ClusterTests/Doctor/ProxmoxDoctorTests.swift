@@ -67,7 +67,7 @@ struct ProxmoxDoctorTests {
     defer { lab.takeDown() }
     let script = "corosync-edit \(change) --confirm-within 5m --yes && echo the command has ended"
     let command = try lab.start(["sh", "-c", "{ \(script); } >/run/out 2>&1"], on: "uno")
-    // A single change ends once its guards have taken over; a move keeps running.
+    // A single change is left to its guards; a move keeps running.
     let sign = change.hasPrefix("set") ? "the command has ended" : "unless you run"
     try lab.require("until grep -q '\(sign)' /run/out; do sleep 1; done")
     let report = try lab.doctor(on: "dos", saying: "will be rolled back in")

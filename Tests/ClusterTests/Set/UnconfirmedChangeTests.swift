@@ -21,6 +21,19 @@ import Testing
     #expect(try lab.require("ls \(Self.copies)").isEmpty)
   }
 
+  /// The guards take up to a second to notice that the command has ended.
+  @Test func aScriptCanAskDoctorBeforeItConfirms() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    for value in 12...14 {
+      try lab.require(
+        """
+        corosync-edit set totem.max_messages \(value) \(Self.unconfirmed) &&
+        corosync-edit doctor && corosync-edit confirm
+        """, prints: "will be rolled back in")
+    }
+  }
+
   @Test func aNewMachineGetsNoFile() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

@@ -106,6 +106,20 @@ extension ChangeGuard {
   }
 }
 
+extension Journal {
+  /// Returns true if a program holds a change, or takes it over within a moment.
+  ///
+  /// A guard looks only once a second whether its change is released. So nobody holds a change just
+  /// after its command has left it to wait for confirmation.
+  func isHeldOrTakenOver(_ entry: JournalEntry, clock: any StoreClock) throws(StoreError) -> Bool {
+    let limit: Duration = entry.awaitsConfirmation(at: clock.now()) ? .seconds(3) : .zero
+    let isHeld = try clock.poll(every: .milliseconds(100), within: limit) {
+      () throws(StoreError) in try isHeldByLivingProcess(entry.id) ? true : nil
+    }
+    return isHeld ?? false
+  }
+}
+
 extension StoreAndDaemon {
   /// The seconds that must pass after the file was replaced before an agent can count as hanging.
   private static let secondsBeforeHang = 10

@@ -37,7 +37,7 @@ extension MachineDiagnostics {
 
   private static func openChange(in store: ConfigurationStore) throws -> OpenChange? {
     guard let entry = try store.openEntries().first else { return nil }
-    let isHeld = try store.journal.isHeldByLivingProcess(entry.id)
+    let isHeld = try store.journal.isHeldOrTakenOver(entry, clock: store.clock)
     return OpenChange(
       id: entry.id.description, isWorkedOn: isHeld,
       secondsToConfirm: entry.secondsToConfirm(at: store.clock.now()))
