@@ -64,8 +64,9 @@ import Testing
     #expect(back.status == 0 && !back.leavesRecord, "\(back.output)")
   }
 
-  /// A change of votes on pmxcfs is unfinished, and node1 is cut off. Only `doctor` can tell whether
-  /// the others still run.
+  /// A change of votes on pmxcfs is unfinished, and node1 is cut off.
+  ///
+  /// Only `doctor` can tell whether the others still run.
   @Test(arguments: [false, true])
   func `a node without quorum is told to force it only if the others are dead`(areDead: Bool) {
     let trouble = CommandInOutage(seed: 74_120_212)
