@@ -36,6 +36,8 @@ public final class HeldEntry: Sendable {
       entry.stage = stage
       entry.process = journal.process
       if let note { entry.note = note }
+      // The change has been decided, so its rollback is no longer held.
+      if stage.isFinal || stage == .prepared || stage == .stands { entry.holdReasons = nil }
     }
   }
 
@@ -53,6 +55,17 @@ public final class HeldEntry: Sendable {
   public func set(deadline: UTCTime?) throws(StoreError) {
     try change { $0.deadline = deadline }
   }
+
+  /// Records that the rollback is held for some reasons, at least until a deadline.
+  package func holdRollback(for reasons: [String], until deadline: UTCTime) throws(StoreError) {
+    try change { entry in
+      entry.holdReasons = reasons
+      entry.deadline = max(deadline, entry.deadline ?? deadline)
+    }
+  }
+
+  /// Records that the rollback is no longer held; the deadline stays as it is.
+  package func endHold() throws(StoreError) { try change { $0.holdReasons = nil } }
 
   private func change(_ body: (inout JournalEntry) -> Void) throws(StoreError) {
     try state.withLock { state throws(StoreError) in

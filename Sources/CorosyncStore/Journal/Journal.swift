@@ -144,6 +144,12 @@ enum JournalEntryFileNames {
   /// An empty file that marks a change of all nodes as closed while some of them were offline.
   static let offlineNodes = "offline-nodes"
 
+  /// An empty file that says that the user has confirmed a change without its offline nodes.
+  static let confirmedByForce = "confirmed-by-force"
+
+  /// An empty file that says that corosync-qdevice was running when the change was recorded.
+  static let deviceRan = "device-ran"
+
   /// An empty file that says that a guard has started corosync for the change.
   static let daemonStarted = "daemon-started"
 
@@ -228,7 +234,7 @@ extension Journal {
   }
 }
 
-// MARK: Offline nodes
+// MARK: Marks on an entry
 
 extension Journal {
   /// Records that a change of all nodes is closed although some of them are offline.
@@ -241,6 +247,26 @@ extension Journal {
     !fileSystem.isMissing(path(of: id).appending(JournalEntryFileNames.offlineNodes))
   }
 
+  /// Records that a change is kept for good, whatever file its offline nodes return with.
+  package func markConfirmedByForce(_ id: EntryID) throws(StoreError) {
+    try leaveMark(JournalEntryFileNames.confirmedByForce, on: id)
+  }
+
+  /// True if the user has confirmed a change without its offline nodes.
+  package func wasConfirmedByForce(_ id: EntryID) -> Bool {
+    hasMark(JournalEntryFileNames.confirmedByForce, on: id)
+  }
+
+  /// Records that corosync-qdevice runs before a change, so that a rollback starts it again.
+  package func markDeviceRunning(before id: EntryID) throws(StoreError) {
+    try leaveMark(JournalEntryFileNames.deviceRan, on: id)
+  }
+
+  /// True if corosync-qdevice ran on this node before a change.
+  package func wasDeviceRunning(before id: EntryID) -> Bool {
+    hasMark(JournalEntryFileNames.deviceRan, on: id)
+  }
+
   /// Records that a guard starts corosync for a change, which it may do only once.
   package func markDaemonStarted(for id: EntryID) throws(StoreError) {
     try leaveMark(JournalEntryFileNames.daemonStarted, on: id)
@@ -249,6 +275,11 @@ extension Journal {
   /// True if a guard has started corosync for a change, or has tried to.
   package func hasStartedDaemon(for id: EntryID) -> Bool {
     !fileSystem.isMissing(path(of: id).appending(JournalEntryFileNames.daemonStarted))
+  }
+
+  /// True only if the mark was seen, for marks whose absence is the safe answer.
+  private func hasMark(_ name: String, on id: EntryID) -> Bool {
+    (try? fileSystem.content(of: path(of: id).appending(name), limit: 1)) != nil
   }
 
   private func leaveMark(_ name: String, on id: EntryID) throws(StoreError) {

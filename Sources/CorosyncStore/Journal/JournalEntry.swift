@@ -31,6 +31,11 @@ public struct JournalEntry: Hashable, Sendable {
   /// Nil if no confirmation is needed.
   public var deadline: UTCTime?
 
+  /// The harm that a rollback would do now, one clause each; nil unless the rollback is held.
+  ///
+  /// For as long as it is held, the node's guard keeps moving the ``deadline``.
+  package internal(set) var holdReasons: [String]?
+
   /// True if this node's guard kept the change without being told that all nodes keep it.
   package internal(set) var isClosedAlone = false
 
@@ -76,6 +81,7 @@ extension JournalEntry {
     change.step?.append(to: &text)
     text.append("members", change.members?.map { String($0) }.joined(separator: " ").utf8)
     text.append("deadline", deadline?.description.utf8)
+    text.append("held", holdReasons?.joined(separator: "\n").utf8)
     if isClosedAlone { text.append("closed-alone", "yes".utf8) }
     process.append(to: &text)
     for content in RecordedContent.allCases {
@@ -104,6 +110,7 @@ extension JournalEntry {
       process: try ProcessFacts(text),
       temporaryName: temporary, note: text.text("note"))
     deadline = try text.optional("deadline") { UTCTime($0) }
+    holdReasons = text.text("held")?.split(separator: "\n").map(String.init)
     isClosedAlone = text.text("closed-alone") == "yes" || note == Self.noteOfClosingAlone
     for content in RecordedContent.allCases {
       checksums[content] = text.text("sha256-\(content.rawValue)")
