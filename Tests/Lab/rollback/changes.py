@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
+
+from .cluster import DEVICE_HOST, Layout
 
 
 @dataclass(frozen=True)
@@ -11,8 +13,7 @@ class Change:
     command: str
     # A key of corosync.conf that the change adds, removes or gives another value.
     key: str
-    # The number of links that the lab starts with.
-    links: int = 1
+    layout: Layout = field(default_factory=Layout)
     # The config_version of the step that is interrupted.
     struck_version: int = 2
     # The config_version that waits for "confirm".
@@ -25,7 +26,7 @@ class Change:
 
 TIMER = Change("timer", "set totem.token 5000", "token")
 LINK_ADD = Change("link-add", "link add --network 10.10.1.0/24", "ring1_addr")
-LINK_REMOVE = Change("link-remove", "link remove 1", "ring1_addr", links=2)
+LINK_REMOVE = Change("link-remove", "link remove 1", "ring1_addr", Layout(links=2))
 # Its steps add two temporary links, remove link 0, add it again, and remove the temporary links.
 LINK_MOVE = Change(
     "link-move",
@@ -37,3 +38,51 @@ LINK_MOVE = Change(
 VOTES = Change("votes", "quorum set --votes uno=2", "quorum_votes")
 CIPHER = Change("cipher", "set totem.crypto_cipher aes128", "crypto_cipher")
 KEY_RENEW = Change("key-renew", "key renew", "keyfile")
+
+# The changes for the rows with a failure.
+PAIR = Layout(node_count=2, has_two_node=False)
+LINK_MOVE_OF_TWO = Change(
+    "link-move-of-two",
+    "link move 0 --network 10.10.2.0/24",
+    "ring0_addr",
+    Layout(links=2, networks=3),
+    last_version=3,
+)
+# With each of these, uno is quorate without dos.
+EXTRA_VOTE = Change("extra-vote", "quorum set --votes uno=2", "quorum_votes", PAIR)
+TWO_NODE = Change("two-node", "quorum set two_node=1", "two_node", PAIR)
+DEVICE_ADD = Change(
+    "qdevice-add",
+    f"qdevice add {DEVICE_HOST} --algorithm ffsplit",
+    "model",
+    replace(PAIR, has_qnetd=True),
+)
+NODE_ADD = Change(
+    "node-add", "node add tres --addr 10.10.0.3", "nodeid", replace(PAIR, has_spare_machine=True)
+)
+# A job, which replaces two_node with the device.
+DEVICE_SETUP = Change(
+    "qdevice-setup", f"qdevice setup {DEVICE_HOST}", "model", Layout(node_count=2, has_qnetd=True)
+)
+# These two set two_node.
+DEVICE_REMOVE = Change(
+    "qdevice-remove", "qdevice remove", "model", replace(PAIR, has_qnetd=True, has_device=True)
+)
+THIRD_NODE_REMOVE = Change(
+    "node-remove", "node remove tres", "nodeid", Layout(node_count=3, is_last_node_stopped=True)
+)
+FOURTH_NODE_REMOVE = Change(
+    "node-remove", "node remove cuatro", "nodeid", Layout(node_count=4, is_last_node_stopped=True)
+)
+# With these two, uno alone is quorate; with the old file, dos and tres are quorate without uno.
+MAJORITY = Change("majority", "quorum set --votes uno=3", "quorum_votes", last_version=3)
+LMS_DEVICE_ADD = Change(
+    "qdevice-add-lms",
+    f"qdevice add {DEVICE_HOST} --algorithm lms",
+    "model",
+    Layout(has_qnetd=True),
+)
+# With this one, uno and dos are no longer quorate without tres.
+NEEDED_VOTE = Change(
+    "needed-vote", "quorum set --votes tres=2", "quorum_votes", Layout(node_count=3)
+)

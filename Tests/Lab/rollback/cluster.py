@@ -12,9 +12,21 @@ from typing import Callable
 
 from hand_edits.cluster import LAB, SHARED_FILE, Fault, run
 
-NAMES = ["uno", "dos", "tres"]
+NAMES = ["uno", "dos", "tres", "cuatro"]
 # Far more than anything takes, because the machine may be busy.
 SECONDS_TO_WAIT = 100
+# On a network that no link uses at first.
+DEVICE_HOST = "10.10.1.100"
+DEVICE_SECTION = f"""\
+    device {{
+        model: net
+        votes: 1
+        net {{
+            algorithm: ffsplit
+            host: {DEVICE_HOST}
+        }}
+    }}
+"""
 
 
 @dataclass(frozen=True)
@@ -31,8 +43,36 @@ PMXCFS = Stack("pmxcfs", 3, "--like-hosts")
 PACEMAKER = Stack("pacemaker", 2, "--pacemaker")
 
 
-def wait_until(condition: Callable[[], bool], failure: str, pause: float = 0.1) -> None:
-    deadline = time.monotonic() + SECONDS_TO_WAIT
+@dataclass(frozen=True)
+class Layout:
+    """The cluster before the change."""
+
+    # The number of nodes in the file, if it is not that of the stack.
+    node_count: int | None = None
+    links: int = 1
+    networks: int = 2
+    # Applies only to two nodes.
+    has_two_node: bool = True
+    has_qnetd: bool = False
+    has_device: bool = False
+    # There is one more machine, which is not in the file.
+    has_spare_machine: bool = False
+    is_last_node_stopped: bool = False
+
+
+@dataclass(frozen=True)
+class Partition:
+    members: frozenset[str]
+    is_quorate: bool
+
+
+def wait_until(
+    condition: Callable[[], bool],
+    failure: str,
+    pause: float = 0.1,
+    seconds: float = SECONDS_TO_WAIT,
+) -> None:
+    deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
             raise Fault(failure)
@@ -49,14 +89,19 @@ def nodeid(node: str) -> int:
     return NAMES.index(node) + 1
 
 
+def names_of(nodeids: list[str]) -> frozenset[str]:
+    return frozenset(NAMES[int(number) - 1] for number in nodeids)
+
+
 class Cluster:
-    def __init__(self, name: str, stack: Stack, links: int) -> None:
+    def __init__(self, name: str, stack: Stack, layout: Layout) -> None:
         self.name = name
         self.stack = stack
-        self.links = links
-        self.nodes = NAMES[: stack.node_count]
+        self.layout = layout
+        count = layout.node_count or stack.node_count
+        self.nodes = NAMES[: count + 1 if layout.has_spare_machine else count]
         # The nodes that were not stopped on purpose.
-        self.running = list(self.nodes)
+        self.running = NAMES[:count]
         self.folder = Path()
         # For each node, the words before a command that run it there.
         self.ways: dict[str, list[str]] = {}
@@ -81,16 +126,28 @@ class Cluster:
         self.processes.append(process)
         return process
 
+    def _first_file(self) -> str:
+        layout = self.layout
+        text = run([str(LAB), "config", f"--nodes={len(self.running)}", f"--links={layout.links}"])
+        provider = "corosync_votequorum\n"
+        if layout.has_device:
+            return text.replace(provider, provider + DEVICE_SECTION)
+        if len(self.running) == 2 and layout.has_two_node:
+            return text.replace(provider, provider + "    two_node: 1\n")
+        return text
+
     def up(self, program: Path) -> None:
-        size = f"--nodes={len(self.nodes)}"
-        text = run([str(LAB), "config", size, f"--links={self.links}"])
-        if len(self.nodes) == 2:
-            text = text.replace("corosync_votequorum\n", "corosync_votequorum\n    two_node: 1\n")
+        layout = self.layout
+        options = [f"--nodes={len(self.nodes)}", f"--networks={layout.networks}"]
+        options += ["--ssh", self.stack.lab_option, f"--timeout={SECONDS_TO_WAIT}"]
+        if layout.has_qnetd:
+            options.append("--qnetd")
+        if layout.has_spare_machine:
+            options.append("--no-start")
         with tempfile.NamedTemporaryFile("w", dir="/tmp") as file:
-            file.write(text)
+            file.write(self._first_file())
             file.flush()
-            options = ["--ssh", self.stack.lab_option, f"--timeout={SECONDS_TO_WAIT}"]
-            self.lab("up", size, *options, "--config", file.name)
+            self.lab("up", *options, "--config", file.name)
         self.folder = Path(self.lab("dir").strip())
         (self.folder / "bin" / "corosync-edit").symlink_to(program)
         self.ways = {node: self.lab("way", node).splitlines() for node in self.nodes}
@@ -105,6 +162,11 @@ class Cluster:
         """Returns a path below the node's etc (which is its /etc/corosync), lib or log."""
         return self.folder / "nodes" / node / name
 
+    def read(self, node: str, name: str) -> str:
+        """Returns the text at such a path, which is empty if there is no file."""
+        path = self.path(node, name)
+        return path.read_text(errors="replace") if path.exists() else ""
+
     def file(self, node: str) -> str:
         return self.path(node, "etc/corosync.conf").read_text()
 
@@ -112,8 +174,31 @@ class Cluster:
         return self.on(node, "cat", SHARED_FILE, check=False)
 
     def log(self, node: str) -> list[str]:
-        path = self.path(node, "log/corosync/corosync.log")
-        return path.read_text(errors="replace").splitlines()
+        return self.read(node, "log/corosync/corosync.log").splitlines()
+
+    def has_device(self, node: str) -> bool:
+        return "device {" in self.file(node)
+
+    def _votes(self, node: str) -> str:
+        return self.on(node, "corosync-quorumtool", "-s", check=False)
+
+    def partition(self, node: str) -> Partition:
+        """Returns what the node's daemon answers; no members if it is not running."""
+        votes = self._votes(node)
+        members = re.findall(r"^ +([1-9]\d*) +\d+ ", votes, re.MULTILINE)
+        return Partition(names_of(members), bool(re.search(r"Quorate: +Yes", votes)))
+
+    def has_vote_of_device(self, node: str) -> bool:
+        return bool(re.search(r" A,V,\S+ .*\(local\)", self._votes(node)))
+
+    def connections(self, node: str) -> list[tuple[str, str]]:
+        """Returns the node's own address and that of the peer, for each connected link."""
+        links = self.on(node, "corosync-cfgtool", "-n", check=False)
+        return re.findall(r"\((\S+)->(\S+)\) enabled connected", links)
+
+    def has_guard(self, node: str) -> bool:
+        search = "exec pgrep --ns $$ --nslist mnt --full '^[^ ]+ guard( |$)'"
+        return bool(self.on(node, "sh", "-c", search, check=False))
 
     def running_version(self, node: str) -> int | None:
         key = "totem.config_version"

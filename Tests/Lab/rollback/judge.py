@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 import time
+from dataclasses import dataclass
 
 from hand_edits.cluster import LAB, Fault
 
@@ -23,15 +24,30 @@ def settings_in(file: str) -> list[str]:
     return [line for line in file.splitlines() if not re.search(MAY_DIFFER, line)]
 
 
+@dataclass(frozen=True)
+class Snapshot:
+    """The settings of a whole cluster at one moment."""
+
+    file: str
+    states: dict[str, set[str]]
+
+    @property
+    def links(self) -> int:
+        return len(set(re.findall(r"ring\d_addr", self.file)))
+
+
 class Judge:
     """Compares the cluster with what it was when the judge was created."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
-        self.original = cluster.file("uno")
-        self.states = {node: self._state(node) for node in cluster.nodes}
-        self.rings = {node: self._ring(node) for node in cluster.nodes}
+        self.original = self.snapshot()
+        self.rings = {node: self._ring(node) for node in cluster.running}
         self.log_lengths = {node: len(cluster.log(node)) for node in cluster.nodes}
+
+    def snapshot(self) -> Snapshot:
+        states = {node: self._state(node) for node in self.cluster.running}
+        return Snapshot(self.cluster.file("uno"), states)
 
     def _ask(self, node: str, *command: str) -> list[str]:
         return self.cluster.on(node, *command, check=False).splitlines()
@@ -49,9 +65,6 @@ class Judge:
         state.add(f"authkey {hashlib.sha256(key).hexdigest()}")
         return state
 
-    def _connected_links(self, node: str) -> int:
-        return " ".join(self._ask(node, "corosync-cfgtool", "-n")).split().count("connected")
-
     def log(self, node: str) -> list[str]:
         return self.cluster.log(node)[self.log_lengths[node] :]
 
@@ -61,41 +74,47 @@ class Judge:
     def differs_in(self, key: str, node: str) -> bool:
         """Returns true if the node's file has other values for a key than at first."""
         pattern = rf"\b{key}:.*"
-        return re.findall(pattern, self.cluster.file(node)) != re.findall(pattern, self.original)
+        values = re.findall(pattern, self.cluster.file(node))
+        return values != re.findall(pattern, self.original.file)
 
     def has_original_file(self, node: str) -> bool:
-        return settings_in(self.cluster.file(node)) == settings_in(self.original)
+        return settings_in(self.cluster.file(node)) == settings_in(self.original.file)
 
     def await_original_files(self) -> None:
         nodes = self.cluster.running
         wait_until(lambda: all(map(self.has_original_file, nodes)), "a file was not rolled back")
 
-    def _remains_of_change(self, node: str) -> list[str]:
+    def _differences(self, node: str, wanted: Snapshot) -> list[str]:
         cluster = self.cluster
         file = cluster.file(node)
-        remains = sorted(self._state(node) ^ self.states[node])
-        if not self.has_original_file(node) or file != cluster.file("uno"):
-            remains.append("another file")
+        differences = sorted(self._state(node) ^ wanted.states[node])
+        if settings_in(file) != settings_in(wanted.file) or file != cluster.file("uno"):
+            differences.append("another file")
         if cluster.running_version(node) != version_in(file):
-            remains.append("a file that is not loaded")
+            differences.append("a file that is not loaded")
         if cluster.stack == PMXCFS and cluster.shared_file(node) != file:
-            remains.append("another file in /etc/pve")
-        if self._connected_links(node) != cluster.links * (len(cluster.running) - 1):
-            remains.append("other links")
-        return [f"{node}: {remain}" for remain in remains]
+            differences.append("another file in /etc/pve")
+        if len(cluster.connections(node)) != wanted.links * (len(cluster.running) - 1):
+            differences.append("other links")
+        if cluster.has_device(node) and not cluster.has_vote_of_device(node):
+            differences.append("no vote of the device")
+        return [f"{node}: {difference}" for difference in differences]
 
     def await_rollback(self) -> None:
         """Waits until all nodes have and run the original settings, and reload no more."""
         self.await_original_files()
+        self.await_settings(self.original, "not rolled back")
+
+    def await_settings(self, wanted: Snapshot, failure: str) -> None:
         nodes = self.cluster.running
         deadline = time.monotonic() + SECONDS_TO_WAIT
         while True:
             self._await_last_reload()
-            remains = [line for node in nodes for line in self._remains_of_change(node)]
-            if not remains:
+            differences = [line for node in nodes for line in self._differences(node, wanted)]
+            if not differences:
                 return
             if time.monotonic() > deadline:
-                raise Fault(f"not rolled back: {', '.join(remains)}")
+                raise Fault(f"{failure}: {', '.join(differences)}")
 
     def _await_last_reload(self) -> None:
         def reloads() -> int:
@@ -126,9 +145,7 @@ class Judge:
     def losses(self) -> list[str]:
         """Returns the members, quorum and nodes that were lost at any moment of the run."""
         losses = [loss for node in self.cluster.running for loss in self._losses_of(node)]
-        if self.cluster.stack == PACEMAKER:
-            losses = self._fencing() + losses
-        return losses
+        return self.fencing() + losses
 
     def _losses_of(self, node: str) -> list[str]:
         cluster = self.cluster
@@ -145,11 +162,15 @@ class Judge:
             losses.append(f"{node} has another ring ID")
         return losses
 
-    def _fencing(self) -> list[str]:
+    def fencing(self, excused: frozenset[str] = frozenset()) -> list[str]:
+        """Returns the nodes that Pacemaker has fenced or tried to, apart from the excused ones."""
+        if self.cluster.stack != PACEMAKER:
+            return []
         losses = []
         for node in self.cluster.nodes:
-            calls = self.cluster.path(node, "log/fence.log")
-            log = self.cluster.path(node, "log/pacemaker/pacemaker.log")
-            if calls.exists() or b"Requesting fencing" in log.read_bytes():
-                losses.append(f"{node} fenced its peer")
+            calls = self.cluster.read(node, "log/fence.log")
+            log = self.cluster.read(node, "log/pacemaker/pacemaker.log")
+            targets = re.findall(r"^\S+ (.*)", calls, re.MULTILINE)
+            targets += re.findall(r"Requesting fencing(?:.* node (\S+))?", log)
+            losses += [f"{node} fenced {target}" for target in sorted(set(targets) - excused)]
         return losses

@@ -18,11 +18,11 @@ from .judge import Judge
 
 
 class Command:
-    def __init__(self, cluster: Cluster, line: str) -> None:
+    def __init__(self, cluster: Cluster, line: str, node: str) -> None:
         self.line = line
-        self.path = cluster.path("uno", f"log/command-{len(cluster.processes)}")
+        self.path = cluster.path(node, f"log/command-{len(cluster.processes)}")
         words = ["corosync-edit", *line.split()]
-        self.process: subprocess.Popen[bytes] = cluster.start("uno", words, self.path)
+        self.process: subprocess.Popen[bytes] = cluster.start(node, words, self.path)
 
     @property
     def output(self) -> str:
@@ -42,8 +42,12 @@ class Command:
         if text not in self.output:
             raise Fault(failure)
 
-    def press_ctrl_c(self) -> None:
+    def interrupt(self) -> None:
         os.killpg(self.process.pid, signal.SIGINT)
+
+    def press_ctrl_c(self) -> None:
+        """Interrupts the change, and waits until the command has begun to roll back."""
+        self.interrupt()
         self.await_output("second signal")
 
     def kill(self) -> None:
@@ -63,9 +67,9 @@ class Operator:
     def note(self, text: str) -> None:
         self.notes.append(f"{datetime.now().astimezone():%b %d %H:%M:%S.%f}"[:-3] + f" {text}")
 
-    def run(self, line: str) -> Command:
-        self.note(f"corosync-edit {line}")
-        self.commands.append(Command(self.cluster, line))
+    def run(self, line: str, node: str = "uno") -> Command:
+        self.note(f"{node}# corosync-edit {line}")
+        self.commands.append(Command(self.cluster, line, node))
         return self.commands[-1]
 
     @contextmanager
@@ -86,7 +90,7 @@ class Operator:
         version = version or self.change.struck_version
         hold = Hold(self.cluster, ["uno"], "reloaded", version)
         command = self._run_until(hold, options)
-        self.cluster.await_version(version, self.cluster.nodes)
+        self.cluster.await_version(version, self.cluster.running)
         yield command
         self._release(hold)
 
@@ -107,7 +111,7 @@ class Operator:
         wait_until(lambda: hold.is_reached() or command.has_exited(), failure, pause=0.02)
         if command.has_exited():
             raise Fault(failure)
-        for node in self.cluster.nodes:
+        for node in self.cluster.running:
             if not self.judge.differs_in(self.change.key, node):
                 raise Fault(f"at {hold.name}, {self.change.key} is unchanged on {node}")
         self.note(f"held at {hold.name}")

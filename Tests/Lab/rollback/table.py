@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Union
 
-from . import endings
+from . import changes, endings, failures
+from . import failure_endings as after
 from .changes import CIPHER, KEY_RENEW, LINK_ADD, LINK_MOVE, LINK_REMOVE, TIMER, VOTES, Change
 from .cluster import PACEMAKER, PLAIN, PMXCFS, Stack
 from .endings import Ending
+from .failure_endings import FailureEnding
+from .failures import Failure
 
 # "key renew" has no --confirm-within.
 UNCONFIRMED = [endings.rollback, endings.deadline]
@@ -15,7 +19,7 @@ INTERRUPTED = [endings.ctrl_c_loaded, endings.kill_written, endings.ssh_written]
 
 
 @dataclass(frozen=True)
-class Row:
+class EndingRow:
     stack: Stack
     change: Change
     ending: Ending
@@ -25,11 +29,29 @@ class Row:
         return f"{self.stack.name}/{self.change.name}/{self.ending.__name__.replace('_', '-')}"
 
 
+@dataclass(frozen=True)
+class FailureRow:
+    """A row in which something fails after the change is loaded, and is mended later."""
+
+    stack: Stack
+    change: Change
+    failure: Failure
+    ending: FailureEnding
+
+    @property
+    def name(self) -> str:
+        ending = self.ending.__name__.replace("_", "-")
+        return f"{self.stack.name}/{self.change.name}/{self.failure.name}/{ending}"
+
+
+Row = Union[EndingRow, FailureRow]
+
+
 def rows_of(stack: Stack, change: Change, *its_endings: Ending) -> list[Row]:
-    return [Row(stack, change, ending) for ending in its_endings]
+    return [EndingRow(stack, change, ending) for ending in its_endings]
 
 
-def all_rows() -> list[Row]:
+def rows_of_endings() -> list[Row]:
     rows = []
     for change in LINK_MOVE, LINK_ADD, LINK_REMOVE, TIMER, VOTES:
         rows += rows_of(PLAIN, change, *UNCONFIRMED, *INTERRUPTED)
@@ -44,4 +66,80 @@ def all_rows() -> list[Row]:
         *rows_of(PMXCFS, CIPHER, endings.stop_waiting),
         *rows_of(PLAIN, KEY_RENEW, endings.crash_written, endings.ctrl_c_written),
         *rows_of(PLAIN, CIPHER, endings.stop_rollback, endings.crash_loaded, endings.kill_loaded),
+    ]
+
+
+def rows_of_dead_links() -> list[Row]:
+    move_of_two = changes.LINK_MOVE_OF_TWO
+    return [
+        FailureRow(PMXCFS, LINK_MOVE, failures.OLD_CABLES, after.held_mend),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_LINK, after.held_mend),
+        FailureRow(PACEMAKER, LINK_ADD, failures.OLD_CABLE_OF_DOS, after.held_confirm),
+        FailureRow(PACEMAKER, LINK_MOVE, failures.OLD_SWITCH_OF_DOS, after.refused_rollback),
+        FailureRow(PMXCFS, move_of_two, failures.OTHER_CABLE_OF_DOS, after.held_confirm),
+        FailureRow(PACEMAKER, move_of_two, failures.OTHER_CABLE_OF_DOS, after.ctrl_c_rollback),
+        FailureRow(PACEMAKER, LINK_ADD, failures.OLD_LINK, after.refused_rollback),
+        FailureRow(PLAIN, LINK_ADD, failures.OLD_LINK, after.refused_rollback),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_CABLE_OF_DOS, after.refused_force),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_LINK, after.unverified),
+    ]
+
+
+def rows_of_dead_nodes() -> list[Row]:
+    dos, tres = failures.CRASH_OF_DOS, failures.CRASH_OF_TRES
+    return [
+        FailureRow(PMXCFS, changes.EXTRA_VOTE, dos, after.held_mend),
+        FailureRow(PACEMAKER, changes.DEVICE_ADD, dos, after.held_mend),
+        FailureRow(PACEMAKER, changes.TWO_NODE, dos, after.held_keep),
+        FailureRow(PMXCFS, changes.DEVICE_ADD, dos, after.refused_keep),
+        FailureRow(PACEMAKER, changes.EXTRA_VOTE, dos, after.refused_rollback),
+        FailureRow(PACEMAKER, changes.NODE_ADD, dos, after.held_confirm),
+        FailureRow(PACEMAKER, changes.NODE_ADD, dos, after.refused_keep),
+        FailureRow(PACEMAKER, changes.THIRD_NODE_REMOVE, dos, after.held_confirm),
+        FailureRow(PMXCFS, changes.FOURTH_NODE_REMOVE, tres, after.refused_rollback),
+        FailureRow(PACEMAKER, changes.DEVICE_REMOVE, dos, after.held_mend),
+        FailureRow(PACEMAKER, changes.DEVICE_REMOVE, dos, after.refused_rollback),
+        FailureRow(PACEMAKER, changes.DEVICE_SETUP, dos, after.open_job),
+        FailureRow(PMXCFS, CIPHER, tres, after.slow_disk),
+        FailureRow(PLAIN, CIPHER, tres, after.rollback),
+    ]
+
+
+def rows_of_splits() -> list[Row]:
+    dos, tres = failures.SPLIT_OF_DOS, failures.SPLIT_OF_TRES
+    return [
+        FailureRow(PMXCFS, changes.EXTRA_VOTE, dos, after.held_keep),
+        FailureRow(PMXCFS, changes.DEVICE_ADD, dos, after.held_mend),
+        FailureRow(PLAIN, changes.NODE_ADD, dos, after.held_mend),
+        FailureRow(PMXCFS, changes.FOURTH_NODE_REMOVE, tres, after.held_mend),
+        FailureRow(PMXCFS, changes.MAJORITY, failures.SPLIT_OF_TWO, after.one_quorum),
+        FailureRow(PLAIN, changes.LMS_DEVICE_ADD, failures.SPLIT_OF_TWO, after.one_quorum),
+        FailureRow(PMXCFS, changes.LMS_DEVICE_ADD, failures.SPLIT_OF_TWO, after.one_quorum),
+        FailureRow(PMXCFS, changes.TWO_NODE, dos, after.split_brain),
+        FailureRow(PLAIN, changes.DEVICE_REMOVE, dos, after.split_brain),
+    ]
+
+
+def rows_of_protection() -> list[Row]:
+    """Returns the rows whose rollback does no harm, and so must not be held."""
+    tres = failures.CRASH_OF_TRES
+    return [
+        FailureRow(PMXCFS, LINK_ADD, failures.LOCK_OUT, after.deadline),
+        FailureRow(PMXCFS, LINK_MOVE, failures.NOTHING, after.deadline),
+        FailureRow(PMXCFS, LINK_ADD, tres, after.deadline),
+        FailureRow(PMXCFS, changes.NEEDED_VOTE, tres, after.quorum_lost),
+        FailureRow(PACEMAKER, changes.NEEDED_VOTE, tres, after.quorum_lost),
+        FailureRow(PMXCFS, changes.DEVICE_REMOVE, failures.NOTHING, after.deadline),
+        FailureRow(PACEMAKER, changes.DEVICE_REMOVE, failures.NOTHING, after.rollback),
+    ]
+
+
+def all_rows() -> list[Row]:
+    # The long rows come first, so that all labs are busy until the end.
+    return [
+        *rows_of_dead_links(),
+        *rows_of_dead_nodes(),
+        *rows_of_splits(),
+        *rows_of_protection(),
+        *rows_of_endings(),
     ]

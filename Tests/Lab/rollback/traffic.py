@@ -22,7 +22,9 @@ class Arrival:
 class Traffic:
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
-        for node in cluster.nodes:
+        # The nodes between which no message may be lost, as long as they run.
+        self.nodes = list(cluster.running)
+        for node in self.nodes:
             cluster.start(node, [sys.executable, "-IS", str(TALKER)], self._record(node))
         self.await_flow()
         self.start = time.monotonic()
@@ -31,7 +33,7 @@ class Traffic:
         return self.cluster.path(node, "log/messages")
 
     def _paths(self) -> list[tuple[str, str]]:
-        nodes = self.cluster.running
+        nodes = [node for node in self.nodes if node in self.cluster.running]
         return [(sender, receiver) for sender in nodes for receiver in nodes]
 
     def _arrivals(self, sender: str, receiver: str) -> list[Arrival]:

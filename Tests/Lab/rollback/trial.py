@@ -8,11 +8,12 @@ from pathlib import Path
 
 from hand_edits.cluster import Fault
 
-from . import holds
+from . import holds, services
 from .cluster import Cluster
+from .drill import Drill
 from .judge import Judge
 from .operator import Operator
-from .table import Row
+from .table import FailureRow, Row
 from .traffic import Traffic
 
 
@@ -26,7 +27,7 @@ class Verdict:
 class Trial:
     def __init__(self, row: Row, lab_name: str, logs: Path, keeps_all_logs: bool) -> None:
         self.row = row
-        self.cluster = Cluster(lab_name, row.stack, row.change.links)
+        self.cluster = Cluster(lab_name, row.stack, row.change.layout)
         self.logs = logs / row.name.replace("/", ".")
         self.keeps_all_logs = keeps_all_logs
 
@@ -34,6 +35,7 @@ class Trial:
         shutil.rmtree(self.logs, ignore_errors=True)
         try:
             self.cluster.up(program)
+            services.complete_layout(self.cluster)
             holds.preload(library, self.cluster)
             return self._roll_back(Traffic(self.cluster))
         except Fault as fault:
@@ -44,15 +46,21 @@ class Trial:
     def _roll_back(self, traffic: Traffic) -> Verdict:
         judge = Judge(self.cluster)
         operator = Operator(self.cluster, self.row.change, judge)
+        losses = judge.losses
         faults = []
         try:
-            self.row.ending(operator)
-            judge.await_rollback()
+            if isinstance(self.row, FailureRow):
+                drill = Drill(operator, self.row.failure, traffic)
+                losses = drill.losses
+                self.row.ending(drill)
+            else:
+                self.row.ending(operator)
+                judge.await_rollback()
             judge.exchange_large_messages()
             traffic.await_flow()
         except Fault as fault:
             faults.append(str(fault))
-        verdict = Verdict(faults + judge.losses() + traffic.losses(), traffic.longest_stall())
+        verdict = Verdict(faults + losses() + traffic.losses(), traffic.longest_stall())
         if verdict.faults or self.keeps_all_logs:
             self._keep_logs(verdict, operator, judge)
         return verdict

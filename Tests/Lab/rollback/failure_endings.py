@@ -1,0 +1,228 @@
+"""The ways in which a change ends after a failure. Each returns when the change is over."""
+
+from __future__ import annotations
+
+from typing import Callable
+
+from hand_edits.cluster import Fault
+
+from . import services
+from .cluster import wait_until
+from .drill import DEADLINE, LONG_DEADLINE, Drill
+from .failures import Split
+from .holds import Hold
+from .timeline import Excuse
+
+FailureEnding = Callable[[Drill], None]
+
+# Longer than a partition without quorum waits for a rollback file, and shorter than one with it.
+SECONDS_OF_SLOW_DISK = 5
+PORT_OF_QNETD = 5403
+
+# The rollback would do harm, and the deadline passes.
+
+
+def held_mend(drill: Drill) -> None:
+    hold_past_deadline(drill)
+    drill.dismiss_added_node()
+    mend_and_await_rollback(drill)
+
+
+def held_confirm(drill: Drill) -> None:
+    hold_past_deadline(drill)
+    mend_and_await_links(drill)
+    drill.operator.run("confirm").await_exit(0)
+    drill.await_commit()
+
+
+def held_keep(drill: Drill) -> None:
+    hold_past_deadline(drill)
+    keep_without_absent_nodes(drill)
+
+
+# The rollback would do harm, and the operator asks for it.
+
+
+def refused_rollback(drill: Drill) -> None:
+    refuse_rollback(drill)
+    mend_and_roll_back(drill)
+
+
+def refused_keep(drill: Drill) -> None:
+    refuse_rollback(drill)
+    keep_without_absent_nodes(drill)
+
+
+def refused_force(drill: Drill) -> None:
+    """The printed command rolls back, and costs dos, whose old cable is out."""
+    forced = refuse_rollback(drill)
+    drill.excuse(Excuse(frozenset(["dos"])))
+    drill.operator.run(forced).await_exit(0)
+    drill.judge.await_original_files()
+    mend_and_await_rollback(drill)
+
+
+def ctrl_c_rollback(drill: Drill) -> None:
+    command = drill.change(LONG_DEADLINE)
+    drill.strike()
+    command.interrupt()
+    wait_until(command.has_exited, "Ctrl-C does not end the command")
+    drill.require_change()
+    drill.advice(command, "rollback")
+    mend_and_roll_back(drill)
+
+
+def unverified(drill: Drill) -> None:
+    """The failure comes before a change without --confirm-within is verified."""
+    with drill.operator.loaded() as command:
+        drill.changed = drill.judge.snapshot()
+        drill.await_links()
+        drill.strike()
+    command.await_exit(0)
+    drill.require_change()
+    mend_and_await_links(drill)
+    drill.await_commit()
+
+
+def open_job(drill: Drill) -> None:
+    """dos fails while a job waits for its corosync-qdevice. uno needs the vote of its own."""
+    cluster = drill.cluster
+    with drill.operator.loaded() as command:
+        cluster.lab("filter", f'iifname "dos-*" tcp dport {PORT_OF_QNETD} drop')
+    wait_until(lambda: cluster.has_vote_of_device("uno"), "the device does not vote", pause=0.5)
+    drill.changed = drill.judge.snapshot()
+    drill.strike()
+    cluster.lab("filter")
+    wait_until(command.has_exited, "the job does not give up")
+    drill.require_change()
+    mend_and_await_links(drill)
+    drill.operator.run("recover --back --yes").await_exit(0)
+    drill.await_rollback()
+
+
+# The network splits, and the other side can be quorate too.
+
+
+def one_quorum(drill: Drill) -> None:
+    """The other side is quorate with the old file, so uno may have to give up its quorum."""
+    drill.change(DEADLINE)
+    drill.excuse(Excuse(inquorate=frozenset(drill.survivors)))
+    drill.strike()
+    drill.pass_deadline()
+    mend_and_await_rollback(drill)
+
+
+def split_brain(drill: Drill) -> None:
+    """Both sides are quorate with the new file, and the rollback must end that."""
+    drill.change(DEADLINE)
+    drill.excuse(Excuse(inquorate=frozenset(drill.survivors)))
+    until_deadline = drill.timeline.expect(Excuse(allows_split_brain=True))
+    drill.strike()
+    drill.pass_deadline()
+    until_deadline.end()
+    if all(drill.cluster.partition(node).is_quorate for node in drill.cluster.running):
+        raise Fault("both sides are still quorate after the deadline")
+    mend_and_await_rollback(drill)
+
+
+# The rollback does no harm.
+
+
+def deadline(drill: Drill) -> None:
+    drill.change(DEADLINE)
+    drill.strike()
+    roll_back_by_deadline(drill)
+    mend_and_await_rollback(drill)
+
+
+def rollback(drill: Drill) -> None:
+    """A node that has crashed boots long before its deadline."""
+    drill.change(LONG_DEADLINE)
+    drill.strike()
+    drill.operator.run("rollback").await_exit(0)
+    await_rollback_of_survivors(drill)
+    mend_and_await_rollback(drill)
+
+
+def quorum_lost(drill: Drill) -> None:
+    """The survivors have quorum only with the old file."""
+    drill.change(DEADLINE)
+    until_rollback = drill.timeline.expect(Excuse(inquorate=frozenset(drill.survivors)))
+    drill.strike()
+    roll_back_by_deadline(drill)
+    until_rollback.end()
+    mend_and_await_rollback(drill)
+
+
+def slow_disk(drill: Drill) -> None:
+    """The guards roll back because a member is lost, and dos writes its rollback file late."""
+    version = drill.operator.change.last_version + 1
+    hold = Hold(drill.cluster, ["dos"], "writing", version, SECONDS_OF_SLOW_DISK)
+    drill.change(LONG_DEADLINE)
+    drill.strike()
+    await_rollback_of_survivors(drill)
+    if not hold.is_reached():
+        raise Fault("the disk of dos was not slow")
+    mend_and_await_rollback(drill)
+
+
+# The parts that the endings share.
+
+
+def hold_past_deadline(drill: Drill) -> None:
+    drill.change(DEADLINE)
+    drill.strike()
+    drill.pass_deadline()
+    drill.require_change()
+
+
+def refuse_rollback(drill: Drill) -> str:
+    drill.change(LONG_DEADLINE)
+    drill.strike()
+    return drill.refused("rollback")
+
+
+def roll_back_by_deadline(drill: Drill) -> None:
+    drill.require_rollback_by_deadline()
+    await_rollback_of_survivors(drill)
+
+
+def await_rollback_of_survivors(drill: Drill) -> None:
+    cluster = drill.cluster
+    nodes = drill.survivors
+    wait_until(lambda: all(map(drill.judge.has_original_file, nodes)), "a file was not rolled back")
+    cluster.await_version(drill.operator.change.last_version + 1, nodes)
+    wait_until(
+        lambda: all(cluster.partition(node).is_quorate for node in nodes),
+        "the survivors have no quorum after the rollback",
+        pause=0.5,
+    )
+
+
+def mend_and_await_links(drill: Drill) -> None:
+    drill.mend()
+    drill.await_return()
+    drill.await_links()
+
+
+def mend_and_await_rollback(drill: Drill) -> None:
+    drill.mend()
+    drill.await_return()
+    drill.await_rollback()
+
+
+def mend_and_roll_back(drill: Drill) -> None:
+    mend_and_await_links(drill)
+    drill.operator.run("rollback").await_exit(0)
+    drill.await_rollback()
+
+
+def keep_without_absent_nodes(drill: Drill) -> None:
+    drill.operator.run(drill.refused("confirm")).await_exit(0)
+    drill.mend()
+    if isinstance(drill.failure, Split):
+        # That side has rolled back, and needs the members' file.
+        services.await_one_partition(drill.cluster)
+        drill.operator.run("doctor --fix --yes").await_exit(0)
+    drill.await_return()
+    drill.await_commit()

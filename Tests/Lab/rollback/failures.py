@@ -1,0 +1,126 @@
+"""What fails after a change is loaded, and how it is mended."""
+
+from __future__ import annotations
+
+from . import services
+from .cluster import Cluster, nodeid
+
+
+class Failure:
+    """The base class, in which nothing fails."""
+
+    def __init__(self, name: str, absent: frozenset[str] = frozenset()) -> None:
+        self.name = name
+        # The nodes that the failure itself takes out of the partition of uno.
+        self.absent = absent
+
+    def strike(self, cluster: Cluster) -> None:
+        pass
+
+    def is_noticed(self, cluster: Cluster) -> bool:
+        return cluster.partition("uno").members.isdisjoint(self.absent)
+
+    def mend(self, cluster: Cluster) -> None:
+        pass
+
+
+class LockOut(Failure):
+    """No node accepts ssh, while the cluster itself is healthy."""
+
+    def strike(self, cluster: Cluster) -> None:
+        cluster.lab("filter", "tcp dport 22 drop")
+
+    def mend(self, cluster: Cluster) -> None:
+        cluster.lab("filter")
+
+
+class NetworkFailure(Failure):
+    """One network fails for one node, or for all. Another link keeps the cluster together."""
+
+    def __init__(self, name: str, network: int, node: str | None = None) -> None:
+        super().__init__(name)
+        self.network = network
+        self.node = node
+
+    def nodes(self, cluster: Cluster) -> list[str]:
+        return [self.node] if self.node else cluster.nodes
+
+    def is_noticed(self, cluster: Cluster) -> bool:
+        dead = {f"10.10.{self.network}.{nodeid(node)}" for node in self.nodes(cluster)}
+        connections = [pair for node in cluster.running for pair in cluster.connections(node)]
+        return all(map(dead.isdisjoint, connections))
+
+
+class DroppedPackets(NetworkFailure):
+    """The switch drops corosync's packets. Carrier, ARP and ssh still work."""
+
+    def strike(self, cluster: Cluster) -> None:
+        cluster.lab("filter", f"ip saddr 10.10.{self.network}.0/24 udp dport 5405-5412 drop")
+
+    def mend(self, cluster: Cluster) -> None:
+        cluster.lab("filter")
+
+
+class PulledCables(NetworkFailure):
+    def strike(self, cluster: Cluster) -> None:
+        for node in self.nodes(cluster):
+            cluster.lab("cut", node, str(self.network))
+
+    def mend(self, cluster: Cluster) -> None:
+        for node in self.nodes(cluster):
+            cluster.lab("mend", node, str(self.network))
+
+
+class IsolatedSwitch(NetworkFailure):
+    """The node keeps its carrier, but ARP gets no answer."""
+
+    def strike(self, cluster: Cluster) -> None:
+        cluster.lab("split", str(self.network), *self.nodes(cluster))
+
+    def mend(self, cluster: Cluster) -> None:
+        cluster.lab("unsplit", str(self.network))
+
+
+class Crash(Failure):
+    def __init__(self, node: str) -> None:
+        super().__init__(f"crash-{node}", frozenset([node]))
+        self.node = node
+
+    def strike(self, cluster: Cluster) -> None:
+        cluster.lab("crash", self.node)
+
+    def mend(self, cluster: Cluster) -> None:
+        services.boot(cluster, self.node)
+
+
+class Split(Failure):
+    """Some nodes are cut off from uno, and keep running. Network 1 leads to the quorum device.
+
+    On pmxcfs, ssh has a network of its own, and so still works.
+    """
+
+    def __init__(self, nodes: list[str], networks: list[int]) -> None:
+        super().__init__(f"split-{'-'.join(nodes)}", frozenset(nodes))
+        self.networks = networks
+
+    def strike(self, cluster: Cluster) -> None:
+        for network in self.networks:
+            cluster.lab("split", str(network), *self.absent)
+
+    def mend(self, cluster: Cluster) -> None:
+        for network in self.networks:
+            cluster.lab("unsplit", str(network))
+
+
+NOTHING = Failure("healthy")
+LOCK_OUT = LockOut("no-ssh")
+OLD_LINK = DroppedPackets("old-link", network=0)
+OLD_CABLES = PulledCables("old-cables", network=0)
+OLD_CABLE_OF_DOS = PulledCables("old-cable", network=0, node="dos")
+OLD_SWITCH_OF_DOS = IsolatedSwitch("old-switch", network=0, node="dos")
+OTHER_CABLE_OF_DOS = PulledCables("other-cable", network=1, node="dos")
+CRASH_OF_DOS = Crash("dos")
+CRASH_OF_TRES = Crash("tres")
+SPLIT_OF_DOS = Split(["dos"], networks=[0])
+SPLIT_OF_TRES = Split(["tres"], networks=[0])
+SPLIT_OF_TWO = Split(["dos", "tres"], networks=[0, 1])
