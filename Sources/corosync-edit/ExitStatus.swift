@@ -75,9 +75,10 @@ extension SafeEditError {
   }
 }
 
-extension EditOutcome.Result {
+extension EditOutcome {
   var exitStatus: ExitStatus {
-    switch self {
+    switch result {
+    case .unconfirmed where isRollbackHeld: .uncertain
     case .unchanged, .dryRun, .written, .verified, .unconfirmed: .done
     case .rolledBack: .rolledBack
     case .uncertain: .uncertain
@@ -92,7 +93,7 @@ extension SeriesOutcome {
     case .unconfirmed: .rolledBack
     case .paused, .overtaken: .refused
     case .stopped(let error): error.exitStatus
-    case .failed(let step): step.result.exitStatus
+    case .failed(let step): step.exitStatus
     }
   }
 }

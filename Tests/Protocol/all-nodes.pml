@@ -18,8 +18,13 @@
  * -DCONFIRM   the user has to confirm (--confirm-within)
  * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
  *             offline ("recover --force members"), even if that one returns after all
+ * -DHOLD      as -DCONFIRM, but two nodes need the new file for quorum while the third is away, so they hold
+ *             the rollback; the operator may then keep the change ("confirm --force members")
  * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
  */
+#ifdef HOLD
+#define CONFIRM
+#endif
 #ifndef SLOW
 #define SLOW 3
 #endif
@@ -55,6 +60,13 @@ bool taken;             /* a person was told that the change is rolled back */
 byte taker;             /* ... by this node, with which the decision is lost if it never returns */
 bool hit[3];            /* has crashed, restarted or been cut off, which excuses its own absence */
 bool pardon;            /* something has happened that excuses a split of any nodes */
+#ifdef HOLD
+bool rejected[3];       /* told to roll back, which no hold delays */
+bool keeper[3];         /* was a member when the operator confirmed the change without the offline node */
+bool final[3];          /* ... and knows that all members have closed it */
+bool retried;           /* such a confirmation has died before */
+byte kpc;               /* the next step of that confirmation; 0 if none is running */
+#endif
 byte pc, faults = FAULTS;
 
 #define sees(i,j)   (up[i] && up[j] && ((i) == (j) || (!cut[i] && !cut[j])))
@@ -146,7 +158,17 @@ inline program() {
 #else
 #define keeps(i) (rec[i] == COMMITTED || (file[i] == 1 && all(i,1)))
 #endif
-#define BACK(i)  (LIVE(i) && file[i] != 2 && (runs(i,2) || signaled(i) || (runs(i,1) && !keeps(i))))
+#define DUE(i)   (LIVE(i) && file[i] != 2 && (runs(i,2) || signaled(i) || (runs(i,1) && !keeps(i))))
+/* Only a rollback that is the guard's own decision can be held; RollbackHold in the code. */
+#define MAYHOLD(i) (DUE(i) && file[i] == 1 && !runs(i,0) && !runs(i,2) && !signaled(i))
+#ifdef HOLD
+/* A node that has not loaded the new file could never rejoin, and so never end a hold. */
+#define loaded(j) (file[j] != 0 && (!up[j] || ver[j] != 0))
+#define HELD(i)  (MAYHOLD(i) && !alone(i) && !all(i,1) && loaded(0) && loaded(1) && loaded(2) && !rejected[i])
+#else
+#define HELD(i)  false
+#endif
+#define BACK(i)  (DUE(i) && !HELD(i))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))
 #define LOAD(i)  (LIVE(i) && file[i] == 2 && ver[i] != 2 && !due[i])
 #define OPEN(i)  (BACK(i) || RAISE(i) || LOAD(i))
@@ -180,18 +202,25 @@ inline program() {
 
 /* A guard that runs the rollback alone tells the members that have closed the change to open it again. */
 #define calls(j,i) (LIVE(j) && file[j] == 2 && ver[j] == 2 && sees(j,i))
-#define RECALL(i) ((SLOW < 3 || excused[i]) && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
+#ifdef HOLD
+/* It first asks if they keep the change for good, as does a guard that was away; MissedDecisionInquiry. */
+#define forced(i)  (sees(i,0) && final[0] || sees(i,1) && final[1] || sees(i,2) && final[2])
+#define reopens(i) ((excused[i] || keeper[i]) && !forced(i))
+#else
+#define reopens(i) (SLOW < 3 || excused[i])
+#endif
+#define RECALL(i) (reopens(i) && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
 
 /* A rejection, by another user or because not all nodes know that the change is confirmed. */
 #ifdef CONFIRM
-#define REJECT(i)  (pc >= 11 && !taken && !late[i] && guard[i] && file[i] == 1 && rec[i] != COMMITTED)
+#define REJECT(i)  (pc >= 11 && !taken && (!late[i] || HELD(i)) && guard[i] && file[i] == 1 && rec[i] != COMMITTED)
 #else
 #define REJECT(i)  false
 #endif
 
 /* The members agree, and wait only for an offline node: GuardRule.waitsOnlyForOfflineNodes. */
 #define agrees(i)  (!runs(i,(file[i]+1)%3) && !runs(i,(file[i]+2)%3))
-#define WAITS(i)   (LIVE(i) && !OPEN(i) && agrees(i) && !all(i,file[i]))
+#define WAITS(i)   (LIVE(i) && !OPEN(i) && !HELD(i) && agrees(i) && !all(i,file[i]))
 #define ready(i,j) (!sees(i,j) || file[j] == file[i] && !due[j] && (!guard[j] || WAITS(j)))
 #ifdef OFFLINE
 /* The operator does this in one partition only. */
@@ -203,11 +232,40 @@ inline program() {
 #endif
 #define excuse(i,j) excused[j] = sees(i,j); closing[j] = sees(i,j)
 
+#ifdef HOLD
+#define reject(i)  rejected[i] = true
+/* "confirm --force members" takes four rounds, each of which goes to one member after the other;
+ * ForcedConfirmation in the code. Whatever fails ends it. */
+#define KEEP(i)    (stop && kpc == 0 && !done && HELD(i))
+#define agrees_to_keep(j) (guard[j] && !cut[j] && file[j] == 1 && ver[j] == 1 && !rejected[j])
+#define has_kept(j) (!keeper[j] || !guard[j] && file[j] == 1)
+#define K          ((kpc - 1) % 3)
+inline confirmation() {
+  if
+  :: kpc == 13 -> done = true; kpc = 0
+  :: kpc < 13 && !keeper[K] -> kpc++
+  :: kpc <= 3 && keeper[K] -> if :: agrees_to_keep(K) -> rec[K] = (rec[K] == COMMITTED -> COMMITTED : CONFIRMED); kpc++ :: else -> kpc = 0 fi
+  :: kpc > 3 && kpc <= 6 && keeper[K] -> if :: agrees_to_keep(K) -> rec[K] = COMMITTED; kpc++ :: else -> kpc = 0 fi
+  :: kpc > 6 && kpc <= 9 && keeper[K] -> closing[K] = guard[K]; kpc++
+  :: kpc > 9 && kpc <= 12 && keeper[K] -> if :: has_kept(0) && has_kept(1) && has_kept(2) -> final[K] = true; kpc++ :: else -> kpc = 0 fi
+  fi
+}
+/* A node that returns with the rollback file gets the members' file from "doctor --fix". */
+#define HOLDING(i) \
+  :: KEEP(i) -> d_step { printf("somebody confirms on %d\n", i); keeper[0] = sees(i,0); keeper[1] = sees(i,1); keeper[2] = sees(i,2); kpc = 1 } \
+  :: guard[i] && forced(i) && !LOAD(i) && !due[i] -> d_step { printf("guard %d: the others keep it\n", i); guard[i] = false; rec[i] = NONE } \
+  :: !guard[i] && forced(i) && file[i] == 2 -> d_step { printf("somebody repairs %d\n", i); file[i] = 1; boot(i) }
+#else
+#define reject(i)  skip
+#define HOLDING(i)
+#endif
+
 #define EACH(i) \
+  HOLDING(i) \
   :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
   :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
   :: closing[i] && !LOAD(i) -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
-  :: REJECT(i) -> d_step { printf("guard %d: told to roll back\n", i); rec[i] = PLACED; late[i] = true; taken = true; taker = i } \
+  :: REJECT(i) -> d_step { printf("guard %d: told to roll back\n", i); rec[i] = PLACED; late[i] = true; reject(i); taken = true; taker = i } \
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet(); assert(together) } \
   :: !late[i] -> late[i] = true \
   :: BACK(i) || RAISE(i) -> d_step { printf("guard %d: rollback\n", i); write(i, 2) } \
@@ -230,7 +288,13 @@ inline program() {
 
 /* The end is good if all nodes run one file, can be changed again, and what people were told stays true. */
 #define same(i,j)  (gone[i] || gone[j] || file[i] == file[j])
-#define told(i)    ((!done || file[i] == 1) && (!undone || file[i] == 0) && (!taken || gone[taker] || file[i] != 1))
+#ifdef HOLD
+/* The confirmation of the members overrules a rollback on the node that was away. */
+#define overruled  (gone[taker] || !keeper[taker] && (final[0] || final[1] || final[2]))
+#else
+#define overruled  gone[taker]
+#endif
+#define told(i)    ((!done || file[i] == 1) && (!undone || file[i] == 0) && (!taken || overruled || file[i] != 1))
 #define sound(i)   (gone[i] || ver[i] == file[i] && !guard[i] && told(i))
 
 init {
@@ -239,6 +303,10 @@ init {
   :: !stop -> printf("program gone before step %d\n", pc); stop = true
   :: !stop && !refuses && pc < 9 -> refuses = true
   :: faults > 0 -> faults = 0             /* no more faults in this run */
+#ifdef HOLD
+  :: kpc > 0 && !closing[0] && !closing[1] && !closing[2] -> d_step { printf("program confirms, step %d\n", kpc); confirmation() }
+  :: kpc > 0 && !retried -> printf("program gone in the confirmation\n"); retried = true; kpc = 0
+#endif
 #ifdef BLACKOUT
   :: faults > 0 -> d_step { faults--; crash(0); crash(1); crash(2) }
 #endif

@@ -37,6 +37,8 @@ extension NodeAgent {
     // If the change needs the user's confirmation, its deadline is in the past until the user is
     // asked. So the guards undo a change that the user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
+    let runsDevice = old.quorum.device != nil && before.quorum?.device ?? .missing != .missing
+    if runsDevice { try store.journal.markDeviceRunning(before: id) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = editor.context.with(perChange).loader(cluster: cluster)
     staged = RecordedChange(
@@ -92,7 +94,7 @@ extension NodeAgent {
   }
 
   /// Waits until the cluster runs the content of this node's file: the new one, or the rollback.
-  func verify(_ staged: RecordedChange) throws -> ClusterLoadAnswer {
+  func verify(_ staged: RecordedChange, acceptingDeadLinks: Bool) throws -> ClusterLoadAnswer {
     let isRollback = try store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isRollback ? (staged.rollback, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
@@ -106,7 +108,7 @@ extension NodeAgent {
     // A rollback need not bring back lost members or dead links, and members may have rejoined.
     let before =
       isRollback ? staged.before.keepingMembers(of: current).withoutJoinCounts : staged.before
-    let loader = isRollback ? staged.loader.acceptingDeadLinks : staged.loader
+    let loader = isRollback || acceptingDeadLinks ? staged.loader.acceptingDeadLinks : staged.loader
     // The closure gets each new state, and returns a reason to stop waiting, or nil to go on. If it
     // stops because of `losses`, these are reported in place of the loader's own failures.
     var losses: [LoadProblem] = []
@@ -132,9 +134,10 @@ extension NodeAgent {
     // Links that still use their former ping timers need one more reload.
     let isVerified = load.reasons.isEmpty
     let oldPings = isVerified ? try staged.loader.oldPings(content) : []
+    let ofDevice = isRollback ? restartDevice(staged, in: load.state) : []
     return ClusterLoadAnswer(
       failures: losses.isEmpty ? load.facts.failures : losses,
-      warnings: load.facts.warnings + oldPings.map { LoadProblem($0) },
+      warnings: load.facts.warnings + (oldPings + ofDevice).map { LoadProblem($0) },
       needsReload: !oldPings.isEmpty, isQuorate: load.state?.quorum?.isQuorate,
       hasLackedQuorum: hasLackedQuorum ? true : nil)
   }
@@ -250,7 +253,7 @@ extension NodeAgent {
     let wasKeptByAllNodes =
       entry.stage == .verified && !entry.isClosedAlone
       && !journal.wasClosedWithoutOfflineNodes(entry.id)
-    if wasKeptByAllNodes { return false }
+    if wasKeptByAllNodes || journal.wasConfirmedByForce(entry.id) { return false }
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }
     let rule = GuardRule(entry, file: content, state)

@@ -22,6 +22,8 @@ extension NodeAgent {
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries
     let newestNumber = entries.first?.id.number ?? 0
+    let confirmedByForce = entries.prefix(1).map(\.id).first(
+      where: store.journal.wasConfirmedByForce)
 
     return NodeFileAndOpenChanges(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
@@ -29,7 +31,8 @@ extension NodeAgent {
       nextNumber: newestNumber + 1,
       highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries(),
-      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses)
+      isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses,
+      confirmedByForce: confirmedByForce?.description)
   }
 
   /// Starts a guard for a change on which no program is working, for example after a restart of the

@@ -17,6 +17,28 @@ extension NodeAgent {
   /// The time that a reload gets even if the wait before it has used up the time limit.
   private static let shortestReloadLimit = Duration.seconds(5)
 
+  /// Returns what the rollback of this node's unfinished change or series would cost.
+  func rollbackHarm() throws -> RollbackHarm {
+    let editor = editor()
+    let open = try staged?.held.entry ?? editor.openEntries().first(where: \.isOfAllNodes)
+    if let open {
+      return try editor.rollbackJudge(of: open).harm(in: cluster.state(within: .seconds(2)))
+    }
+    guard let series = try editor.openSeries().first else { return RollbackHarm() }
+    return try editor.harm(ofUndoing: series)
+  }
+
+  /// Starts corosync-qdevice again once this node runs the rollback content; returns a warning.
+  func restartDevice(_ staged: RecordedChange, in state: ClusterState?) -> [String] {
+    guard let state, state.loadedVersion == staged.rollback.configVersion else { return [] }
+    do {
+      try live.machine.restartDevice(afterRollbackOf: staged.held.entry, in: state, store.journal)
+      return []
+    } catch {
+      return ["\(error)"]
+    }
+  }
+
   /// Writes the rollback content, and tells the members; returns warnings.
   func rollBack(_ staged: RecordedChange, for cause: RollbackCause) throws -> [String] {
     rollbackCause = cause

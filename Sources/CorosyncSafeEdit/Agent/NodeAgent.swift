@@ -210,7 +210,8 @@ package final class NodeAgent {
   private func answer(to task: NodeTask) throws -> NodeAnswer {
     try refuseAfterSignal(task)
     switch task {
-    case .look(let isDryRun): return .view(try look(isDryRun: isDryRun == true))
+    case .look(_, onlyRollbackHarm: true): return .rollbackHarm(try rollbackHarm())
+    case .look(let isDryRun, _): return .view(try look(isDryRun: isDryRun == true))
     case .sendKey:
       guard let path = editor().configuration(try store.read().bytes).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
@@ -249,9 +250,10 @@ package final class NodeAgent {
     case .rehearsal(let task): return .output(try JSONEncoder().encode(perform(task)))
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
-    case .excuseOfflineNodes(let entry):
+    case .excuseOfflineNodes(let entry, let isFinal):
       guard let id = EntryID(entry) else { throw NodeRefusal("it received an unexpected request") }
       try store.journal.markClosedWithoutOfflineNodes(id)
+      if isFinal == true { try store.journal.markConfirmedByForce(id) }
     case .word(let decision, let entry): try pass(decision, entry)
     case .place:
       let held = try change().held
@@ -261,12 +263,18 @@ package final class NodeAgent {
       return .done(doubts: warnings)
     case .reload(let written):
       try reload(try change(), written: Set((written ?? []).map { NodeID(rawValue: $0) }))
-    case .prove: return .proof(try verify(try change()))
+    case .prove(let acceptsDeadLinks):
+      return .proof(try verify(try change(), acceptingDeadLinks: acceptsDeadLinks == true))
     case .goBack(isPlaced: true): return .done(doubts: try rollBack(try change(), for: .request))
     case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))
     case .stand: try commit(try change())
-    case .awaitWord(let seconds):
-      try change().held.set(deadline: clock.now().adding(seconds: seconds))
+    case .awaitWord(let seconds, let holdReasons):
+      let deadline = clock.now().adding(seconds: seconds)
+      if let holdReasons {
+        try change().held.holdRollback(for: holdReasons, until: deadline)
+      } else {
+        try change().held.set(deadline: deadline)
+      }
       isLeftToGuard = true
     case .close: return .done(doubts: try close(try change()))
     }

@@ -163,10 +163,14 @@ extension SafeEditor {
 
   /// Passes the user's decision about the waiting change to all nodes.
   ///
+  /// With `members` in ``EditOptions/forced``, a quorate partition can confirm the change although
+  /// some of its nodes are offline.
+  ///
   /// - Parameter decision: The decision: `confirmed`, `back` or `wait`.
   /// - Returns: The change; nil if none waits.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if a node does not follow the decision. The
-  ///   reason says what becomes of the change.
+  ///   reason says what becomes of the change. ``SafeEditError/objected(_:)`` if a rollback would
+  ///   cost quorum or a member now; ``EditOptions/forced`` overrides that.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
     return try context.decisionSender.decide(decision)
@@ -264,6 +268,11 @@ extension SafeEditor {
   package func changeAwaitingDecision() throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
     return try unconfirmedEntry()
+  }
+
+  /// Throws if ``decide(_:)`` would refuse to roll a change back.
+  package func checkRollback(of entry: JournalEntry) throws(SafeEditError) {
+    try context.decisionSender.checkRollback(of: entry)
   }
 
   /// Makes the checks of ``reload()``, and returns the change from what the cluster runs.

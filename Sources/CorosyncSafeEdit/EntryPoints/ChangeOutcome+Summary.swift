@@ -31,6 +31,7 @@ private struct Summary {
 extension FileOutcome {
   fileprivate var summary: Summary {
     switch self {
+    case .single(let outcome) where outcome.isRollbackHeld: Summary(ofHeld: outcome)
     case .single(let outcome): Summary(of: outcome.result)
     case .series(let outcome): Summary(of: outcome)
     }
@@ -66,6 +67,12 @@ extension Summary {
     }
   }
 
+  init(ofHeld outcome: EditOutcome) {
+    self.init(
+      result: "the change stays until it can be rolled back without harm, or is confirmed",
+      reasons: outcome.reasons)
+  }
+
   init(of outcome: SeriesOutcome) {
     let progress =
       "the change stopped with \(outcome.position) of \(outcome.series.titles.count) steps applied"
@@ -79,6 +86,7 @@ extension Summary {
     case .stopped(let error):
       let reasons = error.reasons.map(\.description)
       self.init(result: progress, reasons: reasons, needsRecovery: !outcome.wasDiscarded)
+    case .failed(let step) where step.isRollbackHeld: self.init(ofHeld: step)
     case .failed(let step):
       switch step.result {
       case .rolledBack where outcome.wasDiscarded, .uncertain: self.init(of: step.result)

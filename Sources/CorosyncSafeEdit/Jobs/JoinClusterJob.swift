@@ -298,6 +298,7 @@ private struct StartCorosync: JobStep {
     try context.awaitMembership(of: context.outsiders)
   }
 
+  var voterStoppedByUndo: JobUndoCheck.Voter? { .newcomers }
   var sharesUndoWithPreviousStep: Bool { true }
 
   /// A machine stops corosync before it restores its files.

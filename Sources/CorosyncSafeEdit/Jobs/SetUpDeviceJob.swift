@@ -388,6 +388,8 @@ private struct StartDevice: JobStep {
     try context.wait { () throws(StepFailure) in try context.silentDevices(on: context.members) }
   }
 
+  var voterStoppedByUndo: JobUndoCheck.Voter? { .device }
+
   func undo(_ context: JobContext) throws(StepFailure) {
     try context.perform(.service(.device, .stop), on: context.members)
   }

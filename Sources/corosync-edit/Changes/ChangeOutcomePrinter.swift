@@ -145,7 +145,7 @@ struct ChangeOutcomePrinter: Sendable {
 extension FileOutcome {
   fileprivate var exitStatus: ExitStatus {
     switch self {
-    case .single(let outcome): outcome.result.exitStatus
+    case .single(let outcome): outcome.exitStatus
     case .series(let outcome): outcome.exitStatus
     }
   }

@@ -200,6 +200,11 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       "use another terminal for that; Ctrl-C here rolls all steps back now",
     ])
   }
+
+  func holdDidChange(to reasons: [String]) {
+    if reasons.isEmpty { return console.note("the rollback is no longer held") }
+    console.complain(reasons.map { "warning: the rollback is held, because \($0)" })
+  }
 }
 
 extension ClusterRuntime {

@@ -28,6 +28,9 @@ struct OutcomeText {
       "\(state): \(reachedNodes) run config_version \(version)"
     case .verified:
       "\(state): \(membersRun) config_version \(version)"
+    case .unconfirmed where outcome.isRollbackHeld:
+      "\(reachedNodes) \(outcome.nodes.count - outcome.lostNodes.count == 1 ? "stays" : "stay") on "
+        + "config_version \(version) until the rollback is harmless, or you confirm the change"
     case .unconfirmed(let seconds):
       "\(reachedNodes) run config_version \(version); automatic rollback in \(seconds) s unless "
         + wayToConfirm
@@ -77,7 +80,7 @@ struct OutcomeText {
 
   /// The one command to type after a failure; empty if there is nothing to do.
   var nextStep: [String] {
-    guard outcome.result.exitStatus != .done else { return [] }
+    guard outcome.exitStatus != .done else { return [] }
     let account = outcome.failureAccount
     if let account, account.nextStep == .continueMove {
       let lead =

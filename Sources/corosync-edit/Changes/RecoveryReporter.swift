@@ -164,7 +164,7 @@ struct RecoveryReporter: RecoveryCaller {
       console.output(text.summary)
     }
     console.complain(text.nextStep)
-    try outcome.result.exitStatus.throwUnlessDone()
+    try outcome.exitStatus.throwUnlessDone()
   }
 
   private func showChanges(_ outcome: RecoveryOutcome, _ target: TargetFile, _ editor: SafeEditor)

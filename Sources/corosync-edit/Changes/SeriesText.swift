@@ -61,7 +61,8 @@ struct SeriesText {
   }
 
   private func summary(afterFailureOf step: EditOutcome) -> String {
-    let isRolledBack = step.result.exitStatus == .rolledBack
+    if step.isRollbackHeld { return OutcomeText(outcome: step, path: path).summary }
+    let isRolledBack = step.exitStatus == .rolledBack
     if isRolledBack, !isAnyStepApplied {
       let unchanged = Self.unchanged(in: outcome.series.contents)
       return "rolled back: \(restoredQuorum)\(unchanged)\(nodesAndVersion)"
@@ -88,7 +89,7 @@ struct SeriesText {
     case .failed where outcome.wasInterrupted: []
     case .stopped(.interrupted) where isAnyStepApplied: []
     case .stopped(let error): error.linesOfLaterStep(for: path)
-    case .failed(let step) where step.result.exitStatus != .done:
+    case .failed(let step) where step.exitStatus != .done:
       OutcomeText(outcome: step, path: path).failureLines
     default: outcome.reasons.map { "error: \($0)" }
     }
@@ -182,7 +183,7 @@ struct SeriesText {
   var hasStoppedHalfway: Bool {
     switch outcome.ending {
     case .paused, .stopped, .dropped: isAnyStepApplied
-    case .failed(let step) where step.result.exitStatus == .rolledBack:
+    case .failed(let step) where step.exitStatus == .rolledBack:
       isAnyStepApplied || outcome.wasInterrupted
     case .failed, .completed, .dryRun, .unconfirmed, .overtaken: false
     }
@@ -230,7 +231,7 @@ struct SeriesText {
   private func advice(startingWith step: EditOutcome) -> [String] {
     let first = OutcomeText(outcome: step, path: path).nextStep
     let hasStepsLeft = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
-    guard hasStepsLeft else { return first }
+    guard hasStepsLeft, !step.isRollbackHeld else { return first }
     return first + [recoveryAdvice.lineForLater]
   }
 

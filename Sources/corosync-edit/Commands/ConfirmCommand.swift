@@ -10,7 +10,8 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     abstract: "Keep a change that was made with --confirm-within.",
     discussion: """
       Run this on any node. A change that is not confirmed in time is rolled back on all nodes. \
-      "corosync-edit rollback" rolls it back immediately. On a node without the package, this \
+      "corosync-edit rollback" rolls it back immediately. With "--force members", a quorate \
+      partition keeps the change although nodes are offline. On a node without the package, this \
       program is /var/lib/corosync-edit/program/corosync-edit.
       """)
 
@@ -23,15 +24,21 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     transform: Seconds.toConfirm)
   var more: Int?
 
+  @OptionGroup var overrides: ForceOptions
   @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
+  func validate() throws { try overrides.check(against: UserDecision.confirmed.forcibleNames) }
+
   func run() throws {
     let decision = more.map { UserDecision.wait(seconds: $0) } ?? .confirmed
     let target = try TargetFile(files, console)
-    let entry = try decide(decision, with: editor(of: target)).id
+    let editor = try editor(of: target)
+    let confirmed = try decide(decision, with: editor)
+    let entry = confirmed.id
+    let missing = editor.nodesMissingConfirmation(of: confirmed)
     if more == nil { UnfinishedEditCopy.removeApplied(in: target) }
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
@@ -39,25 +46,37 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     let state =
       if let more {
         "is rolled back in \(more) s unless it is confirmed"
-      } else {
+      } else if missing.isEmpty {
         "is confirmed on all nodes"
+      } else {
+        "is confirmed without \(list(missing))"
       }
     try console.print(json, ["change \(target.store.name(ofChange: entry)) \(state)"])
+    guard !missing.isEmpty else { return }
+    console.note(
+      hintLine("when all nodes are up again, check them: \(here: "corosync-edit doctor")"))
   }
 }
 
 struct RollbackCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback",
-    abstract: "Roll back a change that was made with --confirm-within, now.")
+    abstract: "Roll back a change that was made with --confirm-within, now.",
+    discussion: """
+      The rollback is refused if it would cost quorum or a member, because a node or a link has \
+      failed since the change.
+      """)
 
   @Flag(help: "Show the change that would be rolled back; change nothing.")
   var dryRun = false
 
+  @OptionGroup var overrides: ForceOptions
   @OptionGroup var confirmation: UnneededYesOption
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
+
+  func validate() throws { try overrides.check(against: UserDecision.back.forcibleNames) }
 
   func run() throws {
     let target = try TargetFile(files, console, isDryRun: dryRun)
@@ -65,6 +84,9 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     let waiting = try console.showingObjections(
       of: editor.changeAwaitingDecision(), toChanging: target.path)
     guard let waiting else { throw try refusal(of: .back, by: editor) }
+    if dryRun {
+      try console.showingObjections(of: editor.checkRollback(of: waiting), toChanging: target.path)
+    }
     target.screen.show(editor.rollbackPlan(for: waiting))
     if dryRun { return try endDryRun(for: waiting, on: target.screen) }
     // Without this state the rollback goes on, and only its cost can't be told.
@@ -100,12 +122,15 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
 /// A command that decides about a change which waits for a confirmation.
 protocol ConfirmOrRollbackCommand: CommandWithOutputOptions, CommandWithSSH, CommandWithTargetFile {
   var nodes: HereOrSSHOptions { get }
+  var overrides: ForceOptions { get }
 }
 
 extension ConfirmOrRollbackCommand {
   fileprivate func editor(of target: TargetFile) throws -> SafeEditor {
     try target.requireReadableJournal()
-    return target.editor(EditOptions(reach: nodes.reach(for: console)))
+    var options = EditOptions(reach: nodes.reach(for: console))
+    options.forced = Set(overrides.force)
+    return target.editor(options)
   }
 
   /// Sends the decision to all nodes and returns the change; throws if no change waits for it.

@@ -21,6 +21,10 @@ struct TwinMachine: MachineEnvironment {
     SystemService.State(isInstalled: false, isRunning: false, isEnabled: false)
   }
 
+  func perform(_ action: SystemService.Action, _ service: SystemService) {
+    Issue.record("\(service) would get \(action)")
+  }
+
   func workloads() -> Workloads { Workloads() }
 
   // MARK: The network

@@ -43,6 +43,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// True once a node was asked to load the new content.
   private var mayBeLoaded = false
 
+  /// The harm for which the change is kept beside a dead link; empty if there is no such link.
+  private var reasonsToKeep: [String] = []
+
   private var rollbackVersion: UInt64 { version + 1 }
   private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
   private var reloadRequest: NodeTask { .reload(written: nodesWithRollbackFile) }
@@ -189,7 +192,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     EditOutcome(
       result, edit, entry: id, version: version, nodes: group.map(\.label),
       state: try? cluster?.state(within: .seconds(5)),
-      warnings: lines(for: warnings, in: content ?? edit.candidate))
+      warnings: lines(for: warnings, in: content ?? edit.candidate)
+        + reasonsToKeep.map { "the change is kept, because after a rollback \($0)" })
   }
 }
 
@@ -231,7 +235,22 @@ extension ChangeOfAllNodes {
     let reasons = requestReload(of: content)
     guard reasons.isEmpty else { return Load(reasons: reasons) }
     if content == .rollback { reloadNodesThatAreCutOff() }
-    return verify(content)
+    let result = verify(content)
+    guard content == .new, areOnlyOldLinksDown(result.reasons) else { return result }
+    // A new key or timer can be what has killed an old link, so the change fails if it can be undone.
+    reasonsToKeep = holdReasons()
+    // The nodes have skipped the checks that come after those of the links.
+    return reasonsToKeep.isEmpty ? result : verify(content)
+  }
+
+  /// True if all of the reasons are about dead links that the change has not touched.
+  private func areOnlyOldLinksDown(_ reasons: [ReportedProblem]) -> Bool {
+    let untouched = Set(edit.live.links).subtracting(edit.live.links(movedIn: edit.candidate))
+    return !reasons.isEmpty
+      && reasons.allSatisfy { reason in
+        guard let fault = reason.problem.path?.fault, case .linkDown = fault else { return false }
+        return fault.link.map(untouched.contains) ?? false
+      }
   }
 
   /// Returns true if the user has stopped the load, and notes the reason in ``interruption``.
@@ -288,7 +307,8 @@ extension ChangeOfAllNodes {
       of: content == .new ? edit.candidate : edit.live, version: expectedVersion,
       before: edit.state, on: cluster, from: start, telling: observer)
     // The closure is called while a node's answer is awaited; returning true ends the wait.
-    return group.ask(.prove, within: loadLimit) { node in
+    let request = NodeTask.prove(acceptsDeadLinks: reasonsToKeep.isEmpty ? nil : true)
+    return group.ask(request, within: loadLimit) { node in
       watch?.update(at: clock.uptime(), awaiting: node)
       if !hasReportedWait, clock.uptime() - start > .seconds(3) {
         hasReportedWait = true
@@ -315,10 +335,12 @@ extension ChangeOfAllNodes {
   ///
   /// If no node was asked to load the new content, the exact old content is restored. If this
   /// fails, or a node may have loaded the new content, the old content gets a higher
-  /// `config_version` than the new one.
+  /// `config_version` than the new one. A rollback that would do harm is left to the guards.
   mutating func rollBack(for reasons: [String]) -> EditOutcome {
-    observer.report(.rollingBack(reasons))
     defer { sharedFile.unlock() }
+    reasonsToKeep = []
+    if let held = holdRollback(for: reasons) { return held }
+    observer.report(.rollingBack(reasons))
     let outcome = restoreOldContent(for: reasons)
     return outcome.adding(losses.warnings(at: outcome.state, in: edit.live))
   }
@@ -443,6 +465,37 @@ extension ChangeOfAllNodes {
       guard let file = answer.view?.file else { return false }
       return file.elementsEqual(edit.snapshot.bytes)
     }
+  }
+}
+
+// MARK: Holding the rollback
+
+extension ChangeOfAllNodes {
+  /// Returns the harm that a rollback would do to the members; empty if it has to go on.
+  private func holdReasons() -> [String] {
+    // A node without quorum asks nobody, because its watchdog may be running out.
+    guard mayBeLoaded, let state = try? cluster?.state(within: .seconds(2)),
+      state.quorum?.isQuorate ?? true,
+      let entry = try? store.journal.entry(id), entry.stage != .prepared, entry.wasLoaded(by: state)
+    else { return [] }
+    let members = group.filter { state.joinedIDs.contains($0.node) }
+    return members.rollbackHarm(timedBy: clock).holdReasons
+  }
+
+  /// Leaves a failed change to the guards if its rollback would do harm; otherwise returns nil.
+  private mutating func holdRollback(for reasons: [String]) -> EditOutcome? {
+    let harm = holdReasons()
+    guard !harm.isEmpty, let state = try? cluster?.state(within: .seconds(2)) else { return nil }
+    // The guards write the shared file if this fails.
+    _ = sharedFile.failure(ofWriting: .new)
+    let members = group.filter { state.joinedIDs.contains($0.node) }
+    let request = NodeTask.awaitWord(seconds: RollbackHold.lead, holdReasons: harm)
+    // A node refuses if the rollback has begun. One that is not reached is left to its guard.
+    let answers = members.ask(request, within: Self.stepLimit)
+    guard answers.allSatisfy({ $0.answer.isDone || $0.node.isBroken }) else { return nil }
+    var outcome = outcome(.unconfirmed(seconds: RollbackHold.lead), version)
+    outcome.lostNodes = group.filter { !state.joinedIDs.contains($0.node) }.map(\.label)
+    return outcome.withRollbackHeld(for: harm, after: reasons)
   }
 }
 

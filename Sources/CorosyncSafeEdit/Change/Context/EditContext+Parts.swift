@@ -20,7 +20,7 @@ extension EditContext {
   }
 
   var decisionSender: ConfirmOrRejectSender {
-    ConfirmOrRejectSender(localNode: localNode, members: members)
+    ConfirmOrRejectSender(localNode: localNode, members: members, forced: perChange.forced)
   }
 
   var openChangeWait: OpenChangeWait {
@@ -95,7 +95,9 @@ extension EditContext {
     ChangeGuard(
       localNode: localNode, members: members, machine: localNode.setup.machine,
       lockLimit: options.lockLimit, held: held, cluster: cluster,
-      barrier: RollbackBarrier(for: held.entry, on: localNode))
+      barrier: RollbackBarrier(for: held.entry, on: localNode),
+      hold: RollbackHold(of: held, on: localNode),
+      inquiry: MissedDecisionInquiry(about: held.entry, on: localNode, reach: options.reach))
   }
 
   func missedRollback(of entry: JournalEntry, on machine: any MachineEnvironment) -> MissedRollback

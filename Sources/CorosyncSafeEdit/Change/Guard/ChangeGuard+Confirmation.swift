@@ -11,11 +11,12 @@ extension ChangeGuard {
 
   /// Stops waiting for a confirmation on Proxmox VE if quorum or a member is lost.
   ///
-  /// The watchdog would reset a node without quorum before the user's time is over.
+  /// The watchdog would reset a node without quorum before the user's time is over. A node that has
+  /// just started has no watchdog running yet, and waits for as long as the others do.
   func rejectIfFencingThreatens(_ node: Observation) {
     let isDegraded = !node.isQuorate || node.rule?.isWhole == false
     guard isDegraded, isAwaitingConfirmation, store.forNextStart.isOfProxmox else { return }
-    record(.back, node)
+    if !inquiry.waitsWithOthers { record(.back, node) }
   }
 
   /// Records a decision that an agent has left for the guard, and deletes the message.

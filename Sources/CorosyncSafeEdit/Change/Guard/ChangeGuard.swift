@@ -29,6 +29,8 @@ package struct ChangeGuard: ReadsLocalNode {
   let held: HeldEntry
   let cluster: any ClusterRuntime
   let barrier: RollbackBarrier
+  let hold: RollbackHold
+  let inquiry: MissedDecisionInquiry
 
   var journal: Journal { store.journal }
   var entry: JournalEntry { held.entry }
@@ -43,8 +45,13 @@ package struct ChangeGuard: ReadsLocalNode {
       search: UnheardRollbackSearch(localNode: localNode, reach: members.reach))
     // The uptime since which all nodes have run this node's file; nil while they don't.
     var settledSince: Duration?
+    var hasRestartedDevice = false
     while true {
       let state = nextState()
+      if !hasRestartedDevice, state.runsRollback {
+        hasRestartedDevice = true
+        restartDevice()
+      }
       if !state.isSettled { settledSince = nil }
       switch state {
       case .overtaken(let reason): return close(.abandoned, reason, .overtaken)
@@ -54,7 +61,13 @@ package struct ChangeGuard: ReadsLocalNode {
       case .decided(let decision, let node): follow(decision, node)
       case .daemonStopped: return .waitingForOthers
       case .daemonSilent: clock.sleep(for: .seconds(1))
+      case .mayHaveMissedDecision(let rule, let cluster):
+        if let result = catchUp(rule, in: cluster) { return result }
       case .awaitingConfirmation: pause()
+      case .rollbackHeld:
+        // The change may have failed before it reached the shared file, and the hold may last days.
+        _ = updateSharedFile(to: .new)
+        pause()
       case .mustRollBack: writeRollback()
       case .mustReload(let cluster): reloadIfMembersHaveWritten(in: cluster)
       case .waitingForNodes(let rule, let cluster):
@@ -80,7 +93,11 @@ extension ChangeGuard {
     case daemonStopped
     /// corosync runs, but does not answer.
     case daemonSilent
+    /// This node was away while the change was waiting for a confirmation.
+    case mayHaveMissedDecision(GuardRule, ClusterState)
     case awaitingConfirmation
+    /// A rollback would do harm now.
+    case rollbackHeld
     case mustRollBack
     /// This node's file has the rollback content, which its daemon does not run yet.
     case mustReload(ClusterState)
@@ -90,6 +107,15 @@ extension ChangeGuard {
     case settled(GuardRule)
 
     var isSettled: Bool { if case .settled = self { true } else { false } }
+
+    /// True if this node's daemon has loaded the rollback content.
+    var runsRollback: Bool {
+      switch self {
+      case .finalOnAllNodes(let file): file == .wayBack
+      case .waitingForNodes(let rule, _), .settled(let rule): rule.own == .wayBack
+      default: false
+      }
+    }
   }
 
   /// This node's file and the view of its daemon, at one moment.
@@ -117,10 +143,14 @@ extension ChangeGuard {
 
     let node = observe(file)
     if let decision { return .decided(decision, node) }
-    rejectIfFencingThreatens(node)
     guard let rule = node.rule, let cluster = node.cluster else {
       return machine?.isCorosyncStopped == true ? .daemonStopped : .daemonSilent
     }
+    if rule.mayHoldRollback, inquiry.isDue(about: entry, in: cluster) {
+      return .mayHaveMissedDecision(rule, cluster)
+    }
+    if hold.update(rule, in: cluster) { return .rollbackHeld }
+    rejectIfFencingThreatens(node)
     if isAwaitingConfirmation, !rule.hasRollbackBegun { return .awaitingConfirmation }
     return switch rule.action {
     case .rollBack: .mustRollBack
@@ -194,12 +224,43 @@ extension ChangeGuard {
     }
   }
 
+  /// Starts corosync-qdevice again if the change has ended it; `doctor` reports a failure.
+  private func restartDevice() {
+    guard let state = try? cluster.state(within: .seconds(5)) else { return }
+    try? machine?.restartDevice(afterRollbackOf: entry, in: state, journal)
+  }
+
   /// Makes all members load their files, unless some may still have the abandoned content.
   private func reloadIfMembersHaveWritten(in state: ClusterState) {
     guard barrier.isOpen(in: state) else { return cluster.rest(for: RollbackBarrier.interval) }
     let isAccepted = (try? cluster.reload(within: .seconds(10))) == .accepted
     // The other nodes need a moment to load their files, and this node to see it.
     cluster.rest(for: isAccepted ? .seconds(1) : Self.pauseAfterFailure)
+  }
+}
+
+// MARK: Returning to the cluster
+
+extension ChangeGuard {
+  /// Does what the other nodes have done meanwhile; returns the result if that closes the change.
+  private func catchUp(_ rule: GuardRule, in state: ClusterState) -> Recovery.Result? {
+    switch inquiry.ask(about: entry, in: state) {
+    case .confirmedByForce:
+      try? journal.markClosedWithoutOfflineNodes(entry.id)
+      try? journal.markConfirmedByForce(entry.id)
+      guard rule.file == .new else {
+        return close(.abandoned, "the other nodes have kept the change", .overtaken)
+      }
+      return end(.new)
+    case .rolledBack where rule.file == .new: writeRollback()
+    case .waiting(let seconds) where rule.file == .new:
+      // Without the tolerance, two nodes would push each other's deadline by the time of the answer.
+      let tolerance = 5
+      let isLater = seconds > (entry.secondsToConfirm(at: clock.now()) ?? 0) + tolerance
+      if isLater { try? held.set(deadline: clock.now().adding(seconds: seconds)) }
+    case .rolledBack, .waiting, nil: break
+    }
+    return nil
   }
 }
 
@@ -217,9 +278,14 @@ extension ChangeGuard {
     /// True if it is time to tell those members over ssh: after about 32, 64, 128, … seconds.
     ///
     /// The intervals grow because a login that needs a password may fail every time.
-    var isRecallDue: Bool {
+    var isRecallDue: Bool { isDue(from: 32) }
+
+    /// True if it is time to ask them whether they keep the change for good.
+    var isInquiryDue: Bool { isDue(from: 4) }
+
+    private func isDue(from firstRound: Int) -> Bool {
       let isPowerOfTwo = roundsWithLaggingMember.nonzeroBitCount == 1
-      return isPowerOfTwo && roundsWithLaggingMember >= 32
+      return isPowerOfTwo && roundsWithLaggingMember >= firstRound
     }
   }
 
@@ -237,9 +303,12 @@ extension ChangeGuard {
     let hasLostQuorum = state.quorum?.isQuorate == false
     if rule.waitsOnlyForOfflineNodes, !hasLostQuorum { _ = updateSharedFile(to: rule.file) }
     wait.roundsWithLaggingMember = rule.isAheadOfMembers ? wait.roundsWithLaggingMember + 1 : 0
+    if wait.isInquiryDue, let result = catchUp(rule, in: state) { return result }
     if wait.isRecallDue { recallMembers() }
     let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
-    if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state) {
+    if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state),
+      !hold.isHarmful(in: state)
+    {
       writeRollback()
     } else {
       pause()
@@ -319,10 +388,7 @@ extension ChangeGuard {
   }
 
   static func reasonForRollback(of entry: JournalEntry) -> String {
-    // The deadline is 0 until the user is asked.
-    if let deadline = entry.deadline, deadline.secondsSince1970 > 0 {
-      return "the change was not confirmed on all nodes"
-    }
+    if entry.hasWaitedForConfirmation { return "the change was not confirmed on all nodes" }
     return "the command exited before the change was verified on all nodes"
   }
 

@@ -4,8 +4,8 @@ package import CorosyncStore
 /// The rule by which a node completes a change of all nodes when the program that made it is gone.
 ///
 /// Each node decides alone, from its own record, from the `config_version` that each member
-/// reports, and from the ``RollbackSignal``. The rule brings all nodes to the same file, at whatever moment a program died. A model
-/// in `Tests/Protocol` checks this.
+/// reports, and from the ``RollbackSignal``. The rule brings all nodes to the same file, at whatever
+/// moment a program died. A model in `Tests/Protocol` checks this.
 package struct GuardRule: Sendable, Hashable {
   /// The last step of the change that the node has recorded.
   package enum RecordedStage: Sendable, Hashable, CaseIterable {
@@ -75,6 +75,14 @@ package struct GuardRule: Sendable, Hashable {
     file == .wayBack || isRollbackSignaled || doesMemberRunRollback
   }
 
+  /// True if the rollback would be this node's own decision, and all members run the new content.
+  ///
+  /// Only such a rollback can be put off: one that has begun must reach all members.
+  package var mayHoldRollback: Bool {
+    let runAllNewContent = file == .new && members.allSatisfy { $0 == .new }
+    return action == .rollBack && runAllNewContent && !hasRollbackBegun
+  }
+
   /// True if a member runs the rollback content.
   var doesMemberRunRollback: Bool { runs(.wayBack) }
 
@@ -122,12 +130,11 @@ extension GuardRule {
     isRollbackSignaled: Bool = false
   ) {
     let joined = state.joined
-    let expected = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     self.init(
       record: RecordedStage(entry.stage), file: file,
       own: state.loadedVersion.flatMap(entry.content(withVersion:)),
       members: joined.map { $0.configVersion.flatMap(entry.content(withVersion:)) },
-      isWhole: expected.isSubset(of: joined.map(\.id)),
+      isWhole: entry.nodes.isSubset(of: joined.map(\.id)),
       needsConfirmation: entry.deadline != nil, isRollbackSignaled: isRollbackSignaled)
   }
 }
@@ -145,6 +152,15 @@ extension GuardRule.RecordedStage {
 }
 
 extension JournalEntry {
+  /// The nodes that were members when the change was made.
+  var nodes: Set<NodeID> { Set((change.members ?? []).map { NodeID(rawValue: $0) }) }
+
+  /// True if the user was asked to confirm the change, or could have while its rollback was held.
+  var hasWaitedForConfirmation: Bool {
+    // A change that needs a confirmation has the deadline 0 until it is verified.
+    (deadline?.secondsSince1970 ?? 0) > 0
+  }
+
   /// Returns the content of a change of all nodes that has a `config_version`; nil if none has it.
   func content(withVersion version: UInt64) -> RecordedContent? {
     let text = String(version)

@@ -25,9 +25,8 @@ struct MissedRollback: ReadsLocalNode {
     guard let reach, let rollback = try? store.journal.content(.wayBack, of: entry) else {
       return false
     }
-    let ids = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
     let own = Set(machine.addresses.map { "\($0)" })
-    let others = configuration(rollback).nodes(in: ids)
+    let others = configuration(rollback).nodes(in: entry.nodes)
       .filter { own.isDisjoint(with: $0.addresses.texts) }
     // Only nodes whose corosync runs start an agent.
     let nodes = others.map { reach.destination(of: $0) }

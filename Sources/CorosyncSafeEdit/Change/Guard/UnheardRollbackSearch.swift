@@ -42,8 +42,7 @@ struct UnheardRollbackSearch: ReadsLocalNode {
     guard new.encryptsDifferently(than: configuration(rollback)), let reach else {
       return false
     }
-    let expected = Set((entry.change.members ?? []).map { NodeID(rawValue: $0) })
-    let missing = new.nodes(in: expected.subtracting(state.joinedIDs))
+    let missing = new.nodes(in: entry.nodes.subtracting(state.joinedIDs))
     let reached = reach.connect(
       to: missing, from: state.localNode, state: store.journal.directory.path)
     return reached.group.ask(.look(), within: .seconds(5)).contains {

@@ -4,8 +4,7 @@ import CorosyncStore
 /// A change and its result as JSON.
 extension JSONObject {
   package init(_ outcome: EditOutcome) {
-    let (result, reasons) = outcome.result.nameAndReasons
-    self.init(result, outcome.edit, reasons: reasons, outcome)
+    self.init(outcome.result.nameAndReasons.name, outcome.edit, reasons: outcome.reasons, outcome)
   }
 
   /// Describes a change that is refused for its objections.
@@ -44,6 +43,7 @@ extension JSONObject {
     self = [
       "result": result, "file": file, "reasons": reasons,
       "entry": outcome?.entry?.description, "warnings": outcome?.warnings ?? [],
+      "isRollbackHeld": outcome?.isRollbackHeld ?? false,
       "oldVersion": oldVersion, "newVersion": edit.finalVersion ?? edit.candidate.configVersion,
       // The `config_version` of the content that the file has now.
       "version": outcome.map(\.version) ?? oldVersion,
@@ -116,7 +116,7 @@ extension SeriesOutcome: Encodable {
       "position": position, "steps": steps,
       "lines": LineDifference(from: series.contents.first ?? [], to: finalBytes).lines,
       "reasons": reasons, "warnings": warningsOfAllSteps, "version": version,
-      "members": members,
+      "isRollbackHeld": failedStep?.isRollbackHeld ?? false, "members": members,
     ]
     try json.adding(checkedEdit.map(JSONObject.init(linksOf:)) ?? [:]).encode(to: encoder)
   }
@@ -129,7 +129,7 @@ extension SeriesOutcome: Encodable {
   package var reasons: [String] {
     switch ending {
     case .stopped(let error): error.objections + [error.problem]
-    case .failed(let step): step.result.nameAndReasons.reasons
+    case .failed(let step): step.reasons
     case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
     }
   }

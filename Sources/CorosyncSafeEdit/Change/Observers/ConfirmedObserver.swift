@@ -49,6 +49,8 @@ extension ConfirmedObserver: WaitObserver {
   package func willAwaitConfirmation(of step: EditOutcome) {
     baseOfWaits?.willAwaitConfirmation(of: step)
   }
+
+  package func holdDidChange(to reasons: [String]) { baseOfWaits?.holdDidChange(to: reasons) }
 }
 
 extension ConfirmedObserver: PlanObserver {

@@ -11,6 +11,9 @@ package protocol WaitObserver: EditObserver {
 
   /// Called with the last step of a series, before the user can confirm it.
   func willAwaitConfirmation(of step: EditOutcome)
+
+  /// Called during that wait with the reasons to hold the rollback; they are empty when a hold ends.
+  func holdDidChange(to reasons: [String])
 }
 
 /// Tells an observer what a verification is waiting for, each time that changes.

@@ -52,9 +52,8 @@ extension EditOutcome {
   private func with(_ result: Result, version: UInt64?, state: ClusterState?) -> EditOutcome {
     EditOutcome(
       result: result, edit: edit, entry: entry, version: version, nodes: nodes,
-      lostNodes: lostNodes,
-      quorumChange: quorumChange, state: state, warnings: warnings, detailedAccount: detailedAccount
-    )
+      lostNodes: lostNodes, quorumChange: quorumChange, state: state, warnings: warnings,
+      isRollbackHeld: isRollbackHeld, detailedAccount: detailedAccount)
   }
 }
 

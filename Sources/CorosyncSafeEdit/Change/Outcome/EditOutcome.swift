@@ -14,7 +14,7 @@ public struct EditOutcome: Sendable {
     /// The whole cluster runs the new content.
     case verified
     /// All nodes run the new content, and will roll the change back unless the user confirms it
-    /// within this time.
+    /// within this time; see also ``EditOutcome/isRollbackHeld``.
     case unconfirmed(seconds: Int)
     /// The old content was restored, and the whole cluster runs it; the reasons are those of the
     /// failed change.
@@ -74,6 +74,12 @@ public struct EditOutcome: Sendable {
   /// The problems that did not change the result, one clause each.
   public internal(set) var warnings: [String]
 
+  /// True if the change has failed or was stopped, but its rollback would cost quorum or a member.
+  ///
+  /// The ``result`` is then `unconfirmed`. The nodes roll the change back as soon as that is harmless,
+  /// unless the user confirms it first.
+  public internal(set) var isRollbackHeld = false
+
   /// See ``failureAccount``; nil if the reasons of the result are all causes.
   var detailedAccount: FailureAccount?
 }
@@ -89,12 +95,29 @@ extension EditOutcome {
       nodes: nodes, state: state, warnings: warnings)
   }
 
-  /// True if the change was rolled back, or has an uncertain outcome.
+  /// True if the change was rolled back or should have been, or has an uncertain outcome.
   var hasFailed: Bool {
     switch result {
     case .rolledBack, .uncertain: true
-    case .unchanged, .dryRun, .written, .verified, .unconfirmed: false
+    case .unconfirmed: isRollbackHeld
+    case .unchanged, .dryRun, .written, .verified: false
     }
+  }
+
+  /// The reasons why the change has failed, one clause each; empty if it has not.
+  package var reasons: [String] {
+    guard isRollbackHeld, let account = detailedAccount else {
+      return result.nameAndReasons.reasons
+    }
+    return account.causes.map(\.description) + account.state
+  }
+
+  /// Returns the outcome of a change that has failed for some reasons, and stays because of `harm`.
+  func withRollbackHeld(for harm: [String], after reasons: [String]) -> EditOutcome {
+    let state = harm.map { "the rollback is held, because \($0)" }
+    var outcome = explained(by: FailureAccount(reasons, state: state, nextStep: .doctor))
+    outcome.isRollbackHeld = true
+    return outcome
   }
 
   /// Returns the same outcome with more warnings, each of them once.

@@ -45,8 +45,9 @@ extension FailureAccount {
 }
 
 extension EditOutcome {
-  /// The account of an uncertain outcome; nil for other results.
+  /// The account of an uncertain outcome, or of a held rollback; nil for other results.
   package var failureAccount: FailureAccount? {
+    if isRollbackHeld { return detailedAccount }
     guard case .uncertain(let reasons) = result else { return nil }
     return detailedAccount ?? FailureAccount(reasons, nextStep: .doctor)
   }

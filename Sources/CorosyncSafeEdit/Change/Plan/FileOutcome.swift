@@ -12,11 +12,7 @@ public indirect enum FileOutcome: Sendable {
   /// True if the file has the requested content, or if a dry run has passed.
   public var isSuccess: Bool {
     switch self {
-    case .single(let outcome):
-      switch outcome.result {
-      case .unchanged, .dryRun, .written, .verified, .unconfirmed: true
-      case .rolledBack, .uncertain: false
-      }
+    case .single(let outcome): !outcome.hasFailed
     case .series(let outcome):
       switch outcome.ending {
       case .completed, .dryRun: true

@@ -154,9 +154,10 @@ struct ChangeInSteps: UsesEditContext {
     return EditOutcome(
       result: result, edit: edit, entry: series.steps.first?.entry ?? last.entry,
       version: last.version, nodes: last.nodes,
+      lostNodes: last.isRollbackHeld ? last.lostNodes : [],
       isConfirmableOnAllNodes: last.isConfirmableOnAllNodes, quorumChange: last.quorumChange,
-      state: last.state,
-      warnings: series.warnings + last.warnings)
+      state: last.state, warnings: series.warnings + last.warnings,
+      isRollbackHeld: last.isRollbackHeld)
   }
 }
 

@@ -17,11 +17,13 @@ struct RemainingLinksCheck: UsesEditContext {
     guard let state = try clusterState(), let last = steps.last else { return }
     var former = try liveConfiguration()
     let live = former
+    if last.isUndone { try refuseHarm(ofUndoing: series) }
+    let forecast = LinkForecast(live: live, state: state, resolver: options.host?.resolver)
     for step in steps {
       let content = configuration(after: step)
       // A rollback restores dead links too.
-      if !step.isUndone { try refuseDeadLinks(addedTo: former, by: content, step, state) }
-      try refuseIsolation(from: former, to: content, step, state)
+      if !step.isUndone { try refuseDeadLinks(addedTo: former, by: content, step, forecast) }
+      try refuseIsolation(from: former, to: content, step, forecast)
       former = content
     }
     if !last.isUndone { try testNewLinks(of: former, besides: live, state) }
@@ -33,9 +35,9 @@ struct RemainingLinksCheck: UsesEditContext {
 
   private func refuseDeadLinks(
     addedTo former: Configuration, by content: Configuration, _ step: SeriesStep,
-    _ state: ClusterState
+    _ forecast: LinkForecast
   ) throws(SafeEditError) {
-    let dead = links(of: content, in: state).filter { link in
+    let dead = forecast.links(of: content).filter { link in
       !link.isConnected && !former.links.contains(link.number)
     }
     guard let number = dead.first?.number else { return }
@@ -45,10 +47,11 @@ struct RemainingLinksCheck: UsesEditContext {
   }
 
   private func refuseIsolation(
-    from former: Configuration, to content: Configuration, _ step: SeriesStep, _ state: ClusterState
+    from former: Configuration, to content: Configuration, _ step: SeriesStep,
+    _ forecast: LinkForecast
   ) throws(SafeEditError) {
-    let subject = HazardSubject(
-      from: former, to: content, cluster: state.with(links: links(of: former, in: state)))
+    let state = forecast.state.with(links: forecast.links(of: former))
+    let subject = HazardSubject(from: former, to: content, cluster: state)
     let isolation = options.hazardRules.hazards(of: subject).first { hazard in
       hazard.id == .lastLinkRemoved || hazard.id == .lastLinkOfNodeRemoved
     }
@@ -77,26 +80,6 @@ struct RemainingLinksCheck: UsesEditContext {
       _ = try preflight?.run(on: group)
     } catch {
       throw .objected(error.reasons.map { Objection(message: $0.description, advice: $0.advice) })
-    }
-  }
-
-  /// Returns the links that this node would have with a content.
-  ///
-  /// A link counts as connected unless all running links with the same two addresses are down.
-  private func links(of content: Configuration, in state: ClusterState) -> [ClusterState.Link] {
-    let peers = state.joinedIDs.intersection(content.nodeIDs).subtracting([state.localNode])
-    return content.links.flatMap { number in
-      let addresses = content.addresses(on: number).compactMapValues { text in
-        content.address(of: text, options.host?.resolver)
-      }
-      return peers.sorted().map { peer in
-        let running = state.links.filter { link in
-          link.peer == peer && link.localAddress == addresses[state.localNode]
-            && link.remoteAddress == addresses[peer]
-        }
-        let isConnected = running.isEmpty || running.contains(where: \.isConnected)
-        return ClusterState.Link(peer: peer, number: number, isConnected: isConnected)
-      }
     }
   }
 }

@@ -34,6 +34,11 @@ struct SeriesStepLoop: UsesEditContext {
         warnings: warnings + (isCancelled ? [Self.rollbackIsCancelled] : []))
     }
     let goal = direction == .back ? 0 : plan.titles.count
+    do {
+      if goal < position { try refuseHarm(ofUndoing: held.series) }
+    } catch {
+      return outcome(.stopped(error))
+    }
     while position != goal {
       let next = direction == .back ? position - 1 : position + 1
       let step = seriesStep(from: position, to: next, canPause: waitsForConfirmation)
@@ -47,6 +52,7 @@ struct SeriesStepLoop: UsesEditContext {
         reportEnd(of: step, made)
         switch made.result {
         case .verified, .written, .unchanged: outcomes.append(made)
+        case .unconfirmed where made.isRollbackHeld: return outcome(.failed(made))
         case .unconfirmed where !waitsForConfirmation:
           outcomes.append(made)
           position = next
@@ -57,6 +63,8 @@ struct SeriesStepLoop: UsesEditContext {
           switch decision(about: made.entry) {
           case .confirmed: outcomes.append(made)
           case .rolledBack: return undoUnconfirmed(made, from: position)
+          case .rollbackRefused(let harm):
+            return outcome(.failed(made.withRollbackRefused(for: harm)))
           case .unknown: return outcome(.failed(made))
           }
         case .rolledBack(let reasons):
@@ -105,12 +113,18 @@ struct SeriesStepLoop: UsesEditContext {
     return step.afterLossOfQuorum(in: try? cluster?.state(within: .seconds(5)))
   }
 
-  private enum Decision { case confirmed, rolledBack, unknown }
+  private enum Decision {
+    case confirmed, rolledBack, unknown
+
+    /// The user has stopped the command, but the members object to the rollback.
+    case rollbackRefused([Objection])
+  }
 
   /// Waits until the user has decided about a change, or until the time is over.
   private func decision(about id: EntryID?) -> Decision {
     guard let id else { return .unknown }
     var isUndoRequested = false
+    var announcedHold: [String]?
     while let entry = try? store.journal.entry(id) {
       // Only `verified` counts. At the stage before it, other nodes may not know the decision yet,
       // and the change can still be undone.
@@ -120,7 +134,16 @@ struct SeriesStepLoop: UsesEditContext {
       if let live = try? store.liveContent(of: entry), live.content != .new { return .rolledBack }
       if observer.interruption != nil, !isUndoRequested {
         isUndoRequested = true
-        _ = try? context.decisionSender.decide(.back)
+        do {
+          _ = try context.decisionSender.decide(.back)
+        } catch {
+          // After any other failure, the guards roll the change back at its deadline.
+          if case .objected(let harm) = error { return .rollbackRefused(harm) }
+        }
+      }
+      if entry.holdReasons != announcedHold {
+        announcedHold = entry.holdReasons
+        (observer as? any WaitObserver)?.holdDidChange(to: entry.holdReasons ?? [])
       }
       // The guards undo a change within seconds, but take over 90 to close one that they keep.
       // So the wait ends 150 seconds after the deadline, and at once if the entry has none.
@@ -147,6 +170,18 @@ struct SeriesStepLoop: UsesEditContext {
     case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)
     default: break
     }
+    return outcome
+  }
+}
+
+extension EditOutcome {
+  /// Returns the outcome of a step that goes on waiting, because Ctrl-C would have done harm.
+  fileprivate func withRollbackRefused(for harm: [Objection]) -> EditOutcome {
+    let rollback: ShellCommand = "corosync-edit rollback"
+    let forced = rollback.appending(harm.flatMap { ["--force", $0.id] })
+    let way = "to roll it back anyway: \(here: forced)"
+    var outcome = explained(by: FailureAccount(causes: harm, state: [way], nextStep: .doctor))
+    outcome.isRollbackHeld = true
     return outcome
   }
 }

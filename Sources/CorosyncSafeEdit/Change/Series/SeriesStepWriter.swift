@@ -23,6 +23,7 @@ struct SeriesStepWriter: UsesEditContext {
     let protected = try rethrowing(new.document.applying(timers.beginning), as: SafeEditError.edit)
     let first = try change.run(origin.with(.candidate(protected.bytes, base: base)))
     if case .uncertain = first.result { return first }
+    if first.isRollbackHeld { return first }
     if options.isDryRun { return first }
     // A rollback changes the encryption too, and so leaves the timers as well.
     return remove(timers, after: first, origin)

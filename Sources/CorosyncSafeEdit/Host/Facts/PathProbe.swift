@@ -17,7 +17,7 @@ struct PathProbe {
     case answered
     /// Nothing has answered, which may be due to a firewall that lets corosync's packets pass.
     case unanswered
-    /// The route leads to the address without a router, and neighbor resolution has failed.
+    /// Neighbor resolution has failed for an address on the segment, or the interface has no carrier.
     case unresolved
     case noRoute
     /// This process can't send from the local address.
@@ -31,12 +31,16 @@ struct PathProbe {
     /// Nil if the other machine is behind a router or a tunnel.
     let neighbors: NeighborResolution?
 
+    /// True if the interface through which the packets leave is known to have no carrier.
+    let isUnplugged: Bool
+
     var isResolved: Bool { neighbors?.hasResolved(remote) == true }
 
     var result: Result {
       let pings = ping.result
       if pings.answered > 0 { return .answered }
       if pings.refusal == .noRoute { return .noRoute }
+      if isUnplugged { return .unresolved }
       let isNeighbor = neighbors != nil
       return isNeighbor && !isResolved ? .unresolved : .unanswered
     }
@@ -61,9 +65,8 @@ struct PathProbe {
     var resolutions: [Origin: NeighborResolution] = [:]
     // Only the route shows whether an address is a neighbor. An address in the same subnet can be
     // behind a router, and one in another subnet can be on the same segment.
-    func neighbors(from local: IPAddress, to remote: IPAddress) -> NeighborResolution? {
-      guard let route = KernelRoute(from: local, to: remote), route.isDirect,
-        let interface = interfaces[route.interfaceIndex]?.interface
+    func neighbors(from local: IPAddress, by route: KernelRoute) -> NeighborResolution? {
+      guard route.isDirect, let interface = interfaces[route.interfaceIndex]?.interface
       else { return nil }
       let origin = Origin(local: local, route: route)
       resolutions[origin] = resolutions[origin] ?? NeighborResolution(on: interface, own: local)
@@ -73,7 +76,10 @@ struct PathProbe {
       guard let local = IPAddress(ends.local), let remote = IPAddress(ends.remote),
         let ping = ICMPPingProbe(from: local, to: remote)
       else { return nil }
-      return Path(remote: remote, ping: ping, neighbors: neighbors(from: local, to: remote))
+      let route = KernelRoute(from: local, to: remote)
+      return Path(
+        remote: remote, ping: ping, neighbors: route.flatMap { neighbors(from: local, by: $0) },
+        isUnplugged: route.flatMap { interfaces[$0.interfaceIndex] }?.interface.hasCable == false)
     }
     self.resolutions = Array(resolutions.values)
   }

@@ -86,6 +86,9 @@ protocol JobStep {
   /// steps.
   func needsUndo(_ context: JobContext) -> Bool
 
+  /// The voter that ``undo(_:)`` stops; by default none.
+  var voterStoppedByUndo: JobUndoCheck.Voter? { get }
+
   /// True if ``undo(_:)`` is that of the step before, and is called once for both; by default false.
   var sharesUndoWithPreviousStep: Bool { get }
 }
@@ -94,6 +97,7 @@ extension JobStep {
   var reloadedContents: [Data] { [] }
   func daemons(_ context: JobContext) -> [DaemonEffect] { [] }
   func needsUndo(_ context: JobContext) -> Bool { true }
+  var voterStoppedByUndo: JobUndoCheck.Voter? { nil }
   var sharesUndoWithPreviousStep: Bool { false }
 }
 

@@ -181,11 +181,7 @@ final class JobContext {
   /// Adds a change to ``changes``; throws if it has failed.
   func note(_ change: EditOutcome) throws(StepFailure) {
     changes.append(change)
-    switch change.result {
-    case .rolledBack(let reasons), .uncertain(let reasons):
-      throw StepFailure(reasons.map { Objection(message: $0) })
-    default: break
-    }
+    if change.hasFailed { throw StepFailure(change.reasons.map { Objection(message: $0) }) }
   }
 
   /// Repeats `problems` until it returns none; throws the last ones after the time limit.

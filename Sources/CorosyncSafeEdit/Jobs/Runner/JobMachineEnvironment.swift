@@ -34,8 +34,6 @@ protocol JobMachineEnvironment: LocalFileEnvironment {
 
   func randomBytes(_ count: Int) -> [UInt8]
 
-  func perform(_ action: SystemService.Action, _ service: SystemService) throws
-
   /// Carries out a request about the quorum device; returns its output.
   func perform(_ task: DeviceTask) throws -> [UInt8]
 
@@ -74,10 +72,6 @@ extension RealMachineEnvironment: JobMachineEnvironment {
   }
 
   func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
-
-  func perform(_ action: SystemService.Action, _ service: SystemService) throws {
-    try service.perform(action)
-  }
 
   func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
 

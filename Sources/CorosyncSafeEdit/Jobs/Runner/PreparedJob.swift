@@ -82,7 +82,9 @@ package struct PreparedJob: PreparedWork {
   private func checkResumption() throws(StepFailure) {
     let survey = JobRecordsOfMachines(of: record.machines, context)
     try survey.refuseIfRunning()
-    if direction != .stay, !survey.isOver(record) { try requireMachines(survey) }
+    guard direction != .stay, !survey.isOver(record) else { return }
+    try requireMachines(survey)
+    if direction == .back { try JobUndoCheck(context: context, steps: job.steps).run() }
   }
 
   private mutating func runAlone() throws(StepFailure) -> JobOutcome {
@@ -99,7 +101,11 @@ package struct PreparedJob: PreparedWork {
     try claim(survey)
 
     // 3. Make the steps, or undo them.
-    if direction == .back { return undo(job.steps.count, for: nil) }
+    if direction == .back {
+      // The user's request is refused at once; after a failure, the same check ends the rollback.
+      try JobUndoCheck(context: context, steps: job.steps).run()
+      return undo(job.steps.count, for: nil)
+    }
     if !record.isPastReturn {
       // An earlier program may have begun any step.
       var stepsToUndo = context.isResumed ? job.steps.count : 0
@@ -292,15 +298,7 @@ package struct PreparedJob: PreparedWork {
     context.isInterruptible = false
     context.isRollingBack = true
     context.forgetUnreachable()
-    var problems: [Objection] = []
-    // The result of an undo that also belongs to the step that is undone next.
-    var shared: Result<Void, StepFailure>?
-    for (index, step) in job.steps.enumerated().prefix(count).reversed()
-    where step.needsUndo(context) {
-      let result = undo(step, at: index, unlessKnown: shared)
-      if case .failure(let error) = result { problems += error.reasons }
-      shared = step.sharesUndoWithPreviousStep ? result : nil
-    }
+    var problems = undoSteps(Array(job.steps.prefix(count)))
     if problems.isEmpty { return closing(.rolledBack, for: failure) }
     let unreachable = context.connect(context.machines)
     if !unreachable.isEmpty, canChangeFile(without: unreachable.map(\.label)) {
@@ -310,6 +308,24 @@ package struct PreparedJob: PreparedWork {
           advice: "bring them back online, or continue without them: \(Self.forcedRollback)"))
     }
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
+  }
+
+  /// Returns the problems; if the file can't be restored, no step is undone.
+  private func undoSteps(_ steps: [any JobStep]) -> [Objection] {
+    do {
+      try JobUndoCheck(context: context, steps: steps).run()
+    } catch {
+      return error.reasons
+    }
+    var problems: [Objection] = []
+    // The result of an undo that also belongs to the step that is undone next.
+    var shared: Result<Void, StepFailure>?
+    for (index, step) in steps.enumerated().reversed() where step.needsUndo(context) {
+      let result = undo(step, at: index, unlessKnown: shared)
+      if case .failure(let error) = result { problems += error.reasons }
+      shared = step.sharesUndoWithPreviousStep ? result : nil
+    }
+    return problems
   }
 
   /// Undoes a step, or only reports the result of an undo that it shares with a later step.

@@ -71,14 +71,8 @@ struct ChangeFile: JobStep {
     // The answer is not needed: the request throws if another program has taken the job over.
     _ = try context.look(at: context.here.map { [$0] } ?? []).all()
     // Rolls back a guarded change of this job, if one is still waiting for its confirmation.
-    if context.mayHaveChangedFile { _ = try? context.editor().decide(.back) }
-    try context.wait { () throws(StepFailure) in
-      let (live, state) = try context.cluster()
-      return context.members.filter { !state.joinedIDs.contains(NodeID(rawValue: $0.id)) }.map {
-        Objection(
-          node: $0.name, message: "it has left the cluster", advice: advice($0, live, context))
-      }
-    }
+    if context.mayHaveChangedFile { try rollBackWaitingChange(context) }
+    try context.wait { () throws(StepFailure) in try absentMembers(context) }
     guard context.mayHaveChangedFile else { return }
     let editor = try context.editor { $0.forcedChecks.formUnion(forced) }
     _ = try refusing(editor.recover())
@@ -87,6 +81,31 @@ struct ChangeFile: JobStep {
     if let series = try refusing(editor.openSeries()).first {
       _ = try refusing(editor.resume(series, .back))
     }
+  }
+
+  /// Throws if the rollback would do harm; any other failure leaves it to the deadline.
+  private func rollBackWaitingChange(_ context: JobContext) throws(StepFailure) {
+    // A machine that the change has added is stopped already, or gets the file again at once.
+    let editor = try context.editor { $0.forcedChecks.insert(CheckName(RuleID.memberRemoved)) }
+    do {
+      _ = try editor.decide(.back)
+    } catch {
+      if case .objected = error { throw StepFailure(refused: error) }
+    }
+  }
+
+  /// Returns an objection for each member of the job that is not in the cluster.
+  func absentMembers(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    let (live, state) = try context.cluster()
+    return context.members.filter { !state.joinedIDs.contains(NodeID(rawValue: $0.id)) }.map {
+      Objection(
+        node: $0.name, message: "it has left the cluster", advice: advice($0, live, context))
+    }
+  }
+
+  /// True if the file has some of the step's changes, so that undoing the step takes a reload.
+  func isApplied(to live: Configuration) -> Bool {
+    next(after: live, through: contents.reversed()) != nil
   }
 
   /// Returns the way to bring a member back.
@@ -174,7 +193,7 @@ struct ChangeFile: JobStep {
       let seconds = entry.secondsToConfirm(at: editor.clock.now())
     else { return false }
     let secondsForOtherSteps = 60
-    return seconds > secondsForOtherSteps
+    return seconds > secondsForOtherSteps || entry.holdReasons != nil
   }
 }
 

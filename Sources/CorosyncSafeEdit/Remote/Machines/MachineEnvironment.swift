@@ -86,6 +86,7 @@ protocol MachineEnvironment: Sendable {
   func end(_ process: Int32)
 
   func state(of service: SystemService) throws -> SystemService.State
+  func perform(_ action: SystemService.Action, _ service: SystemService) throws
 
   /// Returns the programs that run on top of this machine's corosync.
   func workloads() -> Workloads

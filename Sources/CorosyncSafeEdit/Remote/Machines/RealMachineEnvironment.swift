@@ -95,6 +95,10 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func state(of service: SystemService) throws -> SystemService.State { try service.state() }
 
+  func perform(_ action: SystemService.Action, _ service: SystemService) throws {
+    try service.perform(action)
+  }
+
   func workloads() -> Workloads { .here() }
 
   var isCorosyncStopped: Bool { LocalDaemonProcess.isStopped(LocalDaemonProcess.find()) }

@@ -18,6 +18,7 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   /// The request was carried out, with warnings.
   case done(doubts: [String])
   case proof(ClusterLoadAnswer)
+  case rollbackHarm(RollbackHarm)
   case machine(JobMachineState)
   /// The output of a script, or the content of a file.
   case output(Data)

@@ -30,6 +30,9 @@ struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
 
   /// The details of the ``addresses``; nil if they are unknown.
   var assignedAddresses: [AssignedAddress]?
+
+  /// The entry of the node's last change if the user has confirmed that without its offline nodes.
+  var confirmedByForce: String?
 }
 
 /// An unfinished change of all nodes, as one node reports it.

@@ -8,7 +8,7 @@ extension NodeTask {
   /// Nil if there is nothing to tell: the name of this machine would say nothing about the cause.
   func awaited(from name: String?) -> String? {
     // The observer of the change is told what a verification waits for.
-    if self == .prove { return nil }
+    if case .prove = self { return nil }
     guard let name else { return readsState ? Self.awaitedLocalState : awaitedWork }
     return awaitedWork.map { "\($0) on \(name)" } ?? name
   }

@@ -8,7 +8,9 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Send the node's file, with its record of changes.
   ///
   /// Unless `isDryRun` is true, the node first takes care of changes that dead programs have left.
-  case look(isDryRun: Bool? = nil)
+  /// With `onlyRollbackHarm`, it sends the ``RollbackHarm`` of its unfinished change instead. That is
+  /// no request of its own, because an earlier agent would exit over it.
+  case look(isDryRun: Bool? = nil, onlyRollbackHarm: Bool? = nil)
   /// Send the key file that the node's configuration uses.
   case sendKey
   /// Send the keys that the node's daemon has loaded.
@@ -42,7 +44,9 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// those that have reported it to the sender.
   case reload(written: [UInt32]? = nil)
   /// Check that the cluster, as the node sees it, runs the current content of the file.
-  case prove
+  ///
+  /// With `acceptsDeadLinks`, links that don't connect are only a warning.
+  case prove(acceptsDeadLinks: Bool? = nil)
   /// Write the old content back.
   ///
   /// If `isPlaced` is true, it gets a higher `config_version`, because a node may have loaded the
@@ -51,11 +55,15 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Record that the change is final.
   case stand
   /// Let the node's guard wait this long for the user's confirmation.
-  case awaitWord(seconds: Int)
+  ///
+  /// `holdReasons` are there if the change has failed, and waits only because its rollback is held.
+  case awaitWord(seconds: Int, holdReasons: [String]? = nil)
   /// Close the change, whose result every node knows.
   case close
   /// Record that the change with this entry will be closed although some of its nodes are offline.
-  case excuseOfflineNodes(entry: String)
+  ///
+  /// With `isFinal`, it has been closed as confirmed, and their rollback no longer reopens it.
+  case excuseOfflineNodes(entry: String, isFinal: Bool? = nil)
 
   /// Close the record of a series of changes that has ended.
   case endSeries(String)

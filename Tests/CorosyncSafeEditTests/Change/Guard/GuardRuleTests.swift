@@ -15,7 +15,7 @@ struct GuardRuleTests {
     .verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
     arguments: [
       [], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"],
-      ["-DBLACKOUT"],
+      ["-DBLACKOUT"], ["-DHOLD"], ["-DHOLD", "-DOFFLINE"],
     ])
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(
@@ -48,9 +48,10 @@ struct GuardRuleTests {
     #expect(lines.count == 2592)
     for line in lines {
       let words = line.split(separator: " ").map { String($0) }
-      let numbers = words.dropLast(2).compactMap { Int($0) }
+      let numbers = words.dropLast(3).compactMap { Int($0) }
       let rule = try #require(Self.rule(numbers, needsConfirmation: needsConfirmation))
-      #expect(["\(rule.waitsOnlyForOfflineNodes)", "\(rule.action)"] == words.suffix(2), "\(rule)")
+      let answers = ["\(rule.waitsOnlyForOfflineNodes)", "\(rule.mayHoldRollback)", "\(rule.action)"]
+      #expect(answers == words.suffix(3), "\(rule)")
     }
   }
 
@@ -84,8 +85,8 @@ struct GuardRuleTests {
         ver[0] = runs % 3; ver[1] = runs / 3 % 3; ver[2] = runs / 9;
         const char *action = BACK(0) || RAISE(0) ? "rollBack" : LOAD(0) ? "reload"
           : !all(0, file[0]) ? "wait" : file[0] == 1 && rec[0] != COMMITTED ? "commit" : "end";
-        printf("%d %d %d %d %d %d %d %d %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
-          written, WAITS(0) ? "true" : "false", action);
+        printf("%d %d %d %d %d %d %d %d %s %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
+          written, WAITS(0) ? "true" : "false", MAYHOLD(0) ? "true" : "false", action);
       }
     }
 

@@ -11,8 +11,8 @@ final class RollbackBarrier {
   /// The longest wait for a member that does not write its file.
   static let limit = Duration.seconds(10)
 
-  /// The longest wait after a member or quorum was lost, when a watchdog may be running out.
-  static let limitAfterLoss = Duration.seconds(2)
+  /// The longest wait without quorum, when a watchdog may be running out.
+  static let limitWithoutQuorum = Duration.seconds(2)
 
   /// The time between two looks at the barrier.
   static let interval = Duration.milliseconds(100)
@@ -35,7 +35,7 @@ final class RollbackBarrier {
   /// The uptime from which the other members could have known of the rollback.
   private var waitStart: Duration?
 
-  /// The uptime at which a member or quorum was first missed during the wait.
+  /// The uptime at which quorum was first missed during the wait.
   private var lossTime: Duration?
 
   init(for change: JournalEntry, on node: LocalNode) {
@@ -80,8 +80,7 @@ final class RollbackBarrier {
 
   /// Returns true if this node may reload; `written` are nodes that are known to have the file.
   func isOpen(in state: ClusterState, written: Set<NodeID> = []) -> Bool {
-    let nodes = Set((change.change.members ?? []).map { NodeID(rawValue: $0) })
-    var awaited = nodes.intersection(state.joinedIDs).subtracting(written)
+    var awaited = change.nodes.intersection(state.joinedIDs).subtracting(written)
     if hasArrived { awaited.remove(state.localNode) }
     // A node that runs the rollback content has read it from its file, and may have no guard left.
     for member in state.joined
@@ -91,20 +90,19 @@ final class RollbackBarrier {
     if awaited.isEmpty { return true }
     let signaling = try? signal?.signalingNodes(within: Self.callLimit)
     if let signaling, awaited.isSubset(of: signaling) { return true }
-    let hasLoss = !nodes.isSubset(of: state.joinedIDs) || state.quorum?.isQuorate == false
-    return isWaitOver(afterLoss: hasLoss)
+    return isWaitOver(lacksQuorum: state.quorum?.isQuorate == false)
   }
 
-  private func isWaitOver(afterLoss hasLoss: Bool) -> Bool {
+  private func isWaitOver(lacksQuorum: Bool) -> Bool {
     let now = clock.uptime()
     // A node that could not write its own file has no signal whose delivery it could await.
     if waitStart == nil, !hasArrived { waitStart = now }
     guard let waitStart else { return false }
     if now - waitStart >= Self.limit { return true }
-    guard hasLoss else { return false }
+    guard lacksQuorum else { return false }
     let lossTime = lossTime ?? now
     self.lossTime = lossTime
-    return now - lossTime >= Self.limitAfterLoss
+    return now - lossTime >= Self.limitWithoutQuorum
   }
 
   private enum Delivery { case delivered, underWay, impossible }

@@ -1,0 +1,72 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Puts off a guard's rollback for as long as it would do harm, by moving the deadline.
+///
+/// The hold has no time limit, since its end would only cause the outage that it prevents.
+final class RollbackHold: ReadsLocalNode {
+  /// The seconds by which the deadline stays ahead, so that a flapping link starts no rollback.
+  static let lead = 60
+
+  /// The seconds for which a verdict on an unchanged cluster counts, and a moved deadline stays.
+  private static let interval = 5
+
+  let localNode: LocalNode
+  private let held: HeldEntry
+
+  /// Nil until the contents of the change have been read.
+  private var judge: RollbackJudge?
+  private var latest: (state: ClusterState, time: Duration, reasons: [String])?
+
+  private var entry: JournalEntry { held.entry }
+
+  init(of held: HeldEntry, on node: LocalNode) {
+    self.held = held
+    localNode = node
+  }
+
+  /// Records if the rollback is held in a state of the cluster; returns true if it is.
+  func update(_ rule: GuardRule, in state: ClusterState) -> Bool {
+    // At the stage `prepared`, the user or the command has decided on the rollback.
+    let mayHold = rule.mayHoldRollback && entry.stage != .prepared && entry.wasLoaded(by: state)
+    let reasons = mayHold ? reasons(in: state) : []
+    // A record that can't be written is tried again in the next round, and the hold does not need it.
+    if reasons.isEmpty {
+      if entry.holdReasons != nil { try? held.endHold() }
+      return false
+    }
+    let secondsLeft = entry.secondsToConfirm(at: clock.now()) ?? 0
+    if reasons != entry.holdReasons || secondsLeft <= Self.lead - Self.interval {
+      try? held.holdRollback(for: reasons, until: clock.now().adding(seconds: Self.lead))
+    }
+    return true
+  }
+
+  /// True if a rollback has to wait in a state of the cluster.
+  func isHarmful(in state: ClusterState) -> Bool { !reasons(in: state).isEmpty }
+
+  private func reasons(in state: ClusterState) -> [String] {
+    // The state does not show the networks of links that corosync no longer has. So these are probed
+    // again from time to time, and just before the rollback.
+    if let latest, latest.state == state, entry.awaitsConfirmation(at: clock.now()),
+      clock.uptime() - latest.time < .seconds(Self.interval)
+    {
+      return latest.reasons
+    }
+    if judge == nil { judge = try? rollbackJudge(of: entry) }
+    let reasons = judge?.harm(in: state).holdReasons ?? []
+    latest = (state, clock.uptime(), reasons)
+    return reasons
+  }
+}
+
+extension JournalEntry {
+  /// True if all nodes of the change are known to have loaded its new content, even offline ones.
+  ///
+  /// A node that has not could never rejoin, and so never end a hold.
+  func wasLoaded(by state: ClusterState) -> Bool {
+    if hasWaitedForConfirmation { return true }
+    let loaded = state.members.filter { $0.configVersion.flatMap(content(withVersion:)) == .new }
+    return nodes.isSubset(of: loaded.map(\.id))
+  }
+}

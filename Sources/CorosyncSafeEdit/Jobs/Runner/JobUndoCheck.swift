@@ -1,0 +1,68 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// Finds out before a job stops a service whether its change of the file can be undone too.
+///
+/// Otherwise the members would go on expecting a vote that they no longer get.
+struct JobUndoCheck {
+  /// What has begun to vote because of a job.
+  enum Voter { case device, newcomers }
+
+  let context: JobContext
+
+  /// The steps that are to be undone.
+  let steps: [any JobStep]
+
+  /// Throws if the job has to stay open; without a running corosync, the steps say what is wrong.
+  func run() throws(StepFailure) {
+    guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first,
+      let change = steps.lazy.compactMap({ $0 as? ChangeFile }).first, context.mayHaveChangedFile,
+      let (live, state) = try? context.cluster(), change.isApplied(to: live),
+      state.quorum?.isQuorate == true
+    else { return }
+    let editor = try context.editor()
+    // The guards undo a change that waits for its confirmation, whoever is offline.
+    let isLeftToGuards = try refusing(editor.unconfirmedEntry()) != nil
+    if !isLeftToGuards { try requireMembers(of: change) }
+
+    let current = try context.cluster().state
+    let former = change.contents.prefix(1).map { editor.configuration(Array($0)) }
+    var harm = RollbackJudge(localNode: editor.localNode, live: live, contents: former)
+      .harm(in: current)
+    // The job stops the machines that it has added.
+    harm.removedMembers = []
+    try refusing(harm.refuse(unlessForced: editor.perChange.forced))
+    try refuseLoss(of: voter, in: current, live)
+  }
+
+  /// Throws unless all members of the job are in the cluster, or soon return to it.
+  private func requireMembers(of change: ChangeFile) throws(StepFailure) {
+    guard context.isRollingBack else { return try context.refuse(change.absentMembers(context)) }
+    try context.wait { () throws(StepFailure) in try change.absentMembers(context) }
+  }
+
+  /// Throws if a node is offline, and the members need the voter in its place.
+  private func refuseLoss(of voter: Voter, in state: ClusterState, _ live: Configuration)
+    throws(StepFailure)
+  {
+    let newcomers = Set(context.outsiders.map { NodeID(rawValue: $0.id) })
+    let offline = live.nodes(notIn: state.joinedIDs.union(newcomers))
+    guard !offline.isEmpty, let quorum = state.quorum, quorum.isQuorate else { return }
+    let settings = QuorumSettings(live)
+    let votes = UInt64(settings.votes(of: state.joinedIDs.subtracting(newcomers)))
+    let keepsDeviceVote = voter == .newcomers && quorum.device == .cast
+    let deviceVotes = keepsDeviceVote ? UInt64(settings.votesOfDevice ?? 0) : 0
+    if votes + deviceVotes >= quorum.quorum { return }
+    let names = list(offline.map { escaped($0.label) })
+    let needed =
+      switch voter {
+      case .device: "corosync-qdevice"
+      case .newcomers: list(context.outsiders.map { escaped($0.name) })
+      }
+    throw StepFailure(
+      "a rollback would do harm now: without \(names), the members need the vote of \(needed) for "
+        + "quorum",
+      advice: "bring \(names) back first")
+  }
+}
