@@ -126,19 +126,20 @@ extension LinkForecast.Path {
 extension Configuration {
   /// True if the nodes that are no members could have quorum with this content.
   ///
-  /// `live` is the content that the members run. A quorum device that votes for them has no vote for
-  /// the others.
+  /// `live` is the content that the members run. A node that it has removed is taken to be off.
   func canBeQuorate(without state: ClusterState, running live: Configuration) -> Bool {
     let settings = QuorumSettings(self)
-    let absent = settings.ids.subtracting(state.joinedIDs)
+    let absent = settings.ids.intersection(live.nodeIDs).subtracting(state.joinedIDs)
     if absent.isEmpty { return false }
     guard settings.isVoting else { return true }
-    let present = settings.ids.subtracting(absent)
+    let present = settings.ids.intersection(state.joinedIDs)
     let isSameDevice = quorum.device?.net.host?.value == live.quorum.device?.net.host?.value
-    let hasDeviceVote = isSameDevice && state.quorum?.device == .cast
-    let verdicts = settings.verdicts(
-      of: [absent, present], device: hasDeviceVote ? present : absent)
-    return verdicts.first?.quorate.isEmpty == false
+    let votesForMembers = isSameDevice && state.quorum?.device == .cast
+    // With `two_node` in its place, the device could only give the other node the quorum that it has
+    // anyway, and fencing decides between the two.
+    let isDeviceOutOfReach = votesForMembers || QuorumSettings(live).isTwoNodeInEffect
+    let device = isDeviceOutOfReach ? present : absent
+    return settings.verdicts(of: [absent, present], device: device).first?.quorate.isEmpty == false
   }
 }
 
