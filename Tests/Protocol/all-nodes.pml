@@ -166,7 +166,7 @@ inline program() {
 #define loaded(j) (file[j] != 0 && (!up[j] || ver[j] != 0))
 #define HELD(i)  (MAYHOLD(i) && !alone(i) && !all(i,1) && loaded(0) && loaded(1) && loaded(2) && !rejected[i])
 #else
-#define HELD(i)  false
+#define HELD(i)  0
 #endif
 #define BACK(i)  (DUE(i) && !HELD(i))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))
@@ -236,8 +236,9 @@ inline program() {
 #define reject(i)  rejected[i] = true
 /* "confirm --force members" takes four rounds, each of which goes to one member after the other;
  * ForcedConfirmation in the code. Whatever fails ends it. */
-#define KEEP(i)    (stop && kpc == 0 && !done && HELD(i))
 #define agrees_to_keep(j) (guard[j] && !cut[j] && file[j] == 1 && ver[j] == 1 && !rejected[j])
+#define willing(i,j) (!sees(i,j) || agrees_to_keep(j))
+#define KEEP(i)    (stop && kpc == 0 && !done && HELD(i) && willing(i,0) && willing(i,1) && willing(i,2))
 #define has_kept(j) (!keeper[j] || !guard[j] && file[j] == 1)
 #define K          ((kpc - 1) % 3)
 inline confirmation() {

@@ -29,12 +29,14 @@ struct TwinMachine: MachineEnvironment {
 
   // MARK: The network
 
-  var addresses: [IPAddress] { [] }
+  var addresses: [IPAddress] = []
   var network: any MachineNetwork { TwinNetwork() }
   var resolver: Resolver? { nil }
   var impatientResolver: Resolver? { resolver }
 
-  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in .untested } }
+  var resultOfProbes = PathProbe.Result.untested
+
+  func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in resultOfProbes } }
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> { [] }
 

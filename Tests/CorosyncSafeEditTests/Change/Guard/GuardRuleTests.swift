@@ -50,7 +50,9 @@ struct GuardRuleTests {
       let words = line.split(separator: " ").map { String($0) }
       let numbers = words.dropLast(3).compactMap { Int($0) }
       let rule = try #require(Self.rule(numbers, needsConfirmation: needsConfirmation))
-      let answers = ["\(rule.waitsOnlyForOfflineNodes)", "\(rule.mayHoldRollback)", "\(rule.action)"]
+      let answers = [
+        "\(rule.waitsOnlyForOfflineNodes)", "\(rule.mayHoldRollback)", "\(rule.action)",
+      ]
       #expect(answers == words.suffix(3), "\(rule)")
     }
   }
