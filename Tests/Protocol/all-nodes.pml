@@ -222,9 +222,14 @@ inline program() {
 #define agrees(i)  (!runs(i,(file[i]+1)%3) && !runs(i,(file[i]+2)%3))
 #define WAITS(i)   (LIVE(i) && !OPEN(i) && !HELD(i) && agrees(i) && !all(i,file[i]))
 #define ready(i,j) (!sees(i,j) || file[j] == file[i] && !due[j] && (!guard[j] || WAITS(j)))
+#ifdef HOLD
+#define confirms(i) (kpc > 0 || keeper[0] && !sees(i,0) || keeper[1] && !sees(i,1) || keeper[2] && !sees(i,2))
+#else
+#define confirms(i) 0
+#endif
 #ifdef OFFLINE
-/* The operator does this in one partition only. */
-#define FORCE(i)   (stop && WAITS(i) && ready(i,0) && ready(i,1) && ready(i,2) && !excused[0] && !excused[1] && !excused[2])
+/* The operator does this, or confirms by force, in one partition only, and not both at once. */
+#define FORCE(i)   (stop && WAITS(i) && !confirms(i) && ready(i,0) && ready(i,1) && ready(i,2) && !excused[0] && !excused[1] && !excused[2])
 #define DIES(i)    (away[i] && !gone[i])
 #else
 #define FORCE(i)   false
@@ -238,7 +243,7 @@ inline program() {
  * ForcedConfirmation in the code. Whatever fails ends it. */
 #define agrees_to_keep(j) (guard[j] && !cut[j] && file[j] == 1 && ver[j] == 1 && !rejected[j])
 #define willing(i,j) (!sees(i,j) || agrees_to_keep(j))
-#define KEEP(i)    (stop && kpc == 0 && !done && HELD(i) && willing(i,0) && willing(i,1) && willing(i,2))
+#define KEEP(i)    (stop && kpc == 0 && !done && !excused[0] && !excused[1] && !excused[2] && HELD(i) && willing(i,0) && willing(i,1) && willing(i,2))
 #define has_kept(j) (!keeper[j] || !guard[j] && file[j] == 1)
 #define K          ((kpc - 1) % 3)
 inline confirmation() {

@@ -218,8 +218,10 @@ extension MachineRepairer {
       // A change that nobody has confirmed is bound to be rolled back.
       default: isUnconfirmed(entry) ? .rolledBack : .other
       }
+    let overruled = journal.wasConfirmedByForce(entry.id) ? entry.change.wayBackVersion : nil
     return RepairFacts.Change(
-      old: Data(old), new: Data(new), result: result, isRepair: entry.isRepair)
+      old: Data(old), new: Data(new), result: result, isRepair: entry.isRepair,
+      overruledVersion: overruled.flatMap { UInt64($0) })
   }
 
   private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {

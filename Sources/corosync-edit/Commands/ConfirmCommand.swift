@@ -141,7 +141,10 @@ extension ConfirmOrRollbackCommand {
         of: editor.decide(decision), toChanging: editor.store.file.path.string)
       if let entry { return entry }
     } catch SafeEditError.nodeRefused(let node, let reason) {
-      throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
+      let mayForce = decision != .back && overrides.force.isEmpty
+      let advice = mayForce ? editor.adviceOnForcedConfirmation() : nil
+      throw CommandError(
+        .refused, "\(escaped(node)): \(escaped(reason))", hints: advice.map { [$0] } ?? [])
     }
     throw try refusal(of: decision, by: editor)
   }

@@ -78,11 +78,8 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     return group
   }
 
-  /// Returns the clauses that end a refusal for a missing node: the outlook, and the way past it.
   private func fate(of entry: JournalEntry) -> String {
-    let outlook = entry.holdReasons == nil ? Self.stillWaits : Self.isHeld
-    guard let advice = (try? forcedConfirmation(of: entry))?.advice else { return outlook }
-    return "\(outlook); \(advice)"
+    entry.holdReasons == nil ? Self.stillWaits : Self.isHeld
   }
 
   /// Makes nodes record a change as final; if one refuses, tries to roll it back, and throws.

@@ -114,6 +114,13 @@ struct ForcedConfirmation: ReadsLocalNode {
 }
 
 extension SafeEditor {
+  /// Returns the advice to confirm the waiting change without its offline nodes; nil if it has none,
+  /// or if that would be refused.
+  package func adviceOnForcedConfirmation() -> String? {
+    guard let entry = try? unconfirmedEntry() else { return nil }
+    return (try? context.decisionSender.forcedConfirmation(of: entry))?.advice
+  }
+
   /// Returns the names of the offline nodes without which a change was confirmed; usually none.
   package func nodesMissingConfirmation(of entry: JournalEntry) -> [String] {
     guard store.journal.wasConfirmedByForce(entry.id), let live = try? liveConfiguration() else {

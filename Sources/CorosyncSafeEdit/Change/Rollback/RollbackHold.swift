@@ -18,6 +18,9 @@ final class RollbackHold: ReadsLocalNode {
   private var judge: RollbackJudge?
   private var latest: (state: ClusterState, time: Duration, reasons: [String])?
 
+  /// The uptime since which an offline node has been connected; nil while none is.
+  private var connectedSince: Duration?
+
   private var entry: JournalEntry { held.entry }
 
   init(of held: HeldEntry, on node: LocalNode) {
@@ -32,7 +35,12 @@ final class RollbackHold: ReadsLocalNode {
     let reasons = mayHold ? reasons(in: state) : []
     // A record that can't be written is tried again in the next round, and the hold does not need it.
     if reasons.isEmpty {
+      connectedSince = nil
       if entry.holdReasons != nil { try? held.endHold() }
+      return false
+    }
+    if isStalled(in: state) {
+      try? held.advance(to: .prepared, note: "rolling back")
       return false
     }
     let secondsLeft = entry.secondsToConfirm(at: clock.now()) ?? 0
@@ -44,6 +52,28 @@ final class RollbackHold: ReadsLocalNode {
 
   /// True if a rollback has to wait in a state of the cluster.
   func isHarmful(in state: ClusterState) -> Bool { !reasons(in: state).isEmpty }
+
+  /// True if a node is back, but can't join because its rollback file lacks a member.
+  ///
+  /// corosync then forms one membership after the other, and delivers no message. That node counts as
+  /// a member that runs the rollback, which all others have to follow.
+  private func isStalled(in state: ClusterState) -> Bool {
+    guard let judge, let cluster, let rollback = judge.contents.first,
+      !state.joinedIDs.isSubset(of: rollback.nodeIDs)
+    else { return false }
+    let links = cluster.linkCounters(of: judge.live, waiting: .seconds(1)).map(\.link)
+    let ofOfflineNodes = links.filter { !state.joinedIDs.contains($0.peer) }
+    // The list is empty if corosync is too busy to answer.
+    if ofOfflineNodes.isEmpty { return false }
+    guard ofOfflineNodes.contains(where: \.isConnected) else {
+      connectedSince = nil
+      return false
+    }
+    let start = connectedSince ?? clock.uptime()
+    connectedSince = start
+    // A node that can join needs much less than that.
+    return clock.uptime() - start > judge.live.timeToConnect * 3
+  }
 
   private func reasons(in state: ClusterState) -> [String] {
     // The state does not show the networks of links that corosync no longer has. So these are probed

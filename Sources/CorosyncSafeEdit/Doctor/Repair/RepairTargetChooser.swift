@@ -70,6 +70,9 @@ struct RepairTargetChooser {
       let reason = "the quorate partition would not be quorate under the other nodes' newer file"
       return .ambiguous(targets + rivals, reason: reason)
     }
+    if let confirmed = confirmedContent(in: partition) {
+      return .target(target(running: confirmed, in: partition))
+    }
     // A repair replaces what the others run without a rollback, so the user has to break a tie.
     let winner = runningContents(of: partition).winner(among: partition.ids.count)
     if case .majority(let content) = winner {
@@ -87,6 +90,15 @@ struct RepairTargetChooser {
     let files = contents.ofFiles.map { target(for: $0, reason: "chosen with --from") }
     if files.isEmpty { return .none }
     return .ambiguous(files, reason: "no node has a file that matches the running configuration")
+  }
+
+  /// Returns the file of a forced confirmation, if the other members have returned with its rollback.
+  private func confirmedContent(in partition: Partition) -> RunningContents.Content? {
+    let all = runningContents(of: partition).all
+    guard all.count == 2 else { return nil }
+    return all.first { content in
+      all.contains { contents.isConfirmed(content.file, over: $0.file) }
+    }
   }
 
   /// Returns the newer files with which other nodes would have quorum, and the partition would not.

@@ -96,6 +96,13 @@ struct KnownContents {
     changes.contains { $0.result == .verified && $0.new.elementsEqual(file.document.bytes) }
   }
 
+  /// True if the user has confirmed one file without the nodes that have rolled it back to the other.
+  func isConfirmed(_ file: Configuration, over rollback: Configuration) -> Bool {
+    changes.contains { change in
+      change.overruledVersion == rollback.version && change.new.elementsEqual(file.document.bytes)
+    }
+  }
+
   func wasRolledBack(_ file: Configuration) -> Bool {
     !isVerified(file)
       && changes.contains { $0.result == .rolledBack && $0.new.elementsEqual(file.document.bytes) }

@@ -18,26 +18,40 @@ struct JobUndoCheck {
   func run() throws(StepFailure) {
     guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first,
       let change = steps.lazy.compactMap({ $0 as? ChangeFile }).first, context.mayHaveChangedFile,
-      let (live, state) = try? context.cluster(), change.isApplied(to: live),
-      state.quorum?.isQuorate == true
+      let live = try? context.cluster().live, change.isApplied(to: live)
     else { return }
     let editor = try context.editor()
     // The guards undo a change that waits for its confirmation, whoever is offline.
     let isLeftToGuards = try refusing(editor.unconfirmedEntry()) != nil
-    if !isLeftToGuards { try requireMembers(of: change) }
+    if isLeftToGuards { awaitLossOfSilentMembers(of: live) } else { try requireMembers(of: change) }
 
-    let current = try context.cluster().state
+    let state = try context.cluster().state
     let former = change.contents.prefix(1).map { editor.configuration(Array($0)) }
     var harm = RollbackJudge(localNode: editor.localNode, live: live, contents: former)
-      .harm(in: current)
+      .harm(in: state)
     // The job stops the machines that it has added.
     harm.removedMembers = []
     try refusing(harm.refuse(unlessForced: editor.perChange.forced))
-    try refuseLoss(of: voter, in: current, live)
+    try refuseLoss(of: voter, in: state, live)
   }
 
-  /// Throws unless all members of the job are in the cluster, or soon return to it.
+  /// Gives corosync the time to notice that members have failed, which ssh shows at once.
+  private func awaitLossOfSilentMembers(of live: Configuration) {
+    let names = context.connect(context.members).map(\.label)
+    let silent = context.members.filter { names.contains($0.name) }.map { NodeID(rawValue: $0.id) }
+    _ = context.runner.machine.clock.poll(every: .milliseconds(300), within: live.timeToConnect * 3)
+    {
+      let members = try? context.cluster().state.joinedIDs
+      return members?.isDisjoint(with: silent) == true ? true : nil
+    }
+  }
+
+  /// Throws unless all members of the job answer, and are in the cluster or soon return to it.
   private func requireMembers(of change: ChangeFile) throws(StepFailure) {
+    let unreachable = context.connect(context.members)
+    guard unreachable.isEmpty else {
+      throw StepFailure(unreachable.map { Objection(unreachable: $0) })
+    }
     guard context.isRollingBack else { return try context.refuse(change.absentMembers(context)) }
     try context.wait { () throws(StepFailure) in try change.absentMembers(context) }
   }

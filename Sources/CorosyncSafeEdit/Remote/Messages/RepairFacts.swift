@@ -47,6 +47,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
     /// True if a repair has made it; nil from earlier programs.
     var isRepair: Bool?
+
+    /// The `config_version` of its rollback file if the user has confirmed it without offline nodes.
+    var overruledVersion: UInt64?
   }
 
   /// The state of the unfinished changes in the machine's journal.

@@ -23,7 +23,8 @@ struct RollbackHarm: Codable, Hashable, Sendable {
 
   /// Adds the harm that another member sees; of each kind, the first one is kept.
   mutating func merge(_ other: RollbackHarm) {
-    losses = (losses + other.losses).uniqued(on: \.id)
+    // Both ends of a dead link report it, under different names.
+    losses = (losses + other.losses).uniqued { $0.id == RuleID.quorumLost.rawValue }
     removedMembers = (removedMembers + other.removedMembers).uniqued(on: \.id)
     if other.mayEndSplitBrain { mayEndSplitBrain = true }
   }

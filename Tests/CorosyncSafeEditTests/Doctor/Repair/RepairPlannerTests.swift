@@ -211,6 +211,16 @@ struct RepairPlannerTests {
     }
   }
 
+  @Test func aForcedConfirmationOutweighsTheNodesThatReturnWithItsRollback() {
+    let kept = Self.file(version: 2, token: 5000)
+    let rollback = Self.file(version: 3)
+    let confirmation = RepairFacts.Change(
+      old: Data(Self.file().utf8), new: Data(kept.utf8), result: .verified, overruledVersion: 3)
+    let returned = Machine(file: rollback, running: rollback)
+    let plan = plan(Machine(file: kept, running: kept, changes: [confirmation]), returned, returned)
+    #expect(plan.target?.source == "uno")
+  }
+
   @Test func anEmptiedFileIsNotTakenForTheExample() {
     #expect(!Machine(file: "", members: [1]).surveyed(as: 1).state.hasAndRunsExample)
   }
