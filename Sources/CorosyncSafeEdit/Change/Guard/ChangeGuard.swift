@@ -64,6 +64,10 @@ package struct ChangeGuard: ReadsLocalNode {
       case .mayHaveMissedDecision(let rule, let cluster):
         if let result = catchUp(rule, in: cluster) { return result }
       case .awaitingConfirmation: pause()
+      case .rollbackHeld where limit != nil:
+        // A hold has no end that a command could wait for.
+        let reasons = entry.holdReasons ?? []
+        return .failed(reasons: reasons.map { "the rollback is held, because \($0)" })
       case .rollbackHeld:
         // The change may have failed before it reached the shared file, and the hold may last days.
         _ = updateSharedFile(to: .new)

@@ -28,8 +28,19 @@ struct RollbackJudge: ReadsLocalNode {
     let mayHaveTwoQuorateHalves = store.isOfProxmox && QuorumSettings(live).isTwoNodeInEffect
     harm.mayEndSplitBrain =
       (ofQuorum != nil && mayHaveTwoQuorateHalves)
-      || contents.contains { $0.canBeQuorate(without: state, running: live) }
+      || contents.contains { mayHaveRival(with: $0, in: state) }
     return harm
+  }
+
+  /// True if a content could give quorum to the offline nodes.
+  private func mayHaveRival(with content: Configuration, in state: ClusterState) -> Bool {
+    guard content.canBeQuorate(without: state, running: live) else { return false }
+    // Where `two_node` has replaced the device, that could only give the other node the quorum which
+    // it has anyway. Under Pacemaker, fencing decides between the two.
+    let hasReplacedDevice = content.quorum.device != nil && QuorumSettings(live).isTwoNodeInEffect
+    guard hasReplacedDevice else { return true }
+    let pacemaker = try? localNode.setup.machine?.state(of: .pacemaker)
+    return pacemaker?.isRunning != true
   }
 
   private func lossOfQuorum(in state: ClusterState) -> Objection? {
@@ -135,10 +146,7 @@ extension Configuration {
     let present = settings.ids.intersection(state.joinedIDs)
     let isSameDevice = quorum.device?.net.host?.value == live.quorum.device?.net.host?.value
     let votesForMembers = isSameDevice && state.quorum?.device == .cast
-    // With `two_node` in its place, the device could only give the other node the quorum that it has
-    // anyway, and fencing decides between the two.
-    let isDeviceOutOfReach = votesForMembers || QuorumSettings(live).isTwoNodeInEffect
-    let device = isDeviceOutOfReach ? present : absent
+    let device = votesForMembers ? present : absent
     return settings.verdicts(of: [absent, present], device: device).first?.quorate.isEmpty == false
   }
 }

@@ -148,7 +148,6 @@ struct RollbackJudgeTests {
     (file(votes: [2, 1]), file(votes: [1, 1])),
     (file(votes: [1, 1], quorum: device), file(votes: [1, 1])),
     (file(votes: [1, 1], quorum: "two_node: 1"), file(votes: [1, 1])),
-    (file(votes: [1, 1], quorum: "two_node: 1"), file(votes: [1, 1], quorum: device)),
     (file(votes: [1, 1], quorum: "two_node: 1"), file(votes: [1, 1, 1])),
   ])
   func `a survivor keeps the file that gives it quorum`(live: Configuration, old: Configuration)
@@ -161,6 +160,13 @@ struct RollbackJudgeTests {
   @Test func `nothing is held if the other node could be quorate with the old file`() throws {
     let cluster = Cluster(live: Self.file(votes: [1, 1], quorum: "two_node: 1"), members: [1])
     let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 2]))
+    #expect(harm.losses.map(\.id) == ["quorum-lost"])
+    #expect(harm.holdReasons.isEmpty)
+  }
+
+  @Test func `nor if it could win the old device, and nothing would fence it`() throws {
+    let cluster = Cluster(live: Self.file(votes: [1, 1], quorum: "two_node: 1"), members: [1])
+    let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 1], quorum: Self.device))
     #expect(harm.losses.map(\.id) == ["quorum-lost"])
     #expect(harm.holdReasons.isEmpty)
   }
