@@ -121,12 +121,12 @@ class Drill:
         )
 
     def advice(self, command: Command, verb: str) -> str:
-        """Returns the arguments of the forced command that a refusal has printed."""
-        pattern = rf"corosync-edit ({verb}( --force [\w-]+)+)$"
-        found = re.search(pattern, command.output, re.MULTILINE)
-        if not found:
-            raise Fault(f'"{command.line}" did not print a "{verb} --force"')
-        return found[1]
+        """Returns the arguments of the forced command that a refusal advises."""
+        pattern = rf"(?:to override:|corosync-edit {verb})((?: --force [\w-]+)+)$"
+        options = re.findall(pattern, command.output, re.MULTILINE)
+        if not options:
+            raise Fault(f'"{command.line}" did not print a --force for "{verb}"')
+        return verb + "".join(options)
 
     def refused(self, verb: str) -> str:
         """Runs a command that must be refused, and returns the one that overrides the refusal."""

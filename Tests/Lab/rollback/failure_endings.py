@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+import time
 from typing import Callable
 
 from hand_edits.cluster import Fault
 
-from . import services
 from .cluster import wait_until
-from .drill import DEADLINE, LONG_DEADLINE, Drill
-from .failures import Split
+from .drill import DEADLINE, LONG_DEADLINE, SECONDS_OF_GRACE, SECONDS_OF_HOLD, Drill
+from .failures import CRASH_OF_TRES, Split
 from .holds import Hold
 from .timeline import Excuse
 
@@ -17,6 +17,7 @@ FailureEnding = Callable[[Drill], None]
 
 # Longer than a partition without quorum waits for a rollback file, and shorter than one with it.
 SECONDS_OF_SLOW_DISK = 5
+SECONDS_TO_REJOIN = 20
 PORT_OF_QNETD = 5403
 
 # The rollback would do harm, and the deadline passes.
@@ -35,9 +36,33 @@ def held_confirm(drill: Drill) -> None:
     drill.await_commit()
 
 
+def held_accept(drill: Drill) -> None:
+    """The operator confirms while the old network is still dead."""
+    hold_past_deadline(drill)
+    drill.operator.run("confirm").await_exit(0)
+    mend_and_await_links(drill)
+    drill.await_commit()
+
+
+def held_reboot(drill: Drill) -> None:
+    """tres loses power during the hold, and boots after the last deadline that it has recorded."""
+    hold_past_deadline(drill)
+    drill.excuse(Excuse(CRASH_OF_TRES.absent))
+    drill.operator.note("tres loses power")
+    CRASH_OF_TRES.strike(drill.cluster)
+    time.sleep(SECONDS_OF_HOLD)
+    drill.operator.note("tres boots")
+    CRASH_OF_TRES.mend(drill.cluster)
+    drill.await_return()
+    time.sleep(SECONDS_OF_GRACE)
+    drill.require_change()
+    mend_and_roll_back(drill)
+
+
 def held_keep(drill: Drill) -> None:
     hold_past_deadline(drill)
-    keep_without_absent_nodes(drill)
+    force_confirmation(drill)
+    mend_and_await_commit(drill)
 
 
 # The rollback would do harm, and the operator asks for it.
@@ -50,7 +75,8 @@ def refused_rollback(drill: Drill) -> None:
 
 def refused_keep(drill: Drill) -> None:
     refuse_rollback(drill)
-    keep_without_absent_nodes(drill)
+    force_confirmation(drill)
+    mend_and_await_commit(drill)
 
 
 def refused_force(drill: Drill) -> None:
@@ -144,6 +170,15 @@ def rollback(drill: Drill) -> None:
     mend_and_await_rollback(drill)
 
 
+def keep(drill: Drill) -> None:
+    """The operator keeps the change without a node, which rolls back at its deadline."""
+    drill.change(2 * DEADLINE)
+    drill.strike()
+    force_confirmation(drill)
+    drill.pass_deadline()
+    mend_and_await_commit(drill)
+
+
 def quorum_lost(drill: Drill) -> None:
     """The survivors have quorum only with the old file."""
     drill.change(DEADLINE)
@@ -217,12 +252,15 @@ def mend_and_roll_back(drill: Drill) -> None:
     drill.await_rollback()
 
 
-def keep_without_absent_nodes(drill: Drill) -> None:
+def force_confirmation(drill: Drill) -> None:
     drill.operator.run(drill.refused("confirm")).await_exit(0)
+
+
+def mend_and_await_commit(drill: Drill) -> None:
     drill.mend()
     if isinstance(drill.failure, Split):
-        # That side has rolled back, and needs the members' file.
-        services.await_one_partition(drill.cluster)
+        # That side has rolled back, and needs the members' file. It joins before that if it can.
+        time.sleep(SECONDS_TO_REJOIN)
         drill.operator.run("doctor --fix --yes").await_exit(0)
     drill.await_return()
     drill.await_commit()

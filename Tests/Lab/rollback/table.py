@@ -74,6 +74,9 @@ def rows_of_dead_links() -> list[Row]:
     return [
         FailureRow(PMXCFS, LINK_MOVE, failures.OLD_CABLES, after.held_mend),
         FailureRow(PMXCFS, LINK_ADD, failures.OLD_LINK, after.held_mend),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_LINK, after.held_reboot),
+        FailureRow(PLAIN, LINK_MOVE, failures.OLD_CABLES, after.held_reboot),
+        FailureRow(PACEMAKER, LINK_MOVE, failures.OLD_CABLES, after.held_accept),
         FailureRow(PACEMAKER, LINK_ADD, failures.OLD_CABLE_OF_DOS, after.held_confirm),
         FailureRow(PACEMAKER, LINK_MOVE, failures.OLD_SWITCH_OF_DOS, after.refused_rollback),
         FailureRow(PMXCFS, move_of_two, failures.OTHER_CABLE_OF_DOS, after.held_confirm),
@@ -109,6 +112,7 @@ def rows_of_splits() -> list[Row]:
     dos, tres = failures.SPLIT_OF_DOS, failures.SPLIT_OF_TRES
     return [
         FailureRow(PMXCFS, changes.EXTRA_VOTE, dos, after.held_keep),
+        FailureRow(PLAIN, CIPHER, tres, after.keep),
         FailureRow(PMXCFS, changes.DEVICE_ADD, dos, after.held_mend),
         FailureRow(PLAIN, changes.NODE_ADD, dos, after.held_mend),
         FailureRow(PMXCFS, changes.FOURTH_NODE_REMOVE, tres, after.held_mend),

@@ -71,6 +71,8 @@ class Trial:
         for node in self.cluster.nodes:
             shutil.copytree(self.cluster.path(node, "log"), self.logs / node)
             (self.logs / node / "corosync.conf").write_text(self.cluster.file(node))
+            for output in self.cluster.path(node, ".").glob("*.out"):
+                shutil.copy(output, self.logs / node)
             events += [f"{line[:19]} {node:4} {line[20:]}" for line in judge.log(node)]
         lines = [self.row.name, *verdict.faults, ""]
         for command in operator.commands:
