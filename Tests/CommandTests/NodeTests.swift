@@ -29,7 +29,25 @@ import Testing
     #expect(result.errors.contains("open UDP 5405"), "\(result)")
   }
 
-  @Test(arguments: ["remove dos --with-files", "add tres --addr 10.0.0.3 --with-key"])
+  @Test func nodesAndTheDeviceGoInOneChange() throws {
+    let device = "device {\nmodel: net\nnet {\nhost: 10.9.0.1\nalgorithm: lms\n}\n}\n"
+    let bench = try CommandBench(
+      Self.three.replacing("votequorum\n", with: "votequorum\n\(device)"))
+    let words = try bench.words(["node", "remove", "tres", "--with-device", "--if-needed", "-y"])
+    let result = try CommandProcess.run(words, environment: bench.environment)
+    #expect(result.status == 0, "\(result)")
+    // No cluster runs this file, so the services are left to the operator.
+    #expect(result.errors.contains("systemctl disable --now corosync-qdevice"), "\(result)")
+    let text = try bench.text()
+    #expect(!text.contains(/tres|device/) && text.contains("two_node: 1"), "\(text)")
+    #expect(try CommandProcess.run(words, environment: bench.environment).status == 0)
+    #expect(try bench.history().count == 1)
+    #expect(try bench.runBare("node", "remove", "dos", "--with-device", "--stop").status == 64)
+  }
+
+  @Test(arguments: [
+    "remove dos --with-files", "remove dos --with-device", "add tres --addr 10.0.0.3 --with-key",
+  ])
   func whatNoRollbackUndoesCannotWaitForConfirmation(command: String) throws {
     let words = "node \(command) --confirm-within 5m".split(separator: " ").map(String.init)
     let result = try CommandBench().runBare(arguments: words)

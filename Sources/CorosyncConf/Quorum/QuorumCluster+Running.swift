@@ -35,7 +35,7 @@ extension QuorumCluster {
     form([state.joinedIDs])
     guard let seen = state.quorum else { return }
     let isCasting = seen.totalVotes > settings.votes(of: state.joinedIDs)
-    nodes.change { $0.adopt(seen, deviceVotes: isCasting) }
+    nodes.change { $0.adopt(seen, isDeviceCasting: isCasting) }
   }
 
   /// Makes the same cluster for further failures, after each of which the device decides anew.
@@ -48,7 +48,7 @@ extension QuorumCluster {
     guard let seen = state.quorum else { return }
     let isCasting = device != nil
     nodes.change { node in
-      node.adopt(seen, deviceVotes: isCasting)
+      node.adopt(seen, isDeviceCasting: isCasting)
       // The real nodes may have lost a tie that the simulated ones have won.
       if !seen.isQuorate { node.isQuorate = false }
     }
@@ -66,8 +66,12 @@ extension Votequorum {
     receiveExpectedVotes(rules.expected)
   }
 
-  fileprivate mutating func adopt(_ seen: ClusterState.QuorumState, deviceVotes: Bool) {
-    setFlag(.deviceVotes, deviceVotes)
+  fileprivate mutating func adopt(_ seen: ClusterState.QuorumState, isDeviceCasting: Bool) {
+    setFlag(.deviceVotes, isDeviceCasting)
+    if !isDeviceCasting, seen.expectedVotes >= seen.totalVotes {
+      // A daemon always expects the votes of its device, so fewer were set at run time.
+      deviceVotes = min(deviceVotes, seen.expectedVotes - seen.totalVotes)
+    }
     if seen.isQuorate {
       // The group is quorate, so treat it as the winner of any tie, whichever nodes it lost before.
       previousMembers = members

@@ -28,8 +28,9 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     public let isExact: Bool
   }
 
-  /// The quorum with the old file; in the plan for a running cluster, with the options in use.
-  public let before: State
+  /// The quorum with the old file; in the plan for a running cluster, with the options in use, and
+  /// with the expected votes that were lowered at run time.
+  public private(set) var before: State
 
   /// The quorum after all nodes have loaded the new file, and were restarted if necessary.
   public let after: State
@@ -63,6 +64,8 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
       from: inDaemon, to: inNewFile,
       isDeviceDead: (before: isDead, after: isDead && isSameDevice),
       offline: state.map { old.nodeIDs.subtracting($0.joinedIDs) } ?? [])
+    guard let state, inDaemon.members.count <= Self.nodeLimit else { return }
+    before = State(forcedIn: LiveQuorum(state, running: inDaemon)) ?? before
   }
 
   /// The most nodes that are simulated one by one.
@@ -170,6 +173,18 @@ extension QuorumEffect.State: CustomStringConvertible {
     }
     isExact = surveyor.isComplete
     survivesSomeNode = cluster.hasQuorum && surveyor.survivesSomeNode()
+  }
+
+  /// Takes the votes of a running cluster; nil unless it expects fewer than its settings give.
+  fileprivate init?(forcedIn live: LiveQuorum) {
+    guard let seen = live.state.quorum, !live.offline.isEmpty,
+      seen.expectedVotes < VotequorumSettingsOfNode(live.settings).expected,
+      let failures = live.toleratedFailures
+    else { return nil }
+    self.init(
+      isVoting: true, nodes: live.settings.members.count, votes: seen.totalVotes,
+      expectedVotes: seen.expectedVotes, quorum: seen.quorum, survivedFailures: failures,
+      survivesSomeNode: !live.dispensableNodes.isEmpty, isExact: true)
   }
 
   /// The state in words: `2 of 3 votes needed, 1 node can fail`.

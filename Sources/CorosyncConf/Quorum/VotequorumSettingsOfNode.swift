@@ -28,7 +28,9 @@ struct VotequorumSettingsOfNode: Sendable, Hashable {
     if settings.device == nil {
       deviceVotes = 0
     } else {
-      deviceVotes = settings.votesOfDevice ?? running?.deviceVotes ?? 0
+      // A daemon that can't compute the votes keeps those that it has.
+      let kept = settings.canComputeDeviceVotes ? nil : running?.deviceVotes
+      deviceVotes = settings.votesOfDevice ?? kept ?? 0
     }
     // With tracking, the highest expected votes so far take the place of `expected_votes`.
     let preset = tracksExpectedVotes ? running?.trackingBarrier : settings.expectedVotes

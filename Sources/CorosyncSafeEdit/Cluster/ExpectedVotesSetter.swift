@@ -20,6 +20,9 @@ package struct ExpectedVotesSetter {
   package let votes: UInt32
   package let before: QuorumStatus
   package let check: ExpectedVotesPreflight
+
+  /// The change without which the quorum would not last; nil if none is needed or possible.
+  package let removal: LostNodeRemoval?
   private let runtime: any QuorumRuntime
 
   /// Checks a number; nil if corosync runs without a quorum provider.
@@ -30,7 +33,10 @@ package struct ExpectedVotesSetter {
     self.runtime = runtime
     before = status
     self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
-    let members = try runtime.state(within: Self.limit).joinedIDs
+    let state = try runtime.state(within: Self.limit)
+    let members = state.joinedIDs
+    removal = LostNodeRemoval(ofOfflineNodesIn: state, from: configuration)
+      .flatMap { $0.isNeededForQuorum && $0.isAccepted ? $0 : nil }
     check = ExpectedVotesPreflight(
       self.votes, status: status, members: members, settings: QuorumSettings(configuration),
       manager: Workloads.manager(in: WorkloadFileReader()))

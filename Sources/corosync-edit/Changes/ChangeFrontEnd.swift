@@ -30,9 +30,6 @@ struct ChangeFrontEnd {
   /// The error to show in place of objections, if the command knows their cause.
   var causeOfObjections: CommandError?
 
-  /// More advice if the change would end quorum; nil for none.
-  var adviceWithoutQuorum: String?
-
   /// The errors to show in place of those of an operation, which does not know the cluster.
   var clearerErrors: [EditError: CommandError] = [:]
 
@@ -284,10 +281,7 @@ struct ChangeFrontEnd {
       return text.objectionsWithoutAdvice + [
         "hint: to make the change with a restart of \(subject), add --restart"
       ]
-    default:
-      let losesQuorum = edit.objections.hazards.contains { $0.id == .quorumLost }
-      guard losesQuorum, let adviceWithoutQuorum else { return text.objections }
-      return text.objections + [adviceWithoutQuorum]
+    default: return text.objections + text.adviceOnLostNodes
     }
   }
 

@@ -66,6 +66,19 @@ struct RefusalText {
       + edit.objections.independentHazards.compactMap { lines(of: $0).first } + failedChecks
   }
 
+  /// The removal that keeps quorum, if the change would end it while nodes are offline.
+  var adviceOnLostNodes: [String] {
+    guard edit.objections.hazards.contains(where: { $0.id == .quorumLost }), let state = edit.state,
+      let removal = LostNodeRemoval(ofOfflineNodesIn: state, from: edit.live),
+      !removal.nodes.isEmpty
+    else { return [] }
+    let removesNodes = edit.candidate.nodes.count < edit.live.nodes.count
+    guard removesNodes || removal.isNeededForQuorum else { return [] }
+    return [
+      "if all offline nodes are permanently gone, remove them together: \(here: removal.command)"
+    ]
+  }
+
   /// The failed checks of the cluster; no override is offered if one of them has none.
   private var failedChecks: [String] {
     let objections = edit.objections.preflight.map { Objection($0) }

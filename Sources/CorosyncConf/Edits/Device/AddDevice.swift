@@ -70,6 +70,9 @@ public struct AddDevice: EditOperation {
 /// `two_node` is enabled if the cluster has two nodes and neither would be quorate alone, with the
 /// same exceptions as in ``RemoveNode``.
 ///
+/// If nodes and the device are lost together, apply this after their ``RemoveNode`` operations, in the
+/// same change: either removal alone can cost the remaining nodes their quorum.
+///
 /// Throws ``EditError`` if there is no device.
 public struct RemoveDevice: EditOperation {
   /// True if `two_node: 1` is written in any case.

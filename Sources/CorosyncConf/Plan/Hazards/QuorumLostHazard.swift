@@ -30,8 +30,10 @@ enum QuorumLostHazard: HazardRule {
     let change = NewQuorumDangerFinder(subject)
     if case .neverQuorate? = change.newDanger { return change.advice }
     if !state.joinedIDs.isSuperset(of: subject.old.nodeIDs) {
+      let hasDeadDevice = subject.new.quorum.device != nil && state.isDeviceDead
       return
         "start the offline nodes first, or remove all permanently failed nodes in the same change"
+        + (hasDeadDevice ? ", if necessary with the quorum device" : "")
     }
     if subject.old.nodes.count == 1, QuorumSettings(subject.new).needsTwoNode {
       return

@@ -13,7 +13,7 @@ struct RemovedNodeReview {
     var review = ChangeReview()
     let nodes = change.removedNodes
     if nodes.isEmpty { return review }
-    if change.store.isOfProxmox { review.shown.notes = nodes.map(Self.noteOnProxmox) }
+    if change.store.isOfProxmox { review.shown.notes = nodes.map(noteOnProxmox) }
     if change.isForProxmox {
       review.shown.afterwards = nodes.map(Self.tasksOnProxmox)
     } else if !change.work.stopsRemovedNodes {
@@ -54,10 +54,16 @@ struct RemovedNodeReview {
 
   // MARK: Proxmox VE
 
-  private static func noteOnProxmox(about node: Node) -> String {
+  private func noteOnProxmox(about node: Node) -> String {
     let name = escaped(node.label)
-    return "Proxmox's own command for this is \"\(PvecmCommand.delnode(node.label))\"; the guests "
-      + "of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
+    let guests =
+      "the guests of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
+    if let state = change.state {
+      guard LostNodeRemoval(of: [node], from: change.old, in: state)?.suitsPvecm == true else {
+        return guests
+      }
+    }
+    return "Proxmox's own command for this is \"\(PvecmCommand.delnode(node.label))\"; \(guests)"
   }
 
   private static func tasksOnProxmox(for node: Node) -> Tasks {

@@ -113,7 +113,8 @@ package struct ExpectedVotesPreflight {
   /// Returns the command that gives quorum to the members, for advice about a refused change.
   ///
   /// The `condition` is what makes that command safe, with each `--force` that it has. Nil if an
-  /// absent node answers, because it may be in another partition.
+  /// absent node answers, because it may be in another partition, and if the command alone is not
+  /// enough.
   static func advice(for state: ClusterState, _ file: Configuration, _ host: HostReader?)
     -> (condition: String, command: ShellCommand)?
   {
@@ -127,7 +128,9 @@ package struct ExpectedVotesPreflight {
       .map(\.id)
     var condition = "if no other partition is running"
     if ids.contains(workloadsElsewhere) { condition += ", and the offline nodes run no resources" }
-    let way = WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: 0)
+    let uncastVotes = state.hasDeviceVote ? 0 : QuorumSettings(file).votesOfDevice ?? 0
+    let way = WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: uncastVotes)
+    if way.isBlockedByDevice(isWaiting: state.quorum?.isWaitingForAll ?? false) { return nil }
     return (condition, way.command.appending(ids.flatMap { ["--force", $0] }))
   }
 

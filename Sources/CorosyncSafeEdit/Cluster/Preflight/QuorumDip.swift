@@ -1,23 +1,33 @@
 import CorosyncConf
 
-/// The loss of quorum for an instant, in a reload that changes the votes of a member.
+/// The loss of quorum for an instant, in a reload that changes the votes of a member or the device.
 ///
 /// Each member announces its own votes and expected votes. Until a node has heard from all of them,
-/// it can compare the lower votes of one file with the higher quorum of the other.
+/// it can compare the lower votes of one file with the higher quorum of the other. The device's new
+/// votes count at once, and so always meet the old quorum.
 /// Source: votequorum.c `votequorum_refresh_config`.
 enum QuorumDip {
   /// Returns a warning if a dip is possible on the way through `contents`, of which the first runs.
   static func warnings(through contents: [Configuration], in state: ClusterState?) -> [String] {
-    guard let state, state.quorum?.isQuorate == true else { return [] }
+    guard let state, let seen = state.quorum, seen.isQuorate else { return [] }
     let settings = contents.map { QuorumSettings($0) }
-    let hasDip = zip(settings, settings.dropFirst()).contains { old, new in
-      isPossible(from: old, to: new, in: state)
+    var needed = seen.quorum
+    for (old, new) in zip(settings, settings.dropFirst()) {
+      if isPossible(from: old, to: new, in: state) {
+        return [warning("while they exchange their new votes")]
+      }
+      let votes = Int(new.votes(of: state.joinedIDs)) + deviceVotes(new)
+      if state.hasDeviceVote, deviceVotes(new) < deviceVotes(old), votes < needed {
+        return [warning("when the votes of the quorum device fall")]
+      }
+      needed = new.count.quorum
     }
-    guard hasDip else { return [] }
-    return [
-      "the members have no votes to spare, so they may lose quorum for an instant while they "
-        + "exchange their new votes; Pacemaker or HA may react to that"
-    ]
+    return []
+  }
+
+  private static func warning(_ moment: String) -> String {
+    "the members have no votes to spare, so they may lose quorum for an instant \(moment); "
+      + "Pacemaker or HA may react to that"
   }
 
   private static func isPossible(

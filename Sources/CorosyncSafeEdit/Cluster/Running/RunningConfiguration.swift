@@ -32,19 +32,29 @@ struct RunningConfiguration {
   /// version of this program has sent the keys.
   let observed: ObservedSettings?
 
+  /// The keys that were set to force quorum, which all comparisons and rebuilt files leave out.
+  let runTimeVotes: RunTimeVotes
+
   private let map: [CmapKey: CmapValue]
+
+  /// The ``keys`` without the ``runTimeVotes``.
+  private var keysFromFile: Configuration {
+    if runTimeVotes.isEmpty { return keys }
+    return Configuration(cmap: map(following: nil), release: keys.document.release, withUsers: true)
+  }
 
   /// The map with its deleted keys put back; nil without ``observed`` settings.
   private var recovered: RecoveredKeys?
 
   /// The ``keys``, with the deleted ones that can be recovered, and stand-ins for the others.
-  var configuration: Configuration { recovered?.configuration ?? keys }
+  var configuration: Configuration { recovered?.configuration ?? keysFromFile }
 
   /// Reads the keys of this node's daemon.
   init(of daemon: any ClusterRuntime, release: Release, within limit: Duration) throws(RuntimeError)
   {
     map = try daemon.configuration(within: limit)
     keys = Configuration(cmap: map, release: release, withUsers: true)
+    runTimeVotes = RunTimeVotes(in: keys)
     if map[Self.positionKey] == nil {
       // A refused reload has deleted the key, or the daemon's file does not list its own node. The
       // status of the last reload tells which.
@@ -67,17 +77,26 @@ struct RunningConfiguration {
     self.keys = keys
     self.isDamaged = isDamaged
     self.observed = observed
+    runTimeVotes = RunTimeVotes(in: keys)
     map = Dictionary(keepingFirst: keys.projection.entries.map { ($0.key, $0.value) })
     recoverKeys(names: [:], refused: nil)
   }
 
   /// Recovers the deleted keys anew, with the names of nodes and with the refused file.
   mutating func recoverKeys(names: [NodeID: String], refused: Configuration?) {
-    recovered = observed.map { RecoveredKeys(map, keys, $0, names: names, refused: refused) }
+    recovered = observed.map { observed in
+      RecoveredKeys(map(following: nil), keysFromFile, observed, names: names, refused: refused)
+    }
+  }
+
+  /// Returns the map with a file's values in place of the ``runTimeVotes``.
+  private func map(following file: Configuration?) -> [CmapKey: CmapValue] {
+    runTimeVotes.removed(from: map, following: file)
   }
 
   /// Compares a file with the daemon; keys that only a restart would load are left out.
   func match(_ file: Configuration) -> Match {
+    let map = map(following: file)
     let match = Self.match(file, with: map, isDamaged: isDamaged)
     guard match != .different, let observed else { return match }
     let isContradicted = KeyRecovery(file: file, observed: observed, map: map).findsContradiction
@@ -86,7 +105,9 @@ struct RunningConfiguration {
 
   /// True if the map lacks only those keys of a file that the refused file lacks too.
   func hasAllKeys(of file: Configuration, apartFrom refused: Configuration) -> Bool {
-    Self.differences(of: file, from: map).allSatisfy { refused.projection[$0] == nil }
+    Self.differences(of: file, from: map(following: file)).allSatisfy {
+      refused.projection[$0] == nil
+    }
   }
 
   /// True if no key of a file waits for a restart.
@@ -101,11 +122,12 @@ struct RunningConfiguration {
       if isDamaged {
         match(file) == .exact
       } else {
-        ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty
+        ExpectedCmap(reloading: file, over: file).differences(in: map(following: file)).isEmpty
       }
     // The file is preferred, because the map has no layout.
     if isLoaded { return file }
-    return Configuration(cmap: recovered?.map ?? map, release: keys.document.release, besides: file)
+    let map = runTimeVotes.removed(from: recovered?.map ?? map, following: file)
+    return Configuration(cmap: map, release: keys.document.release, besides: file)
   }
 
   /// Compares a file with the keys of a map.
@@ -145,6 +167,7 @@ extension RunningConfiguration {
   /// `edited` is the file whose comments and layout it should have.
   func rebuiltFile(like edited: Configuration) -> (Configuration, Reconstruction?)? {
     guard isDamaged else {
+      let map = map(following: edited)
       let file = Configuration.rebuilt(from: map, like: edited, mayReorderNodes: false)
       guard let file, file.isUsable else { return nil }
       return (file, nil)

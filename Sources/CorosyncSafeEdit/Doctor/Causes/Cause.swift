@@ -160,6 +160,9 @@ package struct Cause: Sendable, Hashable {
   /// True if the problem is a node of which nothing answers.
   var isOfDeadNode = false
 
+  /// True if the problem is a quorum device whose host may be lost.
+  var isOfDeadDevice = false
+
   /// True if the problem is that the move of a link is on record, and is not finished.
   var isOfRecordedMove = false
 

@@ -21,6 +21,7 @@ enum DeviceCheck: MachineCheck {
     guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
     else { return .skipped }
+    if machine.hasSilencedDevice { return .found([silencedDevice(machine)]) }
     if let settings = diagnostics.outdatedDeviceSettings {
       let isVoting = vote == "cast"
       return .problem(
@@ -59,6 +60,25 @@ enum DeviceCheck: MachineCheck {
       kind: .deviceStopped, message: "\(service) is not installed, so the device is not voting",
       commands: diagnostics.installer.map { ["\($0) install \(service)"] } ?? [],
       advice: "install its package")
+  }
+
+  /// Returns the cause if the device's votes were taken away to force quorum.
+  ///
+  /// A reload restores them, but must wait until it no longer ends the quorum.
+  private static func silencedDevice(_ machine: MachineCheckInput) -> Cause {
+    var cause = Cause(
+      kind: .deviceSilent,
+      message: "the votes of the quorum device were set to 0 at run time, until the next reload")
+    let members = Set((machine.state.cluster?.members ?? []).map { NodeID(rawValue: $0) })
+    if let file = machine.configuration, members == file.nodeIDs,
+      QuorumSettings(file).canBeQuorate(members, withDevice: false)
+    {
+      cause.cure = .reload(on: machine.place)
+    } else {
+      cause.advice = "don't reload corosync before the absent machines are back, or removed"
+      cause.isOfDeadDevice = true
+    }
+    return cause
   }
 
   private static func checkStartAtBoot(_ diagnostics: MachineDiagnostics) -> CausesOrSkipped {
@@ -149,10 +169,13 @@ enum DeviceCheck: MachineCheck {
         .deviceHostAway, "\(message): its address is in \(network), which the node has left",
         cure: .moveDevice(isKnownToHaveMoved: true, on: machine.place))
     }
-    return .problem(
-      .deviceHostAway, message,
-      advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node",
-      cure: .byHandOr(.moveDevice(isKnownToHaveMoved: false, on: machine.place)))
+    return .found([
+      Cause(
+        kind: .deviceHostAway, message: message,
+        advice: "check that it is up, and that TCP port \(redacted(port)) is open from this node",
+        cure: .byHandOr(.moveDevice(isKnownToHaveMoved: false, on: machine.place)),
+        isOfDeadDevice: true)
+    ])
   }
 }
 

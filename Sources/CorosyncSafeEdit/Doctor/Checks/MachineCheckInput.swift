@@ -59,6 +59,9 @@ struct MachineCheckInput {
   /// True if its local copy and its `/etc/pve` list different peers, none of which has answered.
   let hasDisputedCopy: Bool
 
+  /// True if the votes of the quorum device were set to 0 in its running corosync.
+  let hasSilencedDevice: Bool
+
   /// True if an earlier repair has decided not to start Pacemaker.
   let isPacemakerHeldBack: Bool
 
@@ -107,6 +110,7 @@ struct MachineCheckInput {
 
     let release = machine.diagnostics?.release.flatMap { Release($0) } ?? .newest
     configuration = hasOtherFile ? chosen : state.configuration(for: release)
+    hasSilencedDevice = configuration.map(machine.hasSilencedDevice(in:)) ?? false
     let facts = state.facts(names: names)
     node = configuration.flatMap { facts.node(in: $0) ?? $0.node(machine.state.nodeID) }
   }

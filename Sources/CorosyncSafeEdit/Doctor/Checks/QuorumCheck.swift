@@ -40,9 +40,12 @@ enum QuorumCheck: MachineCheck {
           "get it to rejoin the quorate partition (\(list(quorateOthers.map { escaped($0.label) })))"
       )
     }
+    let advice =
+      machine.lacksOnlyDevice
+      ? "restore the vote of the quorum device" : "bring the other nodes back online\(addressHint)"
     return Cause(
       kind: .notQuorate, message: "the cluster has \(votes)\(proxmoxClause)",
-      advice: againstForcing ?? "bring the other nodes back online\(addressHint)",
+      advice: againstForcing ?? advice,
       lastResort: mayForceQuorum ? lowering(quorum, on: machine) : nil)
   }
 
@@ -50,10 +53,20 @@ enum QuorumCheck: MachineCheck {
   private static func lowering(_ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput)
     -> Cure
   {
-    let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
-    return .lowerExpectedVotes(
-      to: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device,
-      despite: objectionsToLowerVotes(machine), on: machine.place)
+    let settings = machine.configuration.map { QuorumSettings($0) }
+    let isCounted = quorum.device == "cast" || machine.hasSilencedDevice
+    let way = WayToRegainQuorum(
+      votes: quorum.votes, uncastVotes: isCounted ? 0 : settings?.votesOfDevice ?? 0)
+    let forcing = Cure.ForcedQuorum(
+      command: way.command,
+      silencesDevice: way.isBlockedByDevice(isWaiting: settings?.isWaitingForAll ?? false),
+      lacksOnlyDevice: machine.lacksOnlyDevice, objections: objectionsToLowerVotes(machine))
+    return .lowerExpectedVotes(forcing, on: machine.place)
+  }
+
+  /// True if a node that is not a member shows signs of life.
+  static func seesAbsentNode(_ machine: MachineCheckInput) -> Bool {
+    adviceAgainstForcing(machine) != nil
   }
 
   /// Returns the advice if an absent node shows signs of life, and so may have quorum itself.
@@ -110,6 +123,14 @@ enum QuorumCheck: MachineCheck {
 }
 
 extension MachineCheckInput {
+  /// True if the file has a quorum device, and all of its nodes are members.
+  fileprivate var lacksOnlyDevice: Bool {
+    guard let configuration, configuration.quorum.device != nil, let cluster = state.cluster else {
+      return false
+    }
+    return configuration.nodeIDs.allSatisfy { cluster.members.contains($0.rawValue) }
+  }
+
   fileprivate var pathsToAbsentNodes: [PathSample] {
     guard let members = state.cluster?.members else { return [] }
     return diagnostics?.watch?.paths.filter { !members.contains($0.peer) } ?? []

@@ -75,7 +75,7 @@ enum Cure: Sendable, Hashable {
 
   /// A removed node returns to a cluster that has gone on without it.
   case joinSurvivor(FormerNode, on: CommandPlace)
-  case removeNode(String, isOfProxmox: Bool, on: CommandPlace)
+  case removeNode(with: ShellCommand, on: CommandPlace)
   case separateNode(String, on: CommandPlace)
 
   /// The only node takes the new host name; if corosync is stopped, by setting these keys.
@@ -87,7 +87,7 @@ enum Cure: Sendable, Hashable {
   case moveDevice(isKnownToHaveMoved: Bool, on: CommandPlace)
   case removeLeftoverDevice(on: CommandPlace)
   case cancelWaitForAll(on: CommandPlace)
-  case lowerExpectedVotes(to: UInt32, uncastVotes: UInt32, despite: [Objection], on: CommandPlace)
+  case lowerExpectedVotes(ForcedQuorum, on: CommandPlace)
 }
 
 extension Cure {
@@ -99,6 +99,20 @@ extension Cure {
 
     // All nodes restart at once, because they can't form one membership.
     case withoutKnetMTU, withNewTransport, withoutMembership
+  }
+
+  /// The way to give quorum to the members alone.
+  struct ForcedQuorum: Sendable, Hashable {
+    let command: ShellCommand
+
+    /// True if the votes of the quorum device have to be set to 0 first.
+    let silencesDevice: Bool
+
+    /// True if no node is absent.
+    let lacksOnlyDevice: Bool
+
+    /// The objections that the command has to override.
+    let objections: [Objection]
   }
 
   /// A node of an earlier file.

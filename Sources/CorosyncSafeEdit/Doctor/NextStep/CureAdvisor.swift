@@ -38,8 +38,8 @@ enum CureAdvisor {
       [addingAgain(node, wrongKey: wrongKey).on(place)]
     case .joinSurvivor(let node, let place):
       [AdvisedStep(.standalone, command(toAdd: node)).on(place)]
-    case .removeNode(let name, let isOfProxmox, let place):
-      [removing(name, isOfProxmox: isOfProxmox).on(place)]
+    case .removeNode(let command, let place):
+      [AdvisedStep(.nodelist, command, purpose: "to leave it out").on(place)]
     case .separateNode(let name, let place):
       [AdvisedStep(.standalone, Cause.separation(of: name)).on(place)]
     case .renameOnlyNode(let old, let new, let settings, let place):
@@ -51,8 +51,7 @@ enum CureAdvisor {
     case .removeLeftoverDevice(let place):
       [AdvisedStep(.standalone, LeftoverDevice.removal).on(place)]
     case .cancelWaitForAll(let place): [cancellingWaitForAll.on(place)]
-    case .lowerExpectedVotes(let votes, let uncastVotes, let objections, let place):
-      [expecting(votes, uncastVotes: uncastVotes).overriding(objections).on(place)]
+    case .lowerExpectedVotes(let forcing, let place): [step(for: forcing).on(place)]
     }
   }
 
@@ -154,12 +153,6 @@ enum CureAdvisor {
     return AdvisedStep(.nodelist, command(toAdd: node), purpose: purpose)
   }
 
-  private static func removing(_ name: String, isOfProxmox: Bool) -> AdvisedStep {
-    let command: ShellCommand =
-      isOfProxmox ? PvecmCommand.delnode(name) : "corosync-edit node remove \(name)"
-    return AdvisedStep(.nodelist, command, purpose: "to leave it out")
-  }
-
   /// `settings` are the keys that rename the node while corosync is stopped; nil if it runs.
   private static func renaming(_ old: String, to new: String, settings: [String]?) -> [AdvisedStep]
   {
@@ -196,13 +189,14 @@ enum CureAdvisor {
   }
 
   /// Returns the step that lowers the expected votes to regain quorum.
-  private static func expecting(_ votes: UInt32, uncastVotes: UInt32) -> AdvisedStep {
-    let rescue = WayToRegainQuorum(votes: votes, uncastVotes: uncastVotes)
-    var purpose = "only if the other nodes are permanently lost"
-    if rescue.isBlockedByDevice(isWaiting: false) {
+  private static func step(for forcing: Cure.ForcedQuorum) -> AdvisedStep {
+    let lost = forcing.lacksOnlyDevice ? "the qnetd host is" : "the other nodes are"
+    var purpose = "only if \(lost) permanently lost"
+    if forcing.silencesDevice {
       purpose += ", on each surviving node: \(WayToRegainQuorum.silencingDevice); then"
     }
-    return AdvisedStep(.standalone, rescue.command, purpose: purpose)
+    return AdvisedStep(.standalone, forcing.command, purpose: purpose)
+      .overriding(forcing.objections)
   }
 }
 

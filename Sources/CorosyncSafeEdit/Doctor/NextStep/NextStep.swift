@@ -29,6 +29,9 @@ package struct NextStep: Sendable {
   /// The way to force quorum; nil if there is quorum, or a better way to get it.
   var lastResort: AdvisedStep?
 
+  /// The removal of the machines that don't answer, if they are lost; it follows the ``lastResort``.
+  var removal: AdvisedStep?
+
   var steps: [AdvisedStep] {
     switch action {
     case .nothing, .byHand: []
@@ -47,7 +50,9 @@ package struct NextStep: Sendable {
   }
 
   /// The step as text; empty if there is nothing to do.
-  package var lines: [String] { linesOfObstacles + linesOfAction + (lastResort?.lines ?? []) }
+  package var lines: [String] {
+    linesOfObstacles + linesOfAction + [lastResort, removal].compactMap(\.self).flatMap(\.lines)
+  }
 
   private var linesOfObstacles: [String] {
     switch action {
@@ -97,7 +102,9 @@ extension NextStep: Encodable {
   }
 
   package func encode(to encoder: any Encoder) throws {
-    let json: JSONObject = ["action": actionName, "steps": steps, "lastResort": lastResort]
+    let json: JSONObject = [
+      "action": actionName, "steps": steps, "lastResort": lastResort, "removal": removal,
+    ]
     try json.encode(to: encoder)
   }
 }

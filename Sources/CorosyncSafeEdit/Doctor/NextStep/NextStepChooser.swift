@@ -45,15 +45,18 @@ struct NextStepChooser {
       case .heldBack(let objections): obstacles += objections
       case .replaceable(let objections, let steps, let solved):
         let action = NextStep.Action.byHandOr(steps, obstacles: objections)
-        return NextStep(action: action, solved: solved, lastResort: lastResort)
+        return addingStepsForLoss(to: NextStep(action: action, solved: solved))
       case .accepted(let action, _) where mustWait(action): continue
       case .accepted(let action, let solved):
         let leavesFaults = faults.contains { !solved.contains($0.cause) }
-        return NextStep(action: action.seen(from: desk), solved: solved, leavesFaults: leavesFaults)
+        let next = NextStep(
+          action: action.seen(from: desk), solved: solved, leavesFaults: leavesFaults)
+        // A step for a silent qnetd host is only a guess, and must not hide the other ways out.
+        return solved.contains(where: \.isOfDeadDevice) ? addingStepsForLoss(to: next) : next
       }
     }
     let action = NextStep.Action.byHand(obstacles: obstacles.map(withoutHintToRepair))
-    return NextStep(action: action, lastResort: lastResort)
+    return addingStepsForLoss(to: NextStep(action: action))
   }
 
   /// A refused move may point to a repair, which is not advised unless it is the next step.
@@ -229,21 +232,6 @@ struct NextStepChooser {
       let members = plan.target?.working
     else { return false }
     return !QuorumSettings(former).canBeQuorate(members.ids, withDevice: true)
-  }
-
-  /// The way to force quorum, unless a fault of the machine explains why it lacks quorum.
-  ///
-  /// Unfinished work is no explanation: on Proxmox VE it can't even be closed without quorum.
-  private var lastResort: AdvisedStep? {
-    let stranded = faults.first { fault in
-      guard fault.cause.lastResort != nil else { return false }
-      let isExplained = faults.contains { other in
-        other.isBlocking && other.node == fault.node && other.cause.kind != .changeUnfinished
-      }
-      return !isExplained
-    }
-    guard let cure = stranded?.cause.lastResort else { return nil }
-    return CureAdvisor.steps(for: cure).first?.seen(from: desk)
   }
 }
 

@@ -126,7 +126,11 @@ struct MachineStepPlanner {
     }
     let leftByEarlierRepair = machine.pendingServices
     var services: [SystemService] = []
-    if let device = file.quorum.device, canStart(.device), !machine.lacksCertificates(for: device) {
+    // With ffsplit, corosync-qdevice exits as long as the running corosync gives the device no vote.
+    let staysSilenced = steps.daemon == nil && machine.hasSilencedDevice(in: file)
+    if let device = file.quorum.device, canStart(.device), !machine.lacksCertificates(for: device),
+      !staysSilenced
+    {
       services.append(.device)
     }
     let followsCorosync = steps.startsCorosync && shouldRunPacemaker(machine)

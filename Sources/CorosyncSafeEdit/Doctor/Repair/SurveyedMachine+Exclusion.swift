@@ -66,7 +66,10 @@ extension SurveyedMachine {
   private func causeOfUnlistedMachine(clusterFile file: Configuration?, evidence: String) -> Cause {
     let join = PvecmCommand.add(through: nil, links: file?.links ?? [], addresses: [:])
     let joining =
-      if isOfProxmox {
+      if isOfProxmox, file == nil {
+        "the machine must have no guests, and the cluster must not list its name (for a former "
+          + "member, doctor on another node says how to remove it); then run there: \(join)"
+      } else if isOfProxmox {
         "the machine must have no guests; then run there: \(join)"
       } else {
         "run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
@@ -80,8 +83,8 @@ extension SurveyedMachine {
   private func causeOfListedNode(_ node: Node, in target: RepairTarget, evidence: String)
     -> Cause
   {
-    let name = node.nameOrID ?? node.label
-    let removal = target.cureOnMember { .removeNode(name, isOfProxmox: isOfProxmox, on: $0) }
+    let command = commandToRemove(node, from: target)
+    let removal = target.cureOnMember { .removeNode(with: command, on: $0) }
     var cause = Cause(
       kind: .nodeSeparated, message: "\(evidence), but is still in the nodelist", cure: removal)
     if kinship == .separated {
@@ -98,6 +101,19 @@ extension SurveyedMachine {
       cause.cure = .byHandOr(removal)
     }
     return cause
+  }
+
+  /// Returns the command that takes a node out of the nodelist, and keeps the members quorate.
+  private func commandToRemove(_ node: Node, from target: RepairTarget) -> ShellCommand {
+    let name = node.nameOrID ?? node.label
+    let usual: ShellCommand = "corosync-edit node remove \(name)"
+    guard let state = target.working?.machines.first?.clusterState else { return usual }
+    let file = target.file
+    let removal =
+      LostNodeRemoval(of: [node], from: file, in: state)
+      ?? LostNodeRemoval(ofOfflineNodesIn: state, from: file)
+    guard let removal else { return usual }
+    return isOfProxmox && removal.suitsPvecm ? PvecmCommand.delnode(name) : removal.command
   }
 
   /// Returns the way back for a stopped Proxmox VE host on which only the local copy is foreign.

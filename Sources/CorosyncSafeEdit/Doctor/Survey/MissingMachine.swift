@@ -41,7 +41,8 @@ struct MissingMachine {
   private func possibleReinstallation(of node: Node) -> Cause? {
     guard let failure, failure.lacksStoredHostKey else { return nil }
     let member = survey.machines.first { $0.isQuorate && $0.facts.proxmox != nil }
-    let place = member.map { "on \(escaped($0.label))" } ?? "on a node with quorum"
+    let removal = ProxmoxRemovalAdvice(
+      for: node, in: member?.file, seen: member?.clusterState, on: member?.place)
     let addresses = Dictionary(
       keepingFirst: node.addresses.map { ($0.key, $0.value.withoutSecret) })
     let joining = PvecmCommand.add(
@@ -49,8 +50,8 @@ struct MissingMachine {
       addresses: addresses, votes: node.votes?.value)
     return Cause(
       kind: .machineAway, message: failure.failure,
-      advice: "if it has only got a new host key, run doctor there; if it was reinstalled, run "
-        + "\"\(PvecmCommand.delnode(label))\" \(place), and then on \(escaped(label)): \(joining)")
+      advice: "if it has only got a new host key, run doctor there; if it was reinstalled, "
+        + "\(removal); and then on \(escaped(label)): \(joining)")
   }
 
   /// The cause for a machine that is no member, and whose corosync nobody hears.

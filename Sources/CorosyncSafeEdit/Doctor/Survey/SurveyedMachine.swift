@@ -105,6 +105,12 @@ struct SurveyedMachine {
     runsOwnCluster && runningVersion == file.version && running?.match(file) == .exact
   }
 
+  /// True if the votes that a file gives the quorum device were set to 0 in its running corosync.
+  func hasSilencedDevice(in file: Configuration) -> Bool {
+    guard running?.runTimeVotes.silencesDevice == true else { return false }
+    return (QuorumSettings(file).votesOfDevice ?? 0) > 0
+  }
+
   /// The answer of its corosync; nil unless that runs a configuration of the cluster.
   var daemon: RunningDaemon? {
     guard runsOwnCluster, let running, let id = state.nodeID else { return nil }

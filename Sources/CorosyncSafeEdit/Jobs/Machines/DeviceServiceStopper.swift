@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 import CorosyncRuntime
 
 /// The corosync-qdevice services of all nodes, which are stopped when the device is removed.
@@ -9,10 +9,13 @@ package struct DeviceServiceStopper {
   /// The nodes that can't be reached, whose services keep running.
   package let unreachable: [UnreachableNode]
 
-  /// Connects to all nodes while the device still votes.
-  package init(_ editor: SafeEditor, by reach: NodeReach) throws(SafeEditError) {
+  /// Connects to all nodes while the device still votes, apart from those that are being removed.
+  package init(_ editor: SafeEditor, by reach: NodeReach, besides removed: Set<NodeID> = [])
+    throws(SafeEditError)
+  {
     let found = try editor.machines(
-      of: editor.liveConfiguration().nodes, from: editor.clusterState()?.localNode, by: reach)
+      of: editor.liveConfiguration().nodes(notIn: removed), from: editor.clusterState()?.localNode,
+      by: reach)
     self.editor = editor
     machines = found.machines
     unreachable = found.missing

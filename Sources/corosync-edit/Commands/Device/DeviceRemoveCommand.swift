@@ -58,7 +58,6 @@ struct DeviceRemoveCommand: ChangingCommand {
   private func frontEnd(for target: TargetFile) -> ChangeFrontEnd {
     var frontEnd = ChangeFrontEnd(target, change)
     frontEnd.action = "Remove the device"
-    frontEnd.work.stopsDevice = withService
     return frontEnd
   }
 
@@ -68,11 +67,9 @@ struct DeviceRemoveCommand: ChangingCommand {
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let removal = live.quorum.device == nil ? [] : [operation]
     var frontEnd = frontEnd(for: target)
-    frontEnd.additions.changes = ["disable corosync-qdevice, and delete its certificates"]
-    frontEnd.additions.daemons = SystemService.device.effects(
-      .stop, on: live.labels(of: live.nodeIDs))
+    DeviceServiceStop.announce(on: live.nodeIDs, of: live, in: &frontEnd)
     try frontEnd.run(.operations(removal))
-    if let services { try stop(services) }
+    try services?.run()
   }
 
   /// True if the file has no device, but the cluster may still have a registered one.
@@ -92,7 +89,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     plan.changes = ["unregister the device where corosync-qdevice has died"]
     target.screen.show(plan)
     if change.dryRun { return try reportUnchangedFile() }
-    let wasCleared = try unregister(with: reachServices(target), after: [])
+    let wasCleared = try reachServices(target).unregister()
     if !wasCleared {
       console.complain([
         "warning: corosync-qdevice may still be running, although the file has no device",
@@ -106,42 +103,13 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
   }
 
-  private func reachServices(_ target: TargetFile) throws -> DeviceServiceStopper {
+  private func reachServices(_ target: TargetFile) throws -> DeviceServiceStop {
     guard target.cluster != nil, let reach = change.nodes.reach(for: console) else {
       throw CommandError(
         .daemon,
         target.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
     }
-    return try DeviceServiceStopper(target.editor(), by: reach)
-  }
-
-  /// Throws an exit code if a service was not stopped.
-  private func stop(_ services: DeviceServiceStopper) throws {
-    let (stopped, failures) = services.stop()
-    if !stopped.isEmpty {
-      console.note(
-        "corosync-qdevice stopped, and its certificates removed: "
-          + list(stopped.map { escaped($0) }))
-    }
-    try unregister(with: services, after: failures)
-  }
-
-  /// Unregisters the device where it is left over; returns true if that was so on any node.
-  ///
-  /// Throws an exit code if that has failed on a node, or if there are `earlier` failures.
-  @discardableResult
-  private func unregister(with services: DeviceServiceStopper, after earlier: [Objection]) throws
-    -> Bool
-  {
-    let (cleared, later) = services.unregister()
-    if !cleared.isEmpty {
-      console.note("leftover device unregistered: \(list(cleared.map { escaped($0) }))")
-    }
-    let failures = (earlier + later).uniqued()
-    if failures.isEmpty, services.unreachable.isEmpty { return !cleared.isEmpty }
-    console.complain(failures.map { "error: \($0)" })
-    console.complain(services.unreachable.map { Objection(unreachable: $0) }.lines)
-    console.complain("to retry on these nodes, run the command again")
-    throw ExitStatus.refused.code
+    return DeviceServiceStop(
+      services: try DeviceServiceStopper(target.editor(), by: reach), console: console)
   }
 }

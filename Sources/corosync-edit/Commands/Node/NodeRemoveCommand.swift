@@ -9,7 +9,9 @@ struct NodeRemoveCommand: ChangingCommand {
     discussion: """
       corosync must be stopped and disabled on these nodes: with its old file it would form a separate cluster. --stop and --with-files take care of that.
 
-      On Proxmox VE, these two options make the node stand alone, with its guests and a writable /etc/pve. On a node that was already removed, has lost its peers or is the last one, give its own name.
+      Remove all permanently lost nodes in one command. If the remaining nodes can't outvote a quorum device that does not vote, add --with-device.
+
+      On Proxmox VE, --stop and --with-files make the node stand alone, with its guests and a writable /etc/pve. On a node that was already removed, has lost its peers or is the last one, give its own name.
 
         corosync-edit node remove cuatro --stop --with-files
       """)
@@ -23,12 +25,20 @@ struct NodeRemoveCommand: ChangingCommand {
   @Flag(help: "Stop and disable Pacemaker and corosync on these nodes first.")
   var stop = false
 
+  @Flag(help: "Remove the quorum device in the same change, and stop corosync-qdevice.")
+  var withDevice = false
+
   @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if stop { try change.refuseForJob() }
     if withFiles { try change.refuseConfirmation(besides: "--with-files") }
+    guard withDevice else { return }
+    try change.refuseConfirmation(besides: "--with-device")
+    if stop || change.oneStepAtATime {
+      throw ValidationError("--with-device can't be combined with --stop or --one-step-at-a-time")
+    }
   }
 
   func run() throws {
@@ -43,20 +53,33 @@ struct NodeRemoveCommand: ChangingCommand {
       asking: "Stop and remove \(list(labels.map { redacted($0) }))?")
   }
 
-  /// Changes the file, and with `--with-files` puts the files of the removed machines aside.
+  /// Changes the file, and then stops corosync-qdevice if the device is removed too.
   private func removeFromFile(_ labels: [String], from target: TargetFile) throws {
     var frontEnd = ChangeFrontEnd(target, change)
-    frontEnd.action = "Remove \(list(labels.map { redacted($0) }))"
-    frontEnd.adviceWithoutQuorum = try advice(target, besides: labels)
-    let removals = LazyEditOperation.removeNodes(node, ifNeeded: ifNeeded.isGiven)
+    let names = labels.map { redacted($0) } + (withDevice ? ["the device"] : [])
+    frontEnd.action = "Remove \(list(names))"
+    let deviceStop = try prepareDeviceStop(in: &frontEnd)
+    try run(frontEnd, removing: labels)
+    try deviceStop?.run()
+  }
+
+  private var removals: [any EditOperation] {
+    let ofNodes = LazyEditOperation.removeNodes(node, ifNeeded: ifNeeded.isGiven)
+    // The device goes last, so that `two_node` follows from the final number of nodes.
+    return withDevice ? ofNodes + [RemoveDevice().repeatable(if: ifNeeded.isGiven)] : ofNodes
+  }
+
+  /// Changes the file, and with `--with-files` puts the files of the removed machines aside.
+  private func run(_ frontEnd: ChangeFrontEnd, removing labels: [String]) throws {
+    var frontEnd = frontEnd
     let areAllRemovedAlready = labels.isEmpty
-    guard !areAllRemovedAlready, let archiver = try fileArchiver(target) else {
+    guard !areAllRemovedAlready, let archiver = try fileArchiver(frontEnd.target) else {
       try frontEnd.run(.operations(removals))
       return
     }
     let toArchive = Set(labels).subtracting(archiver.unreachable.map(\.label))
     frontEnd.work.nodesWithoutFiles = toArchive
-    frontEnd.additions.changes = labels.filter(toArchive.contains).map {
+    frontEnd.additions.changes += labels.filter(toArchive.contains).map {
       "\(escaped($0)): rename the file and the key to *.removed"
     }
     frontEnd.printsTasks = false
@@ -64,6 +87,22 @@ struct NodeRemoveCommand: ChangingCommand {
     if change.dryRun { return }
     frontEnd.work.nodesWithoutFiles = putFilesAside(with: archiver)
     frontEnd.note(leftToDo: frontEnd.editor.tasksLeft(after: outcome, besides: frontEnd.work))
+  }
+
+  /// Returns nil in a dry run, and if corosync-qdevice stays, or is left to the operator.
+  private func prepareDeviceStop(in frontEnd: inout ChangeFrontEnd) throws -> DeviceServiceStop? {
+    let target = frontEnd.target
+    guard withDevice, change.reachesCluster(of: target),
+      let reach = change.nodes.reach(for: console)
+    else { return nil }
+    let live = try target.configuration()
+    guard live.quorum.device != nil else { return nil }
+    let removed = Set(node.compactMap { live.node(typedAs: $0)?.id?.value })
+    DeviceServiceStop.announce(on: live.nodeIDs.subtracting(removed), of: live, in: &frontEnd)
+    if change.dryRun { return nil }
+    return DeviceServiceStop(
+      services: try DeviceServiceStopper(target.editor(), by: reach, besides: removed),
+      console: console)
   }
 
   /// Separates a node of Proxmox VE, which may have neither a running corosync nor a file by now.
@@ -102,20 +141,5 @@ struct NodeRemoveCommand: ChangingCommand {
       }
     }
     return done
-  }
-
-  /// Advice for several dead nodes, which can't be removed one by one without losing quorum.
-  ///
-  /// Nil if no other node is offline.
-  private func advice(_ target: TargetFile, besides labels: [String]) throws -> String? {
-    guard let state = try target.clusterState() else { return nil }
-    let away = try target.configuration().nodes(awayFrom: state)
-    let others = away.map(\.label).filter { !labels.contains($0) }
-    guard !others.isEmpty else { return nil }
-    // A node without a name has the label "nodeid N", and the command takes the number alone.
-    let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
-    return
-      "if all offline nodes are permanently gone, remove them together: "
-      + "\(here: "corosync-edit node remove \(names)")"
   }
 }

@@ -7,6 +7,9 @@ import CorosyncStore
 struct ProxmoxNodeAdvice {
   private let configuration: Configuration
 
+  /// The running cluster; nil if it can't be asked.
+  private let state: ClusterState?
+
   /// The nodes through which a new machine can join, in the order of the file.
   private let peers: [Node]
 
@@ -16,8 +19,9 @@ struct ProxmoxNodeAdvice {
       return nil
     }
     self.configuration = configuration
+    state = try? target.clusterState()
     // If the members are not known, every node counts as one.
-    let joined = (try? target.clusterState())?.joinedIDs
+    let joined = state?.joinedIDs
     peers = configuration.nodes.filter { node in
       guard let joined, let id = node.id?.value else { return true }
       return joined.contains(id)
@@ -70,15 +74,21 @@ struct ProxmoxNodeAdvice {
     }
     let all = old.addresses.mapValues(\.withoutSecret).merging(addresses) { _, given in given }
     let member = peers.first { $0.label != label }?.label ?? "another node"
-    let removal =
-      "with the old machine powered off, run on \(escaped(member)): \(PvecmCommand.delnode(label))"
-    // The device stays, because the remaining nodes may have quorum only with its vote.
+    let way = ProxmoxRemovalAdvice(
+      for: old, in: configuration, seen: state, on: place(of: member))
+    let removal = "with the old machine powered off, \(way)"
+    // The device stays if it can, because the remaining nodes may have quorum only with its vote.
     let setup = configuration.quorum.device?.net.host.map { host in
       deviceStep(for: label, "corosync-edit qdevice setup \(host.withoutSecret)")
     }
     return refusal(
       joining: AddNode(name: label, id: nil, addresses: all, votes: old.votes?.value),
       after: [removal], before: [setup].compactMap(\.self))
+  }
+
+  private func place(of member: String) -> CommandPlace {
+    let isHere = configuration.node(state?.localNode)?.label == member
+    return CommandPlace(name: member, shell: isHere ? .here : nil)
   }
 
   /// Returns the step that gives a new node the vote of the QDevice, which `pvecm add` does not do.

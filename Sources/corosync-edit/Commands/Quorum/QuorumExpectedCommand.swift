@@ -51,8 +51,9 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     }
     let json = ResultJSON(change: change, file: target.path)
     if change.isDone {
-      return try console.print(
+      try console.print(
         json.object("unchanged"), ["unchanged: \(counted(change.votes, "vote")) expected already"])
+      return noteRemoval(after: change)
     }
     try refuseForObjections(to: change, json)
     try confirm(change, on: target.screen, json)
@@ -112,6 +113,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     switch outcome {
     case .done(let status):
       try end(json.object("done", after: status), "done: \(status.summary)", on: screen)
+      noteRemoval(after: change)
     case .refused:
       throw CommandError(
         .refused,
@@ -125,6 +127,12 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       try screen.printIfJSON(json.object("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
+  }
+
+  private func noteRemoval(after change: ExpectedVotesSetter) {
+    guard let removal = change.removal else { return }
+    console.note(
+      hintLine("\(removal.condition), \(LostNodeRemoval.lastingQuorum): \(here: removal.command)"))
   }
 
   private func carryOut(_ change: ExpectedVotesSetter) throws -> ExpectedVotesSetter.Outcome {

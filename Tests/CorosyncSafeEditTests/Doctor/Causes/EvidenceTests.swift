@@ -121,4 +121,12 @@ struct EvidenceTests {
     #expect(text.contains(/if it was reinstalled.*pvecm delnode tres.*pvecm add/), "\(text)")
     #expect(!text.contains("updatecerts"), "\(text)")
   }
+
+  @Test func `a reinstalled Proxmox VE node is told that its name may still be listed`() {
+    var tres = DoctorTests.state(3, file: nil)
+    DoctorTests.stop(&tres)
+    tres.proxmox = PmxcfsState(isMounted: true, localProcess: nil)
+    let text = text(of: Diagnosis(of: [tres.state], here: "tres").report())
+    #expect(text.contains(/must not list its name.*doctor on another node.*pvecm add/), "\(text)")
+  }
 }

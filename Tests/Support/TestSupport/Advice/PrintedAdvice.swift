@@ -30,6 +30,10 @@ public enum PrintedAdvice {
     guard ["corosync-edit ", "systemctl ", "pvecm ", "cp "].contains(where: line.contains) else {
       return []
     }
+    // To give machines up for good is a decision of its own, which ``LossFollower`` takes.
+    if line.contains(/only if .* permanently lost.*: corosync-edit (node|qdevice) remove/) {
+      return []
+    }
     let pattern = /(?:^ *|: |run "?)(?<line>(?:corosync-edit|systemctl|pvecm|s?cp) [^;,"(#]*)/
     return line.matches(of: pattern).compactMap { match in
       let lead = line[..<match.line.startIndex]
