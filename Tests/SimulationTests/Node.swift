@@ -263,6 +263,7 @@ extension World.State {
 
   /// The votes as a node counts them: each member has those of the file that it runs.
   private func quorum(seenBy node: Int) -> ClusterState.QuorumState {
+    if let counted = countedQuorum(seenBy: node) { return counted }
     var votes = UInt32(0)
     var expected = UInt32(0)
     for member in nodes[node].corosync.members {

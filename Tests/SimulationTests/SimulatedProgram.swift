@@ -367,6 +367,8 @@ extension SimulatedProgram: ClusterRuntime {
     var map = corosync.loaded?.map ?? [:]
     map["nodelist.local_node_pos"] = .uint32(UInt32(corosync.place))
     for key in corosync.deletedKeys { map[key] = nil }
+    let votes = world.state.withLock { $0.votequorum(of: node) }
+    if votes?.isDeviceSilenced == true { map["quorum.device.votes"] = .uint32(0) }
     return map
   }
 

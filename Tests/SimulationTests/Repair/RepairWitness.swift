@@ -61,7 +61,7 @@ extension World.State {
   /// Updates the vote of the device, and records who has quorum.
   mutating func observeQuorum() {
     guard var witness = site?.witness else { return }
-    chooseDevicePartition()
+    if site?.votequorums == nil { chooseDevicePartition() } else { countVotes() }
     for node in nodes.indices where runsResource(node) { nodes[node].pacemaker?.hadQuorum = true }
     let partitions = quoratePartitions
     witness.mostPartitions = max(witness.mostPartitions, partitions.count)

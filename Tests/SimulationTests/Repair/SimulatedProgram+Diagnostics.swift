@@ -54,6 +54,7 @@ extension World.State {
 
     diagnostics.daemon = .init(quorum: quorumReport(of: node))
     diagnostics.deviceHost = site.isDeviceHostDown ? .refused : .accepted
+    if site.isDeviceHostGone { diagnostics.deviceHost = ReachabilityProbe.Answer.none }
     var paths: [PathSample] = []
     var errors = DecryptionErrors()
     for (number, link) in loaded.links.sorted(by: { $0.key < $1.key }) {

@@ -94,6 +94,13 @@ struct Site {
   var deviceChoice: Set<Int> = []
 
   var isDeviceHostDown = false
+
+  /// True if the host of corosync-qnetd does not even refuse connections.
+  var isDeviceHostGone = false
+
+  /// The state of votequorum on each machine; nil in the runs that never force quorum.
+  var votequorums: [Int: SimulatedVotequorum]?
+
   var filters: [BrokenCluster.Filter] = []
 
   /// True if Pacemaker keeps resources running without quorum.

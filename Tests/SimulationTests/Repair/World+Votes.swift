@@ -3,6 +3,7 @@
 extension World.State {
   /// True if `two_node` withholds quorum, because the daemon has not met its peer yet.
   func waitsForAll(_ node: Int) -> Bool {
+    if let votes = votequorum(of: node) { return votes.isWaiting }
     let corosync = nodes[node].corosync
     return site != nil && corosync.loaded?.hasTwoNode == true && !corosync.hasSeenAll
   }
