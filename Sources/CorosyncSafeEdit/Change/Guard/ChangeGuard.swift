@@ -307,7 +307,10 @@ extension ChangeGuard {
     let hasLostQuorum = state.quorum?.isQuorate == false
     if rule.waitsOnlyForOfflineNodes, !hasLostQuorum { _ = updateSharedFile(to: rule.file) }
     wait.roundsWithLaggingMember = rule.isAheadOfMembers ? wait.roundsWithLaggingMember + 1 : 0
-    if wait.isInquiryDue, let result = catchUp(rule, in: state) { return result }
+    let hasRolledBackAlone = rule.own == .wayBack && !rule.isWhole
+    if wait.isInquiryDue || hasRolledBackAlone && inquiry.isDueAfterRollback(in: state) {
+      if let result = catchUp(rule, in: state) { return result }
+    }
     if wait.isRecallDue { recallMembers() }
     let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
     if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state),

@@ -55,6 +55,16 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     return hasCommonDeadlinePassed || clock.uptime() >= next
   }
 
+  /// Returns true if it is time for a node to ask that has rolled back, and is still cut off.
+  ///
+  /// With another key or link it can never rejoin members that have kept the change.
+  func isDueAfterRollback(in state: ClusterState) -> Bool {
+    guard state.isCutOff else { return false }
+    // Usually the others roll back too, and this node rejoins them meanwhile.
+    if next == .zero { next = clock.uptime() + Self.shortestPause }
+    return clock.uptime() >= next
+  }
+
   /// Returns nil if no node answers, or if none knows more than this one.
   func ask(about entry: JournalEntry, in state: ClusterState) -> Answer? {
     // A record that can't be read is like a node that does not answer.
@@ -73,7 +83,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     let new = configuration(try store.journal.content(.new, of: entry))
     let rollback = try store.journal.content(.wayBack, of: entry)
     // A member asks only members, since it must not keep them waiting for a node that is off.
-    let others = state.hasMetNobody ? entry.nodes : entry.nodes.intersection(state.joinedIDs)
+    let others = state.isCutOff ? entry.nodes : entry.nodes.intersection(state.joinedIDs)
     let reached = reach.connect(
       to: new.nodes(in: others.subtracting([state.localNode])), from: state.localNode,
       state: store.journal.directory.path)
@@ -91,6 +101,8 @@ final class MissedDecisionInquiry: ReadsLocalNode {
 }
 
 extension ClusterState {
+  fileprivate var isCutOff: Bool { joined.count == 1 || quorum?.isQuorate == false }
+
   /// True if this node's corosync has been alone since it started.
   fileprivate var hasMetNobody: Bool { members.allSatisfy { $0.id == localNode } }
 }

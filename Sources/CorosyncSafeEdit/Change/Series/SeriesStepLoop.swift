@@ -141,7 +141,8 @@ struct SeriesStepLoop: UsesEditContext {
           if case .objected(let harm) = error { return .rollbackRefused(harm) }
         }
       }
-      if entry.holdReasons != announcedHold {
+      let isDecided = [.prepared, .confirmed, .stands].contains(entry.stage)
+      if entry.holdReasons != announcedHold, !isDecided {
         announcedHold = entry.holdReasons
         (observer as? any WaitObserver)?.holdDidChange(to: entry.holdReasons ?? [])
       }
